@@ -13,6 +13,10 @@ pub(crate) struct LangInfo {
     pub(crate) list: [&'static str; 2],
 }
 
+/// English and Chinese come before the added languages.
+const BUILT_IN: usize = 2;
+
+// The build script generates `ADDED`, `FILES` and `COMMAND_FILES`, with one element for each folder in `languages/`.
 include!(concat!(env!("OUT_DIR"), "/added.rs"));
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -26,12 +30,12 @@ pub enum Lang {
 }
 
 impl Lang {
-    pub const ALL: [Lang; 2 + ADDED.len()] = {
-        let mut all = [Lang::En; 2 + ADDED.len()];
+    pub const ALL: [Lang; BUILT_IN + ADDED.len()] = {
+        let mut all = [Lang::En; BUILT_IN + ADDED.len()];
         all[1] = Lang::Zh;
-        let mut index = 2;
+        let mut index = BUILT_IN;
         while index < all.len() {
-            all[index] = Lang::Added(index as u8 - 2);
+            all[index] = Lang::Added((index - BUILT_IN) as u8);
             index += 1;
         }
         all
@@ -44,15 +48,11 @@ impl Lang {
     pub fn from_tag(tag: &str) -> Option<Lang> {
         let tag = tag.trim().to_ascii_lowercase();
         // Backwards, so that `pt-BR` is tried before `pt`.
-        let added = Lang::ALL[2..].iter().rev().find(|lang| {
-            let mut parts = tag.split(['-', '_']);
-            lang.tag()
-                .split('-')
-                .all(|own| parts.next().is_some_and(|part| own.eq_ignore_ascii_case(part)))
-        });
-        if added.is_some() {
-            return added.copied();
+        let mut added = Lang::ALL[BUILT_IN..].iter().rev();
+        if let Some(lang) = added.find(|lang| lang.is_prefix_of(&tag)) {
+            return Some(*lang);
         }
+
         let mut parts = tag.split(['-', '_']);
         let language = parts.next()?;
         let is_traditional = parts
@@ -65,12 +65,19 @@ impl Lang {
         }
     }
 
+    /// Whether `tag` begins with all parts of this language's tag, as `pt-BR` begins with `pt`.
+    fn is_prefix_of(self, tag: &str) -> bool {
+        let mut parts = tag.split(['-', '_']);
+        let mut own_parts = self.tag().split('-');
+        own_parts.all(|own| parts.next().is_some_and(|part| own.eq_ignore_ascii_case(part)))
+    }
+
     /// The index in [`Lang::ALL`].
     pub fn index(self) -> usize {
         match self {
             Lang::En => 0,
             Lang::Zh => 1,
-            Lang::Added(index) => 2 + usize::from(index),
+            Lang::Added(index) => BUILT_IN + usize::from(index),
         }
     }
 

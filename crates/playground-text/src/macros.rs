@@ -1,4 +1,17 @@
 //! The macros that declare texts. `command-text` uses them too, so `crate` is the catalog that calls them.
+//!
+//! A catalog lists its topics with `topics!`, and each topic's file declares its texts with `texts!`:
+//!
+//! ```text
+//! texts! {
+//!     story;
+//!     elected(server) = "{server:name} leads", "{server:name} 当选";
+//! }
+//! ```
+//!
+//! In this crate, that generates `story::elected(server: u64) -> Text` and an entry in the topic's `TEMPLATES`. A
+//! text's number is its topic's start plus its position in the topic. A macro cannot count, so each macro declares an
+//! enum and uses the discriminants as positions.
 
 #![allow(
     clippy::crate_in_macro_def,
@@ -21,7 +34,8 @@ macro_rules! topics {
         impl Topic {
             /// The number of the first text of a topic. Texts are numbered across all topics.
             pub(crate) const fn start(self) -> u16 {
-                let (mut start, mut topic) = (0, 0);
+                let mut start = 0;
+                let mut topic = 0;
                 while topic < self as usize {
                     start += COUNTS[topic];
                     topic += 1;
@@ -51,6 +65,7 @@ macro_rules! texts {
         #[allow(non_camel_case_types, dead_code, reason = "a variant is named after its text, and a topic can be empty")]
         enum TextIndex { $( $name, )* }
 
+        // Fails to compile unless `topics!` lists this topic.
         const _: crate::Topic = crate::Topic::$topic;
 
         pub(crate) const COUNT: u16 = {
@@ -66,6 +81,7 @@ macro_rules! texts {
             }
         )*
 
+        // Fails to compile if a template does not match its arguments.
         const _: () = $crate::template::check(stringify!($topic), TEMPLATES);
 
         #[allow(dead_code, reason = "the page loads the templates from a file")]

@@ -1,4 +1,8 @@
 //! The templates of each language: built in, or loaded by the page.
+//!
+//! A text's number is its position among all declared templates, and each language has a table in that order. Native
+//! programs build a table on first use. The page has no templates compiled in: it loads what [`table`] wrote when the
+//! site was built, and passes that to [`install`].
 
 use std::sync::OnceLock;
 
@@ -64,18 +68,21 @@ pub fn all(lang: Lang) -> impl Iterator<Item = (&'static str, &'static str, Stri
     let [mut translation, _] = lang.translations();
     let mut all = Vec::new();
     for (topic, template @ Template { name, args, texts }) in templates() {
+        let [english, chinese] = *texts;
         let text = match translation.template(topic, template) {
             // The button names the next language in the cycle. After English, that is always Chinese.
             _ if LANGUAGE_BUTTON.contains(name) && lang != Lang::En => match lang.other() {
-                Lang::En => texts[1],
+                Lang::En => chinese,
                 next => next.about().name,
             },
             Some(text) => text,
-            None => texts[usize::from(lang == Lang::Zh)],
+            None if lang == Lang::Zh => chinese,
+            None => english,
         };
         all.push((topic, *name, numbered(text, args)));
     }
-    // The build script reads these.
+
+    // Only the build script needs these keys. Looking them up marks them as used.
     let _ = ["language.name", "language.comma", "language.and"].map(|name| translation.get(name));
     translation.assert_all_used();
     all.into_iter()

@@ -1,4 +1,13 @@
 //! Templates: texts with the names of their arguments in braces.
+//!
+//! A placeholder is a name with an optional form, as in `{key}`, `{us:ms}` or `{count|entry|entries}`; the crate's
+//! documentation lists the forms. A template goes through three stages: [`check()`] verifies its placeholders,
+//! [`numbered`] replaces their names with indexes, and [`fill`] replaces the placeholders with the arguments.
+
+mod check;
+
+pub use check::check;
+use check::check_text;
 
 use crate::{Arg, Lang, Locale, Translation};
 
@@ -19,97 +28,9 @@ impl<'a> Translation<'a> {
     pub fn template(&mut self, topic: &str, template: &Template) -> Option<&'a str> {
         let key = format!("{topic}.{}", template.name);
         let text = self.get(&key)?;
-        check_text(&[&self.location(&key), "", "", ""], text, template.args);
+        check_text(&[&self.location(&key)], text, template.args);
         Some(text)
     }
-}
-
-/// Fails at compile time unless the templates of a topic use each of their arguments, and no others.
-pub const fn check(topic: &str, templates: &[Template]) {
-    let mut index = 0;
-    while index < templates.len() {
-        let Template { name, args, texts } = &templates[index];
-        check_text(&["the English text ", topic, "::", name], texts[0], args);
-        check_text(&["the Chinese text ", topic, "::", name], texts[1], args);
-        index += 1;
-    }
-}
-
-/// Error messages begin with `which`, the name of the text.
-const fn check_text(which: &[&str; 4], template: &str, args: &[&str]) {
-    let text = template.as_bytes();
-    if text.is_empty() {
-        fail(which, " is empty");
-    }
-    let mut named = [false; 16];
-    let mut at = 0;
-    while at < text.len() {
-        if text[at] == b'}' {
-            fail(which, " closes a brace that it has not opened");
-        }
-        if text[at] == b'{' {
-            let from = at + 1;
-            while at < text.len() && !matches!(text[at], b'}' | b':' | b'|') {
-                at += 1;
-            }
-            let index = arg_index(text, from, at, args);
-            if index == args.len() {
-                fail(which, " names an argument that does not exist");
-            }
-            named[index] = true;
-            while at < text.len() && text[at] != b'}' {
-                at += 1;
-            }
-            if at == text.len() {
-                fail(which, " does not close a brace");
-            }
-        }
-        at += 1;
-    }
-    let mut index = 0;
-    while index < args.len() {
-        if !named[index] {
-            fail(which, " leaves out an argument");
-        }
-        index += 1;
-    }
-}
-
-/// Joins the message by hand, because a panic at compile time formats only a single string.
-const fn fail(which: &[&str; 4], problem: &str) -> ! {
-    let pieces = [which[0], which[1], which[2], which[3], problem];
-    let mut message = [0; 200];
-    let (mut end, mut piece) = (0, 0);
-    while piece < pieces.len() {
-        let text = pieces[piece].as_bytes();
-        let mut at = 0;
-        while at < text.len() && end < message.len() {
-            message[end] = text[at];
-            (at, end) = (at + 1, end + 1);
-        }
-        piece += 1;
-    }
-    match str::from_utf8(message.split_at(end).0) {
-        Ok(message) => panic!("{}", message),
-        Err(_) => panic!("a text is wrong"),
-    }
-}
-
-/// The index of the argument that is named in `text[from..to]`; `args.len()` if there is none.
-const fn arg_index(text: &[u8], from: usize, to: usize, args: &[&str]) -> usize {
-    let mut index = 0;
-    while index < args.len() {
-        let name = args[index].as_bytes();
-        let mut same = 0;
-        while same < name.len() && from + same < to && name[same] == text[from + same] {
-            same += 1;
-        }
-        if same == name.len() && from + same == to {
-            return index;
-        }
-        index += 1;
-    }
-    index
 }
 
 /// Replaces the arguments' names with their indexes, as in `{0}`.
@@ -129,9 +50,8 @@ pub fn numbered(template: &str, args: &[&str]) -> String {
 pub fn fill(template: &str, args: &[Arg], locale: Locale, out: &mut String) {
     let lang = locale.lang;
     let mut rest = template;
-    while let Some((before, (placeholder, after))) = rest
-        .split_once('{')
-        .and_then(|(before, after)| Some((before, after.split_once('}')?)))
+    while let Some((before, after_brace)) = rest.split_once('{')
+        && let Some((placeholder, after)) = after_brace.split_once('}')
     {
         append(before, lang, out);
         rest = after;
@@ -177,21 +97,24 @@ fn write(arg: &Arg, form: &str, locale: Locale, out: &mut String) {
     }
 }
 
+/// Formats a number in a placeholder's form. Times are in microseconds, and shares are in millionths.
 fn formatted(number: u64, form: &str) -> String {
-    let short = |milli: u64| {
-        let text = fixed(milli);
-        text.trim_end_matches('0').trim_end_matches('.').to_owned()
-    };
     match form {
         ":s" => fixed(number / 1_000),
-        ":ms" | ":n" => short(number),
-        ":%" => short(number / 10),
+        ":ms" | ":n" => trimmed(number),
+        // Ten millionths are a thousandth of a percent.
+        ":%" => trimmed(number / 10),
         _ => match form.strip_prefix('|').and_then(|words| words.split_once('|')) {
             Some((one, _)) if number == 1 => one.to_owned(),
             Some((_, many)) => many.to_owned(),
             None => number.to_string(),
         },
     }
+}
+
+/// Formats thousandths without trailing zeros.
+fn trimmed(milli: u64) -> String {
+    fixed(milli).trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
 /// Formats thousandths with three decimal places.

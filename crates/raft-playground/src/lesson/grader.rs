@@ -68,7 +68,8 @@ pub enum GradeVerdict {
 }
 
 impl Grade {
-    /// Adds the run in a code, for a task that begins at `start`.
+    /// Adds what helps to spot copied solutions: the fingerprint of the moves in `code`, and whether they are obvious.
+    /// The task begins at `start`.
     fn with_run(self, code: &str, start: Instant) -> Grade {
         let Some(run) = Run::of(code) else { return self };
         Grade {
@@ -137,7 +138,10 @@ impl Grader {
             None => self.invalid(&words::link_damaged()),
         };
         match HandIn::in_link(link) {
-            Some(Ok(hand_in)) => (grade.name, grade.answer) = (hand_in.name, hand_in.answer),
+            Some(Ok(hand_in)) => {
+                grade.name = hand_in.name;
+                grade.answer = hand_in.answer;
+            }
             Some(Err(_)) if grade.reason.is_empty() => grade.reason = words::hand_in_damaged().text(self.lang),
             _ => {}
         }

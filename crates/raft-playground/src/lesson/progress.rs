@@ -68,7 +68,7 @@ impl LessonProgress {
 
     /// Whether the class has finished the last moment.
     pub fn is_over(&self) -> bool {
-        self.ticked[self.nth..] == [true]
+        self.nth + 1 == self.ticked.len() && self.ticked[self.nth]
     }
 
     /// Whether the class is still in the lesson and another moment follows.

@@ -1,6 +1,9 @@
 //! The two keys of a presenter's remote. They step through an example's captions, then through its variant with the
 //! rule on, and then on to the lesson's next moment or else the next example.
 //!
+//! A lesson is a list of moments, each of which points into an example or a recording. An example that shows what goes
+//! wrong without one of Raft's rules has a variant that plays the same script with the rule on.
+//!
 //! A moment in an example lasts until the example ends or reaches the next moment. A moment from the teacher's own
 //! cluster takes two presses: the first plays it, and the second moves on.
 //!
@@ -99,11 +102,13 @@ impl Remote<'_> {
         let is_next_here = |open: &OpenExample| {
             !open.is_running && next.as_ref().and_then(LinkTarget::example) == Some((&open.example.id, open.reached))
         };
+        // Keep stepping through the current moment's example until the next moment's caption is on screen.
         let stays_in_example = self
             .open
             .is_some_and(|open| progress.includes(open) && !is_next_here(open));
         if stays_in_example && let Some(NextCaption { target, navigation }) = self.next_caption() {
-            if next.as_ref() == Some(&target) && progress.moment().target != target {
+            let begins_next_moment = next.as_ref() == Some(&target) && progress.moment().target != target;
+            if begins_next_moment {
                 progress.advance();
             }
             return Some(navigation);
@@ -162,7 +167,11 @@ impl Remote<'_> {
         let open = self.guided()?;
         let begin = begin.filter(|(id, _)| **id == open.example.id).map(|(_, step)| step);
         // On the way to the next caption, going back returns to the caption that was just left.
-        let step = open.reached.saturating_sub(usize::from(!open.is_running));
+        let step = if open.is_running {
+            open.reached
+        } else {
+            open.reached.saturating_sub(1)
+        };
         if step >= begin.unwrap_or(1) {
             return Some(Navigation::Act(Action::GoToStop(step - 1)));
         }
@@ -172,6 +181,7 @@ impl Remote<'_> {
         self.library?.without_rule(&open.example).map(Navigation::end_of)
     }
 
+    /// Returns to the last caption that the class saw before it left the example.
     fn back_to_example(&self) -> Option<Navigation> {
         let open = self.open.filter(|open| open.has_left && self.has_audience)?;
         Some(Navigation::Act(Action::GoToStop(open.reached.saturating_sub(1))))
@@ -199,20 +209,21 @@ impl Remote<'_> {
         let example = self.library?.find(id)?;
         let parts = [Some(&example), example.with_rule.as_ref()].into_iter().flatten();
         let captions = parts.flat_map(|part| (1..=part.stops.len()).map(|step| (&part.id, step)));
-        let mut captions = captions.skip(first - 1).peekable();
-        let is_next = |caption: &(&Rc<str>, usize)| next.example() == Some(*caption);
-        captions.next_if(|caption| !is_next(caption))?;
+        let mut captions = captions.skip(first - 1);
+        let first_caption = captions.next()?;
+        if next.example() == Some(first_caption) {
+            return None;
+        }
 
+        // If the next moment lies between two captions, the earlier caption still belongs to this moment.
+        let is_next_between_captions = matches!(next, LinkTarget::Example { us: Some(_), .. });
         let mut last = None;
-        for caption in captions {
-            // A moment between two captions begins after the first of them.
-            if is_next(&caption) && !matches!(next, LinkTarget::Example { us: Some(_), .. }) {
-                break;
+        for (id, step) in captions {
+            let caption = Some(LinkTarget::step(id, step));
+            if next.example() == Some((id, step)) {
+                return if is_next_between_captions { caption } else { last };
             }
-            last = Some(LinkTarget::step(caption.0, caption.1));
-            if is_next(&caption) {
-                break;
-            }
+            last = caption;
         }
         last
     }

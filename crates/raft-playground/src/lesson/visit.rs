@@ -1,4 +1,7 @@
 //! What the page is showing, saved across reloads and in the browser's history.
+//!
+//! A visit is stored as one record: a list of text fields that are identified by their position. `write` and `read`
+//! must therefore list the fields and the flags in the same order, and new ones go at the end.
 
 use std::array;
 use std::rc::Rc;

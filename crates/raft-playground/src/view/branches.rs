@@ -1,4 +1,8 @@
 //! Builds the list of branches, and the comparison between two of them.
+//!
+//! When the user acts in the past, the timeline keeps the old future as a branch. The list describes each branch by
+//! the first command in which it differs from the current one. In a comparison, every pair of values has the current
+//! branch first.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -40,7 +44,7 @@ fn branch(timeline: &Timeline, index: usize) -> Branch {
         .unwrap_or(branch.end.min(timeline.end()));
     let pairs = current.commands.iter().zip(&branch.recording.commands);
     let common = pairs.take_while(|(one, other)| one == other).count();
-    let next = |commands: &[(raft_sim::Moment, Command)]| {
+    let first_own_command = |commands: &[(raft_sim::Moment, Command)]| {
         let next = commands.get(common);
         next.map(|(moment, command)| (moment.at.0, describe_command(command)))
     };
@@ -48,8 +52,8 @@ fn branch(timeline: &Timeline, index: usize) -> Branch {
         index,
         number: branch.number,
         diverges_us: divergence.at.0,
-        done: next(&branch.recording.commands),
-        instead: next(&current.commands),
+        done: first_own_command(&branch.recording.commands),
+        instead: first_own_command(&current.commands),
         end_us: branch.end.at.0,
         leader: branch.leader.map(|(server, term)| (server.0, term.0)),
     }
@@ -100,7 +104,7 @@ impl Comparison {
             clients,
         } = timeline.difference(index)?;
         let other = &timeline.branches()[index];
-        let left = other.end.at;
+        let other_end_us = other.end.at.0;
         let client = |difference: &ClientDifference| {
             let waits_for = difference
                 .waits_for
@@ -112,15 +116,15 @@ impl Comparison {
             index,
             numbers: [timeline.branch_number(), other.number],
             at_us: at.0,
-            left_us: Some(left.0).filter(|&left| left < at.0),
+            left_us: (other_end_us < at.0).then_some(other_end_us),
             first: first.map(|event| event.map(|event| (event.at.0, describe_event(&event)))),
-            servers: servers.iter().map(server).collect(),
+            servers: servers.iter().map(server_rows).collect(),
             clients: clients.iter().map(client).collect(),
         })
     }
 }
 
-fn server(difference: &raft_sim::ServerDifference) -> ServerRows {
+fn server_rows(difference: &raft_sim::ServerDifference) -> ServerRows {
     let row = |name, of: fn(&ServerSummary) -> Text| {
         let values = difference
             .look
@@ -132,8 +136,8 @@ fn server(difference: &raft_sim::ServerDifference) -> ServerRows {
         rows: [
             row(time::role(), |summary| condition(summary.condition)),
             row(time::term(), |summary| server_text::number(summary.term.0)),
-            row(time::voted_for(), |summary| named(summary.voted_for)),
-            row(server_text::leader(), |summary| named(summary.leader)),
+            row(time::voted_for(), |summary| server_name(summary.voted_for)),
+            row(server_text::leader(), |summary| server_name(summary.leader)),
             row(time::commit_index(), |summary| {
                 server_text::number(summary.commit_index.0)
             }),
@@ -143,16 +147,16 @@ fn server(difference: &raft_sim::ServerDifference) -> ServerRows {
         ]
         .into(),
         log_from: difference.log_from.map(|index| index.0),
-        keys: difference.keys.iter().map(key).collect(),
+        keys: difference.keys.iter().map(key_row).collect(),
     }
 }
 
-fn key((key, values): &DifferingKey) -> (Rc<str>, Values) {
+fn key_row((key, values): &DifferingKey) -> (Rc<str>, Values) {
     let shared = |text: &Arc<str>| Rc::from(&**text);
     (shared(key), values.each_ref().map(|value| value.as_ref().map(shared)))
 }
 
-fn named(server: Option<NodeId>) -> Text {
+fn server_name(server: Option<NodeId>) -> Text {
     server.map_or_else(time::nothing, |server| story::server(server.0))
 }
 

@@ -56,20 +56,22 @@ impl SceneBuilder {
     /// The scene at the timeline's cursor. Returns the previous `Rc` if nothing has changed.
     pub(crate) fn build(&mut self, timeline: &Timeline, narrator: &Narrator, view: &SessionView) -> Rc<Scene> {
         let last = self.last.clone();
-        let mut scene = self.animated_parts(timeline, view);
+        let mut scene = self.build_ring(timeline, view);
         if !view.ring_only {
-            scene = self.other_parts(scene, timeline, narrator, view);
+            scene = self.add_panels(scene, timeline, narrator, view);
         }
         if scene != *last {
             self.last = Rc::new(scene);
         }
         // The panels still belong to the old history until they have been rebuilt.
-        self.history_changed &= view.ring_only;
+        if !view.ring_only {
+            self.history_changed = false;
+        }
         self.last.clone()
     }
 
     /// The parts that change with every message: the ring with its activity, and the messages in flight.
-    fn animated_parts(&mut self, timeline: &Timeline, view: &SessionView) -> Scene {
+    fn build_ring(&mut self, timeline: &Timeline, view: &SessionView) -> Scene {
         let world = timeline.world();
         let last = &self.last;
         let known = if self.history_changed { None } else { Some(&**last) };
@@ -109,14 +111,8 @@ impl SceneBuilder {
         }
     }
 
-    /// Adds all other parts to the animated ones.
-    fn other_parts(
-        &mut self,
-        animated_parts: Scene,
-        timeline: &Timeline,
-        narrator: &Narrator,
-        view: &SessionView,
-    ) -> Scene {
+    /// Adds the panels to a scene whose ring is up to date.
+    fn add_panels(&mut self, ring: Scene, timeline: &Timeline, narrator: &Narrator, view: &SessionView) -> Scene {
         let world = timeline.world();
         let story = narrator.latest(world.events());
         let last = self.last.clone();
@@ -129,7 +125,7 @@ impl SceneBuilder {
         Scene {
             settings: shared(&last.settings, links::settings(world)),
             cluster: cluster(world, &last.cluster),
-            clients: shared(&last.clients, animated_parts.activity.clients.clone()),
+            clients: shared(&last.clients, ring.activity.clients.clone()),
             logs: shared(&last.logs, self.logs.rows(world, &last.logs)),
             story: shared(&last.story, story.cloned().collect()),
             story_before: narrator.count_before_latest(world.events()),
@@ -162,7 +158,7 @@ impl SceneBuilder {
             is_paced: view.is_paced,
             is_away: view.is_away,
             span_us: view.span_us,
-            ..animated_parts
+            ..ring
         }
     }
 }
@@ -176,6 +172,7 @@ fn cluster(world: &World, last: &Rc<ClusterSettings>) -> Rc<ClusterSettings> {
     }
 }
 
+/// The details of the selection. `last` holds the previous scene's details, which are reused where possible.
 fn details(
     timeline: &Timeline,
     narrator: &Narrator,

@@ -1,4 +1,8 @@
-//! Looks through an example in advance to find out what appears in it.
+//! Works out an example's cast: everything that appears in it at one time or another.
+//!
+//! The picture uses the cast to make room from the start. A symbol is one kind of mark, such as a heartbeat or a
+//! committed entry. To find the symbols, the recording is replayed and examined at each stop (the moment of a caption)
+//! and at a few moments between stops.
 
 use std::collections::BTreeSet;
 
@@ -32,25 +36,29 @@ pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
             .any(|stop| !stop.entries.is_empty() || names_an_index(&stop.text)),
         ..Cast::default()
     };
+
     let mut timeline = Timeline::replay(play.recording.clone());
     let mut at_stops = BTreeSet::new();
     let mut between = BTreeSet::new();
     let mut previous = None;
     for stop in stops.iter().take_while(|stop| stop.step <= STEPS_MAX && !stop.is_end) {
-        let from = previous.replace(stop.step).unwrap_or(stop.step);
-        for step in (from..stop.step).step_by(1 + (stop.step.saturating_sub(from) / SAMPLES) as usize) {
-            timeline.seek(Moment { step, ..stop.moment() });
-            add_symbols(&timeline, &mut between);
+        if let Some(from_step) = previous {
+            add_symbols_on_the_way(&mut timeline, from_step, stop, &mut between);
         }
+        previous = Some(stop.step);
+
         timeline.seek(stop.moment());
         cast.loses_majority |= Situation::of(&timeline).shortage.is_some();
         let mut states = timeline.world().servers().iter().filter_map(Server::state);
         cast.has_values |= states.any(|state| state.iter().next().is_some());
+
         let mut symbols = BTreeSet::from([Symbol::Timer]);
-        cast.is_busy |= add_symbols(&timeline, &mut symbols) > cast.servers + 1;
+        let notable_messages = add_symbols(&timeline, &mut symbols);
+        cast.is_busy |= notable_messages > cast.servers + 1;
         cast.symbols_by_stop.push(symbols.iter().copied().collect());
         at_stops.extend(symbols);
     }
+
     // Without captions, or with goals to reach, the reader decides what happens. Only the links are known in advance.
     let is_open = stops
         .iter()
@@ -62,10 +70,20 @@ pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
         cast.symbols_by_stop.clear();
         return cast;
     }
-    // A write takes so little time that nobody would see it between stops.
+
+    // A disk write takes so little time that nobody would see it between stops.
     between.remove(&Symbol::NotDurable);
     cast.symbols = at_stops.union(&between).copied().collect();
     cast
+}
+
+/// Adds the symbols at up to [`SAMPLES`] evenly spaced steps before a stop.
+fn add_symbols_on_the_way(timeline: &mut Timeline, from_step: u64, stop: &Stop, symbols: &mut BTreeSet<Symbol>) {
+    let stride = 1 + (stop.step.saturating_sub(from_step) / SAMPLES) as usize;
+    for step in (from_step..stop.step).step_by(stride) {
+        timeline.seek(Moment { step, ..stop.moment() });
+        add_symbols(timeline, symbols);
+    }
 }
 
 /// Adds the symbols at the timeline's cursor, and returns how many messages between servers are not routine.
@@ -73,7 +91,7 @@ fn add_symbols(timeline: &Timeline, symbols: &mut BTreeSet<Symbol>) -> usize {
     let (messages, _) = in_flight(timeline, None, None);
     for message in &messages {
         match &message.cargo {
-            Cargo::Entry(_, entry) => symbols.extend(symbols_of(entry).into_iter().flatten()),
+            Cargo::Entry(_, entry) => add_entry_symbols(entry, symbols),
             Cargo::NoNews => symbols.extend([Symbol::Heartbeat]),
             Cargo::Removal => symbols.extend([Symbol::Rejected]),
             _ => symbols.extend(Symbol::of_message(message.kind)),
@@ -83,21 +101,18 @@ fn add_symbols(timeline: &Timeline, symbols: &mut BTreeSet<Symbol>) -> usize {
         .iter()
         .any(|effect| matches!(effect.kind, EffectKind::Lost { .. }));
     symbols.extend(has_lost.then_some(Symbol::Lost));
+
     let world = timeline.world();
-    symbols.extend(
-        tails(world)
-            .iter()
-            .flat_map(|tail| &tail.entries)
-            .flat_map(symbols_of)
-            .flatten(),
-    );
+    for entry in tails(world).iter().flat_map(|tail| &tail.entries) {
+        add_entry_symbols(entry, symbols);
+    }
     symbols.extend(link_symbol(world));
     let is_counting = |server| !matches!(flight::role(server), Role::Follower | Role::Crashed);
     symbols.extend(world.servers().iter().any(is_counting).then_some(Symbol::Tally));
     messages.iter().filter(|message| !message.is_routine()).count()
 }
 
-/// What the thick links stand for, if there are any.
+/// The symbol for the links that are drawn thick because they have their own settings, if there are any.
 fn link_symbol(world: &World) -> Option<Symbol> {
     let network = world.network();
     let is_slow = |from, to| network.link(NodeId(from), NodeId(to)).latency_us_max > network.all().latency_us_max;
@@ -115,19 +130,20 @@ fn link_symbol(world: &World) -> Option<Symbol> {
     }
 }
 
-fn symbols_of(entry: &EntryView) -> [Option<Symbol>; 3] {
-    let is_no_op = &*entry.label == NO_OP_LABEL;
+fn add_entry_symbols(entry: &EntryView, symbols: &mut BTreeSet<Symbol>) {
     let state = match entry.state {
         EntryState::Committed => Some(Symbol::Committed),
         EntryState::Uncommitted => Some(Symbol::Uncommitted),
         EntryState::NotDurable | EntryState::CommittedElsewhere => Some(Symbol::NotDurable),
         EntryState::Kept | EntryState::Unknown => None,
     };
-    [
-        state,
-        is_no_op.then_some(Symbol::NoOp),
-        entry.differs.then_some(Symbol::Differs),
-    ]
+    symbols.extend(state);
+    if &*entry.label == NO_OP_LABEL {
+        symbols.insert(Symbol::NoOp);
+    }
+    if entry.differs {
+        symbols.insert(Symbol::Differs);
+    }
 }
 
 /// Whether a caption says something like "entry 2".

@@ -1,4 +1,7 @@
 //! The clients, each with its pending request and its last answer.
+//!
+//! Pending requests are read from the world. Answers and refusals are read from the timeline's events, and
+//! [`LatestAnswers`] remembers them from one scene to the next, so that only new events have to be searched.
 
 use std::collections::BTreeMap;
 
@@ -34,6 +37,7 @@ pub(super) fn clients_with_answers(timeline: &Timeline, answers: &LatestAnswers)
     world.clients().iter().map(client).collect()
 }
 
+/// What is wrong with an answer, if anything. A violated guarantee that names the call takes precedence over staleness.
 fn flaw(world: &World, last: &LastAnswer) -> Option<Flaw> {
     let violations = world.properties().into_iter().flat_map(Properties::violations);
     let facts = violations.flat_map(|violation| &violation.facts);
@@ -69,37 +73,45 @@ impl LatestAnswers {
         self.latest.iter().find(|last| last.client == client)
     }
 
+    /// The index of the first unprocessed event; `None` if the last processed event is no longer among `events`.
+    fn resume_index(&self, events: &[Event]) -> Option<usize> {
+        let seen = self.seen.as_ref()?;
+        let index = events.binary_search_by_key(&seen.id, |event| event.id).ok()?;
+        (events[index] == *seen).then_some(index + 1)
+    }
+
     /// Processes the events since the last call or, after a jump in time, all events before the cursor.
     pub(super) fn update(&mut self, timeline: &Timeline) {
         if timeline.world().clients().is_empty() {
             return;
         }
         let events = timeline.events();
-        let known = self.seen.as_ref().and_then(|seen| {
-            let index = events.binary_search_by_key(&seen.id, |event| event.id).ok()?;
-            (events[index] == *seen).then_some(index + 1)
-        });
-        let from = known.unwrap_or_else(|| {
+        let resume_index = self.resume_index(events);
+        if resume_index.is_none() {
             self.latest.clear();
             self.refusals.clear();
-            0
-        });
+        }
+        self.add_events(timeline, &events[resume_index.unwrap_or(0)..]);
+        self.seen = events.last().cloned();
+    }
 
+    fn add_events(&mut self, timeline: &Timeline, events: &[Event]) {
         // Search backward, because only each client's latest answer counts.
         let clients = timeline.world().clients().len();
         let mut newer: Vec<LastAnswer> = Vec::new();
         let mut refusals = BTreeMap::new();
-        let lacks = |answers: &[LastAnswer], client| answers.iter().all(|last| last.client != client);
-        for event in events[from..].iter().rev() {
+        for event in events.iter().rev() {
+            if newer.len() == clients {
+                break;
+            }
             match event.kind {
-                _ if newer.len() == clients => break,
                 EventKind::Returned {
                     client,
                     serial,
                     ref answer,
                     stale,
                     ..
-                } if lacks(&newer, client) => newer.push(LastAnswer {
+                } if has_no_answer(&newer, client) => newer.push(LastAnswer {
                     client,
                     serial,
                     answer: answer_to(timeline, client, serial, answer),
@@ -110,22 +122,26 @@ impl LatestAnswers {
                     serial,
                     from,
                     why: RetryReason::Refused(_),
-                } if lacks(&newer, client) => {
+                } if has_no_answer(&newer, client) => {
                     refusals.entry((client, serial)).or_insert(Some(from.0));
                 }
-                EventKind::Asked { client, serial, .. } if lacks(&newer, client) => {
+                EventKind::Asked { client, serial, .. } if has_no_answer(&newer, client) => {
                     refusals.entry((client, serial)).or_insert(None);
                 }
                 _ => {}
             }
         }
 
-        self.refusals.retain(|&(client, _), _| lacks(&newer, client));
+        // A new answer replaces everything that was known about its client.
+        self.refusals.retain(|&(client, _), _| has_no_answer(&newer, client));
         self.refusals.append(&mut refusals);
-        self.latest.retain(|last| lacks(&newer, last.client));
+        self.latest.retain(|last| has_no_answer(&newer, last.client));
         self.latest.append(&mut newer);
-        self.seen = events.last().cloned();
     }
+}
+
+fn has_no_answer(answers: &[LastAnswer], client: ClientId) -> bool {
+    answers.iter().all(|last| last.client != client)
 }
 
 /// The answer to a request, including the request's label.
@@ -139,19 +155,26 @@ pub(super) fn answer_to(timeline: &Timeline, client: ClientId, serial: Serial, a
 
 /// The operation of a client's request, if it is still recorded.
 pub(super) fn operation(timeline: &Timeline, client: ClientId, serial: Serial) -> Option<&Operation> {
-    let client_now = timeline.world().clients().iter().find(|other| other.id() == client);
-    let call = client_now.and_then(raft_sim::Client::call);
-    let call = call.filter(|call| call.serial == serial).map(|call| &call.operation);
-    let returned = client_now.and_then(raft_sim::Client::returned);
-    let returned = returned.filter(|(number, _)| *number == serial);
-    call.or(returned.map(|(_, operation)| operation)).or_else(|| {
-        timeline.events().iter().rev().find_map(|event| match &event.kind {
-            EventKind::Called {
-                client: who,
-                serial: number,
-                operation,
-            } if (*who, *number) == (client, serial) => Some(operation),
-            _ => None,
-        })
+    // The client itself remembers its pending request and the last one that was answered.
+    if let Some(caller) = timeline.world().clients().iter().find(|other| other.id() == client) {
+        if let Some(call) = caller.call()
+            && call.serial == serial
+        {
+            return Some(&call.operation);
+        }
+        if let Some((answered, operation)) = caller.returned()
+            && *answered == serial
+        {
+            return Some(operation);
+        }
+    }
+
+    timeline.events().iter().rev().find_map(|event| match &event.kind {
+        EventKind::Called {
+            client: caller,
+            serial: called,
+            operation,
+        } if *caller == client && *called == serial => Some(operation),
+        _ => None,
     })
 }

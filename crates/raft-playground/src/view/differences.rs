@@ -14,24 +14,26 @@ use crate::model::LogRow;
 /// Records in each row how its log differs from the leader's. `last` holds the previous scene's rows, if they were
 /// compared with the same leader.
 pub(super) fn mark_differences(rows: &mut [LogRow], leader: u64, last: Option<&[LogRow]>) {
-    let Some(of_leader) = rows.iter().find(|row| row.server == leader).cloned() else {
+    let Some(leader_row) = rows.iter().find(|row| row.server == leader).cloned() else {
         return;
     };
-    let before = |server: u64| last?.iter().find(|row| row.server == server);
-    let leader_before = before(leader);
-    let leader_log = of_leader.entries.log();
-    let unchanged_until = leader_before.map_or(Index(0), |row| leader_log.agrees_until(row.entries.log()));
+    let old_row_of = |server: u64| last?.iter().find(|row| row.server == server);
+    let old_leader_row = old_row_of(leader);
+    let leader_log = leader_row.entries.log();
+    let leader_unchanged_until = old_leader_row.map_or(Index(0), |old| leader_log.agrees_until(old.entries.log()));
+
     for row in rows {
-        let before = before(row.server);
+        let old_row = old_row_of(row.server);
         let log = row.entries.log();
-        let agreed_until = match before.zip(leader_before) {
-            Some((row, leader)) => agreed_until(row, leader)
-                .min(log.agrees_until(row.entries.log()))
-                .min(unchanged_until),
+        // Two logs still agree where they agreed before and neither has changed since.
+        let skip_until = match old_row.zip(old_leader_row) {
+            Some((old_row, old_leader_row)) => agreed_until(old_row, old_leader_row)
+                .min(log.agrees_until(old_row.entries.log()))
+                .min(leader_unchanged_until),
             None => Index(0),
         };
-        let indexes = differing(log, leader_log, agreed_until);
-        row.differing = shared_or_new(before.map(|row| &row.differing), indexes);
+        let indexes = differing(log, leader_log, skip_until);
+        row.differing = shared_or_new(old_row.map(|old| &old.differing), indexes);
     }
 }
 
@@ -45,9 +47,11 @@ pub(super) fn mark_states(rows: &mut [LogRow], leader: Option<u64>, last: &[LogR
         return;
     };
     for (nth, row) in rows.iter_mut().enumerate().filter(|(_, row)| !row.crashed) {
-        let own = row.state.iter().filter(|pair| reference.binary_search(pair).is_err());
-        let lacks = |(key, _): &&(Rc<str>, Rc<str>)| row.state.binary_search_by_key(&key, |(own, _)| own).is_err();
-        let keys = own.chain(reference.iter().filter(lacks)).map(|(key, _)| key.clone());
+        // Both states are lists of pairs, sorted by key.
+        let has_key = |key: &Rc<str>| row.state.binary_search_by_key(&key, |(own, _)| own).is_ok();
+        let changed_or_extra = row.state.iter().filter(|pair| reference.binary_search(pair).is_err());
+        let missing = reference.iter().filter(|(key, _)| !has_key(key));
+        let keys = changed_or_extra.chain(missing).map(|(key, _)| key.clone());
         row.differing_keys = shared_or_new(last.get(nth).map(|row| &row.differing_keys), keys.collect());
     }
 }

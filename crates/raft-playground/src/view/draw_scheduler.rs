@@ -1,5 +1,8 @@
 //! Spreads drawing over several frames during playback or while the user drags the timeline: the parts beside the ring
 //! take turns, so that no frame has to draw them all.
+//!
+//! The page redraws only the parts of a scene that have changed. The scheduler therefore holds a part back by handing
+//! the page a mixed scene: the `latest` one, with that part copied from the scene that was last `drawn`.
 
 use std::rc::Rc;
 
@@ -43,10 +46,10 @@ pub struct DrawScheduler {
 
 impl DrawScheduler {
     /// The scene to draw in the next frame. Returns `latest` itself when all parts are up to date.
-    pub fn next_scene(&mut self, turn: DrawReason, drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
-        match turn {
+    pub fn next_scene(&mut self, reason: DrawReason, drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
+        match reason {
             DrawReason::Playing => self.next_while_playing(drawn, latest),
-            DrawReason::Seeking => ring_first(drawn, latest),
+            DrawReason::Seeking => update_ring_only(drawn, latest),
             DrawReason::CatchingUp => self.next_part(drawn, latest),
         }
     }
@@ -56,32 +59,36 @@ impl DrawScheduler {
         if !latest.playing || Rc::ptr_eq(drawn, latest) {
             return latest.clone();
         }
-        let is_ring_changed = !ring_of(latest, drawn).differs_in_motion_only(drawn);
+        let is_ring_changed = !with_latest_ring(latest, drawn).differs_in_motion_only(drawn);
         self.was_ring_only = !self.was_ring_only && is_ring_changed;
         if self.was_ring_only {
-            ring_first(drawn, latest)
+            update_ring_only(drawn, latest)
         } else {
             self.next_part(drawn, latest)
         }
     }
 
+    /// Updates the ring and the next outdated part, in round-robin order.
     fn next_part(&mut self, drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
-        let Some(ring) = outdated(drawn, latest) else {
+        let Some(ring) = partial_scene(drawn, latest) else {
             return latest.clone();
         };
         let is_due = |&index: &usize| with_part(&ring, latest, ScenePart::ALL[index]) != ring;
         let indexes = (0..ScenePart::ALL.len()).map(|index| (self.next + index) % ScenePart::ALL.len());
         let due: Vec<usize> = indexes.filter(is_due).collect();
-        let [first, _, ..] = due[..] else {
+        // Updating the only outdated part brings the whole scene up to date.
+        if due.len() <= 1 {
             return latest.clone();
-        };
+        }
+
+        let first = due[0];
         self.next = (first + 1) % ScenePart::ALL.len();
         Rc::new(with_part(&ring, latest, ScenePart::ALL[first]))
     }
 }
 
-fn ring_first(drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
-    match outdated(drawn, latest) {
+fn update_ring_only(drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
+    match partial_scene(drawn, latest) {
         Some(ring) if ring != **latest => Rc::new(ring),
         _ => latest.clone(),
     }
@@ -89,13 +96,13 @@ fn ring_first(drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
 
 /// The latest ring, with all other parts as they were last drawn. Returns `None` if nothing is outdated, or if the
 /// selection has changed and everything must be drawn at once.
-fn outdated(drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Option<Scene> {
+fn partial_scene(drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Option<Scene> {
     let is_steady = !Rc::ptr_eq(drawn, latest) && latest.selection == drawn.selection;
-    is_steady.then(|| ring_of(latest, drawn))
+    is_steady.then(|| with_latest_ring(latest, drawn))
 }
 
 /// The latest ring and messages, with all other parts as they were last drawn.
-fn ring_of(latest: &Scene, drawn: &Scene) -> Scene {
+fn with_latest_ring(latest: &Scene, drawn: &Scene) -> Scene {
     let parts = ScenePart::ALL.into_iter();
     parts.fold(latest.clone(), |scene, part| with_part(&scene, drawn, part))
 }

@@ -1,4 +1,5 @@
-//! The important moments just before the cursor, which the ring mentions.
+//! Effects: short-lived marks on the ring for what has just happened to a server, such as an election, a commit or a
+//! lost message. An effect begins with an event and lasts for a fixed span of cluster time, unless newer events end it.
 //!
 //! They are read from the events that a timeline always remembers, so they do not depend on how the cursor got there.
 
@@ -13,10 +14,13 @@ use crate::model::{Effect, EffectKind, EntryState, TAIL_ENTRIES};
 const EFFECT_US: u64 = 30_000;
 /// An overwritten entry leaves no other trace in the picture, so it stays longer.
 const OVERWRITTEN_US: u64 = 2 * EFFECT_US;
-/// An entry reaches its tray at about the time when the follower acknowledges it.
+/// A received entry is shown moving into the follower's log, and arrives about when the follower acknowledges it.
 const RECEIVED_US: u64 = 4_000;
 /// In a busy cluster, only this many recent steps are considered.
 const STEPS_MAX: u64 = 1_000;
+/// Events are read further back than their effects last, because `calmed` needs the earlier commits to recognize a
+/// steady stream of them.
+const LOOK_BACK_US: u64 = (ROUTINE_EFFECTS + 1) * EFFECT_US;
 
 /// `known` holds the effects from an earlier scene of the same history.
 pub(super) fn effects(timeline: &Timeline, known: &[Effect]) -> Vec<Effect> {
@@ -25,9 +29,7 @@ pub(super) fn effects(timeline: &Timeline, known: &[Effect]) -> Vec<Effect> {
     let Some(latest) = events.last() else {
         return Vec::new();
     };
-    let is_old = |event: &Event| {
-        latest.at.since_us(event.at) >= (ROUTINE_EFFECTS + 1) * EFFECT_US || event.step + STEPS_MAX < latest.step
-    };
+    let is_old = |event: &Event| latest.at.since_us(event.at) >= LOOK_BACK_US || event.step + STEPS_MAX < latest.step;
     let recent = &events[events.partition_point(is_old)..];
     let all: Vec<Effect> = recent
         .iter()
@@ -73,23 +75,16 @@ fn effect(timeline: &Timeline, event: &Event, known: &[Effect]) -> Option<Effect
         EventKind::Because(Reason::EntriesAccepted {
             truncated: count @ 1.., ..
         }) => {
-            if timeline.events().last()?.at.since_us(event.at) >= OVERWRITTEN_US {
+            if age_us(timeline, event)? >= OVERWRITTEN_US {
                 return None;
             }
-            let is_same = |effect: &&Effect| {
-                (effect.at_us, effect.server) == (event.at.0, server.0)
-                    && matches!(effect.kind, EffectKind::Overwritten { .. })
-            };
-            match known.iter().find(is_same) {
-                Some(effect) => effect.kind.clone(),
-                None => overwritten(timeline, event, server, count)?,
-            }
+            known_overwrite(known, event, server).or_else(|| overwritten(timeline, event, server, count))?
         }
         EventKind::Because(Reason::EntriesAccepted {
             matched,
             appended: appended @ 1..,
             ..
-        }) if timeline.events().last()?.at.since_us(event.at) < RECEIVED_US => EffectKind::Received {
+        }) if age_us(timeline, event)? < RECEIVED_US => EffectKind::Received {
             first: (matched.0 + 1).saturating_sub(appended),
         },
         _ => return None,
@@ -106,6 +101,18 @@ fn effect(timeline: &Timeline, event: &Event, known: &[Effect]) -> Option<Effect
     })
 }
 
+fn age_us(timeline: &Timeline, event: &Event) -> Option<u64> {
+    Some(timeline.events().last()?.at.since_us(event.at))
+}
+
+/// The overwrite that an earlier scene found for this event. Reusing it saves a replay.
+fn known_overwrite(known: &[Effect], event: &Event, server: NodeId) -> Option<EffectKind> {
+    let effect = known.iter().find(|effect| {
+        effect.at_us == event.at.0 && effect.server == server.0 && matches!(effect.kind, EffectKind::Overwritten { .. })
+    })?;
+    Some(effect.kind.clone())
+}
+
 /// Replays the history up to the event, because the deleted entries are gone from the world.
 fn overwritten(timeline: &Timeline, event: &Event, server: NodeId, count: u64) -> Option<EffectKind> {
     let mut cursor = timeline.cursor_before(event.at);
@@ -118,6 +125,8 @@ fn overwritten(timeline: &Timeline, event: &Event, server: NodeId, count: u64) -
             before = found.log().clone();
         }
     });
+
+    // The deleted entries were the last `count` of the old log. Only the last few of them are shown.
     let last = before.last_index().0;
     let shown = before.iter_from(raft_core::Index((last + 1).saturating_sub(count.min(TAIL_ENTRIES))));
     let old = shown.map(|(index, entry)| entry_view(timeline.world(), index, entry, EntryState::Uncommitted));

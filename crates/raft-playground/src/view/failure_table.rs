@@ -51,17 +51,17 @@ impl FailureTable {
     }
 
     fn run(config: Config) -> FailureTable {
-        // With a single zone, only servers can fail.
-        let (servers, zones) = match &*config.zones.list {
-            [only] => (only.voters, 0),
-            all => (1, all.len()),
-        };
         let mut rows = vec![row(&config, None)];
-        rows.extend((1..=servers).map(|count| row(&config, Some(Outage::Servers(count)))));
-        for zone in 0..zones {
-            for fault in [ZoneFault::Down, ZoneFault::CutOff] {
-                for server in [None, Some(one_more_server(&config.zones, zone, fault).0)] {
-                    rows.push(row(&config, Some(Outage::Zone { zone, fault, server })));
+        if let [only_zone] = &*config.zones.list {
+            // With a single zone, only servers can fail.
+            rows.extend((1..=only_zone.voters).map(|count| row(&config, Some(Outage::Servers(count)))));
+        } else {
+            rows.push(row(&config, Some(Outage::Servers(1))));
+            for zone in 0..config.zones.list.len() {
+                for fault in [ZoneFault::Down, ZoneFault::CutOff] {
+                    for server in [None, Some(one_more_server(&config.zones, zone, fault).0)] {
+                        rows.push(row(&config, Some(Outage::Zone { zone, fault, server })));
+                    }
                 }
             }
         }
@@ -84,20 +84,17 @@ pub(crate) fn recording_of(config: &Config, outage: Option<Outage>) -> (Recordin
 fn row(config: &Config, outage: Option<Outage>) -> FailureRow {
     let zones = &config.zones;
     let voters = voters_left(zones, outage);
-    let writes = match worst_run(config, outage).try_to_write() {
-        (Some(leader), _) => {
-            let is_alone = |own: &usize| {
-                matches!(outage, Some(Outage::Zone { zone, fault: ZoneFault::CutOff, .. })
-                    if zone == *own || zones.list.len() == 2)
-            };
-            zones
-                .zone_of(leader)
-                .filter(is_alone)
-                .map_or(Writes::Yes, Writes::OnlyIn)
-        }
-        (None, _) if 2 * voters > voters_left(zones, None) => Writes::NoStableLeader,
-        (None, _) => Writes::No,
+    let (writing_leader, _) = worst_run(config, outage).try_to_write();
+    let has_majority = 2 * voters > voters_left(zones, None);
+    let writes = match writing_leader {
+        Some(leader) => match zones.zone_of(leader) {
+            Some(zone) if is_cut_off(zones, zone, outage) => Writes::OnlyIn(zone),
+            _ => Writes::Yes,
+        },
+        None if has_majority => Writes::NoStableLeader,
+        None => Writes::No,
     };
+
     let write_us = |zone| {
         if !matches!(writes, Writes::Yes | Writes::OnlyIn(_)) {
             return None;
@@ -110,6 +107,18 @@ fn row(config: &Config, outage: Option<Outage>) -> FailureRow {
         voters,
         writes,
         write_us: (0..zones.list.len()).map(write_us).collect(),
+    }
+}
+
+/// Whether an outage cuts a zone off from all others. Of two zones, cutting off either one isolates both.
+fn is_cut_off(zones: &Zones, zone: usize, outage: Option<Outage>) -> bool {
+    match outage {
+        Some(Outage::Zone {
+            zone: failed,
+            fault: ZoneFault::CutOff,
+            ..
+        }) => failed == zone || zones.list.len() == 2,
+        _ => false,
     }
 }
 
@@ -162,21 +171,26 @@ fn one_more_server(zones: &Zones, zone: usize, fault: ZoneFault) -> NodeId {
     server.expect("no zone is empty")
 }
 
+/// The size of the largest group of voters that are up and can reach each other during an outage.
 fn voters_left(zones: &Zones, outage: Option<Outage>) -> u64 {
     let voters = (0..zones.list.len()).flat_map(|zone| zones.voters_of(zone).map(move |id| (zone, id.0)));
-    let mut inside = 0;
-    let mut outside = 0;
-    for (nth, (own, id)) in (0..).zip(voters) {
+    let mut in_cut_off_zone = 0;
+    let mut elsewhere = 0;
+    for (nth, (home_zone, id)) in (0..).zip(voters) {
         match outage {
+            // In the first two cases, the voter has crashed.
             Some(Outage::Servers(count)) if nth < count => {}
             Some(Outage::Zone { server, .. }) if server == Some(id) => {}
-            Some(Outage::Zone { zone, fault, .. }) if zone == own => inside += u64::from(fault == ZoneFault::CutOff),
-            _ => outside += 1,
+            Some(Outage::Zone { zone, fault, .. }) if zone == home_zone => {
+                in_cut_off_zone += u64::from(fault == ZoneFault::CutOff);
+            }
+            _ => elsewhere += 1,
         }
     }
-    inside.max(outside)
+    in_cut_off_zone.max(elsewhere)
 }
 
+/// Suggests a longer election timeout, if the cluster's is too short and one of the page's choices is long enough.
 fn short_timeout(config: &Config) -> Option<ShortTimeout> {
     let slowest_us = slowest_us(config);
     let needed_us = ROUND_TRIPS_PER_TIMEOUT.saturating_mul(slowest_us);

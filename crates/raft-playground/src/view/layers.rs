@@ -24,8 +24,11 @@ impl Layers {
     /// The scene for the ring to draw, with the hidden messages and server marks removed.
     pub fn ring_of(self, scene: &Rc<Scene>) -> Rc<Scene> {
         let layers = self.for_scene(scene);
-        if layers.has(Layers::DEFAULT) && !layers.has(Layers::VALUES) && scene.notes().is_empty() && !scene.is_asking()
-        {
+        let is_unchanged = layers.has(Layers::DEFAULT)
+            && !layers.has(Layers::VALUES)
+            && scene.notes().is_empty()
+            && !scene.is_asking();
+        if is_unchanged {
             return Rc::clone(scene);
         }
         let shown = |messages: &[MessageView]| {
@@ -80,6 +83,7 @@ impl Layers {
         server
     }
 
+    /// Whether a leader shows a tally: a count of votes, or of an entry's copies, toward a majority.
     fn shows_tally(self, leader: &ServerView, scene: &Scene) -> bool {
         let activity = &scene.activity;
         if self.has(Layers::COPIES) {

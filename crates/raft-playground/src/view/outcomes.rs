@@ -2,14 +2,13 @@
 //! role or writes differ.
 //!
 //! The result is a table with a column for each history. The first row is always about the guarantees; the other rows
-//! appear only where the histories differ. In every pair here, the history with the rule off comes first.
+//! appear only where the histories differ.
 
 use std::rc::Rc;
 
 use playground_text::{Lang, Text, examples as words, properties, story};
-use raft_core::{Index, NodeId, Payload};
-
 use raft_core::session::{ClientId, Serial};
+use raft_core::{Index, NodeId, Payload};
 use raft_sim::kv::Answer;
 use raft_sim::linearizability::Linearizability;
 use raft_sim::{
@@ -20,6 +19,19 @@ use raft_sim::{
 use crate::model::{label, property};
 use crate::view::branches::condition;
 
+/// How the same script ends with the rule off and with the rule on.
+pub(super) struct Endings {
+    pub(super) off: HistoryEnd,
+    pub(super) on: HistoryEnd,
+}
+
+pub(super) struct Outcomes {
+    /// The table. Each row has a name, the text with the rule off and the text with the rule on.
+    pub(super) cells: Vec<[Rc<str>; 3]>,
+    /// The clients that received different answers.
+    pub(super) clients: Vec<u64>,
+}
+
 struct ComparedRow {
     name: Rc<str>,
     /// The text with the rule off.
@@ -28,36 +40,44 @@ struct ComparedRow {
     on: Rc<str>,
 }
 
-/// Compares two histories. Returns the table's cells, row by row, and the clients that received different answers.
-pub(super) fn outcomes(ends: &[HistoryEnd; 2], lang: Lang) -> (Vec<[Rc<str>; 3]>, Vec<u64>) {
-    let row = |name: Text, text: &dyn Fn(&HistoryEnd) -> String| -> ComparedRow {
-        let [off, on] = ends.each_ref().map(|end| text(end).into());
-        ComparedRow {
-            name: name.text(lang).into(),
-            off,
-            on,
-        }
-    };
-    let guarantees = row(words::guarantees(), &|end| verdict(end.world()).text(lang));
+pub(super) fn outcomes(ends: &Endings, lang: Lang) -> Outcomes {
+    let mut rows = vec![ComparedRow {
+        name: words::guarantees().text(lang).into(),
+        off: verdict(ends.off.world()).text(lang).into(),
+        on: verdict(ends.on.world()).text(lang).into(),
+    }];
 
-    let mut clients: Vec<ClientId> = ends.iter().flat_map(|end| &end.calls).map(|call| call.client).collect();
-    clients.sort_unstable();
-    clients.dedup();
-    clients.retain(|&client| ends[0].answers(client, lang) != ends[1].answers(client, lang));
-    let answers = clients
-        .iter()
-        .map(|client| row(words::told(client.0), &|end| end.answers(*client, lang)));
+    let clients = clients_with_different_answers(ends, lang);
+    for &client in &clients {
+        rows.push(ComparedRow {
+            name: words::told(client.0).text(lang).into(),
+            off: ends.off.answers(client, lang).into(),
+            on: ends.on.answers(client, lang).into(),
+        });
+    }
 
-    let mut rows: Vec<ComparedRow> = std::iter::once(guarantees).chain(answers).collect();
+    // Compare the finer details only as long as the table has nothing but the guarantees.
     for detail in [Detail::Writes, Detail::Log, Detail::CommitIndex] {
-        // Compare the finer details only if nothing else differs.
-        if matches!(detail, Detail::Writes) || rows.len() == 1 {
-            let servers = ends[0].world().servers().iter().map(Server::id);
-            rows.extend(servers.filter_map(|id| difference(ends, id, detail, lang)));
+        let servers = ends.off.world().servers().iter().map(Server::id);
+        rows.extend(servers.filter_map(|id| server_row(ends, id, detail, lang)));
+        if rows.len() > 1 {
+            break;
         }
     }
-    let cells = merge(rows).into_iter().map(|row| [row.name, row.off, row.on]);
-    (cells.collect(), clients.iter().map(|client| client.0).collect())
+
+    Outcomes {
+        cells: merge(rows).into_iter().map(|row| [row.name, row.off, row.on]).collect(),
+        clients: clients.iter().map(|client| client.0).collect(),
+    }
+}
+
+fn clients_with_different_answers(ends: &Endings, lang: Lang) -> Vec<ClientId> {
+    let calls = ends.off.calls.iter().chain(&ends.on.calls);
+    let mut clients: Vec<ClientId> = calls.map(|call| call.client).collect();
+    clients.sort_unstable();
+    clients.dedup();
+    clients.retain(|&client| ends.off.answers(client, lang) != ends.on.answers(client, lang));
+    clients
 }
 
 /// Merges the rows of servers that end in the same state.
@@ -141,17 +161,20 @@ impl HistoryEnd {
 
     /// Whether the leader is missing an acknowledged write.
     fn has_lost(&self, call: &ComparedCall) -> bool {
-        let leader = self.world().leader().and_then(|leader| self.world().server(leader));
-        leader.is_some_and(|leader| {
-            let mut log = leader.log().iter_from(Index(1));
-            let is_this_write = |payload: &Payload<raft_sim::kv::Command>| match payload {
-                Payload::Command(write) => (write.client, write.serial) == (call.client, call.serial),
-                _ => false,
-            };
-            let mut applied = leader.state().into_iter().flat_map(|state| state.sessions().iter());
-            !log.any(|(_, entry)| is_this_write(&entry.payload))
-                && !applied.any(|(client, serial, _)| client == call.client && serial >= call.serial)
-        })
+        let Some(leader) = self.world().leader().and_then(|leader| self.world().server(leader)) else {
+            return false;
+        };
+        let is_in_log = leader.log().iter_from(Index(1)).any(|(_, entry)| match &entry.payload {
+            Payload::Command(write) => write.client == call.client && write.serial == call.serial,
+            _ => false,
+        });
+        if is_in_log {
+            return false;
+        }
+
+        // The entry may have been compacted. In that case, the client's session shows that it was applied.
+        let mut sessions = leader.state().into_iter().flat_map(|state| state.sessions().iter());
+        !sessions.any(|(client, serial, _)| client == call.client && serial >= call.serial)
     }
 }
 
@@ -217,35 +240,37 @@ enum Detail {
 }
 
 /// The row for a server whose final state differs, with texts such as `leader, term 2: x=1`.
-fn difference(ends: &[HistoryEnd; 2], id: NodeId, detail: Detail, lang: Lang) -> Option<ComparedRow> {
-    let [off, on] = ends.each_ref().map(|end| end.world().server(id));
-    let servers = [off?, on?];
-    let details = servers.map(|server| detail.of(server, lang));
-    let differs = details[0] != details[1];
-    // Compare only the leaders' terms, because the other servers' terms follow from them.
-    let roles = servers.map(ServerSummary::of).map(|summary| {
-        let is_leader = summary.condition == ServerStatus::Leader;
-        (summary.condition, is_leader.then_some(summary.term))
-    });
-    if !differs && roles[0] == roles[1] {
+fn server_row(ends: &Endings, id: NodeId, detail: Detail, lang: Lang) -> Option<ComparedRow> {
+    let off = ends.off.world().server(id)?;
+    let on = ends.on.world().server(id)?;
+    let detail_off = detail.of(off, lang);
+    let detail_on = detail.of(on, lang);
+    let details_differ = detail_off != detail_on;
+    if !details_differ && has_same_role(off, on) {
         return None;
     }
 
-    let [off, on] = [0, 1].map(|end| {
-        let summary = ServerSummary::of(servers[end]);
-        let state = words::in_term(condition(summary.condition), summary.term.0);
-        let state = if differs {
-            words::with_detail(state, &details[end])
-        } else {
-            state
-        };
-        state.text(lang).into()
-    });
     Some(ComparedRow {
         name: story::server(id.0).text(lang).into(),
-        off,
-        on,
+        off: server_cell(off, details_differ.then_some(&*detail_off), lang),
+        on: server_cell(on, details_differ.then_some(&*detail_on), lang),
     })
+}
+
+/// Terms are compared only for leaders, because the other servers' terms follow from the leader's.
+fn has_same_role(off: &Server, on: &Server) -> bool {
+    let off = ServerSummary::of(off);
+    let on = ServerSummary::of(on);
+    off.condition == on.condition && (off.condition != ServerStatus::Leader || off.term == on.term)
+}
+
+fn server_cell(server: &Server, detail: Option<&str>, lang: Lang) -> Rc<str> {
+    let summary = ServerSummary::of(server);
+    let mut state = words::in_term(condition(summary.condition), summary.term.0);
+    if let Some(detail) = detail {
+        state = words::with_detail(state, detail);
+    }
+    state.text(lang).into()
 }
 
 impl Detail {

@@ -6,8 +6,8 @@
 //! checks that its question is worth asking, and searches ahead for the step that decides it. The cursor never moves.
 
 use playground_text::{Text, practice as words, story};
-use raft_core::{Node, NodeId, Payload, Reason, Role, Term};
-use raft_sim::{ClientId, Command, Event, EventKind, Moment, Operation, Packet, Server, Timeline, World};
+use raft_core::{Index, Node, NodeId, Payload, Reason, Role, Term};
+use raft_sim::{ClientId, Command, Event, EventKind, Moment, Operation, Packet, Server, Timeline, World, kv};
 
 use crate::model::label;
 
@@ -43,12 +43,9 @@ pub(crate) struct Question {
 /// The question to ask right after the reader's commands, which must be the last ones before the cursor.
 pub(crate) fn after(timeline: &Timeline, commands: &[Command], had_leader: Option<NodeId>) -> Option<Question> {
     let ahead = Lookahead { timeline };
-    // Nothing in the picture shows which future messages the network will lose.
-    let network = timeline.world().network();
-    let ids = || timeline.world().servers().iter().map(Server::id);
-    let is_lossy = network.all().loss_ppm > 0 || ids().any(|from| ids().any(|to| network.link(from, to).loss_ppm > 0));
     match commands.last()? {
-        Command::TimeOut { .. } | Command::Ask { .. } if is_lossy => None,
+        // Nothing in the picture shows which future messages the network will lose.
+        Command::TimeOut { .. } | Command::Ask { .. } if loses_messages(timeline.world()) => None,
         Command::TimeOut { .. } => ahead.ask_who_leads(),
         Command::Ask {
             client,
@@ -56,13 +53,7 @@ pub(crate) fn after(timeline: &Timeline, commands: &[Command], had_leader: Optio
             ..
         } => ahead.ask_whether_answered(*client, &label::write(write)),
         _ => {
-            let heals = |command: &Command| {
-                matches!(
-                    command,
-                    Command::Heal { .. } | Command::HealAll | Command::Restart { .. }
-                )
-            };
-            if commands.iter().any(heals)
+            if commands.iter().any(is_repair)
                 && let Some(question) = ahead.ask_which_entry_stays()
             {
                 return Some(question);
@@ -70,6 +61,19 @@ pub(crate) fn after(timeline: &Timeline, commands: &[Command], had_leader: Optio
             ahead.ask_who_asks_first(had_leader?, commands)
         }
     }
+}
+
+fn loses_messages(world: &World) -> bool {
+    let network = world.network();
+    let ids = || world.servers().iter().map(Server::id);
+    network.all().loss_ppm > 0 || ids().any(|from| ids().any(|to| network.link(from, to).loss_ppm > 0))
+}
+
+fn is_repair(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Heal { .. } | Command::HealAll | Command::Restart { .. }
+    )
 }
 
 #[derive(Clone, Copy)]
@@ -89,29 +93,18 @@ impl Lookahead<'_> {
     /// Asks which server will request votes first, after the leader has crashed, been paused or lost a link.
     fn ask_who_asks_first(self, leader: NodeId, commands: &[Command]) -> Option<Question> {
         let world = self.timeline.world();
-        let silences = |command: &Command| match *command {
-            Command::Crash { server } | Command::Pause { server } => server == leader,
-            Command::Cut { from, .. } => from == leader,
-            Command::Partition { .. } => true,
-            _ => false,
-        };
-        let is_silent = !world.server(leader)?.is_active();
-        let misses = |node: &&Node<_>| node.id() != leader && (is_silent || world.network().is_cut(leader, node.id()));
-        let servers: Vec<NodeId> = active_nodes(world).filter(misses).map(Node::id).collect();
-        if servers.len() < 2 || !commands.iter().any(silences) {
+        let servers = out_of_reach(world, leader)?;
+        let was_silenced = commands.iter().any(|command| can_silence(command, leader));
+        if servers.len() < 2 || !was_silenced || campaigning_server(world).is_some() {
             return None;
         }
 
-        let asks = |node: &&Node<_>| matches!(node.role(), Role::Candidate(_) | Role::PreCandidate(_));
-        let asking = |world: &World| active_nodes(world).find(asks).map(Node::id);
-        if asking(world).is_some() {
-            return None;
-        }
-        let (first, at) = self.search(|world, _| asking(world)).ok()?;
+        let (first, at) = self.search(|world, _| campaigning_server(world)).ok()?;
         let right = servers.iter().position(|&server| server == first)?;
         let choices: Vec<_> = servers.iter().map(|server| story::server(server.0)).collect();
 
-        // Each heartbeat that is still in flight will reset a timer to a new random timeout.
+        // Each heartbeat that is still in flight will reset a timer to a new random timeout, so the question waits
+        // until none is left.
         let is_quiet = |world: &World| !self.has_earlier_message_in_flight(world, leader, &servers);
         let lead_us = |world: &World| timer_lead_us(world, first, &servers).unwrap_or(u64::MAX);
         let (lead_us, asked_at) = if is_quiet(world) {
@@ -177,7 +170,10 @@ impl Lookahead<'_> {
             return None;
         }
         let mut clients = world.clients().iter();
-        clients.find(|other| other.id() == client && other.call().is_some() && other.queued() == 0)?;
+        let caller = clients.find(|other| other.id() == client)?;
+        if caller.call().is_none() || caller.queued() > 0 {
+            return None;
+        }
 
         let answered = |_: &World, events: &[Event]| {
             events.iter().find_map(|event| match event.kind {
@@ -197,29 +193,22 @@ impl Lookahead<'_> {
     /// Asks whether an entry will survive a repair, if one server has a write that it does not know to be committed and
     /// another server lacks it.
     fn ask_which_entry_stays(self) -> Option<Question> {
-        let world = self.timeline.world();
-        let undecided = active_nodes(world).flat_map(|node| {
-            node.log()
-                .iter_from(node.commit_index().next())
-                .filter_map(|(index, entry)| {
-                    let Payload::Command(command) = &entry.payload else {
-                        return None;
-                    };
-                    Some((node.id(), index, entry.term, &command.write))
-                })
-        });
-        let differs = |index, term| active_nodes(world).any(|node| node.log().term_at(index) != Some(term));
-        let is_known = |index, term| {
-            active_nodes(world).any(|node| node.commit_index() >= index && node.log().term_at(index) == Some(term))
-        };
-        let mut undecided = undecided.filter(|&(_, index, term, _)| differs(index, term) && !is_known(index, term));
-        let (server, index, term, write) = undecided.next()?;
+        let DisputedWrite {
+            server,
+            index,
+            term,
+            write,
+        } = first_disputed_write(self.timeline.world())?;
 
         let fate = |world: &World, _: &[Event]| {
             let node = world.server(server)?.node()?;
             let stays = node.log().term_at(index) == Some(term);
             // A snapshot does not show whether the entry stayed.
-            (index >= node.log().first_index() && (!stays || node.commit_index() >= index)).then_some(stays)
+            if index < node.log().first_index() {
+                return None;
+            }
+            let is_decided = !stays || node.commit_index() >= index;
+            is_decided.then_some(stays)
         };
         let (stays, at) = self.search(fate).ok()?;
         let answer = if stays {
@@ -236,16 +225,13 @@ impl Lookahead<'_> {
         let now = self.timeline.moment();
         let mut found = None;
         let mut last = now;
-        let stopped = self
-            .timeline
-            .find_ahead(now.at.after_us(self.horizon_us()), |world, events| {
-                last = world.moment();
-                found = check(
-                    world,
-                    &events[events.partition_point(|event| event.step < world.steps())..],
-                );
-                found.is_some() || last.step > now.step + STEPS_AHEAD_MAX
-            });
+        let horizon = now.at.after_us(self.horizon_us());
+        let stopped = self.timeline.find_ahead(horizon, |world, events| {
+            last = world.moment();
+            let step_start = events.partition_point(|event| event.step < world.steps());
+            found = check(world, &events[step_start..]);
+            found.is_some() || last.step > now.step + STEPS_AHEAD_MAX
+        });
         match found {
             Some(found) => Ok((found, last)),
             None if stopped.is_none() && last > now => Err(NotFound::ByHorizon(last)),
@@ -270,6 +256,65 @@ impl Lookahead<'_> {
     }
 }
 
+/// A write in one server's log that another active server lacks, and that no active server knows to be committed.
+struct DisputedWrite<'a> {
+    server: NodeId,
+    index: Index,
+    term: Term,
+    write: &'a kv::Write,
+}
+
+fn first_disputed_write(world: &World) -> Option<DisputedWrite<'_>> {
+    for node in active_nodes(world) {
+        for (index, entry) in node.log().iter_from(node.commit_index().next()) {
+            if let Payload::Command(command) = &entry.payload
+                && is_disputed(world, index, entry.term)
+            {
+                return Some(DisputedWrite {
+                    server: node.id(),
+                    index,
+                    term: entry.term,
+                    write: &command.write,
+                });
+            }
+        }
+    }
+    None
+}
+
+fn is_disputed(world: &World, index: Index, term: Term) -> bool {
+    let has_entry = |node: &Node<_>| node.log().term_at(index) == Some(term);
+    let has_committed = |node: &Node<_>| node.commit_index() >= index && has_entry(node);
+    !active_nodes(world).all(has_entry) && !active_nodes(world).any(has_committed)
+}
+
+/// Whether a command can keep the leader's heartbeats from a follower.
+fn can_silence(command: &Command, leader: NodeId) -> bool {
+    match *command {
+        Command::Crash { server } | Command::Pause { server } => server == leader,
+        Command::Cut { from, .. } => from == leader,
+        Command::Partition { .. } => true,
+        _ => false,
+    }
+}
+
+/// The active servers that will get no further heartbeats from the leader.
+fn out_of_reach(world: &World, leader: NodeId) -> Option<Vec<NodeId>> {
+    let is_stopped = !world.server(leader)?.is_active();
+    let others = active_nodes(world).map(Node::id).filter(|&id| id != leader);
+    Some(
+        others
+            .filter(|&id| is_stopped || world.network().is_cut(leader, id))
+            .collect(),
+    )
+}
+
+fn campaigning_server(world: &World) -> Option<NodeId> {
+    active_nodes(world)
+        .find(|node| matches!(node.role(), Role::Candidate(_) | Role::PreCandidate(_)))
+        .map(Node::id)
+}
+
 /// How much earlier `first`'s timer expires than any other of these servers' timers.
 fn timer_lead_us(world: &World, first: NodeId, servers: &[NodeId]) -> Option<u64> {
     let deadline_us = |id| {
@@ -282,7 +327,7 @@ fn timer_lead_us(world: &World, first: NodeId, servers: &[NodeId]) -> Option<u64
 }
 
 /// The servers that are up and not paused.
-fn active_nodes(world: &World) -> impl Iterator<Item = &Node<raft_sim::kv::Command>> {
+fn active_nodes(world: &World) -> impl Iterator<Item = &Node<kv::Command>> {
     let active = world.servers().iter().filter(|server| server.is_active());
     active.filter_map(Server::node)
 }

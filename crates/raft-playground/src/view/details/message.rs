@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::details as words;
+use playground_text::{Text, details as words};
 use raft_core::{Body, Position};
 use raft_sim::{InFlight, Packet, Timeline, kv};
 
@@ -20,40 +20,15 @@ impl MessageDetails {
         id: u64,
         dragged: Option<(u64, u64)>,
     ) -> Option<MessageDetails> {
-        let (messages, requests) = in_flight(timeline, dragged, None);
-        let ids: Vec<u64> = messages.iter().chain(&requests).map(|message| message.id).collect();
-        let nth = ids.iter().filter(|&&other| other <= id).count() as u64;
+        let (mut all_messages, requests) = in_flight(timeline, dragged, None);
+        all_messages.extend(requests);
         let packet = timeline.world().in_flight().find(|in_flight| in_flight.id.0 == id)?;
-        let mut duplicates: Vec<MessageView> = messages.into_iter().chain(requests).collect();
-        let message = duplicates.iter().find(|message| message.id == id)?.clone();
-
-        let is_copy = |other: &&InFlight| other.origin == packet.origin && other.id != packet.id;
-        let copies = timeline.world().in_flight().filter(is_copy);
-        let copies: Vec<u64> = copies.map(|copy| copy.id.0).collect();
-        duplicates.retain(|message| copies.contains(&message.id));
-        duplicates.sort_unstable_by_key(|message| message.id);
+        let message = all_messages.iter().find(|message| message.id == id)?.clone();
+        let nth = all_messages.iter().filter(|other| other.id <= id).count() as u64;
+        let total = all_messages.len() as u64;
 
         let mut fields = MessageFields::default();
-        let title = match &packet.packet {
-            Packet::Raft(message) => {
-                fields.number("term", message.term.0);
-                let call = fields.body(message.from.0, &message.body);
-                if message.body.is_request() {
-                    words::request(call)
-                } else {
-                    words::reply(call)
-                }
-            }
-            Packet::Request(request) => {
-                fields.number("serial", request.serial.0);
-                words::client_request()
-            }
-            Packet::Reply(reply) => {
-                fields.number("serial", reply.serial.0);
-                fields.number("applied", reply.applied.0);
-                words::client_answer()
-            }
-        };
+        let title = fields.packet(&packet.packet);
 
         let sent = packet.sent_by().0;
         let from = between_servers(packet).map(|(_, message)| message.from.0);
@@ -63,12 +38,23 @@ impl MessageDetails {
             why: from.and_then(|server| reason::why(timeline, narrator, sent, server)),
             title,
             fields: fields.0.into(),
-            copies: duplicates.into(),
-            nth: (nth, ids.len() as u64),
+            copies: duplicates_of(timeline, packet, all_messages).into(),
+            nth: (nth, total),
         })
     }
 }
 
+/// Those of `messages` that are other copies of the packet, sorted by id.
+fn duplicates_of(timeline: &Timeline, packet: &InFlight, mut messages: Vec<MessageView>) -> Vec<MessageView> {
+    let is_copy = |other: &&InFlight| other.origin == packet.origin && other.id != packet.id;
+    let copies = timeline.world().in_flight().filter(is_copy);
+    let copy_ids: Vec<u64> = copies.map(|copy| copy.id.0).collect();
+    messages.retain(|message| copy_ids.contains(&message.id));
+    messages.sort_unstable_by_key(|message| message.id);
+    messages
+}
+
+/// Collects a message's fields in the order in which they are shown.
 #[derive(Default)]
 struct MessageFields(Vec<MessageField>);
 
@@ -86,9 +72,33 @@ impl MessageFields {
         self.add(name, if value { "true" } else { "false" });
     }
 
-    fn last(&mut self, [index, term]: [&'static str; 2], last: Position) {
-        self.number(index, last.index.0);
-        self.number(term, last.term.0);
+    fn position(&mut self, [index_name, term_name]: [&'static str; 2], position: Position) {
+        self.number(index_name, position.index.0);
+        self.number(term_name, position.term.0);
+    }
+
+    /// Adds a packet's fields and returns its title.
+    fn packet(&mut self, packet: &Packet) -> Text {
+        match packet {
+            Packet::Raft(message) => {
+                self.number("term", message.term.0);
+                let rpc = self.body(message.from.0, &message.body);
+                if message.body.is_request() {
+                    words::request(rpc)
+                } else {
+                    words::reply(rpc)
+                }
+            }
+            Packet::Request(request) => {
+                self.number("serial", request.serial.0);
+                words::client_request()
+            }
+            Packet::Reply(reply) => {
+                self.number("serial", reply.serial.0);
+                self.number("applied", reply.applied.0);
+                words::client_answer()
+            }
+        }
     }
 
     /// Adds a message's fields and returns the name of its RPC (the paper's figures 2 and 13; dissertation, §3.10 and
@@ -99,7 +109,7 @@ impl MessageFields {
             Body::RequestPreVote { next_term, last } => {
                 self.number("nextTerm", next_term.0);
                 self.number("candidateId", from);
-                self.last(LAST_LOG, *last);
+                self.position(LAST_LOG, *last);
                 "PreVote"
             }
             Body::RequestPreVoteReply { next_term, granted } => {
@@ -109,7 +119,7 @@ impl MessageFields {
             }
             Body::RequestVote { last, transfer } => {
                 self.number("candidateId", from);
-                self.last(LAST_LOG, *last);
+                self.position(LAST_LOG, *last);
                 if *transfer {
                     self.flag("leadershipTransfer", true);
                 }
@@ -121,7 +131,7 @@ impl MessageFields {
             }
             Body::AppendEntries(request) => {
                 self.number("leaderId", from);
-                self.last(["prevLogIndex", "prevLogTerm"], request.previous);
+                self.position(["prevLogIndex", "prevLogTerm"], request.previous);
                 let named = request.entries.iter().take(ENTRIES_NAMED_MAX);
                 let mut entries: Vec<String> = named
                     .map(|entry| format!("{} ({})", label::entry(entry), entry.term.0))
@@ -145,7 +155,7 @@ impl MessageFields {
             } => {
                 self.flag("success", false);
                 self.number("prevLogIndex", previous_index.0);
-                self.last(["hintIndex", "hintTerm"], *hint);
+                self.position(["hintIndex", "hintTerm"], *hint);
                 self.number("round", round.0);
                 "AppendEntries"
             }
@@ -153,7 +163,7 @@ impl MessageFields {
                 if !piece.reports_removal() {
                     self.number("leaderId", from);
                 }
-                self.last(["lastIncludedIndex", "lastIncludedTerm"], piece.last);
+                self.position(["lastIncludedIndex", "lastIncludedTerm"], piece.last);
                 self.number("offset", piece.offset);
                 self.number("data[]", piece.data.len() as u64);
                 self.flag("done", piece.done);
