@@ -96,6 +96,15 @@ const LATIN_IN_CHINESE: &[&str] = &[
     "Ongaro",
 ];
 
+/// The texts whose Chinese version can contain any English word.
+const UNTRANSLATED_TEXTS: &[&str] = &[
+    "other_language",
+    "switch_language",
+    "tutorial_address",
+    "comparison",
+    "comparison_address",
+];
+
 /// The topics that quote scenarios, whose keywords are English in every language.
 const QUOTING_TOPICS: &[&str] = &[
     "mistakes",
@@ -116,9 +125,8 @@ fn texts(lang: Lang) -> Vec<(&'static str, String)> {
 fn words(template: &str) -> String {
     let mut words = String::new();
     let mut rest = template;
-    while let Some((before, (arg, after))) = rest
-        .split_once('{')
-        .and_then(|(before, after)| Some((before, after.split_once('}')?)))
+    while let Some((before, after_brace)) = rest.split_once('{')
+        && let Some((arg, after)) = after_brace.split_once('}')
     {
         words = words + before + " ";
         if let Some((_, choice)) = arg.split_once('|') {
@@ -154,20 +162,12 @@ fn no_english_is_left_in_chinese() {
     let allowed: BTreeSet<&str> = LATIN_IN_CHINESE.iter().copied().collect();
     for (topic, name, text) in all(Lang::Zh) {
         let is_script_line = topic == "cheat_sheet" && name.ends_with("_line");
-        if is_script_line
-            || [
-                "other_language",
-                "switch_language",
-                "tutorial_address",
-                "comparison",
-                "comparison_address",
-            ]
-            .contains(&name)
-        {
+        if is_script_line || UNTRANSLATED_TEXTS.contains(&name) {
             continue;
         }
         let mut words = words(&text);
         if QUOTING_TOPICS.contains(&topic) {
+            // Every second piece is inside quotation marks, and is dropped.
             words = words.split(['“', '”']).step_by(2).collect::<Vec<_>>().join(" ");
         }
         for word in words.split(|letter: char| !letter.is_ascii_alphabetic()) {
@@ -203,10 +203,10 @@ fn build_with(texts: &str) -> Result<[String; 2], String> {
         .env("CARGO_PROFILE_DEV_OPT_LEVEL", "0")
         .output()
         .unwrap();
-    match output.status.success() {
-        true => Ok(["texts.zh.txt", "texts.de.txt"].map(|name| fs::read_to_string(folder.join(name)).unwrap())),
-        false => Err(String::from_utf8_lossy(&output.stderr).into()),
+    if !output.status.success() {
+        return Err(String::from_utf8_lossy(&output.stderr).into());
     }
+    Ok(["texts.zh.txt", "texts.de.txt"].map(|name| fs::read_to_string(folder.join(name)).unwrap()))
 }
 
 #[test]
@@ -218,6 +218,7 @@ fn added_languages_fall_back_to_english() {
         chinese.contains("\nDeutsch\n") && german.contains("\nEnglish\n"),
         "the language button cycles through all languages"
     );
+
     for (texts, expected) in [
         (
             "\nstory.elected = {server:name}",

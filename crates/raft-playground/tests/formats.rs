@@ -75,6 +75,7 @@ fn url_options_round_trip() {
     };
     let (config, problems) = read_options(options.iter().copied());
     assert_eq!(problems, []);
+
     let mut session = Session::with_config(config, seed.parse().expect("a number"));
     let us = address["atUs"].as_u64().expect("a time");
     session.update(Action::SeekTo { us });
@@ -126,6 +127,7 @@ fn a_lesson_is_read_from_its_link_and_written_again() {
     let lesson = Lesson::in_link(link).expect("a lesson").expect("the link is intact");
     assert_eq!(*lesson.title, *text(&expected["title"]));
     assert_eq!(lesson.moments.len(), rows(&expected["moments"]).len());
+
     for (moment, expected) in lesson.moments.iter().zip(rows(&expected["moments"])) {
         let found = [&*moment.target.to_string(), &*moment.title, &*moment.note].map(str::to_owned);
         assert_eq!(found, ["target", "title", "note"].map(|field| text(&expected[field])));

@@ -1,4 +1,6 @@
 //! The log table: what differs, what has been compacted, and the details of entries.
+//!
+//! In these tests, entry 1 is the first leader's no-op, and `WriteNext` writes x=1, then y=2, and so on.
 
 use playground_text::{logs, reasons};
 use raft_core::NodeId;
@@ -6,20 +8,16 @@ use raft_playground::model::details::Details;
 use raft_playground::model::{LogRow, Scene, Selection};
 use raft_playground::session::{Action, Command, Config, Session};
 
+use crate::controls::Controls;
+
 const SECOND_US: u64 = 1_000_000;
 
 /// A session one second in, and its leader.
 fn with_leader() -> (Session, u64) {
     let mut session = Session::new(7);
-    session.update(Action::SeekTo { us: SECOND_US });
+    session.seek_to_us(SECOND_US);
     let leader = session.scene().leader.expect("somebody leads after a second");
     (session, leader)
-}
-
-fn wait(session: &mut Session, us: u64) {
-    session.update(Action::SeekTo {
-        us: session.now_us() + us,
-    });
 }
 
 fn row(scene: &Scene, server: u64) -> &LogRow {
@@ -28,28 +26,28 @@ fn row(scene: &Scene, server: u64) -> &LogRow {
 
 #[test]
 fn minority_entries_differ_until_overwritten() {
-    let (mut session, old) = with_leader();
+    let (mut session, old_leader) = with_leader();
     session.update(Action::WriteNext);
-    wait(&mut session, SECOND_US);
+    session.advance_us(SECOND_US);
     assert!(session.scene().logs.iter().all(|row| row.differing.is_empty()));
 
     // The old leader's last write reaches nobody; the others continue without it.
     session.update(Action::WriteNext);
-    wait(&mut session, 20_000);
-    let others: Vec<NodeId> = (1..=5).filter(|&id| id != old).map(NodeId).collect();
-    session.update(Action::Do(Command::Partition {
-        groups: vec![vec![NodeId(old)], others],
-    }));
-    wait(&mut session, SECOND_US);
+    session.advance_us(20_000);
+    let others: Vec<NodeId> = (1..=5).filter(|&id| id != old_leader).map(NodeId).collect();
+    session.issue(Command::Partition {
+        groups: vec![vec![NodeId(old_leader)], others],
+    });
+    session.advance_us(SECOND_US);
     session.update(Action::Write {
         key: "y".into(),
         value: "9".into(),
     });
-    wait(&mut session, SECOND_US);
+    session.advance_us(SECOND_US);
     let scene = session.scene();
     let leader = scene.leader.unwrap();
-    assert_ne!(leader, old);
-    let stale = row(&scene, old);
+    assert_ne!(leader, old_leader);
+    let stale = row(&scene, old_leader);
     assert!(!stale.differing.is_empty(), "{stale:?}");
     assert!(
         stale
@@ -65,19 +63,19 @@ fn minority_entries_differ_until_overwritten() {
         key: "x".into(),
         value: "new".into(),
     });
-    wait(&mut session, SECOND_US);
-    assert!(row(&session.scene(), old).differing_keys.contains(&"x".into()));
+    session.advance_us(SECOND_US);
+    assert!(row(&session.scene(), old_leader).differing_keys.contains(&"x".into()));
 
     // Seeking back and forth makes no difference.
     let before = session.scene().logs.clone();
     let now = session.now_us();
-    session.update(Action::SeekTo { us: SECOND_US });
+    session.seek_to_us(SECOND_US);
     session.scene();
-    session.update(Action::SeekTo { us: now });
+    session.seek_to_us(now);
     assert_eq!(session.scene().logs, before);
 
-    session.update(Action::Do(Command::HealAll));
-    wait(&mut session, 2 * SECOND_US);
+    session.issue(Command::HealAll);
+    session.advance_us(2 * SECOND_US);
     assert!(session.scene().logs.iter().all(|row| agree(&row)));
 }
 
@@ -86,12 +84,14 @@ fn a_compacted_log_says_what_its_snapshot_holds() {
     let (mut session, leader) = with_leader();
     for _ in 0..20 {
         session.update(Action::WriteNext);
-        wait(&mut session, SECOND_US / 5);
+        session.advance_us(SECOND_US / 5);
     }
     assert_eq!(row(&session.scene(), leader).snapshot_term, None);
-    session.update(Action::Do(Command::TakeSnapshot { server: NodeId(leader) }));
-    wait(&mut session, 100_000);
+
+    session.issue(Command::TakeSnapshot { server: NodeId(leader) });
+    session.advance_us(100_000);
     let scene = session.scene();
+
     // Some entries before the snapshot's end are kept for followers that lag a little.
     let compacted = row(&scene, leader);
     assert_eq!((compacted.first_index, compacted.last_index()), (6, 21));
@@ -126,7 +126,7 @@ fn a_compacted_log_says_what_its_snapshot_holds() {
 fn entry_details_list_the_replicas() {
     let (mut session, leader) = with_leader();
     session.update(Action::WriteNext);
-    wait(&mut session, SECOND_US);
+    session.advance_us(SECOND_US);
     session.update(Action::Select(Selection::Entry {
         server: leader,
         index: 2,
@@ -146,15 +146,15 @@ fn entry_details_list_the_replicas() {
 
 #[test]
 fn an_overwritten_entry_names_the_leader_that_replaced_it() {
-    let (mut session, old) = with_leader();
-    session.update(Action::Isolate { server: old });
+    let (mut session, old_leader) = with_leader();
+    session.update(Action::Isolate { server: old_leader });
     for _ in 0..2 {
-        session.update(Action::WriteNextTo { server: old });
-        wait(&mut session, 50_000);
+        session.update(Action::WriteNextTo { server: old_leader });
+        session.advance_us(50_000);
     }
-    wait(&mut session, 100_000);
+    session.advance_us(100_000);
     let entry = |index| Selection::Entry {
-        server: old,
+        server: old_leader,
         index,
         term: 1,
     };
@@ -169,17 +169,24 @@ fn an_overwritten_entry_names_the_leader_that_replaced_it() {
     };
     session.update(Action::Select(entry(3)));
     assert_eq!(verdict(&mut session), (true, logs::superseded(2, 2)));
-    wait(&mut session, SECOND_US);
-    session.update(Action::Isolate { server: old });
-    wait(&mut session, SECOND_US);
+
+    session.advance_us(SECOND_US);
+
+    // Isolating an isolated server reconnects it.
+    session.update(Action::Isolate { server: old_leader });
+    session.advance_us(SECOND_US);
     let scene = session.scene();
     let leader = scene.leader.unwrap();
     let term = scene.servers[scene.leader.unwrap() as usize - 1].term;
     assert_eq!(scene.selection, entry(3));
-    let overwritten = [logs::overwritten(leader, term, old), logs::removed(leader, term, old)];
+    let overwritten = [
+        logs::overwritten(leader, term, old_leader),
+        logs::removed(leader, term, old_leader),
+    ];
     let (is_there, verdict_now) = verdict(&mut session);
     assert!(!is_there && overwritten.contains(&verdict_now), "{verdict_now:?}");
-    wait(&mut session, 60 * SECOND_US);
+
+    session.advance_us(60 * SECOND_US);
     assert!(!verdict(&mut session).0, "still gone a minute later");
 }
 
@@ -191,14 +198,15 @@ fn copies_of_a_write_say_that_only_the_first_takes_effect() {
         ..Config::default()
     };
     let mut session = Session::with_config(config, 7);
-    wait(&mut session, SECOND_US);
+    session.advance_us(SECOND_US);
     let leader = session.scene().leader.unwrap();
     session.update(Action::WriteNext);
-    wait(&mut session, 200_000);
+    session.advance_us(200_000);
     let why = Some(reasons::client_repeated(2));
     assert!(session.scene().story.iter().any(|line| line.why == why));
+
     session.update(Action::WriteNext);
-    wait(&mut session, SECOND_US);
+    session.advance_us(SECOND_US);
     let scene = session.scene();
     let entries = &row(&scene, leader).entries;
     let copies: Vec<(u64, bool)> = (1..)
@@ -213,6 +221,7 @@ fn copies_of_a_write_say_that_only_the_first_takes_effect() {
     );
     let second = entries.iter().position(|entry| &*entry.label == "y=2").unwrap();
     assert!(!copies[second].1);
+
     session.update(Action::Select(Selection::Entry {
         server: leader,
         index: 3,

@@ -4,6 +4,7 @@ mod authoring;
 mod changes;
 mod claims;
 mod clips;
+mod controls;
 mod figure;
 mod formats;
 #[path = "../../raft-core/tests/limit/mod.rs"]

@@ -1,4 +1,7 @@
-//! Branches and the lanes, from the outside: actions in, scenes out.
+//! Branches and lanes, from the outside: actions in, scenes out.
+//!
+//! Acting in the past keeps the old future as a branch. A branch keeps its number for good, while actions refer to it
+//! by its current index among the other branches. A lane shows one server's roles along the timeline.
 
 use std::rc::Rc;
 
@@ -8,17 +11,19 @@ use raft_playground::model::branches::Branches;
 use raft_playground::model::{Mark, MarkKind, Selection, TimePanel};
 use raft_playground::session::{Action, Command, NodeId, Session};
 
+use crate::controls::Controls;
+
 /// A cluster with two branches: the leader crashes in one, and receives a write in the other.
 fn forked() -> Session {
     let mut session = Session::new(7);
-    session.update(Action::SeekTo { us: 1_000_000 });
+    session.seek_to_us(1_000_000);
     let leader = session.scene().leader.expect("somebody leads after a second");
     session.update(Action::Crash { server: leader });
-    session.update(Action::SeekTo { us: 2_000_000 });
-    session.update(Action::SeekTo { us: 1_000_000 });
+    session.seek_to_us(2_000_000);
+    session.seek_to_us(1_000_000);
     session.update(Action::StepBack);
     session.update(Action::WriteNext);
-    session.update(Action::SeekTo { us: 1_500_000 });
+    session.seek_to_us(1_500_000);
     session
 }
 
@@ -30,6 +35,7 @@ fn branches(session: &mut Session) -> Rc<Branches> {
 fn a_branch_shows_its_divergence_and_end() {
     let mut session = forked();
     assert_eq!(session.scene().branch_list, None, "the list starts closed");
+
     session.update(Action::TogglePanel(TimePanel::Branches));
     let list = branches(&mut session);
     let [branch] = &*list.others else {
@@ -48,6 +54,7 @@ fn a_branch_shows_its_divergence_and_end() {
     let instead = branch.instead.as_ref().expect("there was a write").1.text(Lang::Zh);
     assert!(instead.contains("x=1"), "{instead}");
     assert!(branch.leader.is_some(), "another leader was elected");
+
     session.update(Action::TogglePanel(TimePanel::Branches));
     assert_eq!(session.scene().branch_list, None);
 }
@@ -59,11 +66,13 @@ fn switching_branches_keeps_the_old_one() {
     let hash = session.trace_hash();
     session.update(Action::SwitchBranch(5));
     assert_eq!(session.trace_hash(), hash, "there is no such branch");
+
     session.update(Action::SwitchBranch(0));
     assert_eq!(session.now_us(), 2_000_000);
     let list = branches(&mut session);
     assert_eq!(list.others.len(), 1);
     assert_eq!(list.others[0].end_us, 1_500_000);
+
     session.update(Action::SwitchBranch(0));
     assert_eq!(session.trace_hash(), hash);
 }
@@ -73,23 +82,23 @@ fn switching_branches_keeps_the_old_one() {
 fn a_branch_looks_the_same_as_its_link() {
     for seed in 1..=50 {
         let mut session = Session::new(seed);
-        session.update(Action::SeekTo { us: 1_000_000 });
+        session.seek_to_us(1_000_000);
         let server = NodeId(3);
-        session.update(Action::Do(Command::TimeOut { server }));
-        session.update(Action::SeekTo { us: 1_008_000 });
+        session.issue(Command::TimeOut { server });
+        session.seek_to_us(1_008_000);
         let event = session.world().events();
-        session.update(Action::SeekTo { us: 999_999 });
+        session.seek_to_us(999_999);
         session.update(Action::WriteNext);
-        session.update(Action::SeekTo { us: 1_008_000 });
+        session.seek_to_us(1_008_000);
         for _ in 0..2 {
             session.update(Action::Select(Selection::Event(event)));
             let shown = session.scene();
             let (mut other, _) = Session::with_code(&session.code()).expect("a valid code");
             other.update(Action::Select(Selection::Event(event)));
-            let truth = other.scene();
-            assert_eq!(shown.messages, truth.messages);
-            assert_eq!(shown.requests, truth.requests);
-            assert_eq!(shown.details, truth.details);
+            let from_link = other.scene();
+            assert_eq!(shown.messages, from_link.messages);
+            assert_eq!(shown.requests, from_link.requests);
+            assert_eq!(shown.details, from_link.details);
             session.update(Action::SwitchBranch(0));
         }
     }
@@ -99,7 +108,8 @@ fn a_branch_looks_the_same_as_its_link() {
 fn a_branch_keeps_its_number_whichever_is_shown() {
     let mut session = forked();
     session.update(Action::TogglePanel(TimePanel::Branches));
-    // The current branch, and the others with their points of divergence.
+
+    // The number of the current branch, and those of the others.
     let list = |session: &mut Session| {
         let branches = branches(session);
         (
@@ -108,9 +118,11 @@ fn a_branch_keeps_its_number_whichever_is_shown() {
         )
     };
     assert_eq!(list(&mut session), (2, vec![1]));
+
     session.update(Action::SwitchBranch(0));
     assert_eq!(list(&mut session), (1, vec![2]));
-    session.update(Action::SeekTo { us: 1_200_000 });
+
+    session.seek_to_us(1_200_000);
     session.update(Action::WriteNext);
     assert_eq!(list(&mut session), (3, vec![1, 2]));
     let index = branches(&mut session)
@@ -121,6 +133,7 @@ fn a_branch_keeps_its_number_whichever_is_shown() {
         .index;
     session.update(Action::Compare(Some(index)));
     assert_eq!(branches(&mut session).comparison.as_ref().unwrap().numbers, [3, 2]);
+
     session.update(Action::SwitchBranch(index));
     assert_eq!(list(&mut session), (2, vec![3, 1]));
 }
@@ -137,22 +150,25 @@ fn a_comparison_shows_the_differences() {
     let [one, other] = &comparison.first;
     assert!(one.is_some() && other.is_some());
     assert!(!comparison.servers.is_empty(), "the leader crashed in one branch");
+
     for server in &*comparison.servers {
         let rows_differ = server.rows.iter().any(|(_, [one, other])| one != other);
         assert!(rows_differ || server.log_from.is_some() || !server.keys.is_empty());
     }
+
     // If the other branch is simulated further for the comparison, its original end is shown.
     let left_us = branches(&mut session).others[0].end_us;
-    for (us, told) in [(left_us, None), (left_us + 1, Some(left_us))] {
-        session.update(Action::SeekTo { us });
-        assert_eq!(branches(&mut session).comparison.as_ref().unwrap().left_us, told);
+    for (us, expected) in [(left_us, None), (left_us + 1, Some(left_us))] {
+        session.seek_to_us(us);
+        assert_eq!(branches(&mut session).comparison.as_ref().unwrap().left_us, expected);
     }
-    session.update(Action::SeekTo { us: 500_000 });
+    session.seek_to_us(500_000);
     let before = branches(&mut session)
         .comparison
         .clone()
         .expect("the comparison follows the cursor");
     assert!(before.servers.is_empty(), "no differences before the fork");
+
     session.update(Action::Compare(None));
     assert_eq!(branches(&mut session).comparison, None);
 }
@@ -163,12 +179,12 @@ fn a_long_history_is_drawn_as_fast_as_a_short_one() {
     session.update(Action::SetWritesPerSecond { writes: 50 });
     for minute in 1..=3 {
         let us = minute * 60_000_000;
-        session.update(Action::SeekTo { us });
-        for half in 0..40 {
-            session.update(Action::Toggle { server: half % 5 + 1 });
-            session.update(Action::SeekTo {
-                us: us + half * 500_000,
+        session.seek_to_us(us);
+        for half_seconds in 0..40 {
+            session.update(Action::Toggle {
+                server: half_seconds % 5 + 1,
             });
+            session.seek_to_us(us + half_seconds * 500_000);
         }
     }
     let scene = session.scene();
@@ -194,9 +210,12 @@ fn pointing_near_a_mark_hits_it() {
         kind: MarkKind::Crashed,
     };
     let marks = [mark(1, 1_000), mark(2, 1_400), mark(1, 1_600)];
-    assert_eq!(mark_at(&marks, 1, 1_350, 300).map(|mark| mark.at_us), Some(1_600));
-    assert_eq!(mark_at(&marks, 1, 1_250, 300).map(|mark| mark.at_us), Some(1_000));
-    assert_eq!(mark_at(&marks, 2, 1_350, 300).map(|mark| mark.at_us), Some(1_400));
-    assert_eq!(mark_at(&marks, 1, 2_000, 300), None);
-    assert_eq!(mark_at(&marks, 3, 1_000, 300), None);
+    let tolerance_us = 300;
+    let hit_us = |server, pointer_us| mark_at(&marks, server, pointer_us, tolerance_us).map(|mark| mark.at_us);
+
+    assert_eq!(hit_us(1, 1_350), Some(1_600));
+    assert_eq!(hit_us(1, 1_250), Some(1_000));
+    assert_eq!(hit_us(2, 1_350), Some(1_400));
+    assert_eq!(hit_us(1, 2_000), None, "too far from any mark");
+    assert_eq!(hit_us(3, 1_000), None, "S3 has no marks");
 }

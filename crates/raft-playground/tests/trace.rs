@@ -1,4 +1,7 @@
-//! A trace of another program: what is shown at each moment, and what can be done with it.
+//! The viewer for traces: what it shows at each moment, and what can be done with it.
+//!
+//! A trace is an event log from any Raft implementation, with one JSON object per line and the time `t` in seconds.
+//! Several tests use the scenario "persist-vote", in which S3 forgets its vote in a restart and votes again.
 
 use std::fmt::Write as _;
 
@@ -11,6 +14,7 @@ use raft_scenario::included;
 
 use crate::limit::Limit;
 
+/// Reads a trace piece by piece, as the page does. An error is returned in English.
 pub(crate) fn open(text: &str) -> Result<Viewer, String> {
     let mut opening = Opening::new("my.jsonl", Some(text.len() as u64)).map_err(|why| why.text(Lang::En))?;
     for piece in text.as_bytes().chunks(1_000) {
@@ -22,6 +26,12 @@ pub(crate) fn open(text: &str) -> Result<Viewer, String> {
     opening.finish().map_err(|why| why.text(Lang::En))
 }
 
+fn cursor_us(viewer: &Viewer) -> u64 {
+    let [now_us, ..] = viewer.time_us();
+    now_us
+}
+
+/// The trace that the simulator writes for a built-in scenario.
 pub(crate) fn trace_of(scenario: &str) -> String {
     let play = included::named(scenario).expect("a known name").scenario().play();
     let mut text = String::new();
@@ -56,12 +66,14 @@ fn a_trace_opens_at_its_first_violation_with_the_causes() {
     ];
     assert_eq!(steps, expected);
     assert_eq!(broken.rule.as_ref().map(|(_, example)| *example), Some("persist-vote"));
+
     // The list of guarantees has the same order. Election Safety was broken later.
     assert_eq!(scene.properties[0].name, broken.name);
     assert!(scene.properties[1].violation.is_some());
     assert!(!broken.is_consequence && trace_view(&scene).broken[1].is_consequence);
+
     // The viewer is paused right after the last step.
-    assert_eq!(viewer.time_us()[0], broken.steps[2].at_us);
+    assert_eq!(cursor_us(&viewer), broken.steps[2].at_us);
     assert!(scene.servers[2].violates_property && !scene.playing);
 
     // Each step leads to its moment.
@@ -69,7 +81,7 @@ fn a_trace_opens_at_its_first_violation_with_the_causes() {
         event: broken.steps[1].event,
     });
     let scene = viewer.scene();
-    assert_eq!(viewer.time_us()[0], broken.steps[1].at_us);
+    assert_eq!(cursor_us(&viewer), broken.steps[1].at_us);
     assert!(!scene.servers[2].violates_property);
     let latest = scene.story[0].what.text(Lang::En);
     assert_eq!(latest, "S3 restarted in term 1");
@@ -97,6 +109,7 @@ fn servers_have_their_own_names_and_come_and_go() {
         .iter()
         .filter(|server| server.membership == Membership::Unknown);
     assert_eq!((scene.servers.len(), unknown.count()), (12, 11));
+
     viewer.update(Action::SeekTo { us: u64::MAX });
     let scene = viewer.scene();
     let members = scene
@@ -146,7 +159,7 @@ fn playback_speed_adapts_to_the_trace_length() {
         }
         assert!((1_200..12_000).contains(&frames), "{seconds} s take {frames} frames");
         assert!(was_leader);
-        assert_eq!(viewer.time_us()[0], seconds * 1_000_000);
+        assert_eq!(cursor_us(&viewer), seconds * 1_000_000);
     }
 }
 
@@ -158,6 +171,7 @@ fn a_step_is_one_event() {
     viewer.update(Action::StepForward);
     let second = viewer.scene();
     assert_ne!(first, second);
+
     viewer.update(Action::StepBack);
     assert_eq!(viewer.scene().servers, first.servers);
 }
@@ -172,12 +186,13 @@ fn several_runs_are_offered_and_the_broken_one_is_shown() {
     let runs: Vec<(String, bool)> = trace_view(&scene)
         .runs
         .iter()
-        .map(|(name, is)| (name.text(Lang::En), *is))
+        .map(|(name, is_broken)| (name.text(Lang::En), *is_broken))
         .collect();
     assert_eq!(runs, [("one".to_owned(), false), ("two".to_owned(), true)]);
     assert_eq!((trace_view(&scene).run, scene.servers.len()), (1, 2));
     let not_read = trace_view(&scene).skipped[0].text(Lang::En);
     assert_eq!(not_read, "Not JSON: line 3");
+
     viewer.update(Action::OpenRun(0));
     assert_eq!((trace_view(&viewer.scene()).run, viewer.scene().servers.len()), (0, 1));
 }
@@ -218,7 +233,7 @@ fn a_correct_trace_begins_where_something_happens() {
     let mut viewer = open(text).expect("a trace");
     let scene = viewer.scene();
     assert_eq!(
-        (viewer.time_us()[0], scene.servers[1].role),
+        (cursor_us(&viewer), scene.servers[1].role),
         (3_000_000, Role::Candidate)
     );
     assert!(
@@ -241,6 +256,7 @@ fn messages_and_events_name_their_place_in_the_code() {
         viewer.scene().messages[0].text.text(Lang::En),
         "RequestVote from S1 to S2, sent at vote.go:7"
     );
+
     viewer.update(Action::SeekTo { us: u64::MAX });
     let reason = |line: &raft_playground::model::Story| line.why.as_ref().map(|why| why.text(Lang::En));
     let reasons: Vec<String> = viewer.scene().story.iter().filter_map(reason).collect();
@@ -313,7 +329,7 @@ fn a_trace_opens_where_its_test_failed() {
                 .collect::<Vec<_>>(),
             expected
         );
-        assert_eq!(viewer.time_us()[0], 3_000_000);
+        assert_eq!(cursor_us(&viewer), 3_000_000);
         assert!(scene.properties[0].violation.is_some());
     }
 }

@@ -1,4 +1,7 @@
 //! The rules figure: which clauses are lit, and which lines of the core it quotes.
+//!
+//! The figure lists Raft's rules as clauses. A clause lights up for a while when a server follows it. If the user has
+//! switched its rule off, it lights up as missed instead. Each light quotes the lines of `raft-core` that it is about.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -8,6 +11,7 @@ use raft_playground::model::figure::{Clause, FIGURE, Light, Lights};
 use raft_playground::model::source::Source;
 use raft_playground::session::{Action, Command, Session};
 use raft_playground::view::lights;
+use raft_scenario::Scenario;
 use raft_scenario::included::all;
 use raft_sim::{Timeline, World};
 
@@ -30,56 +34,66 @@ fn is_confirmed(clause: Clause, id: NodeId, before: &World, after: &World) -> bo
     let [Some(before), Some(after)] = [before, after].map(|world| world.server(id)?.node()) else {
         return false;
     };
-    let leads = [before, after].map(|node| node.leader_state().is_some());
+    let was_leader = before.leader_state().is_some();
+    let is_leader = after.leader_state().is_some();
     let has_committed = after.commit_index() > before.commit_index();
     match clause {
-        Clause::AdoptTerm => after.current_term() > before.current_term() && !leads[1],
+        Clause::AdoptTerm => after.current_term() > before.current_term() && !is_leader,
         Clause::Campaign => after.voted_for() == Some(id),
-        Clause::Win => leads == [false, true],
+        Clause::Win => !was_leader && is_leader,
         Clause::GiveWay => before.leader().is_none() && after.leader().is_some_and(|leader| leader != id),
-        Clause::Heartbeat | Clause::GoBack => leads[1],
+        Clause::Heartbeat | Clause::GoBack => is_leader,
         Clause::Append => after.log().last_index() > before.log().last_index(),
-        Clause::Commit => leads[0] && has_committed,
-        Clause::OwnTermOnly => leads[1] && !has_committed,
+        Clause::Commit => was_leader && has_committed,
+        Clause::OwnTermOnly => is_leader && !has_committed,
         Clause::Apply => has_committed,
-        Clause::LearnCommit => !leads[1] && has_committed,
+        Clause::LearnCommit => !is_leader && has_committed,
         Clause::Store | Clause::SaveEntries => after.log().last_position() != before.log().last_position(),
         Clause::SaveVote => after.voted_for().is_some_and(|candidate| candidate != id),
         Clause::DenyOldCandidate | Clause::RejectOldLeader => {
             after.current_term() > Term(1) && after.log().last_position() == before.log().last_position()
         }
-        Clause::ResetTimer | Clause::TimeOut | Clause::CheckPrevious => !leads[1],
+        Clause::ResetTimer | Clause::TimeOut | Clause::CheckPrevious => !is_leader,
         Clause::OneVote => after.voted_for().is_some(),
         Clause::UpToDate => after.voted_for().is_some() || after.log().last_index().0 > 0,
     }
 }
 
-#[test]
-fn examples_cover_every_clause_and_switch() {
-    let mut followed = BTreeSet::new();
-    let mut missed = BTreeSet::new();
-    let mut quoted = Vec::new();
-    let of_rules = all().filter(|included| ["rules", "elections"].contains(&included.chapter));
-    for scenario in of_rules.flat_map(|included| [included.scenario(), included.scenario().with_all_rules()]) {
+/// What has lit up in the scenarios so far.
+#[derive(Default)]
+struct Coverage {
+    followed: BTreeSet<Clause>,
+    missed: BTreeSet<(Clause, Rule)>,
+    quoted: Vec<&'static Source>,
+}
+
+impl Coverage {
+    /// Replays a scenario step by step, checks each light against the cluster, and records it.
+    fn add(&mut self, scenario: &Scenario) {
         let play = scenario.play();
         let mut timeline = Timeline::replay(play.recording);
-        let mut last = Lights::default();
-        // A little beyond the end, where wrongly elected leaders commit.
+        let mut previous_lights = Lights::default();
+
+        // Run a little beyond the end, where wrongly elected leaders commit.
         for _ in 0..play.end.step + 50 {
             let before = timeline.world().clone();
             timeline.step_forward();
             let world = timeline.world();
             let lights = lights(&timeline);
+
             for Light { act, servers } in &lights.lit {
-                quoted.extend(Some(act.source).filter(|source| !quoted.contains(source)));
+                if !self.quoted.contains(&act.source) {
+                    self.quoted.push(act.source);
+                }
                 if let Some(rule) = act.missing {
                     assert!(!world.rules().has(rule), "{act:?}");
-                    missed.insert((act.clause, rule));
+                    self.missed.insert((act.clause, rule));
                     continue;
                 }
+
                 assert!(act.clause.rule().is_none_or(|rule| world.rules().has(rule)), "{act:?}");
-                followed.insert(act.clause);
-                if last.of(act.clause).is_none() {
+                self.followed.insert(act.clause);
+                if previous_lights.of(act.clause).is_none() {
                     let id = NodeId(servers[0]);
                     assert!(
                         is_confirmed(act.clause, id, &before, world),
@@ -88,16 +102,26 @@ fn examples_cover_every_clause_and_switch() {
                     );
                 }
             }
-            last = lights;
+            previous_lights = lights;
         }
     }
+}
+
+#[test]
+fn examples_cover_every_clause_and_switch() {
+    let mut coverage = Coverage::default();
+    for included in all().filter(|included| ["rules", "elections"].contains(&included.chapter)) {
+        coverage.add(&included.scenario());
+        coverage.add(&included.scenario().with_all_rules());
+    }
+
     for clause in clauses() {
-        assert!(followed.contains(&clause), "{clause:?} is never lit");
-        let is_missed = |rule| missed.contains(&(clause, rule));
+        assert!(coverage.followed.contains(&clause), "{clause:?} is never lit");
+        let is_missed = |rule| coverage.missed.contains(&(clause, rule));
         assert!(clause.rule().is_none_or(is_missed), "{clause:?} is never missed");
         assert_is_quoted(clause.source());
     }
-    quoted.into_iter().for_each(assert_is_quoted);
+    coverage.quoted.into_iter().for_each(assert_is_quoted);
 }
 
 #[test]
@@ -131,6 +155,7 @@ fn a_clause_names_its_server_and_stays_lit_for_a_second() {
     let lights = session.lights();
     assert_eq!(lights.of(Clause::Campaign).unwrap().servers, [1]);
     assert_eq!(lights.quoted.as_ref(), lights.of(Clause::Campaign));
+
     session.update(Action::Play);
     (0..9).for_each(|_| session.tick(100_000));
     assert!(session.lights().of(Clause::Campaign).is_some());
@@ -147,6 +172,7 @@ fn a_switch_puts_the_light_out_and_is_recorded_once() {
     (0..2).for_each(|_| session.update(Action::Do(Command::SetRule { rule, on })));
     assert_eq!(session.recorded().0.commands.len(), commands + 1);
     assert_eq!(session.lights().of(Clause::Campaign), None);
+
     session.update(Action::Do(Command::TimeOut { server: NodeId(2) }));
     let Light { act, servers } = session.lights().quoted.unwrap();
     assert_eq!(
@@ -160,7 +186,9 @@ fn the_element_and_its_types_know_all_rules() {
     let ids: Vec<&str> = Rule::ALL.iter().map(|rule| rule.id()).collect();
     for (file, start) in [("element/rules.js", "const RULES ="), ("npm/index.d.ts", "type Rule =")] {
         let text = fs::read_to_string(format!("../../web/{file}")).unwrap();
-        let list = text.split_once(start).unwrap().1.split_once(';').unwrap().0;
-        assert_eq!(list.split('"').skip(1).step_by(2).collect::<Vec<_>>(), ids, "{file}");
+        let (_, declaration) = text.split_once(start).unwrap();
+        let (list, _) = declaration.split_once(';').unwrap();
+        let quoted_ids: Vec<&str> = list.split('"').skip(1).step_by(2).collect();
+        assert_eq!(quoted_ids, ids, "{file}");
     }
 }

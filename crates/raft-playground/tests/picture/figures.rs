@@ -1,4 +1,7 @@
 //! Figures for other people's documentation: their names, notes, posters and strips.
+//!
+//! A figure is a scenario with captions. A poster is a still picture of one of its captions, and a strip is one image
+//! with several such stills. An author can give the servers names, which must never change the history.
 
 use raft_playground::clip::{Clip, Look};
 use raft_playground::model::example::Example;
@@ -36,9 +39,12 @@ fn example(script: &str) -> Result<Example, String> {
     played.map_err(|why| why.text(Lang::En))
 }
 
+/// [`SCRIPT`] with these comma-separated names in place of S1, S2 and so on.
 fn named(names: &str) -> String {
-    let replace = |script: String, (id, name)| script.replace(&format!("S{id}"), name);
-    let script = (1..).zip(names.split(", ")).fold(SCRIPT.to_owned(), replace);
+    let mut script = SCRIPT.to_owned();
+    for (id, name) in (1..).zip(names.split(", ")) {
+        script = script.replace(&format!("S{id}"), name);
+    }
     script.replace("at 0 ms", &format!("names: {names}\nat 0 ms"))
 }
 
@@ -112,6 +118,10 @@ fn an_unknown_layer_or_part_is_reported_with_its_line() {
         let error = example(&format!("title: t\n{line}\nat 0 ms: heal")).unwrap_err();
         assert!(error.to_lowercase().contains("line 2"), "{error}");
     }
+}
+
+#[test]
+fn a_minus_hides_only_the_named_layers() {
     let calm = Layers::parse("-heartbeats -copies").unwrap();
     assert!(!calm.has(Layers::HEARTBEATS) && !calm.has(Layers::COPIES));
     assert!(calm.has(Layers::ROLES) && calm.has(Layers::COMMITS));
@@ -143,6 +153,7 @@ fn names_and_notes_reach_the_picture_and_the_story() {
         story.iter().any(|line| line.starts_with("rabbit@host-4 crashed")),
         "{story:?}"
     );
+
     for svg in [&poster, &draw(&mut session, &still((348.0, 300.0), Lang::En))] {
         let texts = texts(svg);
         for wanted in ["rabbit@host-1", "rabbit@host-3", "never started"] {
@@ -152,6 +163,7 @@ fn names_and_notes_reach_the_picture_and_the_story() {
         assert_eq!(texts.iter().chain(&story).find(has_number), None);
     }
     assert!(poster.to_string().contains(">member add</tspan><tspan> raises"));
+
     session.update(Action::StepForward);
     assert!(session.scene().notes().is_empty());
 }
@@ -178,16 +190,15 @@ fn a_strip_is_legible_in_a_column_and_describes_every_panel() {
     let example = library(Lang::En).find("commit-own-term-only").unwrap();
     let mut clip = Clip::of_session(&mut session_of(example.clone(), 0), Lang::En);
     for arrangement in [Arrangement::RingOnly, Arrangement::LogsOnly] {
-        let strip = clip
-            .strip(
-                &clip.default_range(),
-                &Look {
-                    arrangement,
-                    ..Look::default()
-                },
-            )
-            .unwrap();
+        let look = Look {
+            arrangement,
+            ..Look::default()
+        };
+        let strip = clip.strip(&clip.default_range(), &look).unwrap();
+
         assert_eq!(attribute(&strip, "width"), Some("680"));
+
+        // The third number in a panel's transform is its scale.
         let scales = strip
             .children
             .iter()
@@ -230,6 +241,7 @@ fn an_image_turns_every_color_dark_and_counts_no_steps() {
     assert!(!texts(&light).iter().any(|text| text.ends_with(" of 2")));
     let mut switched = light.to_string();
     let image = light.following_theme();
+
     // Applies the style sheet's rules, which look like `svg:root [fill='#ffffff']{fill:#1b1e24}`.
     for rule in image.children.last().unwrap().text.split("svg:root [").skip(1) {
         let parts: Vec<&str> = rule.split(['=', '\'', ':', '}']).collect();
@@ -255,6 +267,7 @@ fn the_header_says_what_the_image_shows() {
         example(&stepped).unwrap().code,
         example(&format!("version: 2\n{SCRIPT}")).unwrap().code
     );
+
     for wrong in ["2", "step", "step two", "strip 3"] {
         let problem = asked(&with_heading(SCRIPT, "image", wrong)).unwrap_err();
         assert!(problem.contains("line 1"), "{wrong}: {problem}");

@@ -9,6 +9,7 @@ use raft_playground::session::{Action, Session};
 use raft_playground::view::{Layers, library};
 
 use super::{Word, draw, frame, session_at, still, words};
+use crate::controls::Controls;
 
 /// A projector, two laptops, the default embed, an example in an article, and three phones.
 const SIZES: [(f64, f64); 8] = [
@@ -51,9 +52,10 @@ fn collisions(svg: &Element) -> Vec<String> {
     found
 }
 
-/// Calls back at every stop of every example and puzzle.
+/// Runs `check` at every stop (caption) of every example and puzzle, and fails with all the problems that it returns.
 fn at_every_stop(lang: Lang, mut check: impl FnMut(&mut Session) -> Vec<String>) {
-    let (mut stops, mut problems) = (0, Vec::new());
+    let mut stops = 0;
+    let mut problems = Vec::new();
     for chapter in library(lang).chapters.iter().filter(|chapter| !chapter.is_course) {
         for example in &chapter.examples {
             let mut session = Session::new(1);
@@ -158,13 +160,8 @@ fn no_message_or_effect_covers_text_at_any_stop() {
     for lang in [Lang::En, Lang::Zh] {
         at_every_stop(lang, |session| {
             let mut covered = Vec::new();
-            for layers in session
-                .scene()
-                .presentation()
-                .layers
-                .into_iter()
-                .chain([Layers::DEFAULT])
-            {
+            let own_layers = session.scene().presentation().layers;
+            for layers in own_layers.into_iter().chain([Layers::DEFAULT]) {
                 let scene = layers.ring_of(&session.scene());
                 for size in [LAPTOP, ARTICLE, PHONE] {
                     let picture = Picture::new(&scene, size, layers, lang);
@@ -187,7 +184,7 @@ fn no_text_is_covered_wherever_an_election_or_a_write_is_paused() {
         for size in [LAPTOP, ARTICLE, PHONE] {
             let picture = Picture::new(&session.scene(), size, Layers::DEFAULT, Lang::En);
             for us in (0..320_000).step_by(700) {
-                session.update(Action::SeekTo { us });
+                session.seek_to_us(us);
                 let scene = session.ring_scene();
                 assert_eq!(covered_texts(&picture, &scene, us), [""; 0], "S{leader} at {us} µs");
                 for flight in picture.flights(&scene, Clock::at(us)) {
@@ -201,26 +198,33 @@ fn no_text_is_covered_wherever_an_election_or_a_write_is_paused() {
 
 #[test]
 fn a_message_follows_its_link_and_passes_oncoming_traffic() {
-    for (size, servers) in [LAPTOP, ARTICLE, PHONE]
-        .into_iter()
-        .flat_map(|size| (2..=9).map(move |servers| (size, servers)))
-    {
-        let ring = Ring::new(spec(size, servers));
-        for (a, b) in (1..=servers as u64).flat_map(|b| (1..b).map(move |a| (a, b))) {
-            let lane = |from, to| {
-                ring.route(Actor::Server(from), Actor::Server(to), (16.0, 16.0), &[])
-                    .curve
-            };
-            let (there, back) = (lane(a, b).at(0.5), lane(b, a).at(0.5));
-            let right = ring.center(a).direction(ring.center(b)).right();
-            assert!((there - back).dot(right) >= 16.0);
-            assert!(
-                ring.distance_to_link(a, b, there)
-                    .max(ring.distance_to_link(a, b, back))
-                    < 17.0
-            );
+    for size in [LAPTOP, ARTICLE, PHONE] {
+        for servers in 2..=9 {
+            let ring = Ring::new(spec(size, servers));
+            for b in 1..=servers as u64 {
+                for a in 1..b {
+                    assert_messages_pass(&ring, a, b);
+                }
+            }
         }
     }
+}
+
+/// Halfway along a link, two opposing messages keep to the right, do not touch, and stay close to the link.
+fn assert_messages_pass(ring: &Ring, a: u64, b: u64) {
+    const MESSAGE_SIZE: f64 = 16.0;
+    let midpoint = |from, to| {
+        let size = (MESSAGE_SIZE, MESSAGE_SIZE);
+        let route = ring.route(Actor::Server(from), Actor::Server(to), size, &[]);
+        route.curve.at(0.5)
+    };
+    let there = midpoint(a, b);
+    let back = midpoint(b, a);
+
+    let right = ring.center(a).direction(ring.center(b)).right();
+    assert!((there - back).dot(right) >= MESSAGE_SIZE);
+    assert!(ring.distance_to_link(a, b, there) < MESSAGE_SIZE + 1.0);
+    assert!(ring.distance_to_link(a, b, back) < MESSAGE_SIZE + 1.0);
 }
 
 #[test]

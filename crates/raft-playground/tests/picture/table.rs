@@ -1,7 +1,15 @@
 //! The log table of an image: its terms, pointers, values and omissions.
 
+use std::ops::Range;
+
 use super::*;
 
+/// In pixels, from the top of a server's name to the bottom of its pointers.
+const ROW_HEIGHT: f64 = 34.0;
+/// How many pixels a pointer's label can be from the center of its column.
+const POINTER_GAP: Range<f64> = 0.0..12.0;
+
+/// Three logs from the paper's figure 7. S2 agrees with S1 up to index 4, and S3 up to index 3.
 const GIVEN_LOGS: &str = "servers: 3
 log of S1: 1 1 1 4 4 5 5 6 6 6
 log of S2: 1 1 1 4
@@ -16,7 +24,9 @@ fn table(script: &str) -> Result<Vec<Word>, String> {
     let played = run
         .and_then(|run| run.finish(Lang::En))
         .map_err(|why| why.text(Lang::En))?;
-    let (mut session, last) = (Session::new(0), played.example.stops.len() - 1);
+    let last = played.example.stops.len() - 1;
+
+    let mut session = Session::new(0);
     session.update(Action::OpenExample {
         example: Rc::new(played.example),
         stop: 0,
@@ -33,8 +43,20 @@ fn table(script: &str) -> Result<Vec<Word>, String> {
 /// The words in a server's row, including the pointers below its cells.
 fn row<'a>(table: &'a [Word], server: &str) -> Vec<&'a Word> {
     let name = table.iter().find(|word| word.text == server).expect("a row").bounds;
-    let is_inside = |word: &&Word| (name.top..name.top + 34.0).contains(&word.bounds.center().y);
+    let is_inside = |word: &&Word| (name.top..name.top + ROW_HEIGHT).contains(&word.bounds.center().y);
     table.iter().filter(is_inside).collect()
+}
+
+/// The bounds of a pointer's label, such as "nextIndex", in a server's row.
+fn pointer(table: &[Word], server: &str, label: &str) -> Rect {
+    let row = row(table, server);
+    row.iter().find(|word| word.text == label).expect(label).bounds
+}
+
+/// The horizontal center of an index's column.
+fn column(table: &[Word], index: &str) -> f64 {
+    let heading = table.iter().find(|word| word.text == index).expect("an index");
+    heading.bounds.center().x
 }
 
 fn text(row: &[&Word]) -> String {
@@ -43,30 +65,14 @@ fn text(row: &[&Word]) -> String {
 
 #[test]
 fn next_index_steps_back_in_its_own_row_even_past_the_end_of_a_log() {
-    let pointer = |table: &[Word], server| {
-        let row = row(table, server);
-        row.iter()
-            .find(|word| word.text == "nextIndex")
-            .expect("a pointer")
-            .bounds
-    };
-    let column = |table: &[Word], index: &str| {
-        table
-            .iter()
-            .find(|word| word.text == index)
-            .expect("an index")
-            .bounds
-            .center()
-            .x
-    };
     let elected = table(&format!("{GIVEN_LOGS}when S1 leads: say: Elected.")).unwrap();
     assert_eq!(text(&row(&elected, "S2")), "S2 follower 1 1 1 4 nextIndex");
-    assert!((0.0..12.0).contains(&(pointer(&elected, "S2").left - column(&elected, "11"))));
+    assert!(POINTER_GAP.contains(&(pointer(&elected, "S2", "nextIndex").left - column(&elected, "11"))));
     let refused = "when S1 got rejection from S2 and S1 got rejection from S3: say: Refused.";
     let refused = table(&format!("{GIVEN_LOGS}{refused}")).unwrap();
     for (server, index) in [("S2", "5"), ("S3", "4")] {
-        let distance = column(&refused, index) - pointer(&refused, server).right();
-        assert!((0.0..12.0).contains(&distance), "{server}: {distance}");
+        let distance = column(&refused, index) - pointer(&refused, server, "nextIndex").right();
+        assert!(POINTER_GAP.contains(&distance), "{server}: {distance}");
     }
 }
 
@@ -74,11 +80,9 @@ fn next_index_steps_back_in_its_own_row_even_past_the_end_of_a_log() {
 fn the_caption_after_a_repair_shows_how_far_next_index_went_back() {
     let repaired = format!("{GIVEN_LOGS}when S1 has all matched: say: Repaired.");
     let words = table(&repaired).unwrap();
-    let find = |words: &[&Word], text: &str| words.iter().find(|word| word.text == text).expect(text).bounds;
     for (server, index) in [("S2", "5"), ("S3", "4")] {
-        let column = find(&Vec::from_iter(&words), index).center().x;
-        let distance = column - find(&row(&words, server), "lowest nextIndex").right();
-        assert!((0.0..12.0).contains(&distance), "{server}: {distance}");
+        let distance = column(&words, index) - pointer(&words, server, "lowest nextIndex").right();
+        assert!(POINTER_GAP.contains(&distance), "{server}: {distance}");
     }
     let later = table(&format!("{repaired}\n+100 ms: say: Later.")).unwrap();
     assert!(later.iter().all(|word| !word.text.contains("nextIndex")), "{later:?}");
@@ -103,6 +107,7 @@ fn an_author_leaves_out_rows_and_no_ops() {
         has("S2") && has("2") && !has("S3") && !has("no-op") && !has("1"),
         "{words:?}"
     );
+
     // S3 has another entry at the no-op's index, so the column stays.
     let words = table(&format!("hide: no-ops\n{GIVEN_LOGS}when S1 leads: say: Elected.")).unwrap();
     assert_eq!(text(&row(&words, "S1")), "S1 leader 1 1 1 4 4 5 5 6 6 6");
@@ -123,6 +128,7 @@ fn without_the_followers_pointers_one_line_spans_the_committed_entries() {
             .find(|word| word.text == text)
             .map(|word| word.bounds.center().x)
     };
+
     // Entry 2 is in the middle of the three committed entries.
     assert!(
         (x_of("committed entries").unwrap() - x_of("b=2").unwrap()).abs() < 1.0,

@@ -4,6 +4,8 @@ use playground_text::Lang;
 use raft_playground::model::library::SearchHit;
 use raft_playground::view::library;
 
+const FIRST_CHINESE_CHARACTER: char = '\u{3400}';
+
 #[derive(Debug, Default)]
 struct Counts {
     /// The questions that an example answers, and how often such an example is listed first and in the top three.
@@ -19,6 +21,7 @@ struct Counts {
     needless_warnings: usize,
 }
 
+/// Searches for each question in a file. A line is `question | ids`, with `-` if no example answers the question.
 fn measure(questions: &str) -> Counts {
     let [en, zh] = [Lang::En, Lang::Zh].map(library);
     let mut counts = Counts::default();
@@ -27,9 +30,12 @@ fn measure(questions: &str) -> Counts {
         .filter(|line| !line.starts_with('#') && !line.is_empty())
     {
         let (question, examples) = line.rsplit_once(" | ").expect("a question and its examples");
-        let is_chinese = question.contains(|letter| letter >= '\u{3400}');
-        let found = if is_chinese { &zh } else { &en }.search(question);
+        let is_chinese = question.contains(|letter| letter >= FIRST_CHINESE_CHARACTER);
+        let library = if is_chinese { &zh } else { &en };
+        let found = library.search(question);
         let answers = |hit: &SearchHit| examples.split(' ').any(|id| id == &*hit.example.id);
+
+        // A list comes with a warning if its best hit is weak.
         if let Some(best) = found.first() {
             let is_miss = !found.iter().take(3).any(answers);
             counts.misses += usize::from(is_miss);
@@ -201,7 +207,7 @@ fn the_question_of_an_example_finds_it_first() {
 }
 
 #[test]
-fn words_of_a_title_find_it_first() {
+fn a_whole_title_finds_its_example_first() {
     for library in [Lang::En, Lang::Zh].map(library) {
         let chapters = library.chapters.iter().filter(|chapter| !chapter.is_course);
         for example in chapters.flat_map(|chapter| &chapter.examples) {
@@ -214,6 +220,10 @@ fn words_of_a_title_find_it_first() {
             );
         }
     }
+}
+
+#[test]
+fn words_of_a_title_find_it_first() {
     let en = library(Lang::En);
     let zh = library(Lang::Zh);
     for query in ["split", "spli", "Split vote", "split votes", "a split vote"] {

@@ -1,8 +1,13 @@
-//! The drawn diagram is held against the world's own events, for every example and for random runs.
+//! Compares the drawn sequence diagram with the simulator's events, for every example and for random runs.
+//!
+//! A drawing consists of parts, such as arrows and boxes. Each part lists its points: the lifeline (column) and the
+//! event at which it is attached. Three things must hold: the parts are in the order of their events, no important
+//! event is missing, and no part is covered or cut off.
 //!
 //! For a longer run: `SEQUENCE_SEEDS=2000 cargo test -p raft-playground --test integration sequence::order`
 
 use std::collections::HashMap;
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use playground_text::Lang;
@@ -16,6 +21,7 @@ use raft_sim::{Event, EventKind, MessageId};
 
 use super::{draw_session, shown};
 use crate::claims::random_action;
+use crate::controls::Controls;
 
 const SEEDS: u64 = 40;
 const ACTIONS: usize = 12;
@@ -45,10 +51,12 @@ fn meaning(actor: Actor, event: &Event) -> Result<Meaning, String> {
     })
 }
 
-/// Returns how many messages arrive below the row in which they leave.
+/// Checks that time runs downward on each lifeline and for each message. Returns how many messages arrive below the
+/// row in which they leave.
 fn check_order(drawing: &Drawing, events: &HashMap<u64, Event>) -> Result<usize, String> {
     let mut lifelines: HashMap<Actor, Vec<(u64, &Part)>> = HashMap::new();
-    let (mut sent_at, mut received_at) = (HashMap::new(), Vec::new());
+    let mut sent_at = HashMap::new();
+    let mut received_at = Vec::new();
     for part in &drawing.parts {
         // The author's notes are no events.
         for &(actor, stamp) in part.points.iter().filter(|(_, stamp)| stamp.event > 0) {
@@ -63,15 +71,18 @@ fn check_order(drawing: &Drawing, events: &HashMap<u64, Event>) -> Result<usize,
             }
         }
     }
+
     for (actor, mut points) in lifelines {
         points.sort_by_key(|&(event, _)| event);
         for pair in points.windows(2) {
-            let ((earlier, above), (later, below)) = (pair[0], pair[1]);
+            let (earlier, above) = pair[0];
+            let (later, below) = pair[1];
             if earlier < later && !std::ptr::eq(above, below) && above.y >= below.y {
                 return Err(format!("on {actor:?}, “{}” is not above “{}”", above.text, below.text));
             }
         }
     }
+
     let mut late = 0;
     for (message, part) in received_at {
         match sent_at.get(&message) {
@@ -85,46 +96,47 @@ fn check_order(drawing: &Drawing, events: &HashMap<u64, Event>) -> Result<usize,
 /// No crash, election or commit is left out, unless a line says so.
 fn check_completeness(sequence: &Sequence, drawing: &Drawing, events: &HashMap<u64, Event>) -> Result<(), String> {
     let first = sequence.items.first().map_or(u64::MAX, |item| Item::at(item).event);
-    let is_drawn = |event: &Event| {
-        let mut points = drawing.parts.iter().flat_map(|part| &part.points);
-        points.any(|(actor, stamp)| stamp.step == event.step && actor.server() == event.server.map(|server| server.0))
-    };
-    let is_decisive = |event: &&Event| {
-        matches!(
-            event.kind,
-            EventKind::Crashed { .. } | EventKind::Because(Reason::Elected { .. } | Reason::MajorityMatched { .. })
-        )
-    };
-    // A fold hides what lies between its own place and the next thing that is drawn.
-    let starts = || {
-        drawing
+    let folds = folded_steps(sequence, drawing);
+    for event in events.values() {
+        let is_in_range = event.id.0 >= first && event.step <= sequence.step && Some(event.step) > sequence.break_step;
+        let is_folded = folds.iter().any(|fold| fold.contains(&event.step));
+        if is_in_range && is_decisive(event) && !is_folded && !is_drawn(drawing, event) {
+            return Err(format!("{event:?} is missing"));
+        }
+    }
+    Ok(())
+}
+
+fn is_decisive(event: &Event) -> bool {
+    matches!(
+        event.kind,
+        EventKind::Crashed { .. } | EventKind::Because(Reason::Elected { .. } | Reason::MajorityMatched { .. })
+    )
+}
+
+fn is_drawn(drawing: &Drawing, event: &Event) -> bool {
+    let mut points = drawing.parts.iter().flat_map(|part| &part.points);
+    points.any(|(actor, stamp)| stamp.step == event.step && actor.server() == event.server.map(|server| server.0))
+}
+
+/// The steps that each "left out" line hides: those from its own place to the next item that is drawn.
+fn folded_steps(sequence: &Sequence, drawing: &Drawing) -> Vec<RangeInclusive<u64>> {
+    let is_fold = |part: &&Part| part.text.contains("left out") || part.text.contains("略去");
+    let start_of = |part: &Part| part.points.iter().map(|(_, at)| *at).min();
+
+    let mut folds = Vec::new();
+    for fold in drawing.parts.iter().filter(is_fold) {
+        let (_, from) = fold.points[0];
+        let begins_later_item = |at: &Stamp| *at > from && sequence.items.iter().any(|item| item.at() == *at);
+        let next = drawing
             .parts
             .iter()
-            .filter_map(|part| part.points.iter().map(|(_, at)| *at).min())
-    };
-    let is_fold = |part: &&Part| part.text.contains("left out") || part.text.contains("略去");
-    let folds: Vec<_> = drawing
-        .parts
-        .iter()
-        .filter(is_fold)
-        .map(|fold| {
-            let from = fold.points[0].1;
-            let sent_later = |at: &Stamp| *at > from && sequence.items.iter().any(|item| item.at() == *at);
-            from.step..=starts().filter(sent_later).min().map_or(u64::MAX, |at| at.step)
-        })
-        .collect();
-    let is_skipped = |event: &Event| folds.iter().any(|fold| fold.contains(&event.step));
-    let inside = events
-        .values()
-        .filter(|event| event.id.0 >= first && event.step <= sequence.step)
-        .filter(|event| Some(event.step) > sequence.break_step);
-    match inside
-        .filter(is_decisive)
-        .find(|event| !is_drawn(event) && !is_skipped(event))
-    {
-        Some(event) => Err(format!("{event:?} is missing")),
-        None => Ok(()),
+            .filter_map(start_of)
+            .filter(begins_later_item)
+            .min();
+        folds.push(from.step..=next.map_or(u64::MAX, |at| at.step));
     }
+    folds
 }
 
 fn check_layout(drawing: &Drawing) -> Result<(), String> {
@@ -204,8 +216,7 @@ fn random_runs_are_drawn_in_order() {
             session.update(Action::SetWritesPerSecond { writes: 20 });
         }
         for nth in 0..ACTIONS {
-            let us = session.now_us() + random.between(0, 400_000);
-            session.update(Action::SeekTo { us });
+            session.advance_us(random.between(0, 400_000));
             let action = random_action(&mut random, &session);
             session.update(action);
             late += check(&mut session).unwrap_or_else(|why| panic!("seed {seed}, action {nth}: {why}"));
@@ -227,7 +238,7 @@ fn unruly_network() -> Vec<Command> {
 #[test]
 fn swapped_rows_are_noticed() {
     let mut session = shown(Session::new(7));
-    session.update(Action::SeekTo { us: 1_000_000 });
+    session.seek_to_us(1_000_000);
     let mut events = HashMap::new();
     session
         .timeline()

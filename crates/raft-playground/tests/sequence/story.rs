@@ -1,4 +1,7 @@
 //! What makes a diagram show its caption: the tables of states, the breaks, and what an author hides.
+//!
+//! A break is a `begin the diagram` after the first caption: the diagram starts anew there. The diagram is checked as
+//! rows of text, from top to bottom. A script that begins with `ELECTED` has three servers, led by S1.
 
 use super::*;
 
@@ -129,12 +132,14 @@ fn a_caption_changes_the_look_of_its_own_step_only() {
     };
     let mut session = played(&script("  layers: +fields\n  lifelines: S1, S2\n")).unwrap();
     assert_in_order(&rows(&drawing(&mut session)), &["client to S1", "S1 to S2 and S3"]);
+
     session.update(Action::GoToStop(0));
     let expected = [
         "S1 to S2: AppendEntries [x=1]; term 1",
         "Not shown: S3, clients and AppendEntries replies",
     ];
     assert_in_order(&rows(&drawing(&mut session)), &expected);
+
     for (line, given) in [("  show: guide\n", "“guide”"), ("  layers: +stats\n", "“+stats”")] {
         let why = played(&script(line)).expect_err("a refusal");
         assert!(why.contains(given) && why.contains("line 11"), "{why}");

@@ -1,6 +1,7 @@
 //! Tests what the page says about a cluster that starts from the logs in the paper's figure 7.
 
 use playground_text::{Lang, logs};
+use raft_core::Index;
 use raft_sim::{Command, Config, InitialDisk, NodeId, Term};
 
 use crate::model::Selection;
@@ -9,6 +10,7 @@ use crate::session::{Action, Session};
 
 /// Figure 7, right after the leader-to-be has timed out.
 fn figure_7() -> Session {
+    // For S1 to S7: the term of each log entry, and the current term.
     let disks: [(&[u64], u64); 7] = [
         (&[1, 1, 1, 4, 4, 5, 5, 6, 6, 6], 7),
         (&[1, 1, 1, 4, 4, 5, 5, 6, 6], 7),
@@ -40,7 +42,7 @@ fn details(session: &mut Session, selection: Selection) -> Details {
     Details::clone(&details.unwrap_or_else(|| panic!("no details of {selection:?}")))
 }
 
-fn entry(session: &mut Session, server: u64, index: u64, term: u64) -> EntryDetails {
+fn entry(session: &mut Session, NodeId(server): NodeId, Index(index): Index, Term(term): Term) -> EntryDetails {
     match details(session, Selection::Entry { server, index, term }) {
         Details::Entry(details) => details,
         other => panic!("{other:?}"),
@@ -56,7 +58,7 @@ fn no_details_name_a_client() {
         for disk in &disks {
             let server = disk.server.0;
             for (index, term) in (1..).zip(&disk.log) {
-                let entry = entry(&mut session, server, index, term.0);
+                let entry = entry(&mut session, disk.server, Index(index), *term);
                 assert_eq!(entry.write, None);
                 assert!(!entry.is_there || entry.purpose == Some(logs::initial_entry()));
                 assert!(Lang::ALL.into_iter().all(|lang| !entry.verdict.text(lang).is_empty()));
@@ -77,15 +79,34 @@ fn no_details_name_a_client() {
 #[test]
 fn verdicts_follow_the_repair() {
     let mut session = figure_7();
-    assert_eq!(entry(&mut session, 1, 9, 6).verdict, logs::committed_at_start());
-    assert_eq!(entry(&mut session, 1, 10, 6).verdict, logs::no_leader());
-    assert_eq!(entry(&mut session, 7, 4, 2).verdict, logs::no_leader());
-    assert_eq!(entry(&mut session, 1, 9, 6).origin, None);
+    assert_eq!(
+        entry(&mut session, NodeId(1), Index(9), Term(6)).verdict,
+        logs::committed_at_start()
+    );
+    assert_eq!(
+        entry(&mut session, NodeId(1), Index(10), Term(6)).verdict,
+        logs::no_leader()
+    );
+    assert_eq!(
+        entry(&mut session, NodeId(7), Index(4), Term(2)).verdict,
+        logs::no_leader()
+    );
+    assert_eq!(entry(&mut session, NodeId(1), Index(9), Term(6)).origin, None);
 
+    // By now, S1 leads term 8 and has repaired the other logs.
     session.update(Action::SeekTo { us: 400_000 });
-    assert_eq!(entry(&mut session, 1, 9, 6).verdict, logs::stored_on_majority(7, 7));
-    assert_eq!(entry(&mut session, 7, 4, 2).verdict, logs::overwritten(1, 8, 7));
-    assert_eq!(entry(&mut session, 5, 12, 7).verdict, logs::removed(1, 8, 5));
+    assert_eq!(
+        entry(&mut session, NodeId(1), Index(9), Term(6)).verdict,
+        logs::stored_on_majority(7, 7)
+    );
+    assert_eq!(
+        entry(&mut session, NodeId(7), Index(4), Term(2)).verdict,
+        logs::overwritten(1, 8, 7)
+    );
+    assert_eq!(
+        entry(&mut session, NodeId(5), Index(12), Term(7)).verdict,
+        logs::removed(1, 8, 5)
+    );
 }
 
 #[test]
@@ -102,6 +123,7 @@ fn every_event_has_details() {
     );
     let events: Vec<u64> = session.timeline().events().iter().map(|event| event.id.0).collect();
     assert!(events.len() > 100);
+
     for event in events {
         let Details::Event(details) = details(&mut session, Selection::Event(event)) else {
             panic!("not an event");

@@ -1,0 +1,185 @@
+//! The lines for commands that affect servers, rules and members.
+//!
+//! A line is written here as "what happened / why". `run` returns the lines that a command adds at once.
+
+use super::*;
+
+#[test]
+fn server_commands_get_lines() {
+    let mut test = StoryTest::new();
+    let server = test.follower();
+    let id = server.0;
+    let disk = DiskConfig {
+        write_us_min: 1_500,
+        write_us_max: 20_000,
+    };
+    let expected: [(Command, &str); 16] = [
+        (
+            Command::Pause { server },
+            "was paused / It is frozen but has not crashed: incoming messages queue up, and its clock keeps running.",
+        ),
+        (
+            Command::Resume { server },
+            "resumed / It now handles any messages that arrived in the meantime; its timers may have expired.",
+        ),
+        (
+            Command::SetDrift { server, ppm: -500_000 },
+            "now has a clock that runs 50% slow / No two clocks run at the same speed, and each server’s timers \
+             follow its own clock.",
+        ),
+        (Command::SetDrift { server, ppm: 0 }, "has an accurate clock again"),
+        (Command::SetDrift { server, ppm: 0 }, ""),
+        (
+            Command::SetDisk {
+                server: Some(server),
+                disk: disk.clone(),
+            },
+            "now takes 1.5 to 20 ms per disk write",
+        ),
+        (
+            Command::StallDisk { server },
+            "can no longer write to its disk / Only what is on disk counts, so its votes and acknowledgments have to \
+             wait.",
+        ),
+        (Command::UnstallDisk { server }, "can write to its disk again"),
+        (Command::UnstallDisk { server }, ""),
+        (
+            Command::TimeOut { server },
+            "was forced to time out / Its clock was set forward to the moment its timer expires.",
+        ),
+        (
+            Command::SetClock { server, by_us: 20_000 },
+            "had its clock set forward by 20 ms / Timers that would have expired in the skipped time expire now.",
+        ),
+        (
+            Command::SetClock { server, by_us: -1_500 },
+            "had its clock set back by 1.5 ms / Its timers expire late, and so does its lease. Lease reads are safe \
+             only if clocks are never set back.",
+        ),
+        (Command::FailWrite { server }, "will fail its next disk write"),
+        (Command::Pause { server: NodeId(9) }, ""),
+        (
+            Command::SetDrift {
+                server: NodeId(9),
+                ppm: 1,
+            },
+            "",
+        ),
+        (Command::StallDisk { server: NodeId(9) }, ""),
+    ];
+    for (command, line) in expected {
+        let line = (!line.is_empty()).then(|| format!("S{id} {line}"));
+        assert_eq!(test.run(command.clone()), Vec::from_iter(line), "{command:?}");
+    }
+    assert_eq!(
+        test.run(Command::SetDisk { server: None, disk }),
+        ["All disks take 1.5 to 20 ms per write"]
+    );
+}
+
+#[test]
+fn a_failed_write_and_the_crash_after_it_are_in_the_story() {
+    let mut test = StoryTest::new();
+    let server = test.follower();
+    test.run(Command::FailWrite { server });
+    let before = test.narrator.lines.len();
+    test.run(Command::put(OWN_CLIENT, "x", "1"));
+    test.advance_ms(100);
+    let lines = test.lines_from(before);
+    let failed = format!(
+        "S{server} could not write to its disk / After a failed write, the contents of the disk are unknown, so the \
+         server has to stop."
+    );
+    let index = lines.iter().position(|line| *line == failed).expect("a story line");
+    assert!(
+        lines[index + 1].starts_with(&format!("S{server} crashed / ")),
+        "{lines:?}"
+    );
+    let server = test.leader();
+    let lines = test.run(Command::CrashWhileWriting { server });
+    assert!(
+        lines[0].starts_with(&format!("S{server} crashed in the middle of a disk write / ")),
+        "{lines:?}"
+    );
+}
+
+#[test]
+fn a_refused_request_is_in_the_story() {
+    let mut test = StoryTest::new();
+    let leader = test.leader();
+    let server = test.follower();
+    let named = format!("It is not the leader; as far as it knows, S{leader} is.");
+    let replace = Configuration::new([NodeId(1), NodeId(2)]).with_learners([NodeId(3)]);
+    for (change, request) in [
+        (raft_core::Change::Remove(NodeId(3)), "remove S3"),
+        (raft_core::Change::AddVoter(NodeId(4)), "add S4 as a voter"),
+        (raft_core::Change::AddLearner(NodeId(4)), "add S4 as a learner"),
+        (
+            raft_core::Change::Replace(replace),
+            "replace the members with {1,2}+{3}",
+        ),
+    ] {
+        assert_eq!(
+            test.run(Command::ChangeMembersAt { server, change }),
+            [format!("S{server} refused to {request} / {named}")]
+        );
+    }
+    assert_eq!(
+        test.run(Command::TransferLeadershipAt { server, to: server }),
+        [format!(
+            "S{server} refused to transfer leadership to S{server} / {named}"
+        )]
+    );
+}
+
+#[test]
+fn rules_settings_and_members_are_in_the_story() {
+    let mut test = StoryTest::new();
+    let set = |on| Command::SetRule {
+        rule: raft_core::Rule::LogUpToDate,
+        on,
+    };
+    assert_eq!(
+        test.run(set(false)),
+        [
+            "A rule was switched off: A server votes only for a candidate whose log is at least as up-to-date \
+             as its own. / This bug is deliberate: see which of Raft’s guarantees it breaks."
+        ]
+    );
+    assert_eq!(
+        test.run(set(true)),
+        [
+            "A rule was switched back on: A server votes only for a candidate whose log is at least as \
+             up-to-date as its own."
+        ]
+    );
+    let with_pre_vote = |pre_vote| {
+        let settings = raft_core::Settings {
+            pre_vote,
+            ..raft_core::Settings::default()
+        };
+        Command::SetSettings(settings.into())
+    };
+    assert_eq!(
+        test.run(with_pre_vote(true)),
+        ["All servers: “PreVote” was switched on"]
+    );
+    assert_eq!(
+        test.run(with_pre_vote(false)),
+        ["All servers: “PreVote” was switched off"]
+    );
+    let settings = Command::SetSettings(raft_core::Settings::default().into());
+    assert_eq!(test.run(settings), ["All servers were given new settings"]);
+    let change = raft_core::Change::AddVoter(NodeId(4));
+    let lines = test.run(Command::ChangeMembers { change });
+    assert_eq!(
+        lines[0],
+        "S4 started for the first time / Its disk is empty, so it waits for a leader to send it the log."
+    );
+    let server = test.leader();
+    test.run(Command::Crash { server });
+    assert_eq!(
+        test.run(Command::TransferLeadership { to: NodeId(2) }),
+        ["Request failed: there is no leader"]
+    );
+}

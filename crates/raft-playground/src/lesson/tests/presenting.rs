@@ -1,0 +1,189 @@
+//! Stepping through a lesson with the two keys of a presenter's remote.
+//!
+//! A lesson is a list of moments. `step(id, n)` is a moment at an example's nth caption, and `recording(server)` is one
+//! from a cluster in which that server has crashed. `Class` stands in for the page. Its `shown` returns the current
+//! moment's index and what is on screen, and `walk` collects those while pressing a key until nothing happens.
+
+use super::*;
+
+#[test]
+fn remote_visits_every_caption_both_ways() {
+    let library = LIBRARY.with(Rc::clone);
+    let course = library.courses().next().unwrap();
+    let ready = Lesson::of_course(course);
+    assert_eq!(ready.name(Some(&library), Lang::En), *course.title);
+    let targets: Vec<LinkTarget> = ready.moments.iter().map(|moment| moment.target.clone()).collect();
+    let mut class = Class::new(&targets);
+    let mut captions = Vec::new();
+    for (nth, example) in course.examples.iter().enumerate() {
+        for part in [Some(example), example.with_rule.as_ref()].into_iter().flatten() {
+            captions.extend((1..=part.stops.len()).map(|at| (Some(nth), step(&part.id, at))));
+        }
+    }
+    assert_eq!(class.walk(Key::Forward), captions);
+    assert!(class.progress.as_ref().unwrap().is_over());
+    captions.reverse();
+    assert_eq!(class.walk(Key::Back), captions);
+}
+
+#[test]
+fn a_moment_ends_with_its_example_or_at_the_next_moment() {
+    let rule = example_with_rule_off();
+    let last = rule.stops.len();
+    let targets = [
+        recording(1),
+        step("partition", 1),
+        step("partition", 3),
+        step("partition", 3),
+        step(&rule.id, last),
+        recording(2),
+    ];
+    let mut class = Class::new(&targets);
+    let mut shown = class.walk(Key::Forward);
+
+    // One press starts each recording, and no time passes here.
+    shown.dedup();
+    let numbers: Vec<usize> = shown.iter().filter_map(|(nth, _)| *nth).collect();
+    assert_eq!(numbers[..5], [0, 1, 1, 2, 3]);
+
+    for (nth, target) in targets.iter().enumerate() {
+        assert_eq!(
+            shown.iter().find(|(at, _)| *at == Some(nth)).map(|(_, shown)| shown),
+            Some(target)
+        );
+    }
+    assert!(shown.contains(&(Some(4), step(&rule.id_with_rule(), 1))));
+    assert_eq!(class.progress.as_ref().unwrap().ticked(), [true; 6]);
+    assert!(class.walk(Key::Back).iter().rev().eq(&shown));
+}
+
+#[test]
+fn one_key_leads_back_from_a_question() {
+    let mut class = Class::new(&[step("partition", 2), recording(1), recording(2)]);
+    for nth in [0, 1] {
+        let target = class.progress.as_mut().unwrap().go_to(nth);
+        class.navigate(target.map(Navigation::Open));
+        for key in [Key::Forward, Key::Back] {
+            let before = class.shown();
+            for action in [Action::StepBack, Action::Toggle { server: 3 }, Action::Play] {
+                class.act(action);
+            }
+            class.session.tick(250_000);
+            assert!(class.progress.as_ref().unwrap().has_left());
+            class.press(key);
+            assert_eq!(class.shown(), before);
+            assert!(!class.progress.as_ref().unwrap().has_left());
+        }
+    }
+
+    // An extra key press loses nothing.
+    class.act(Action::Toggle { server: 4 });
+    let experiment = class.session.code();
+    class.press(Key::Forward);
+    class.act(Action::Undo);
+    assert_eq!(class.session.code(), experiment);
+
+    // Another example is shown to its end first.
+    let example = class.library.find("split-vote").unwrap();
+    let stops = example.stops.len();
+    class.act(Action::OpenExample { example, stop: 0 });
+    let shown = class.walk(Key::Forward);
+    assert_eq!(shown[stops - 1], (Some(1), step("split-vote", stops)));
+    assert_eq!(
+        shown[stops..],
+        [1, 1, 2, 2].map(|nth| (Some(nth), recording(nth as u64)))
+    );
+}
+
+#[test]
+fn the_remote_plays_a_moment_of_the_teachers_own_cluster() {
+    let mut class = Class::new(&[recording(1), recording(2)]);
+
+    // Once the first moment is playing, the back key rewinds it and the forward key goes on to the second.
+    for (key, nth) in [(Key::Back, 0), (Key::Forward, 1)] {
+        let before_us = class.session.now_us();
+        assert!(!class.session.is_playing());
+
+        class.press(Key::Forward);
+        class.session.tick(250_000);
+        assert!(class.session.now_us() > before_us && class.progress.as_ref().unwrap().nth() == 0);
+
+        class.press(key);
+        assert_eq!(class.shown(), (Some(nth), recording(nth as u64 + 1)));
+    }
+}
+
+#[test]
+fn remote_passes_tours_puzzles_and_missing_examples() {
+    let puzzle = LinkTarget::Puzzle {
+        id: "a-tie".into(),
+        proof: None,
+    };
+    let mut class = Class::new(&[step("tour", 1), puzzle, step("no-such-example", 1), recording(1)]);
+    for key in [Key::Forward, Key::Back] {
+        let numbers: BTreeSet<_> = class.walk(key).into_iter().filter_map(|(nth, _)| nth).collect();
+        assert_eq!(numbers, BTreeSet::from([0, 1, 2, 3]));
+    }
+}
+
+#[test]
+fn remote_without_a_lesson_goes_through_examples() {
+    let rule = example_with_rule_off();
+    let mut class = Class::new(&[]);
+    class.has_audience = false;
+    class.navigate(Some(Navigation::Open(step(&rule.id, rule.stops.len()))));
+    let mut shown = vec![class.shown()];
+    for _ in 0..=rule.with_rule.as_ref().unwrap().stops.len() {
+        class.press(Key::Forward);
+        shown.push(class.shown());
+    }
+    assert_eq!(shown[1].1, step(&rule.id_with_rule(), 1));
+    assert_eq!(
+        shown.pop().unwrap().1,
+        step(&class.library.after(&rule.id).unwrap().id, 1)
+    );
+
+    for before in shown.into_iter().rev() {
+        class.press(Key::Back);
+        assert_eq!(class.shown(), before);
+    }
+
+    // Without an audience, the key neither ends the reader's experiment nor reveals a solution.
+    class.act(Action::Toggle { server: 1 });
+    class.press(Key::Forward);
+    assert!(class.open_example().unwrap().has_left);
+
+    class.navigate(Some(Navigation::Open(step("a-tie", 1))));
+    class.press(Key::Forward);
+    assert!(class.open_example().unwrap().is_attempt());
+}
+
+#[test]
+fn a_reload_keeps_the_lesson_the_experiment_and_the_way_back() {
+    let mut class = Class::new(&[recording(1), step("partition", 2)]);
+    for _ in 0..3 {
+        class.press(Key::Forward);
+    }
+    class.act(Action::Toggle { server: 3 });
+    class.session.restore_first_steps([false, true, true, false], false);
+    let scene = class.session.scene();
+    let visit = Visit {
+        progress: class.progress.clone(),
+        is_lecture: true,
+        ..Visit::of(&class.session, &scene)
+    };
+    let read = Visit::read(&visit.write()).unwrap();
+    assert_eq!(read, visit);
+    assert!(read.first_steps[1] && read.first_steps[2]);
+
+    let mut again = Class::new(&[]);
+    again.navigate(read.target.map(Navigation::Open));
+    again.session.leave_example_for(&read.experiment.unwrap());
+    again.progress = read.progress;
+    assert_eq!(again.session.code(), class.session.code());
+    assert!(again.open_example().unwrap().has_left);
+    again.press(Key::Forward);
+    assert_eq!(again.shown(), (Some(1), step("partition", 3)));
+    assert_eq!(again.progress.unwrap().ticked(), [true, false]);
+    assert_eq!(Visit::read("visit 2\t\n"), None);
+}

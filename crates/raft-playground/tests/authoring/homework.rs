@@ -1,0 +1,92 @@
+//! Turning a puzzle into homework removes its solution, and a student's name stays with the puzzle.
+
+use playground_text::Lang;
+use raft_playground::lesson::{GradeVerdict, Grader, HandIn, Lesson, LinkTarget, Moment};
+use raft_playground::session::Action;
+use raft_playground::view::{library, without_solution};
+use raft_sim::{example_name, example_text};
+
+use super::{attempt, next_in_line, open, played};
+
+#[test]
+fn homework_has_nothing_to_show_but_can_be_solved() {
+    let target = LinkTarget::Example {
+        id: example_name(next_in_line()).into(),
+        step: 2,
+        us: None,
+    };
+    let lesson = Lesson {
+        moments: vec![Moment::at(target)],
+        ..Lesson::default()
+    };
+    let LinkTarget::Puzzle { id, proof: None } = &lesson.homework(0, None).unwrap().moments[0].target else {
+        panic!("homework opens at the task");
+    };
+    let text = example_text(id).unwrap();
+    assert_eq!(Some(&text), without_solution(next_in_line()).as_ref());
+
+    let mut session = open(&played(&text));
+    for action in [Action::NextStop, Action::GoToStop(1)] {
+        session.update(action);
+        assert!(session.scene().example.as_ref().unwrap().is_attempt());
+    }
+    let [_, code] = attempt(&mut session);
+    let mut grader = Grader::new(library(Lang::En), Lang::En);
+
+    // The teacher's own link still has the solution.
+    grader.set_homework(&lesson.link().unwrap()).unwrap();
+    let grade = grader.grade(&format!("puzzle={id}&{code}"));
+    assert!(grade.reason.is_empty() && grade.is_obvious);
+    assert_eq!((grade.verdict, grade.moves), (GradeVerdict::Solved, Some(1)));
+}
+
+#[test]
+fn a_lesson_knows_of_its_solutions_and_homework_has_none() {
+    let [_, code] = attempt(&mut open(&played(next_in_line())));
+    for (id, proof, has_solution) in [
+        (example_name(next_in_line()), None, true),
+        ("next-in-line".to_owned(), Some(code.into()), true),
+        ("next-in-line".to_owned(), None, false),
+    ] {
+        let lesson = Lesson {
+            moments: vec![Moment::at(LinkTarget::Puzzle { id: id.into(), proof })],
+            ..Lesson::default()
+        };
+        assert_eq!(lesson.has_solution(None), has_solution);
+        assert!(!lesson.homework(0, None).unwrap().has_solution(None));
+    }
+}
+
+#[test]
+fn homework_leaves_out_a_step_of_a_built_in_solution() {
+    let library = library(Lang::En);
+    let lesson_at = |id: &str| Lesson {
+        moments: vec![Moment::at(LinkTarget::Example {
+            id: id.into(),
+            step: 2,
+            us: None,
+        })],
+        ..Lesson::default()
+    };
+    assert!(!lesson_at("figure-8").has_solution(Some(&library)));
+    let lesson = lesson_at("next-in-line");
+    assert!(lesson.has_solution(Some(&library)));
+    let homework = lesson.homework(0, Some(&library)).unwrap();
+    assert_eq!(homework.moments[0].target.to_string(), "puzzle=next-in-line");
+}
+
+#[test]
+fn a_name_stays_with_its_puzzle() {
+    let [mine, other] = [next_in_line().to_owned(), format!("{}\n", next_in_line())];
+    let [mine, other] = [mine, other].map(|text| open(&played(&text)).scene().example.clone().unwrap());
+    let mut hand_in = HandIn::for_task(&HandIn::default(), None, Some(&mine)).unwrap();
+    assert_eq!(hand_in.suffix(), None);
+    hand_in.name = "李芳".into();
+    hand_in.answer = "a\tb\nc & d".into();
+
+    let link = format!("#puzzle={}{}.", mine.example.id, hand_in.suffix().unwrap());
+    let received = HandIn::in_link(&link).unwrap().unwrap();
+    assert_eq!(HandIn::for_task(&received, None, Some(&mine)), Some(hand_in));
+    assert!(HandIn::for_task(&received, None, Some(&other)).unwrap().is_empty());
+    assert_eq!(HandIn::for_task(&received, None, None), None);
+}

@@ -1,0 +1,54 @@
+//! Tests clips. A clip is a stretch of a history, exported as a film (an animation) or as a strip (one image of
+//! numbered stills). This file has the shared helpers.
+
+mod pace;
+mod ranges;
+mod strips;
+
+use playground_text::Lang;
+use raft_playground::clip::{Clip, Film, Look};
+use raft_playground::session::{Action, Session};
+use raft_playground::view::library;
+
+use crate::controls::Controls;
+
+fn with_example(id: &str, lang: Lang) -> Session {
+    let library = library(lang);
+    let mut examples = library.chapters.iter().flat_map(|chapter| &chapter.examples);
+    let example = examples
+        .find(|example| &*example.id == id)
+        .expect("a known example")
+        .clone();
+    let mut session = Session::new(1);
+    session.update(Action::OpenExample { example, stop: 1 });
+    session
+}
+
+/// S1 leads from the first election on. The actions are done at these times in milliseconds.
+fn session_after(actions: impl IntoIterator<Item = (u64, Action)>) -> Session {
+    let mut session = Session::new(19);
+    for (ms, action) in actions {
+        session.seek_to_us(ms * 1_000);
+        session.update(action);
+    }
+    session
+}
+
+fn write(key: &str, value: &str) -> Action {
+    Action::Write {
+        key: key.into(),
+        value: value.into(),
+    }
+}
+
+fn default_film(clip: &mut Clip) -> Film {
+    let film = clip.film(&clip.default_range(), &Look::default());
+    film.unwrap_or_else(|problem| panic!("{}", problem.text(Lang::En)))
+}
+
+fn frames(clip: &mut Clip, film: &Film) -> Vec<String> {
+    (0..)
+        .map_while(|nth| clip.frame(film, nth))
+        .map(|frame| frame.to_string())
+        .collect()
+}

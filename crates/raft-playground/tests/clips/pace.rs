@@ -1,0 +1,76 @@
+//! How long a clip's film stays on each frame and caption.
+//!
+//! `session_after` performs actions at the given milliseconds, in a cluster that S1 leads.
+
+use playground_text::Lang;
+use raft_playground::clip::{Clip, Film, Look};
+use raft_playground::session::Action;
+
+use super::{default_film, frames, session_after, with_example};
+
+#[test]
+fn elections_that_nobody_can_win_still_make_a_short_clip() {
+    let mut session = session_after([1, 2, 3].map(|server| (800, Action::Crash { server })));
+    let film = default_film(&mut Clip::of_session(&mut session, Lang::En));
+    assert!(film.delays_ms().sum::<u64>() <= 30_000);
+}
+
+#[test]
+fn waiting_is_shortened_and_the_loop_rests_at_its_end() {
+    let mut clip = Clip::of_session(&mut session_after([(3_000, Action::Pause)]), Lang::En);
+    let film = clip.film(&(1_000_000..=3_000_000), &Look::default());
+    let delays: Vec<u64> = film.expect("a film").delays_ms().collect();
+    assert!(
+        delays.len() < 50,
+        "two seconds of heartbeats take {} frames",
+        delays.len()
+    );
+    assert!(delays.last() >= Some(&2_500));
+}
+
+/// Each caption of a clip, with how long it stays. A caption is known by its first line.
+fn captions(clip: &mut Clip, film: &Film) -> Vec<(String, u64)> {
+    let first_line = |frame: &str| {
+        let (_, caption) = frame.rsplit_once("</g>").expect("a picture");
+        let (line, _) = caption.split_once("</text>").expect("a caption");
+        line.rsplit('>').next().unwrap_or_default().to_owned()
+    };
+    let mut captions: Vec<(String, u64)> = Vec::new();
+    for (frame, ms) in frames(clip, film).iter().zip(film.delays_ms()) {
+        match (captions.last_mut(), first_line(frame)) {
+            (Some((shown, total_ms)), line) if *shown == line => *total_ms += ms,
+            (_, line) => captions.push((line, ms)),
+        }
+    }
+    captions
+}
+
+#[test]
+fn a_stop_stays_long_enough_to_read_its_caption() {
+    let mut session = with_example("split-vote", Lang::En);
+    let example = session.scene().example.clone().expect("an open example").example;
+    let mut clip = Clip::of_session(&mut session, Lang::En);
+    let film = default_film(&mut clip);
+    let captions = captions(&mut clip, &film);
+    for stop in &example.stops {
+        let shown = captions.iter().find(|(line, _)| stop.text.starts_with(line));
+        let (_, ms) = shown.expect("every stop's caption is shown");
+        let words_per_minute = stop.text.split(' ').count() as u64 * 60_000 / ms;
+        assert!(words_per_minute <= 250, "{}", stop.text);
+    }
+}
+
+#[test]
+fn a_stops_caption_gives_way_to_the_next_event() {
+    let mut clip = Clip::of_session(&mut with_example("split-vote", Lang::En), Lang::En);
+    let film = default_film(&mut clip);
+    let lines: Vec<String> = captions(&mut clip, &film).into_iter().map(|(line, _)| line).collect();
+    assert_eq!(lines[0], "A winner or a split vote?");
+    let split_vote = lines
+        .iter()
+        .position(|line| line.starts_with("The vote is split"))
+        .expect("a stop");
+    assert!(lines[split_vote + 1].contains("term 2"), "{lines:?}");
+    let choices = clip.choices();
+    assert!(choices.iter().any(|(_, text)| text.starts_with(&lines[split_vote + 1])));
+}

@@ -1,0 +1,64 @@
+//! What a strip shows. A strip is one image of numbered stills from a clip.
+
+use playground_text::Lang;
+use raft_playground::clip::{Clip, Look};
+use raft_playground::picture::Arrangement;
+use raft_playground::view::library;
+
+use super::{default_film, frames, session_after, with_example, write};
+
+#[test]
+fn every_example_fits_in_a_clip_and_in_a_strip() {
+    for lang in [Lang::En, Lang::Zh] {
+        let library = library(lang);
+        let examples = library.chapters.iter().flat_map(|chapter| &chapter.examples);
+        for example in examples.filter(|example| !example.has_goals()) {
+            let mut clip = Clip::of_session(&mut with_example(&example.id, lang), lang);
+            let range = clip.default_range();
+            assert_eq!(
+                Some(*range.end()),
+                example.stops.last().map(|stop| stop.us),
+                "{}",
+                example.id
+            );
+            assert!(clip.strip(&range, &Look::default()).is_ok(), "{}", example.id);
+        }
+    }
+}
+
+#[test]
+fn a_strip_of_the_logs_alone_has_no_ring() {
+    let mut clip = Clip::of_session(&mut with_example("commit-own-term-only", Lang::En), Lang::En);
+    let mut strip = |arrangement| {
+        let look = Look {
+            arrangement,
+            has_captions: false,
+            ..Look::default()
+        };
+        clip.strip(&clip.default_range(), &look).expect("a strip").to_string()
+    };
+    let ring = strip(Arrangement::RingOnly);
+    let logs = strip(Arrangement::LogsOnly);
+    assert!(logs.len() < ring.len() && logs.contains(">S5</text>"));
+    assert_eq!(logs.matches(">committed</text>").count(), 1, "one key for all stills");
+}
+
+#[test]
+fn a_strip_uses_the_labels_of_its_captions() {
+    for lang in [Lang::En, Lang::Zh] {
+        let mut clip = Clip::of_session(&mut with_example("commit-own-term-only", lang), lang);
+        let strip = clip.strip(&clip.default_range(), &Look::default());
+        let strip = strip.expect("a strip").to_string();
+        let (_, drawing) = strip.split_once("</title>").expect("a title");
+        assert!(drawing.contains(">d</text>") && !drawing.contains("(d)") && !drawing.contains("（d）"));
+    }
+}
+
+#[test]
+fn what_a_user_has_typed_stays_text() {
+    let mut clip = Clip::of_session(&mut session_after([(500, write("x", "<b>&"))]), Lang::En);
+    let film = default_film(&mut clip);
+    let strip = clip.strip(&clip.default_range(), &Look::default());
+    let pictures = frames(&mut clip, &film).concat() + &strip.expect("a strip").to_string();
+    assert!(pictures.contains("&lt;b&gt;&amp;") && !pictures.contains("<b>"));
+}

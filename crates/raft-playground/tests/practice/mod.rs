@@ -1,0 +1,47 @@
+//! Tests puzzles and predictions with the same actions as on the page. This file has the shared helpers.
+
+mod predictions;
+mod puzzles;
+mod solutions;
+
+use std::rc::Rc;
+
+use playground_text::Lang;
+use raft_playground::model::example::Example;
+use raft_playground::model::practice::Attempt;
+use raft_playground::session::{Action, Session};
+use raft_playground::view::library;
+
+const FRAME_US: u64 = 16_667;
+
+fn example(id: &str) -> Rc<Example> {
+    library(Lang::En).find(id).unwrap()
+}
+
+fn open(example: Rc<Example>) -> Session {
+    let mut session = Session::new(1);
+    session.update(Action::OpenExample { example, stop: 0 });
+    session
+}
+
+/// Ticks frames until playback pauses or `is_due` holds, for at most a minute.
+fn run_until(session: &mut Session, is_due: impl Fn(&mut Session) -> bool) {
+    let stops = (0..3_600).any(|_| {
+        session.tick(FRAME_US);
+        !session.is_playing() || is_due(session)
+    });
+    assert!(stops, "playback never pauses: {:?}", session.scene().practice);
+}
+
+fn run_until_paused(session: &mut Session) {
+    run_until(session, |_| false);
+}
+
+fn play_until_paused(session: &mut Session) {
+    session.update(Action::Play);
+    run_until_paused(session);
+}
+
+fn attempt(session: &mut Session) -> Attempt {
+    session.scene().practice.as_ref().unwrap().attempt.clone().unwrap()
+}

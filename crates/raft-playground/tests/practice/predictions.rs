@@ -1,0 +1,143 @@
+//! Playback pauses to ask the user what will happen next, and then shows the answer.
+
+use playground_text::Lang;
+use raft_playground::model::Role;
+use raft_playground::model::exercise::ExerciseInput;
+use raft_playground::model::network::Preset;
+use raft_playground::model::practice::Prediction;
+use raft_playground::session::{Action, Command, NodeId, Session};
+
+use super::{example, open, run_until_paused};
+use crate::controls::Controls;
+
+fn prediction(session: &mut Session) -> Option<Prediction> {
+    session.scene().practice.as_ref()?.prediction.clone()
+}
+
+#[test]
+fn a_guess_resumes_playback_and_shows_at_the_next_caption() {
+    let example = example("split-vote");
+    let (words, right) = example.stops[0].choices().unwrap();
+    assert_eq!(&*words[right], "Nobody");
+
+    let mut session = open(example.clone());
+    run_until_paused(&mut session);
+    let guess = |session: &mut Session| session.scene().practice.as_ref().and_then(|practice| practice.guess);
+    session.update(Action::Reply(ExerciseInput::Choose(1)));
+    run_until_paused(&mut session);
+    assert_eq!(
+        (session.scene().example.as_ref().unwrap().reached, guess(&mut session)),
+        (2, Some(1))
+    );
+
+    session.update(Action::GoToStop(0));
+    session.update(Action::NextStop);
+    run_until_paused(&mut session);
+    assert_eq!(guess(&mut session), None, "skipping records no guess");
+}
+
+/// Performs an action, expects a question, and guesses. Returns the right choice, once the cluster has revealed it.
+fn right_answer_after(session: &mut Session, action: Action, question: &str) -> String {
+    session.update(Action::Play);
+    session.update(action);
+    if session.is_playing() {
+        run_until_paused(session);
+    }
+    let asked = prediction(session).unwrap_or_else(|| panic!("no question: {question}"));
+    assert!(asked.question.text(Lang::En).contains(question), "{asked:?}");
+    assert_eq!((session.is_playing(), asked.answer), (false, None));
+
+    session.update(Action::Reply(ExerciseInput::Predict(0)));
+    run_until_paused(session);
+    asked.choices[prediction(session).unwrap().answer.unwrap().0].text(Lang::En)
+}
+
+#[test]
+fn prediction_answers_match_what_the_cluster_does() {
+    for seed in 0..10 {
+        let mut session = Session::new(seed);
+        let wait = |session: &mut Session| {
+            session.advance_us(1_500_000);
+        };
+        wait(&mut session);
+        session.update(Action::Reply(ExerciseInput::ToggleQuestions));
+        session.update(Action::WriteNext);
+        assert_eq!(prediction(&mut session), None, "nothing is broken");
+        wait(&mut session);
+
+        let old_leader = session.scene().leader.unwrap();
+        let first = right_answer_after(
+            &mut session,
+            Action::Partition(Preset::LeaderInMinority),
+            "ask for votes first",
+        );
+        let servers = session.scene().servers.clone();
+        let candidates = servers.iter().filter(|server| server.role == Role::Candidate);
+        assert_eq!(
+            candidates.map(|server| format!("S{}", server.id)).collect::<Vec<_>>(),
+            [first]
+        );
+        wait(&mut session);
+        assert_eq!(
+            right_answer_after(&mut session, Action::WriteNext, "get a reply"),
+            "Yes"
+        );
+
+        // The old leader is in the minority, so its entry cannot survive the repair.
+        session.update(Action::WriteNextTo { server: old_leader });
+        session.advance_us(100_000);
+        assert_eq!(
+            right_answer_after(&mut session, Action::Do(Command::HealAll), "What happens to"),
+            "It is deleted"
+        );
+        wait(&mut session);
+
+        let server = NodeId(session.scene().leader.unwrap() % 5 + 1);
+        session.update(Action::Pause);
+        session.issue(Command::TimeOut { server });
+        session.update(Action::Undo);
+        assert_eq!(prediction(&mut session), None, "undo discards the question");
+        assert_eq!(
+            right_answer_after(&mut session, Action::Do(Command::TimeOut { server }), "Who will lead"),
+            format!("S{server}")
+        );
+        assert_eq!(session.scene().leader, Some(server.0));
+
+        session.update(Action::Partition(Preset::EachAlone));
+        assert_eq!(right_answer_after(&mut session, Action::WriteNext, "get a reply"), "No");
+
+        session.update(Action::Reply(ExerciseInput::ToggleQuestions));
+        session.update(Action::WriteNext);
+        assert_eq!(prediction(&mut session), None);
+    }
+}
+
+#[test]
+fn the_question_about_timers_waits_until_the_last_heartbeat_has_arrived() {
+    let mut waited = 0;
+    for us in (600_000..650_000).step_by(5_000) {
+        let mut session = Session::new(7);
+        session.seek_to_us(us);
+        session.update(Action::Reply(ExerciseInput::ToggleQuestions));
+        assert!(prediction(&mut session).is_some_and(|notice| notice.choices.is_empty()));
+        let leader = session.scene().leader.unwrap();
+        session.update(Action::Toggle { server: leader });
+        if prediction(&mut session).is_none() {
+            waited += 1;
+            run_until_paused(&mut session);
+        }
+        let question = prediction(&mut session).unwrap();
+        let scene = session.scene();
+        assert!(!scene.playing && scene.messages.iter().all(|message| message.from != leader));
+        let timers = scene
+            .servers
+            .iter()
+            .filter_map(|server| Some((server.timer.as_ref()?.deadline_us, server.id)));
+        let (_, shortest) = timers.min().unwrap();
+        session.update(Action::Reply(ExerciseInput::Predict(0)));
+        run_until_paused(&mut session);
+        let (right, _) = prediction(&mut session).unwrap().answer.unwrap();
+        assert_eq!(question.choices[right].text(Lang::En), format!("S{shortest}"));
+    }
+    assert!(waited > 0);
+}

@@ -1,0 +1,159 @@
+//! A puzzle sets a goal and allows only certain moves. These tests cover its limits and its hints.
+
+use std::rc::Rc;
+
+use playground_text::Lang;
+use raft_playground::model::Role;
+use raft_playground::model::exercise::Hint;
+use raft_playground::model::network::Preset;
+use raft_playground::model::practice::{AttemptResult, RowButton};
+use raft_playground::session::{Action, Change, Command, NodeId, Session};
+use raft_playground::view::{ScenarioRun, library};
+
+use super::{FRAME_US, attempt, example, open, play_until_paused, run_until_paused};
+use crate::controls::Controls;
+
+#[test]
+fn forbidden_actions_are_disabled_and_ignored() {
+    let mut session = open(example("one-cable"));
+    let before = session.recorded();
+    let why = |session: &mut Session| attempt(session).refusal.map(|why| why.text(Lang::En));
+    let change = Change::Remove(NodeId(1));
+    for action in [
+        Action::Toggle { server: 1 },
+        Action::WriteNext,
+        Action::Isolate { server: 1 },
+        Action::Partition(Preset::LeaderDeaf),
+        Action::Do(Command::ChangeMembers { change }),
+        Action::Do(Command::TimeOut { server: NodeId(2) }),
+    ] {
+        session.update(action.clone());
+        assert!(
+            why(&mut session).is_some() && session.recorded() == before,
+            "{action:?}"
+        );
+    }
+    session.update(Action::Mark { server: 2 });
+    let scene = session.scene();
+    assert!(scene.practice.as_ref().unwrap().buttons[RowButton::Write as usize].is_some());
+    assert_eq!(scene.menu.as_ref().unwrap().rows, []);
+
+    session.update(Action::ToggleLink { a: 2, b: 3 });
+    assert_eq!(why(&mut session), None);
+
+    session.update(Action::ToggleLink { a: 1, b: 3 });
+    assert_eq!(why(&mut session).unwrap(), "This puzzle only lets you cut a link once.");
+    (0..3).for_each(|_| session.update(Action::Undo));
+    assert_eq!(session.recorded().0, before.0, "undoing ends at the start");
+
+    session.seek_to_us(50_000);
+    session.update(Action::ToggleLink { a: 1, b: 3 });
+    assert!(why(&mut session).unwrap().contains("has not started yet"));
+
+    session.update(Action::GoToStop(0));
+    session.update(Action::ToggleLink { a: 1, b: 3 });
+    play_until_paused(&mut session);
+
+    // Once the puzzle is solved, a crash is no longer refused.
+    session.update(Action::Toggle { server: 1 });
+    assert_eq!(
+        (why(&mut session), attempt(&mut session).outcome),
+        (None, AttemptResult::Solved { moves: 1 })
+    );
+}
+
+#[test]
+fn watching_the_solution_or_resetting_does_not_solve_a_puzzle() {
+    let puzzle = example("next-in-line");
+    let mut session = open(puzzle.clone());
+    session.update(Action::Toggle { server: 5 });
+    for _ in 1..puzzle.stops.len() {
+        session.update(Action::NextStop);
+        run_until_paused(&mut session);
+    }
+    assert_eq!((session.scene().leader, session.take_solution()), (Some(3), None));
+
+    session.update(Action::GoToStop(0));
+    assert_eq!(attempt(&mut session).outcome, AttemptResult::Open { moves: 0 });
+
+    session.update(Action::Reset { seed: 5 });
+    session.issue(Command::TimeOut { server: NodeId(3) });
+    session.seek_to_us(1_000_000);
+    assert_eq!(session.scene().leader, Some(3));
+    assert!(matches!(attempt(&mut session).outcome, AttemptResult::Void(_)) && session.take_solution().is_none());
+}
+
+#[test]
+fn anybody_can_write_a_puzzle() {
+    let text = "title: Mine\ngoal: nobody leads for 100 ms\nmay: pause, crash\nmoves: 1\nservers: 3\n\
+        at 0 ms: time out S1\nwhen S1 has all matched: say: Go.\nsolution: crash S1";
+    let played = ScenarioRun::new(text).unwrap().finish(Lang::En).unwrap();
+    assert_eq!(played.failure, None);
+
+    let mut session = open(Rc::new(played.example));
+    session.update(Action::Toggle { server: 1 });
+    let crashed_us = session.now_us();
+    play_until_paused(&mut session);
+    assert_eq!(
+        (session.now_us() - crashed_us, attempt(&mut session).outcome),
+        (100_000, AttemptResult::Solved { moves: 1 })
+    );
+}
+
+#[test]
+fn a_dead_end_hints_to_try_more() {
+    let mut session = open(library(Lang::En).find("next-in-line").unwrap());
+    session.update(Action::Crash { server: 3 });
+    session.seek_to_us(2_000_000);
+    assert_eq!(session.scene().example.as_ref().unwrap().hint, Some(Hint::TryMore));
+}
+
+fn hint(session: &mut Session) -> Option<Hint> {
+    session.scene().example.as_ref().unwrap().hint
+}
+
+/// For every pair of links: the page calls it a dead end exactly if playing does not solve it, and nobody waits long.
+#[test]
+fn spent_moves_end_in_a_quick_solution_or_in_a_dead_end() {
+    let puzzle = example("two-links");
+    let links: Vec<(u64, u64)> = (1..=5).flat_map(|a| (a + 1..=5).map(move |b| (a, b))).collect();
+    for (index, &(a, b)) in links.iter().enumerate() {
+        for &(c, d) in &links[..index] {
+            let mut session = open(puzzle.clone());
+            session.update(Action::ToggleLink { a, b });
+            assert_eq!(hint(&mut session), Some(Hint::Play), "one move is left");
+            session.update(Action::ToggleLink { a: c, b: d });
+            let share_a_server = [c, d].contains(&a) || [c, d].contains(&b);
+            assert_eq!(hint(&mut session) != Some(Hint::DeadEnd), share_a_server);
+            if share_a_server {
+                session.update(Action::Play);
+                (0..8_100_000 / FRAME_US).for_each(|_| session.tick(FRAME_US));
+                assert_eq!(attempt(&mut session).outcome, AttemptResult::Solved { moves: 2 });
+            } else {
+                session.update(Action::Undo);
+                assert_eq!(hint(&mut session), Some(Hint::Play));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_menu_lists_only_what_the_puzzle_allows() {
+    let mut session = open(example("next-in-line"));
+    session.update(Action::Mark { server: 1 });
+    let menu = session.scene().menu.clone().unwrap();
+    let items = menu.rows.iter().flat_map(|row| &row.items);
+    assert_eq!(
+        items.map(|item| item.name.text(Lang::En)).collect::<Vec<_>>(),
+        ["Crash"]
+    );
+}
+
+#[test]
+fn a_click_on_a_server_makes_the_only_move_that_a_puzzle_allows() {
+    let text = "title: One move\nservers: 3\ngoal: S3 leads\nmay: time out\nat 10 ms:\n say: Elect S3.\n";
+    let played = ScenarioRun::new(text).and_then(|run| run.finish(Lang::En));
+    let mut session = open(Rc::new(played.unwrap().example));
+    session.update(Action::Toggle { server: 3 });
+    assert_eq!(session.scene().servers[2].role, Role::Candidate);
+}

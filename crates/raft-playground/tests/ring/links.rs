@@ -1,0 +1,146 @@
+//! Cutting and healing links, and turning their dials. A dial sets a value such as the latency, and has a fixed list of
+//! positions, called stops.
+
+use playground_text::Lang;
+use raft_core::NodeId;
+use raft_playground::model::details::Details;
+use raft_playground::model::network::Dial;
+use raft_playground::model::{DiskState, LinkView, Selection, Sign};
+use raft_playground::session::{Action, Session};
+use raft_sim::{Command, Config, Links};
+
+use super::session_with_leader;
+use crate::controls::Controls;
+
+fn link(session: &mut Session, a: u64, b: u64) -> LinkView {
+    let scene = session.scene();
+    *scene
+        .links
+        .iter()
+        .find(|link| (link.a, link.b) == (a, b))
+        .expect("the link exists")
+}
+
+#[test]
+fn every_pair_of_servers_has_one_link() {
+    for servers in 1..=Config::SERVERS_MAX {
+        let mut session = Session::new(7);
+        session.update(Action::SetServers { servers });
+        let scene = session.scene();
+        assert_eq!(scene.links.len() as u64, servers * (servers - 1) / 2);
+        assert!(scene.links.iter().all(|link| link.a < link.b && !link.is_cut()));
+    }
+}
+
+#[test]
+fn a_link_is_cut_in_both_directions_and_healed_again() {
+    let mut session = session_with_leader();
+    session.update(Action::ToggleLink { a: 2, b: 5 });
+    let cut = link(&mut session, 2, 5);
+    assert!(cut.cut_a_to_b && cut.cut_b_to_a);
+    assert!(session.world().network().is_cut(NodeId(2), NodeId(5)));
+
+    session.update(Action::ToggleLink { a: 2, b: 5 });
+    assert!(!link(&mut session, 2, 5).is_cut());
+
+    // A click heals the link, whichever direction is cut.
+    session.issue(Command::Cut {
+        from: NodeId(5),
+        to: NodeId(2),
+    });
+    let half = link(&mut session, 2, 5);
+    assert!(!half.cut_a_to_b && half.cut_b_to_a);
+
+    session.update(Action::ToggleLink { a: 2, b: 5 });
+    assert!(!link(&mut session, 2, 5).is_cut());
+}
+
+#[test]
+fn toggling_a_nonexistent_link_records_nothing() {
+    let mut session = session_with_leader();
+    let before = session.code();
+    for (a, b) in [(2, 2), (0, 1), (5, 6)] {
+        session.update(Action::ToggleLink { a, b });
+    }
+
+    // Healing an intact network records nothing either.
+    session.issue(Command::HealAll);
+    assert_eq!(session.code(), before);
+}
+
+#[test]
+fn dials_apply_to_one_link_or_to_all() {
+    let mut session = session_with_leader();
+    let turn = |session: &mut Session, dial: Dial, on, value| {
+        let stop = dial.stop(value);
+        session.update(Action::SetDial { dial, on, stop });
+    };
+    turn(&mut session, Dial::LatencyMin, Some((1, 2)), 50_000);
+    let set = session.world().network().link(NodeId(2), NodeId(1)).clone();
+    assert_eq!(
+        (set.latency_us_min, set.latency_us_max),
+        (50_000, 50_000),
+        "the maximum latency follows the minimum"
+    );
+    assert!(link(&mut session, 1, 2).has_own_settings);
+    assert!(session.scene().signs(&[]).contains(&Sign::LinkSetAlone));
+    assert!(!link(&mut session, 1, 3).has_own_settings);
+    turn(&mut session, Dial::Loss, None, 200_000);
+    turn(&mut session, Dial::Disk, None, 100_000);
+    let network = session.world().network();
+    assert_eq!(network.all().loss_ppm, 200_000);
+    assert_eq!(network.link(NodeId(1), NodeId(2)).loss_ppm, 200_000);
+    assert!(
+        session
+            .scene()
+            .servers
+            .iter()
+            .all(|server| server.disk == DiskState::Slow)
+    );
+    let shown: Vec<_> = session
+        .scene()
+        .settings
+        .iter()
+        .map(|setting| setting.dial.amount(setting.value).text(Lang::En))
+        .collect();
+    assert_eq!(shown, ["10 ms", "15 ms", "20%", "0%", "0%", "100 ms"]);
+}
+
+#[test]
+fn dial_stops_round_trip() {
+    for dial in Dial::LINK.into_iter().chain([Dial::Disk]) {
+        for stop in 0..=dial.last_stop() {
+            assert_eq!(dial.stop(dial.value(stop)), stop, "{dial:?}");
+        }
+        assert_eq!(dial.stop(u64::MAX), dial.last_stop());
+    }
+}
+
+#[test]
+fn a_selected_link_shows_its_settings() {
+    let mut session = session_with_leader();
+    session.issue(Command::Cut {
+        from: NodeId(4),
+        to: NodeId(3),
+    });
+    let on = Links::One {
+        from: NodeId(4),
+        to: NodeId(3),
+    };
+    session.issue(Command::SetLoss { on, ppm: 500_000 });
+    session.update(Action::Select(Selection::Link(3, 4)));
+    let scene = session.scene();
+    let Some(Details::Link(details)) = scene.details.as_deref() else {
+        panic!("expected link details, got {:?}", scene.details);
+    };
+    assert!(!details.link.cut_a_to_b && details.link.cut_b_to_a && details.link.has_own_settings);
+    let loss = details
+        .settings
+        .iter()
+        .find(|setting| setting.dial == Dial::Loss)
+        .expect("a loss dial");
+    assert_eq!((loss.value, loss.back), (0, Some(500_000)));
+
+    session.update(Action::Select(Selection::Link(4, 3)));
+    assert_eq!(session.scene().details, None, "the lower number is first");
+}

@@ -1,0 +1,98 @@
+//! How an author chooses a sequence diagram's lifelines (its columns), labels and layers.
+//!
+//! The diagram is checked as rows of text, as a screen reader would read it from top to bottom. A script that begins
+//! with `ELECTED` has three servers, led by S1.
+
+use super::*;
+
+#[test]
+fn an_author_chooses_the_start_the_lifelines_and_the_names() {
+    let rows = rows_of(&format!(
+        "lifelines: S2, S1, c1\nlabels: c1 = app, AppendEntries = MsgApp, vote = Vote(a, b)\nlayers: +fields -replies\n\
+         {ELECTED}+10 ms: write x=1 by c1 to S1\n+100 ms:\n  begin the diagram\n  write y=2 by c1 to S1\n\
+         +60 ms:\n  say: Done.\n  note on S2: has both"
+    ));
+    let expected = [
+        "app to S1: write y=2",
+        "S1 to S2: MsgApp [y=2]; term 1, prevLogIndex 2, prevLogTerm 1, leaderCommit 2",
+        "S2: has both",
+        "Not shown: S3",
+    ];
+    assert_in_order(&rows, &expected);
+    assert!(
+        !rows.concat().contains("write x=1") && !rows.concat().contains("OK"),
+        "{rows:#?}"
+    );
+}
+
+#[test]
+fn a_label_with_fields_takes_their_values_from_the_message() {
+    let labels =
+        "labels: RequestPreVote = ask(now={currentTerm}, next={term}), entries = put {term}.{lastIndex} {entries}";
+    let rows = rows_of(&format!("options: pre-vote\n{labels}\n{ELECTED}"));
+    assert_in_order(&rows, &["S1 to S2 and S3: ask(now=0, next=1)", "put 1.1 no-op"]);
+    let why = played(&format!("labels: vote = {{matchIndex}}\n{ELECTED}")).expect_err("a refusal");
+    assert!(
+        why.contains("no field “matchIndex”") && why.contains("voteGranted"),
+        "{why}"
+    );
+}
+
+#[test]
+fn a_label_in_quotes_is_exact_but_never_hides_a_refusal() {
+    let labels = r#"labels: vote = "yes, gladly", acknowledgement = "ack""#;
+    let rows = rows_of(&format!("{labels}\n{ELECTED}then: add voter S4\n+100 ms: heal\n"));
+    assert_in_order(&rows, &["S4 to S1: rejected: no entry", "S4 to S1: ack"]);
+    assert!(rows.iter().all(|row| !row.contains("ack:")), "{rows:#?}");
+    let rows = rows_of(&format!("{labels}\n{ELECTED}"));
+    assert!(rows.iter().any(|row| row.ends_with("to S1: yes, gladly")), "{rows:#?}");
+}
+
+#[test]
+fn a_failed_condition_is_no_success() {
+    let rows = rows_of(&format!(
+        "labels: answer = \"Success\"\n{ELECTED}then: write x=2 if x=1 by c1\n+100 ms: heal\n"
+    ));
+    assert_in_order(&rows, &["S1 to client: not as expected"]);
+}
+
+#[test]
+fn the_operator_has_a_lifeline_unless_the_author_leaves_it_out() {
+    let script = format!(
+        "{ELECTED}+10 ms\n  begin the diagram\n  note on S4: waiting\n  add voter S4\n\
+            +100 ms: note on the operator: done\n"
+    );
+    let rows = rows_of(&format!("show: sequence\nlabels: operator = admin\n{script}"));
+    assert_in_order(
+        &rows,
+        &[
+            "S4: waiting",
+            "admin to S1: add S4 as a voter",
+            "S4: starts",
+            "admin: done",
+        ],
+    );
+    let rows = rows_of(&format!("show: sequence\nlifelines: S1, S4\n{script}"));
+    assert_in_order(&rows, &["operator: add S4 as a voter", "S4: starts"]);
+}
+
+#[test]
+fn a_hidden_layer_keeps_the_rejection_that_deposes_a_leader() {
+    let steps =
+        "then: isolate S1; time out S2\nwhen S2 leads\n+100 ms: heal S1 <-> S3\n+200 ms: expect S1 is a follower\n";
+    let rows = rows_of(&format!("layers: -heartbeats -replies\n{ELECTED}{steps}"));
+    assert_in_order(&rows, &["S3 to S1: rejected: my term is 2", "S1: follower, term 2"]);
+    assert!(!rows.iter().any(|row| row.contains("OK")), "{rows:#?}");
+}
+
+#[test]
+fn a_bad_lifeline_or_label_is_refused_with_its_line() {
+    for (line, given) in [
+        ("lifelines: S1, S7", "“S7”"),
+        ("lifelines: S1, S1", "“S1”"),
+        ("labels: Append = MsgApp", "“Append = MsgApp”"),
+    ] {
+        let why = played(&format!("{line}\nat 0 ms: say: Hello.")).expect_err("a refusal");
+        assert!(why.contains(given) && why.contains('4'), "{why}");
+    }
+}

@@ -1,0 +1,166 @@
+//! Which actions replace the cluster, which are recorded, and which are ignored.
+
+use raft_core::NodeId;
+use raft_playground::model::Selection;
+use raft_playground::session::{Action, SLOWDOWN_MILLI_MIN, Session};
+use raft_sim::{Command, Config};
+
+use super::{
+    SECOND_US, applied_values, command_count, crash, newest_leader, play_until, play_until_leader, playing_session,
+    write,
+};
+use crate::controls::Controls;
+
+#[test]
+fn changing_the_size_or_workload_resets_the_cluster() {
+    let mut session = playing_session(7);
+    play_until_leader(&mut session);
+    session.update(Action::SetServers { servers: 9 });
+    assert_eq!((session.scene().servers.len(), session.seed()), (9, 7));
+
+    session.update(Action::SetWritesPerSecond { writes: 500 });
+    assert_eq!(session.scene().servers.len(), 9, "the size is kept");
+
+    session.seek_to_us(SECOND_US);
+    assert!(session.scene().messages.len() > 20, "the workload is running");
+
+    session.update(Action::SetWritesPerSecond { writes: 0 });
+    session.update(Action::SetServers { servers: 5 });
+    assert_eq!(session.trace_hash(), Session::new(7).trace_hash());
+
+    session.seek_to_us(SECOND_US);
+    let hash = session.trace_hash();
+    for servers in [0, 10, u64::MAX] {
+        session.update(Action::SetServers { servers });
+    }
+    session.update(Action::SetWritesPerSecond { writes: u64::MAX });
+    assert_eq!(session.trace_hash(), hash, "invalid values are ignored");
+}
+
+#[test]
+fn impossible_actions_are_ignored() {
+    let mut session = playing_session(7);
+    let scene = play_until(&mut session, |scene| scene.leader.is_some());
+    let leader = scene.leader.unwrap();
+    session.advance_us(SECOND_US);
+    session.seek_to_us(session.now_us() - SECOND_US);
+    let hash = session.trace_hash();
+    let end = session.end_us();
+    let write_to = |server| Action::WriteTo {
+        server,
+        key: "x".into(),
+        value: "1".into(),
+    };
+    for action in [
+        Action::Crash { server: 0 },
+        Action::Crash { server: 6 },
+        Action::Crash { server: u64::MAX },
+        Action::Restart { server: leader },
+        Action::Restart { server: 6 },
+        Action::Toggle { server: 6 },
+        Action::Select(Selection::Server(6)),
+        write_to(6),
+    ] {
+        session.update(action.clone());
+        assert_eq!((session.trace_hash(), session.end_us()), (hash, end), "{action:?}");
+        assert_eq!(session.scene().selected(), None);
+    }
+    assert_eq!((command_count(&session), session.timeline().branches().len()), (0, 0));
+
+    crash(&mut session, leader);
+    let hash = session.trace_hash();
+    session.update(Action::Crash { server: leader });
+    assert_eq!((session.trace_hash(), command_count(&session)), (hash, 1));
+
+    session.seek_to_us(u64::MAX);
+    assert!(
+        session.now_us() <= end + 61 * SECOND_US,
+        "a seek far into the future is capped"
+    );
+}
+
+#[test]
+fn another_seed_is_another_cluster() {
+    let mut session = playing_session(7);
+    play_until_leader(&mut session);
+    session.update(Action::Select(Selection::Server(3)));
+    session.update(Action::Reset { seed: 8 });
+    assert_eq!(session.seed(), 8);
+    assert_eq!(session.trace_hash(), Session::new(8).trace_hash());
+    assert!(session.is_playing(), "a reset keeps playing");
+    assert_eq!(session.scene().slowdown_milli, SLOWDOWN_MILLI_MIN);
+    assert_eq!(session.scene().selected(), None);
+    assert!(session.notices().is_empty());
+}
+
+#[test]
+fn clusters_of_every_size_work() {
+    for servers in 1..=Config::SERVERS_MAX {
+        let config = Config {
+            servers,
+            ..Config::default()
+        };
+        let mut session = Session::with_config(config, 7);
+        session.seek_to_us(3 * SECOND_US);
+        session.update(Action::WriteNext);
+        session.seek_to_us(4 * SECOND_US);
+        let scene = session.scene();
+        assert_eq!(scene.servers.len() as u64, servers);
+        assert!(
+            scene.logs.iter().all(|row| applied_values(row) == "x=1"),
+            "{servers} servers"
+        );
+        assert!(scene.properties.len() == 9 && scene.properties.iter().all(|property| property.violation.is_none()));
+    }
+}
+
+/// In read-only mode, the page only allows actions that do not change the cluster.
+#[test]
+fn changes_cluster_is_true_exactly_for_recorded_actions() {
+    let mut original = playing_session(7);
+    let server = newest_leader(&play_until(&mut original, |scene| scene.leader.is_some())).unwrap();
+    write(&mut original, "x", "1");
+    let code = original.code();
+    let is_recorded = |action: &Action| {
+        let (mut session, _) = Session::with_code(&code).unwrap();
+        let (before, _) = session.recorded();
+        session.update(action.clone());
+        session.recorded().0 != before
+    };
+    for action in [
+        Action::Reset { seed: 8 },
+        Action::SetServers { servers: 7 },
+        Action::SetWritesPerSecond { writes: 10 },
+        Action::SetSnapshotEvery { entries: 10 },
+    ] {
+        assert!(action.replaces_cluster() && action.changes_cluster(), "{action:?}");
+        assert!(is_recorded(&action), "{action:?}");
+    }
+    for action in [
+        Action::WriteNext,
+        Action::ReadNext,
+        Action::Toggle { server },
+        Action::Isolate { server },
+        Action::TakeFirstStep(1),
+        Action::Do(Command::TimeOut { server: NodeId(server) }),
+    ] {
+        assert!(!action.replaces_cluster() && action.changes_cluster(), "{action:?}");
+        assert!(is_recorded(&action), "{action:?}");
+    }
+    for action in [
+        Action::Play,
+        Action::StepForward,
+        Action::StepBack,
+        Action::SeekTo { us: 9 * SECOND_US },
+        Action::GoToEvent { event: 3 },
+        Action::NextMessage { back: false },
+        Action::NextStage,
+        Action::Select(Selection::Server(server)),
+        Action::Forward,
+        Action::Backward,
+        Action::CloseExample,
+        Action::Faster,
+    ] {
+        assert!(!action.changes_cluster() && !is_recorded(&action), "{action:?}");
+    }
+}

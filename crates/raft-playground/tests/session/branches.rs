@@ -1,0 +1,109 @@
+//! Acting in the past keeps the old future as a branch, to which the user can return.
+
+use std::collections::BTreeSet;
+
+use playground_text::story;
+use raft_playground::session::{Action, Session};
+
+use super::{SECOND_US, crash, newest_leader, play_until, playing_session, write};
+use crate::controls::Controls;
+
+#[test]
+fn a_command_in_the_past_starts_a_branch() {
+    let mut session = playing_session(9);
+    let scene = play_until(&mut session, |scene| scene.leader.is_some());
+    let elected_at = session.now_us();
+    let first = scene.leader.unwrap();
+    session.seek_to_us(elected_at + SECOND_US);
+    let old_end = session.timeline().end();
+    let old_hash = session.trace_hash();
+    let marks = session.scene().marks.len();
+
+    session.seek_to_us(elected_at);
+    crash(&mut session, first);
+
+    // Commands come at round times.
+    assert_eq!(session.end_us(), elected_at.next_multiple_of(100));
+    let scene = play_until(&mut session, |scene| newest_leader(scene).is_some());
+    assert_ne!(newest_leader(&scene), Some(first));
+    assert!(scene.marks.len() > marks);
+    let crashes = scene.story.iter().filter(|story| story.what == story::crashed(first));
+    assert_eq!(crashes.count(), 1);
+
+    let branches = session.timeline().branches();
+    assert_eq!(branches.len(), 1);
+    assert_eq!((branches[0].end, branches[0].recording.commands.len()), (old_end, 0));
+    let mut again = raft_sim::Timeline::replay(branches[0].recording.clone());
+    again.seek(branches[0].end);
+    assert_eq!(again.world().trace_hash().0, old_hash);
+}
+
+#[test]
+fn branches_can_be_switched_back_and_forth() {
+    let mut session = playing_session(9);
+    let scene = play_until(&mut session, |scene| scene.leader.is_some());
+    let elected_at = session.now_us();
+    let first = scene.leader.unwrap();
+    assert_eq!(scene.branches, 0);
+    let undisturbed_until_us = elected_at + SECOND_US;
+    session.seek_to_us(undisturbed_until_us);
+    let old = (session.now_us(), session.trace_hash(), session.scene());
+
+    session.seek_to_us(elected_at);
+    crash(&mut session, first);
+    play_until(&mut session, |scene| newest_leader(scene).is_some());
+    let new = (session.now_us(), session.trace_hash(), session.scene());
+    assert_eq!(new.2.branches, 1);
+
+    session.notices();
+    for (us, hash, scene) in [&old, &new, &old] {
+        session.update(Action::CycleBranches);
+        assert_eq!((session.now_us(), session.trace_hash()), (*us, *hash));
+        let shown = session.scene();
+        assert_eq!(
+            (shown.branches, &shown.story),
+            (1, &scene.story),
+            "switching keeps the number of branches"
+        );
+        assert_eq!((&shown.lanes, &shown.marks), (&scene.lanes, &scene.marks));
+        assert!(session.notices().is_empty(), "switching emits no notices");
+    }
+    session.update(Action::StepBack);
+    write(&mut session, "x", "1");
+    assert_eq!(session.scene().branches, 1, "a step back leaves nothing behind");
+
+    session.update(Action::Reset { seed: 9 });
+    session.update(Action::CycleBranches);
+    assert_eq!(session.trace_hash(), Session::new(9).trace_hash(), "nothing is kept");
+}
+
+#[test]
+fn cycling_visits_every_branch() {
+    let mut session = playing_session(9);
+    let mut hashes = Vec::new();
+    for value in ["1", "2", "3", "4"] {
+        session.seek_to_us(SECOND_US / 2);
+        write(&mut session, "x", value);
+        session.seek_to_us(SECOND_US);
+        hashes.push(session.trace_hash());
+    }
+    let kept = session.scene().branches;
+    let all: BTreeSet<_> = hashes.iter().copied().collect();
+    assert_eq!((kept, all.len()), (3, 4));
+
+    for hash in hashes.iter().chain(&hashes) {
+        session.update(Action::CycleBranches);
+        assert_eq!(session.trace_hash(), *hash);
+        assert_eq!(session.scene().branches, kept, "switching keeps the number of branches");
+    }
+}
+
+#[test]
+fn the_slider_keeps_its_length_when_a_branch_begins() {
+    let mut session = Session::new(7);
+    session.seek_to_us(8 * SECOND_US);
+    session.seek_to_us(SECOND_US);
+    crash(&mut session, 1);
+    let scene = session.scene();
+    assert_eq!((scene.branches, scene.span_us), (1, 10 * SECOND_US));
+}

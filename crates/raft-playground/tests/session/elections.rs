@@ -1,0 +1,197 @@
+//! What the scene shows of an election: roles, votes and timers.
+//!
+//! Server ids count from 1, so a server's position in the scene's lists is its id minus one.
+
+use playground_text::{Text, reasons, story};
+use raft_core::{ElectionStyle, Settings};
+use raft_playground::model::{MessageKind, Role, Scene, Story, TimerKind, VoteState};
+use raft_playground::session::{Action, Session};
+use raft_sim::Config;
+
+use super::{crash, newest_leader, play_until, playing_session};
+
+/// A session with other settings that plays in frames of a millisecond.
+fn playing_session_with(raft: Settings, seed: u64) -> Session {
+    let config = Config {
+        raft,
+        ..Config::default()
+    };
+    let mut session = Session::with_config(config, seed);
+    session.update(Action::SetSlowdown { milli: 1_000 });
+    session.update(Action::Play);
+    session
+}
+
+#[test]
+fn a_session_opens_just_before_the_first_election() {
+    for seed in 0..50 {
+        let mut session = Session::new(seed);
+        let scene = session.scene();
+        assert!(!scene.playing);
+        assert!(
+            scene
+                .servers
+                .iter()
+                .all(|server| server.role == Role::Follower && server.term == 0)
+        );
+        assert!(scene.story.is_empty() && scene.messages.is_empty());
+
+        // Two seconds of real time at the default speed.
+        session.update(Action::Play);
+        (0..120).for_each(|_| session.tick(16_667));
+        let scene = session.scene();
+        let first = scene.story.last().expect("something happens within two seconds");
+        assert!(
+            first.what == story::started_election(first.who.server().unwrap(), 1),
+            "seed {seed}: {first:?}"
+        );
+    }
+}
+
+#[test]
+fn a_leader_crashes_and_another_one_is_elected() {
+    let mut session = playing_session(7);
+    let first = newest_leader(&play_until(&mut session, |scene| newest_leader(scene).is_some())).unwrap();
+    let term = session.scene().servers[first as usize - 1].term;
+    session.update(Action::Toggle { server: first });
+    let scene = session.scene();
+    assert_eq!(scene.servers[first as usize - 1].role, Role::Crashed);
+    assert_eq!((scene.leader, newest_leader(&scene)), (None, None));
+
+    let second = newest_leader(&play_until(&mut session, |scene| newest_leader(scene).is_some())).unwrap();
+    assert_ne!(first, second);
+    assert!(session.scene().servers[second as usize - 1].term > term);
+
+    session.update(Action::Toggle { server: first });
+    let scene = play_until(&mut session, |scene| {
+        scene.servers[first as usize - 1].leader == Some(second)
+    });
+    assert_eq!(scene.servers[first as usize - 1].role, Role::Follower);
+}
+
+#[test]
+fn a_candidates_votes_are_on_their_way_then_granted() {
+    let mut session = playing_session(7);
+    let is_candidate = |scene: &Scene| scene.servers.iter().any(|server| server.role == Role::Candidate);
+    let scene = play_until(&mut session, is_candidate);
+    let candidate = scene
+        .servers
+        .iter()
+        .find(|server| server.role == Role::Candidate)
+        .unwrap();
+    assert_eq!((candidate.votes.len(), candidate.majority), (5, 3));
+    assert!(
+        candidate.votes.iter().all(|vote| vote.state == VoteState::Pending),
+        "the candidate's own vote is still being written"
+    );
+    assert_eq!(candidate.voted_for, Some(candidate.id));
+    let id = candidate.id;
+    let granted = |scene: &Scene| {
+        let votes = scene.servers[id as usize - 1].votes.iter();
+        votes.filter(|vote| vote.state == VoteState::Granted).count()
+    };
+    let scene = play_until(&mut session, |scene| granted(scene) == 1);
+    let votes = &scene.servers[id as usize - 1].votes;
+    let own = votes.iter().find(|vote| vote.state == VoteState::Granted).unwrap();
+    assert_eq!(own.from, id);
+    play_until(&mut session, |scene| newest_leader(scene) == Some(id));
+    assert!(session.scene().servers[id as usize - 1].votes.is_empty());
+}
+
+#[test]
+fn a_crashed_servers_vote_is_shown_as_missing() {
+    let mut session = playing_session(7);
+    for server in 1..=4 {
+        crash(&mut session, server);
+    }
+    let candidate = |scene: &Scene| scene.servers[4].clone();
+    let scene = play_until(&mut session, |scene| {
+        candidate(scene)
+            .votes
+            .iter()
+            .any(|vote| vote.state == VoteState::Missing)
+    });
+    assert_eq!(candidate(&scene).role, Role::Candidate);
+    play_until(&mut session, |scene| {
+        let states: Vec<VoteState> = candidate(scene).votes.iter().map(|vote| vote.state).collect();
+        states
+            == [
+                VoteState::Missing,
+                VoteState::Missing,
+                VoteState::Missing,
+                VoteState::Missing,
+                VoteState::Granted,
+            ]
+    });
+}
+
+/// A server asks whether it could win, and campaigns only if a majority says yes (dissertation, §9.6).
+#[test]
+fn pre_vote_is_shown_and_explained() {
+    let raft = Settings {
+        pre_vote: true,
+        ..Settings::default()
+    };
+    let mut session = playing_session_with(raft, 7);
+    let asking = |scene: &Scene| {
+        scene
+            .servers
+            .iter()
+            .find(|server| server.role == Role::PreCandidate)
+            .cloned()
+    };
+    let scene = play_until(&mut session, |scene| asking(scene).is_some());
+    let server = asking(&scene).unwrap();
+    assert_eq!((server.term, server.voted_for), (0, None), "nothing is promised yet");
+    let kinds: Vec<MessageKind> = scene.messages.iter().map(|message| message.kind).collect();
+    assert_eq!(kinds, [MessageKind::PreVoteRequest; 4]);
+
+    for mark in server.votes.iter() {
+        let is_own = mark.from == server.id;
+        let expected = if is_own { VoteState::Granted } else { VoteState::Pending };
+        assert_eq!(mark.state, expected);
+    }
+
+    let scene = play_until(&mut session, |scene| newest_leader(scene).is_some());
+    let server = server.id;
+    let term = 1;
+    assert_eq!(newest_leader(&scene), Some(server));
+    let line = |what: Text| scene.story.iter().find(|line| line.what == what).unwrap();
+    line(story::started_pre_vote(server, term));
+    let would_win = reasons::majority_would_vote(3, 5);
+    assert_eq!(line(story::started_election(server, term)).why, Some(would_win));
+}
+
+/// The lecture's election: the term increases first, then a random delay runs out.
+#[test]
+fn two_stage_elections_are_shown_and_explained() {
+    let raft = Settings {
+        election_style: ElectionStyle::TWO_STAGE,
+        ..Settings::default()
+    };
+    let mut session = playing_session_with(raft, 7);
+    let waits = |scene: &Scene| {
+        let mut timers = scene.servers.iter().map(|server| server.timer.map(|timer| timer.kind));
+        timers.all(|kind| kind == Some(TimerKind::ElectionDelay))
+    };
+    let scene = play_until(&mut session, waits);
+    assert!(
+        scene
+            .servers
+            .iter()
+            .all(|server| (server.role, server.term) == (Role::Follower, 1))
+    );
+
+    let scene = play_until(&mut session, |scene| newest_leader(scene).is_some());
+    let server = newest_leader(&scene).unwrap();
+    let term = 1;
+    let is_wait = |line: &&Story| {
+        let mut delays = 150..=300;
+        let wait = |delay_ms| story::waits_to_campaign(line.who.server().unwrap(), 1, delay_ms);
+        delays.any(|delay_ms| wait(delay_ms) == line.what)
+    };
+    assert_eq!(scene.story.iter().filter(is_wait).count(), 5);
+    let candidacy = story::started_election(server, term);
+    let candidacy = scene.story.iter().find(|line| line.what == candidacy).unwrap();
+    assert_eq!(candidacy.why, Some(reasons::wait_ended()));
+}

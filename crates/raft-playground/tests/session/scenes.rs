@@ -1,0 +1,129 @@
+//! A scene shares its unchanged parts with the previous one, and its timeline covers the whole history.
+
+use std::rc::Rc;
+
+use raft_playground::model::{MarkKind, Role, Scene, Selection};
+use raft_playground::session::{Action, Session};
+
+use super::{SECOND_US, crash, play_until, play_until_leader, playing_session, write_next};
+use crate::controls::Controls;
+
+#[test]
+fn a_scene_is_the_same_until_something_changes() {
+    let mut session = Session::new(7);
+    session.update(Action::Play);
+    let scene = session.scene();
+    assert!(Rc::ptr_eq(&scene, &session.scene()));
+    let before = session.now_us();
+
+    // At the default speed, the cluster's time runs 25 times slower than real time.
+    session.tick(1_000);
+    assert_eq!(session.now_us(), before + 40, "time has passed");
+    assert!(Rc::ptr_eq(&scene, &session.scene()), "nothing has happened");
+
+    for action in [
+        Action::Play,
+        Action::Crash { server: 9 },
+        Action::Select(Selection::Nothing),
+    ] {
+        session.update(action);
+        assert!(Rc::ptr_eq(&scene, &session.scene()));
+    }
+}
+
+#[test]
+fn scenes_share_unchanged_parts() {
+    let mut session = playing_session(7);
+    play_until_leader(&mut session);
+    session.update(Action::WriteNext);
+    let is_over = |scene: &Scene| scene.clients[0].call.is_none();
+    let is_everywhere = |scene: &Scene| scene.logs.iter().all(|row| row.commit_index == 2);
+    let before = play_until(&mut session, |scene| is_over(scene) && is_everywhere(scene));
+    session.update(Action::Select(Selection::Server(2)));
+    let selected = session.scene();
+    assert!(!Rc::ptr_eq(&before, &selected));
+    assert!(Rc::ptr_eq(&before.servers, &selected.servers));
+    assert!(Rc::ptr_eq(&before.logs, &selected.logs));
+    assert!(Rc::ptr_eq(&before.story, &selected.story));
+    assert!(Rc::ptr_eq(&before.lanes, &selected.lanes));
+    assert!(Rc::ptr_eq(&before.properties, &selected.properties));
+
+    // Heartbeats change timers and messages, not the logs.
+    session.advance_us(80_000);
+    let later = session.scene();
+    assert_ne!(before.servers, later.servers);
+    assert!(Rc::ptr_eq(&before.logs, &later.logs));
+    assert!(Rc::ptr_eq(&before.story, &later.story));
+
+    // One more entry in one log leaves the other rows alone.
+    let written = write_next(&mut session);
+    let leader = written.leader.unwrap() as usize - 1;
+    for index in 0..5 {
+        let same = later.logs[index].entries == written.logs[index].entries;
+        assert_eq!(same, index != leader);
+        assert!(Rc::ptr_eq(&later.logs[index].state, &written.logs[index].state));
+    }
+}
+
+#[test]
+fn the_slider_grows_in_round_steps() {
+    let mut session = Session::new(7);
+    let mut spans = vec![session.scene().span_us];
+    for seconds in 1..130 {
+        session.seek_to_us(seconds * SECOND_US);
+        assert!(session.scene().span_us > session.end_us());
+        spans.push(session.scene().span_us);
+    }
+    spans.dedup();
+    let seconds: Vec<u64> = spans.iter().map(|span| span / SECOND_US).collect();
+    assert_eq!(seconds, [1, 2, 5, 10, 20, 50, 100, 200]);
+
+    session.seek_to_us(0);
+    assert_eq!(
+        session.scene().span_us,
+        200 * SECOND_US,
+        "the slider does not shrink after a rewind"
+    );
+}
+
+#[test]
+fn lanes_show_each_servers_past() {
+    let mut session = playing_session(7);
+    let first = play_until_leader(&mut session);
+    crash(&mut session, first);
+    play_until_leader(&mut session);
+    session.update(Action::Restart { server: first });
+    session.advance_us(SECOND_US);
+    let scene = session.scene();
+    let roles = |server: u64| -> Vec<(Role, u64)> {
+        let stretches = scene.lanes[server as usize - 1].stretches.iter();
+        stretches.map(|stretch| (stretch.role, stretch.term)).collect()
+    };
+    let expected = [
+        (Role::Follower, 0),
+        (Role::Candidate, 1),
+        (Role::Leader, 1),
+        (Role::Crashed, 1),
+        (Role::Follower, 1),
+        (Role::Follower, 2),
+    ];
+    assert_eq!(roles(first), expected);
+    assert_eq!(roles(scene.leader.unwrap()).last(), Some(&(Role::Leader, 2)));
+
+    for lane in scene.lanes.iter() {
+        assert!(lane.stretches.is_sorted_by_key(|stretch| stretch.from_us));
+        let last = lane.stretches.last().unwrap();
+        let server = &scene.servers[lane.server as usize - 1];
+        assert_eq!((last.role, last.term), (server.role, server.term));
+    }
+    let kinds: Vec<MarkKind> = scene.marks.iter().map(|mark| mark.kind).collect();
+    assert_eq!(
+        kinds,
+        [
+            MarkKind::Elected,
+            MarkKind::Crashed,
+            MarkKind::Elected,
+            MarkKind::Restarted
+        ]
+    );
+}

@@ -1,0 +1,151 @@
+//! What the scene shows of the user's writes: the client, the logs and the state machines.
+
+use std::rc::Rc;
+
+use playground_text::{Text, reasons, story};
+use raft_playground::model::{Actor, LogRow, Story};
+use raft_playground::session::Action;
+
+use super::{SECOND_US, applied_values, crash, play_until, play_until_leader, playing_session, write, write_next};
+use crate::controls::Controls;
+
+fn entry_labels(row: &LogRow) -> String {
+    let labels: Vec<Rc<str>> = row.entries.iter().map(|entry| entry.label).collect();
+    labels.join(" ")
+}
+
+#[test]
+fn a_write_reaches_every_log_and_every_map() {
+    let mut session = playing_session(7);
+    play_until_leader(&mut session);
+    session.update(Action::WriteNext);
+    play_until(&mut session, |scene| scene.clients[0].call.is_none());
+    write(&mut session, "color", "blue");
+    let scene = play_until(&mut session, |scene| scene.logs.iter().all(|row| row.commit_index == 3));
+    for row in scene.logs.iter() {
+        assert_eq!(entry_labels(row), "— x=1 color=blue");
+        assert_eq!(applied_values(row), "color=blue x=1");
+        assert!(row.entries.iter().all(|entry| entry.committed && entry.durable));
+    }
+    let leader = scene.leader.unwrap();
+    for row in scene.logs.iter() {
+        let expected = (row.server != leader).then_some((4, 3));
+        assert_eq!(
+            row.progress.map(|progress| (progress.next_index, progress.match_index)),
+            expected
+        );
+    }
+}
+
+#[test]
+fn crash_losses_are_shown() {
+    let mut session = playing_session(7);
+    let leader = play_until_leader(&mut session);
+    play_until(&mut session, |scene| scene.logs.iter().all(|row| row.commit_index == 1));
+    let row = &write_next(&mut session).logs[leader as usize - 1];
+    assert_eq!(
+        (row.durable_index, row.entries.get(1).unwrap().durable),
+        (1, false),
+        "the write is not durable yet"
+    );
+    crash(&mut session, leader);
+    let scene = session.scene();
+    let server = &scene.servers[leader as usize - 1];
+    let row = &scene.logs[leader as usize - 1];
+    assert_eq!(server.log_after_crash.map(|log| (log.kept, log.had)), Some((1, 2)));
+    assert_eq!((server.timer, server.leader, server.commit_index), (None, None, 0));
+    assert!(row.crashed);
+    assert_eq!(
+        (entry_labels(row), applied_values(row)),
+        ("—".to_owned(), String::new())
+    );
+    assert_eq!(scene.story[0].what, story::crashed(leader));
+    assert_eq!(scene.story[0].why, Some(reasons::log_partly_kept(1, 2)));
+}
+
+#[test]
+fn a_follower_redirects_a_write() {
+    let mut session = playing_session(7);
+    let scene = play_until(&mut session, |scene| {
+        scene.servers.iter().all(|server| server.leader.is_some())
+    });
+    let leader = scene.leader.unwrap();
+    let follower = leader % 5 + 1;
+    session.update(Action::WriteTo {
+        server: follower,
+        key: "x".into(),
+        value: "1".into(),
+    });
+    let refused = story::rejected_write(follower, "x=1");
+    let scene = play_until(&mut session, |scene| {
+        scene.story.iter().any(|line| line.what == refused)
+    });
+    let story = scene.story.iter().find(|line| line.what == refused).unwrap();
+    assert_eq!(story.why, Some(reasons::not_leader(leader)));
+}
+
+/// A client does not need to know who the leader is, or whether there is one: it retries until it gets an answer.
+#[test]
+fn without_a_leader_a_client_asks_one_server_after_the_other() {
+    let mut session = playing_session(7);
+    assert_eq!(session.scene().leader, None);
+
+    session.update(Action::WriteNext);
+    let client = &session.scene().clients[0];
+    let call = client.call.as_ref().unwrap();
+    assert_eq!((client.id, &*call.label, call.tries), (1, "x=1", 1));
+    let scene = play_until(&mut session, |scene| {
+        scene.logs.iter().all(|row| applied_values(row) == "x=1")
+    });
+    assert_eq!((&scene.clients[0].call, scene.clients[0].queued), (&None, 0));
+    let story_has = |what: &Text| scene.story.iter().any(|line| line.what.is_like(what));
+    assert!(story_has(&story::client_waits(1)));
+    assert!(story_has(&story::client_retried(1, 1)));
+}
+
+/// The reader's client is separate from the workload's clients.
+#[test]
+fn the_reader_has_a_separate_client() {
+    // The reader's client gets the first id after those of the workload.
+    for (writes, reader) in [(10, 2), (100, 11), (1_000, 16)] {
+        let mut session = playing_session(7);
+        session.update(Action::SetWritesPerSecond { writes });
+        session.seek_to_us(SECOND_US);
+        session.update(Action::WriteNext);
+        let known = story::client_received(reader, 1, story::written(""));
+        let knows = |line: &Story| line.who == Actor::Client(reader) && line.what.is_like(&known);
+        play_until(&mut session, |scene| scene.story.iter().any(&knows));
+        session.seek_to_us(2 * SECOND_US);
+        let scene = session.scene();
+        assert_eq!(scene.clients.len() as u64, reader);
+
+        // The workload's writes get no lines in the story, but they fill the logs.
+        assert!(scene.story.iter().all(|line| line.who != Actor::Client(1)));
+        let entries = scene.logs[0].commit_index;
+        assert!(
+            (writes / 8..2 * writes).contains(&entries),
+            "{entries} of {writes} a second"
+        );
+    }
+}
+
+#[test]
+fn the_button_names_what_it_will_write() {
+    let mut session = playing_session(7);
+    play_until_leader(&mut session);
+    let opened = session.now_us();
+    let mut named = Vec::new();
+    for _ in 0..4 {
+        let (key, value) = session.scene().next_write.clone();
+        let scene = write_next(&mut session);
+        let log = &scene.logs[scene.leader.unwrap() as usize - 1];
+        let label = format!("{key}={value}");
+        assert_eq!(*log.entries.last().unwrap().label, label);
+        named.push(label);
+        play_until(&mut session, |scene| scene.clients[0].call.is_none());
+    }
+    assert_eq!(named, ["x=1", "y=2", "z=3", "x=4"]);
+
+    session.seek_to_us(opened - 1);
+    assert_eq!(session.scene().next_write, ("x".into(), "1".into()));
+}

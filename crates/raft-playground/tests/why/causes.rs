@@ -1,0 +1,233 @@
+//! The causes of commits, replies and crashes include what mattered and skip routine heartbeats.
+//!
+//! `cause_chain` lists an event and then its causes, latest first. A line that ends in "· manual" is something that the
+//! user did.
+
+use playground_text::Lang;
+use raft_core::{Index, Instant, NodeId, Reason, VoteDenial};
+use raft_playground::model::Selection;
+use raft_playground::model::details::{Details, RootCause};
+use raft_playground::session::{Action, Command, Session};
+use raft_sim::{Event, EventKind, Milestone, MilestoneKind};
+
+use super::{
+    COMMITTED_STAGE, SECOND_US, SENT_STAGE, cause_chain, english, select_event, select_latest_write, server_after,
+    session_with_leader,
+};
+use crate::controls::Controls;
+
+#[test]
+fn causes_name_a_workload_clients_first_request() {
+    let mut session = Session::new(7);
+    session.update(Action::SetWritesPerSecond { writes: 10 });
+    session.seek_to_us(3 * SECOND_US / 2);
+    let scene = session.scene();
+    let applied = scene
+        .story
+        .iter()
+        .rev()
+        .find(|line| line.what.text(Lang::En).contains(" applied "));
+    let applied = applied.unwrap().event;
+    let why = select_event(&mut session, applied);
+    let lines = cause_chain(&why);
+    let first = lines.last().unwrap();
+    assert!(
+        first.starts_with("Client ") && first.contains(" to write "),
+        "{lines:?}"
+    );
+}
+
+/// The sending and the arrival of the last message that has reached the leader.
+fn last_acknowledgement(session: &Session) -> (Event, Event) {
+    let timeline = session.timeline();
+    let leader = session.world().leader();
+    let mut arrival = None;
+    timeline.replay_between(Instant(session.now_us() - SECOND_US), session.world().now(), |event| {
+        if matches!(event.kind, EventKind::Delivered { .. }) && event.server == leader {
+            arrival = Some(event.clone());
+        }
+    });
+    let arrival = arrival.expect("an acknowledgement has arrived");
+    let sent = arrival.cause.and_then(|cause| timeline.event(cause));
+    (sent.expect("it was sent"), arrival)
+}
+
+#[test]
+fn acknowledgement_causes_skip_heartbeats() {
+    let mut session = session_with_leader(7);
+    session.seek_to_us(3 * SECOND_US);
+    let (sent, arrival) = last_acknowledgement(&session);
+    let follower = sent.server.unwrap().0;
+    let leader = arrival.server.unwrap().0;
+
+    let sent_causes = cause_chain(&select_event(&mut session, sent.id.0));
+    assert_eq!(sent_causes[0], format!("S{follower} acknowledges S{leader}’s message"));
+    assert_eq!(sent_causes[1], format!("S{leader}’s heartbeat timer expired"));
+    assert_eq!(sent_causes[2], format!("S{leader} is the leader of term 1"));
+    let voted = format!(" voted for S{leader} in term 1");
+    let voter = sent_causes
+        .iter()
+        .find_map(|line| line.strip_suffix(&voted))
+        .expect("a vote");
+    let durable = format!("The vote for S{leader} in term 1 is on {voter}’s disk");
+    assert!(sent_causes.contains(&durable), "{sent_causes:?}");
+    assert!(sent_causes.len() < 10, "{sent_causes:?}");
+
+    let arrival_causes = cause_chain(&select_event(&mut session, arrival.id.0));
+    assert_eq!(
+        arrival_causes[0],
+        format!("S{follower} acknowledges S{leader}’s message · arrived")
+    );
+    assert_eq!(
+        arrival_causes[1],
+        format!("S{leader} sends S{follower} a heartbeat · arrived")
+    );
+    assert_eq!(arrival_causes[2..], sent_causes[1..]);
+
+    // The causes stay the same however long the leader's term lasts, and however much of the story is dropped.
+    for minute in 1..=3 {
+        session.seek_to_us(minute * 60 * SECOND_US);
+    }
+    let (sent, _) = last_acknowledgement(&session);
+    let why = select_event(&mut session, sent.id.0);
+    let later_causes = cause_chain(&why);
+    assert!(later_causes.contains(&sent_causes[2]), "{later_causes:?}");
+    assert_eq!(why.root, RootCause::Outside, "{later_causes:?}");
+}
+
+#[test]
+fn crash_causes_include_the_disk_fault() {
+    let mut session = session_with_leader(7);
+    let leader = session.scene().leader.unwrap();
+    let server = NodeId(server_after(leader));
+    session.issue(Command::FailWrite { server });
+    session.update(Action::WriteNext);
+    session.advance_us(200_000);
+    let events = session.timeline().events();
+    let crashed = events
+        .iter()
+        .find(|event| matches!(event.kind, EventKind::Crashed { .. }));
+    let crashed = crashed.expect("the server stops").id.0;
+    let causes = cause_chain(&select_event(&mut session, crashed));
+    let fault = format!("S{server} will fail its next disk write · manual");
+    assert!(causes.contains(&fault), "{causes:?}");
+}
+
+#[test]
+fn commit_causes_skip_an_overtaking_heartbeat() {
+    // At any moment between two heartbeats.
+    for (seed, wait_us) in (1..8).flat_map(|seed| (0..50_000).step_by(2_000).map(move |wait_us| (seed, wait_us))) {
+        let mut session = session_with_leader(seed);
+        session.seek_to_us(SECOND_US + wait_us);
+        session.update(Action::WriteNext);
+        session.seek_to_us(2 * SECOND_US);
+        let story = session.scene().story.clone();
+        let later_lines = story.iter().filter(|line| line.at_us > SECOND_US);
+        for line in later_lines.filter(|line| english(&line.what).contains("x=1")) {
+            let why = select_event(&mut session, line.event);
+            assert_eq!(why.root, RootCause::ByHand, "seed {seed}: {:?}", cause_chain(&why));
+        }
+    }
+}
+
+#[test]
+fn causes_include_earlier_decisions() {
+    // A server that denies a vote has already voted; a follower that commits has learned of the leader's commit.
+    let mut denials = 0;
+    let mut commits = 0;
+    for seed in 0..60 {
+        let mut session = Session::new(seed);
+        session.seek_to_us(SECOND_US);
+        session.update(Action::WriteNext);
+        session.seek_to_us(SECOND_US + 20_000);
+
+        // The next leader announces this leader's commit, or commits its entry.
+        if let Some(server) = session.scene().leader {
+            session.update(Action::Crash { server });
+        }
+        session.seek_to_us(2 * SECOND_US);
+        for event in session.timeline().events().to_vec() {
+            let Some(NodeId(server)) = event.server else { continue };
+            match event.kind {
+                EventKind::Because(Reason::VoteDenied {
+                    by: VoteDenial::AlreadyVoted { for_ },
+                    ..
+                }) => {
+                    let lines = cause_chain(&select_event(&mut session, event.id.0));
+                    let itself = format!("S{server} became a candidate in term ");
+                    let other = format!("S{server} voted for S{} in term ", for_.0);
+                    let own = if for_.0 == server { itself } else { other };
+                    assert!(lines.iter().any(|line| line.starts_with(&own)), "{own}: {lines:?}");
+                    denials += 1;
+                }
+                EventKind::Applied { index, .. } | EventKind::Because(Reason::CommitLearned { index, .. }) => {
+                    assert_caused_by_commit(&mut session, &event, index);
+                    commits += 1;
+                }
+                _ => {}
+            }
+        }
+    }
+    assert!(denials > 0 && commits > 100, "{denials} denials, {commits} commits");
+}
+
+/// Checks that an event goes back to the first commit that covered `index`.
+fn assert_caused_by_commit(session: &mut Session, event: &Event, index: Index) {
+    let covers_index = |milestone: &&Milestone| matches!(milestone.kind, MilestoneKind::Committed(to) if to >= index);
+    let commit = *session.timeline().milestones().iter().find(covers_index).unwrap();
+    let why = select_event(session, event.id.0);
+    let cites_commit = why.causes.iter().any(|line| line.event == commit.event.0);
+    assert!(cites_commit || commit.moment.step == event.step, "{why:?}");
+
+    // The causes lead to the committed entry, not to the message that announced the commit.
+    let why_committed = select_event(session, commit.event.0);
+    assert_eq!(why.causes.last(), why_committed.causes.last(), "{why:?}");
+}
+
+#[test]
+fn causes_reach_beyond_the_story() {
+    let mut session = Session::new(7);
+    session.update(Action::SetWritesPerSecond { writes: 10 });
+    session.seek_to_us(2 * SECOND_US);
+    let leader = session.scene().leader.expect("a leader");
+    let events = session.timeline().events();
+    let durable = events.iter().rev().find_map(|event| match (&event.kind, event.server) {
+        (EventKind::WriteDurable { .. }, Some(NodeId(server))) if server != leader => Some((event.id.0, server)),
+        _ => None,
+    });
+    let (event, follower) = durable.expect("a follower's write");
+    for minute in 1..=3 {
+        session.seek_to_us(minute * 60 * SECOND_US);
+    }
+    let lines = cause_chain(&select_event(&mut session, event));
+    let is_on_disk = |line: &str| line.starts_with("Entry ") && line.ends_with(&format!(" is on S{follower}’s disk"));
+    assert!(is_on_disk(&lines[0]), "{lines:?}");
+    assert_eq!(lines[1], format!("S{leader} sends entries to S{follower} · arrived"));
+}
+
+#[test]
+fn commit_causes_end_at_the_clients_request() {
+    let mut session = session_with_leader(7);
+    session.update(Action::WriteNext);
+    session.advance_us(SECOND_US);
+    let details = select_latest_write(&mut session);
+    let (committed, _) = details.stages[COMMITTED_STAGE].done.unwrap();
+    let why = select_event(&mut session, committed);
+    assert!(why.causes.len() >= 3, "{why:?}");
+    let times: Vec<u64> = why.causes.iter().map(|line| line.at_us).collect();
+    assert!(times.iter().rev().is_sorted(), "latest first: {times:?}");
+    let first = why.causes.last().unwrap();
+    assert!(
+        why.root == RootCause::ByHand && first.at_us <= details.stages[SENT_STAGE].done.unwrap().1,
+        "{why:?}"
+    );
+
+    // Going to a cause moves the cursor and keeps the details open.
+    session.update(Action::GoToEvent { event: first.event });
+    assert_eq!(session.now_us(), first.at_us);
+    assert!(matches!(session.scene().details.as_deref(), Some(Details::Event(details)) if details.event == committed));
+
+    // An event that does not exist in the new branch is deselected.
+    session.update(Action::Crash { server: 1 });
+    assert_eq!(session.scene().selection, Selection::LatestWrite);
+}

@@ -1,0 +1,293 @@
+//! When a client times out, the causes name the one fault that kept it from getting an answer.
+//!
+//! `cause_chain` lists an event and then its causes, latest first. A line that ends in "· manual" is something that the
+//! user did.
+
+use raft_core::{NodeId, Rule};
+use raft_playground::model::network::Preset;
+use raft_playground::session::{Action, Command, Links, Session};
+use raft_sim::{ClientId, Event, EventKind, InFlight, Packet};
+
+use super::{SECOND_US, cause_chain, lose_messages_on, select_event, session_with_leader};
+use crate::controls::Controls;
+use crate::limit::Limit;
+
+/// With seed 7, S2 wins the first election.
+const LEADER: u64 = 2;
+const REQUEST_LINE: &str = "Client 1 asked S2 to write x=1 · manual";
+const ALL_LOST: &str = "All links: 100% of messages are lost";
+const LEADER_IN_MINORITY: &str = "The network was partitioned: S2 S3 | S1 S4 S5";
+
+/// What the user does around a write to the leader, so that the client times out.
+#[derive(Default)]
+struct Faults {
+    before_request: Vec<Action>,
+    drops_request: bool,
+    after_5_ms: Vec<Action>,
+    after_490_ms: Vec<Action>,
+}
+
+impl Faults {
+    fn before_request(actions: impl Into<Vec<Action>>) -> Faults {
+        Faults {
+            before_request: actions.into(),
+            ..Faults::default()
+        }
+    }
+
+    fn after_5_ms(mut self, action: Action) -> Faults {
+        self.after_5_ms.push(action);
+        self
+    }
+
+    fn after_490_ms(mut self, action: Action) -> Faults {
+        self.after_490_ms.push(action);
+        self
+    }
+
+    /// Checks that the only manual causes of the timeout are the request and this fault.
+    #[track_caller]
+    fn assert_blames(self, fault: &str) {
+        let mut session = self.play();
+        let timeout = step_to_client_timeout(&mut session);
+
+        let lines = cause_chain(&select_event(&mut session, timeout));
+        let manual = lines.iter().filter(|line| line.ends_with("manual"));
+        let blamed: Vec<&str> = manual
+            .map(String::as_str)
+            .filter(|line| *line != REQUEST_LINE)
+            .collect();
+        assert_eq!(blamed, [format!("{fault} · manual")], "{lines:?}");
+        assert!(lines.iter().any(|line| line == REQUEST_LINE), "{lines:?}");
+
+        // Later commands do not change the explanation.
+        let rule = Rule::Majority;
+        session.issue(Command::SetRule { rule, on: false });
+        session.advance_us(50_000);
+        assert_eq!(cause_chain(&select_event(&mut session, timeout)), lines);
+    }
+
+    fn play(self) -> Session {
+        let mut session = session_with_leader(7);
+        assert_eq!(session.scene().leader, Some(LEADER));
+
+        for action in self.before_request {
+            session.update(action);
+        }
+
+        session.issue(Command::put(ClientId(1), "x", "1").to(NodeId(LEADER)));
+        if self.drops_request {
+            let message = request_in_flight(&session);
+            session.issue(Command::Drop { message });
+        }
+
+        for (ms, actions) in [(5, self.after_5_ms), (490, self.after_490_ms)] {
+            session.seek_to_us(SECOND_US + ms * 1_000);
+            for action in actions {
+                session.update(action);
+            }
+        }
+        session
+    }
+}
+
+fn request_in_flight(session: &Session) -> raft_sim::MessageId {
+    let is_request = |flight: &&InFlight| matches!(flight.packet, Packet::Request(_));
+    session.world().in_flight().find(is_request).unwrap().id
+}
+
+/// The id of the earliest remembered event in which a client timed out.
+fn client_timeout(session: &Session) -> Option<u64> {
+    let is_timeout = |event: &&Event| matches!(event.kind, EventKind::ClientTimedOut { .. });
+    Some(session.timeline().events().iter().find(is_timeout)?.id.0)
+}
+
+#[track_caller]
+fn step_to_client_timeout(session: &mut Session) -> u64 {
+    loop {
+        session.update(Action::StepForward);
+        if let Some(event) = client_timeout(session) {
+            return event;
+        }
+        assert!(session.now_us() < 5 * SECOND_US, "no retry");
+    }
+}
+
+fn crash(server: u64) -> Action {
+    Action::Crash { server }
+}
+
+fn isolate(server: u64) -> Action {
+    Action::Isolate { server }
+}
+
+fn cut(from: u64, to: u64) -> Action {
+    Action::Do(Command::Cut {
+        from: NodeId(from),
+        to: NodeId(to),
+    })
+}
+
+fn partition(one: &[u64], other: &[u64]) -> Action {
+    let groups = [one, other].map(|ids| ids.iter().copied().map(NodeId).collect());
+    Action::Do(Command::Partition { groups: groups.into() })
+}
+
+#[test]
+fn a_stopped_leader_is_blamed() {
+    let pause = Action::Do(Command::Pause { server: NodeId(LEADER) });
+    let resume = Action::Do(Command::Resume { server: NodeId(LEADER) });
+    Faults::before_request([pause.clone()]).assert_blames("S2 was paused");
+    Faults::default()
+        .after_5_ms(pause)
+        .after_490_ms(resume)
+        .assert_blames("S2 was paused");
+
+    Faults::default().after_5_ms(crash(LEADER)).assert_blames("S2 crashed");
+    Faults::before_request([crash(LEADER)])
+        .after_5_ms(Action::Restart { server: LEADER })
+        .assert_blames("S2 crashed");
+}
+
+#[test]
+fn the_fault_that_costs_the_majority_is_blamed() {
+    Faults::before_request([isolate(LEADER)]).assert_blames("S2 can no longer reach S4");
+    Faults::before_request([3, 4, 5].map(crash)).assert_blames("S5 crashed");
+    Faults::before_request([Action::Partition(Preset::LeaderInMinority)]).assert_blames(LEADER_IN_MINORITY);
+    Faults::before_request([partition(&[1, 2, 3], &[4, 5])])
+        .after_5_ms(crash(1))
+        .after_490_ms(Action::Do(Command::HealAll))
+        .assert_blames("S1 crashed");
+
+    let stalls = [3, 4, 5].map(|id| Action::Do(Command::StallDisk { server: NodeId(id) }));
+    Faults::before_request(stalls).assert_blames("S5 can no longer write to its disk");
+}
+
+#[test]
+fn a_lossy_or_slow_network_is_blamed() {
+    Faults::before_request([Action::Do(lose_all_messages())]).assert_blames(ALL_LOST);
+
+    let lose_replies = [1, 3, 4].map(|from| Action::Do(lose_messages_on(NodeId(from), NodeId(LEADER))));
+    Faults::before_request(lose_replies).assert_blames("S4 to S2: 100% of messages are lost");
+
+    let slow_down = Action::Do(Command::SetLatency {
+        on: Links::All,
+        us_min: 2_000_000,
+        us_max: 2_000_000,
+    });
+    Faults::before_request([slow_down]).assert_blames("All links: messages take 2000 ms");
+}
+
+#[test]
+fn a_dropped_request_is_blamed() {
+    let faults = Faults {
+        drops_request: true,
+        ..Faults::default()
+    };
+    faults.assert_blames("Client 1 to S2: a message was dropped");
+}
+
+#[test]
+fn an_additional_fault_is_not_blamed() {
+    Faults::before_request([isolate(LEADER)])
+        .after_490_ms(crash(4))
+        .assert_blames("S2 can no longer reach S4");
+    Faults::before_request([3, 4, 5].map(crash))
+        .after_5_ms(crash(1))
+        .assert_blames("S5 crashed");
+    Faults::before_request([3, 4, 5].map(crash))
+        .after_5_ms(Action::Partition(Preset::LeaderInMinority))
+        .assert_blames("S5 crashed");
+    Faults::before_request([1, 3, 4].map(|from| cut(from, LEADER)))
+        .after_490_ms(crash(4))
+        .assert_blames("S4 can no longer reach S2");
+    Faults::before_request([cut(LEADER, 3)])
+        .after_5_ms(Action::Do(lose_all_messages()))
+        .assert_blames(ALL_LOST);
+    Faults::default()
+        .after_5_ms(Action::Do(lose_all_messages()))
+        .after_490_ms(isolate(LEADER))
+        .assert_blames(ALL_LOST);
+}
+
+#[test]
+fn a_fault_that_is_over_is_not_blamed() {
+    // A new partition replaces the earlier cuts.
+    for earlier in [partition(&[1, 2, 3], &[4, 5]), cut(LEADER, 3)] {
+        Faults::before_request([earlier])
+            .after_5_ms(partition(&[2, 3], &[1, 4, 5]))
+            .assert_blames(LEADER_IN_MINORITY);
+    }
+
+    let lose_all = Action::Do(lose_all_messages());
+    Faults::before_request([isolate(LEADER), Action::Do(Command::HealAll), lose_all.clone()]).assert_blames(ALL_LOST);
+
+    let mut actions = Vec::new();
+    for server in [3, 4, 5].map(NodeId) {
+        actions.push(Action::Do(Command::StallDisk { server }));
+        actions.push(Action::Do(Command::UnstallDisk { server }));
+    }
+    actions.push(lose_all);
+    Faults::before_request(actions).assert_blames(ALL_LOST);
+}
+
+#[test]
+fn a_lost_answer_explains_the_timeout() {
+    let mut session = session_with_leader(7);
+    session.issue(Command::put(ClientId(1), "x", "1").to(NodeId(2)));
+    let mut limit = Limit::default();
+    let answer = loop {
+        limit.count();
+        session.update(Action::StepForward);
+        let is_reply = |flight: &&InFlight| matches!(flight.packet, Packet::Reply(_));
+        if let Some(answer) = session.world().in_flight().find(is_reply) {
+            break answer.id;
+        }
+    };
+    session.issue(Command::Drop { message: answer });
+    session.update(Action::Crash { server: 2 });
+    session.seek_to_us(2 * SECOND_US);
+
+    let timeout = client_timeout(&session).unwrap();
+    let lines = cause_chain(&select_event(&mut session, timeout));
+    assert_eq!(
+        lines[1..],
+        [
+            "S2 to Client 1: a message was dropped · manual",
+            "Client 1 asked S2 to write x=1 · manual"
+        ]
+    );
+}
+
+#[test]
+fn only_a_recent_delay_explains_the_timeout() {
+    for is_recent in [true, false] {
+        let mut session = session_with_leader(7);
+        let put = Command::put(ClientId(1), "x", "1").to(NodeId(2));
+        session.issue(put.clone());
+        let message = request_in_flight(&session);
+        let by_us = if is_recent { 600_000 } else { 150_000 };
+        session.issue(Command::Delay { message, by_us });
+        session.seek_to_us(2 * SECOND_US);
+        if !is_recent {
+            // The short delay caused no timeout. A second request times out for another reason.
+            session.issue(lose_all_messages());
+            session.issue(put);
+            session.seek_to_us(3 * SECOND_US);
+        }
+
+        let timeout = client_timeout(&session).unwrap();
+        let lines = cause_chain(&select_event(&mut session, timeout));
+        let cites_delay = lines.iter().any(|line| line.contains("delayed by 600 ms"));
+        assert_eq!(cites_delay, is_recent, "{lines:?}");
+        assert!(!lines.iter().any(|line| line.contains("150 ms")), "{lines:?}");
+    }
+}
+
+/// From here on, every message is lost.
+fn lose_all_messages() -> Command {
+    Command::SetLoss {
+        on: Links::All,
+        ppm: 1_000_000,
+    }
+}

@@ -1,0 +1,93 @@
+//! Any event, message or vote can be selected, and then explains itself.
+
+use playground_text::{Lang, events};
+use raft_playground::model::details::Details;
+use raft_playground::model::{Role, Selection, VoteState};
+use raft_playground::session::{Action, Session};
+use raft_sim::EventKind;
+
+use super::{SECOND_US, select_event, session_with_leader};
+use crate::controls::Controls;
+
+#[test]
+fn an_event_without_a_story_line_has_a_description() {
+    let mut session = session_with_leader(7);
+    let events = session.timeline().events();
+    let mut fired = events.iter().filter(|event| event.kind == EventKind::TimerFired);
+    let fired = fired.next().unwrap().id.0;
+    let why = select_event(&mut session, fired);
+    assert!(
+        why.what.text(Lang::En).ends_with("’s election timer expired"),
+        "{why:?}"
+    );
+}
+
+#[test]
+fn every_server_message_explains_why_it_was_sent() {
+    let mut session = session_with_leader(7);
+    session.update(Action::SetWritesPerSecond { writes: 50 });
+    session.update(Action::Play);
+    let mut reasons = std::collections::BTreeSet::new();
+    let mut asked = 0;
+    for us in (0..3 * SECOND_US).step_by(3_000) {
+        session.seek_to_us(us);
+        if us == 1_500_000 {
+            let server = session.scene().leader.expect("somebody leads");
+            session.update(Action::Crash { server });
+        }
+        let Some(message) = session.scene().messages.last().cloned() else {
+            continue;
+        };
+        session.update(Action::Select(Selection::Message(message.id)));
+        let Some(Details::Message(details)) = session.scene().details.as_deref().cloned() else {
+            panic!("expected message details");
+        };
+        let (why, _) = details.why.unwrap_or_else(|| panic!("{us}: why {message:?}?"));
+        let words = why.text(Lang::En);
+        reasons.insert(words.replace(|letter: char| letter.is_ascii_digit(), ""));
+        let event = select_event(&mut session, details.sent);
+        assert_eq!(event.why, Some(why), "the event gives the same reason");
+        asked += 1;
+    }
+    assert!(asked > 300 && reasons.len() >= 6, "{asked}: {reasons:?}");
+}
+
+#[test]
+fn each_vote_can_be_selected() {
+    let mut session = Session::new(7);
+    let mut counted_votes = 0;
+    let mut pending_votes = 0;
+    let mut other_votes = 0;
+    for us in (0..SECOND_US).step_by(500) {
+        session.seek_to_us(us);
+        let scene = session.scene();
+        let Some(candidate) = scene.servers.iter().find(|server| server.role == Role::Candidate) else {
+            continue;
+        };
+        for mark in &*candidate.votes {
+            session.update(Action::SelectVote {
+                candidate: candidate.id,
+                voter: mark.from,
+            });
+            let selection = session.scene().selection;
+            let details = session.scene().details.clone();
+            match (mark.state, selection) {
+                (VoteState::Granted, Selection::Event(_)) if mark.from != candidate.id => {
+                    let Some(Details::Event(event)) = details.as_deref() else {
+                        panic!("expected event details");
+                    };
+                    let counted = events::counted_vote(candidate.id, mark.from);
+                    assert_eq!(event.what, counted);
+                    assert!(event.why.is_some());
+                    counted_votes += 1;
+                }
+                (VoteState::Pending, Selection::Message(_)) => pending_votes += 1,
+                (_, Selection::Event(_)) => other_votes += 1,
+                other => panic!("{other:?}"),
+            }
+        }
+    }
+    assert!(counted_votes > 0);
+    assert!(pending_votes > 0);
+    assert!(other_votes > 0);
+}

@@ -1,0 +1,211 @@
+//! When a guarantee is violated, time stops and the details show what led to the violation.
+
+use playground_text::{Lang, events, story};
+use raft_core::Rule;
+use raft_playground::model::network::Preset;
+use raft_playground::model::rules::rule_texts;
+use raft_playground::model::{Role, Scene, Selection};
+use raft_playground::session::{Action, Command, Session};
+
+use super::{SECOND_US, cause_chain, english, select_event};
+use crate::controls::Controls;
+
+#[test]
+fn violation_causes_include_the_disabled_rule() {
+    for (seed, servers) in [(7, 5), (7, 4), (8, 4)] {
+        let mut session = Session::new(seed);
+        session.update(Action::SetServers { servers });
+        session.update(Action::SetWritesPerSecond { writes: 5 });
+        session.seek_to_us(SECOND_US / 2);
+        for on in [false, true, false] {
+            let rule = Rule::Majority;
+            session.issue(Command::SetRule { rule, on });
+        }
+        session.issue(Command::SetRule {
+            rule: Rule::LeaseMargin,
+            on: false,
+        });
+        session.update(Action::SwitchAllRulesOn);
+        session.issue(Command::SetRule {
+            rule: Rule::Majority,
+            on: false,
+        });
+        session.update(Action::Partition(Preset::Halves));
+        let violation = loop {
+            session.update(Action::StepForward);
+            let scene = session.scene();
+            if let Some(violation) = scene.properties.iter().find_map(|property| property.violation.as_ref()) {
+                break violation.event;
+            }
+            assert!(session.now_us() < 5 * SECOND_US, "seed {seed}: no violation");
+        };
+        let lines = cause_chain(&select_event(&mut session, violation));
+        let [majority, _] = rule_texts(Rule::Majority);
+        let of_rules: Vec<&String> = lines.iter().filter(|line| line.contains("rule")).collect();
+
+        // A rule that was only off for a while counts too: its effects may matter now.
+        assert_eq!(of_rules.len(), 2, "seed {seed}: {lines:?}");
+        assert_eq!(
+            *of_rules[0],
+            english(&events::by_hand(story::rule_off(majority.clone()))),
+            "seed {seed}: {lines:?}"
+        );
+        assert_commits_claim_only_real_majorities(&session.scene());
+    }
+}
+
+/// Checks the "N of M voters" in every reason for a commit, unless the reason admits that there is no majority.
+fn assert_commits_claim_only_real_majorities(scene: &Scene) {
+    let reasons = scene
+        .story
+        .iter()
+        .filter_map(|line| Some(line.why.as_ref()?.text(Lang::En)));
+    for why in reasons.filter(|why| why.contains(" is stored on ") && !why.contains("no majority")) {
+        let words: Vec<&str> = why.split(' ').collect();
+        let phrase = words
+            .windows(4)
+            .find(|words| words[1] == "of" && words[3].starts_with("voters"))
+            .unwrap();
+        let copies: u64 = phrase[0].parse().unwrap();
+        let voters: u64 = phrase[2].parse().unwrap();
+        assert!(2 * copies > voters, "{why}");
+    }
+}
+
+#[test]
+fn time_stops_where_a_property_is_violated() {
+    let has_violation = |scene: &Scene| scene.properties.iter().any(|property| property.violation.is_some());
+
+    // Every server grants every vote, and all campaign at once, so some term has two leaders.
+    for seed in 0..50 {
+        let mut session = Session::new(seed);
+        for rule in [Rule::OneVotePerTerm, Rule::RandomizedTimeouts] {
+            session.issue(Command::SetRule { rule, on: false });
+        }
+        session.update(Action::SetSlowdown { milli: 100 });
+        session.update(Action::Play);
+        for _ in 0..40 {
+            session.tick(16_667);
+        }
+        let scene = session.scene();
+        if !has_violation(&scene) {
+            continue;
+        }
+        assert!(!session.is_playing(), "seed {seed}");
+        let violation = scene
+            .properties
+            .iter()
+            .find_map(|property| property.violation.as_ref())
+            .unwrap();
+        assert_eq!(violation.at_us, session.now_us(), "paused at the violation");
+        assert!(violation.without.contains(&Rule::OneVotePerTerm));
+        assert!(
+            scene
+                .servers
+                .iter()
+                .any(|server| server.violates_property && server.role == Role::Leader)
+        );
+        assert_eq!(scene.selection, Selection::Guarantees);
+        assert!(select_event(&mut session, violation.event).causes.len() > 1);
+        let leaders = scene.servers.iter().filter(|server| server.role == Role::Leader);
+        let terms: Vec<u64> = leaders.map(|server| server.term).collect();
+        let is_shared = |term: &u64| terms.iter().filter(|other| *other == term).count() > 1;
+        assert!(terms.iter().any(is_shared), "the ring shows both leaders: {terms:?}");
+        return;
+    }
+    panic!("none of the fifty seeds elects two leaders in one term");
+}
+
+/// Also when stepping from event to event, or following a write.
+#[test]
+fn every_way_forward_stops_where_a_property_is_violated() {
+    let violated = |session: &Session| {
+        session
+            .world()
+            .properties()
+            .is_some_and(|properties| properties.violations().next().is_some())
+    };
+    let mut stopped = [0; 2];
+    for seed in 0..50 {
+        for (way, action) in [Action::StepForward, Action::NextStage].into_iter().enumerate() {
+            let mut session = Session::new(seed);
+            for rule in [Rule::OneVotePerTerm, Rule::RandomizedTimeouts] {
+                session.issue(Command::SetRule { rule, on: false });
+            }
+            // A write that is still looking for a leader always has a next stage.
+            session.update(Action::WriteNext);
+            let mut steps = None;
+            while !violated(&session) && session.now_us() < 2 * SECOND_US && steps != Some(session.world().steps()) {
+                steps = Some(session.world().steps());
+                session.update(action.clone());
+            }
+            if violated(&session) {
+                let scene = session.scene();
+                assert_eq!(scene.selection, Selection::Guarantees, "seed {seed}");
+                let violation = scene.properties.iter().find_map(|property| property.violation.as_ref());
+                assert_eq!(violation.unwrap().at_us, session.now_us(), "at the violation");
+                stopped[way] += 1;
+            }
+        }
+    }
+    assert!(stopped.iter().all(|&times| times > 0), "{stopped:?}");
+}
+
+#[test]
+fn a_stale_read_shows_both_answers_and_the_server() {
+    let play = raft_scenario::included::named("confirm-leadership-for-reads")
+        .unwrap()
+        .scenario()
+        .play();
+    let code = raft_sim::Code::new(play.recording.clone(), play.end, play.trace_hash).encode();
+    let (mut session, _) = Session::with_code(&code).unwrap();
+    let scene = session.scene();
+    let mut violation = scene
+        .properties
+        .iter()
+        .filter_map(|property| property.violation.as_ref());
+    let violation = violation.next().unwrap();
+    let facts = violation.facts.sentence(Lang::En);
+    assert_eq!(
+        facts,
+        "The reply to client 3’s request 1 contradicts the earlier reply to client 2’s request 1."
+    );
+    let answers: Vec<String> = violation.answers.iter().map(|line| line.what.text(Lang::En)).collect();
+    assert_eq!(
+        answers,
+        [
+            "Client 2 received S2’s reply: x=2 is written",
+            "Client 3 received S1’s reply: x = 1"
+        ]
+    );
+    let accused: Vec<u64> = scene
+        .servers
+        .iter()
+        .filter(|server| server.violates_property)
+        .map(|server| server.id)
+        .collect();
+    assert_eq!(accused, [1]);
+}
+
+#[test]
+fn violation_answers_survive_redraws() {
+    let mut with_answers = 0;
+    for included in raft_scenario::included::all() {
+        let play = included.scenario().play();
+        let code = raft_sim::Code::new(play.recording.clone(), play.end, play.trace_hash).encode();
+        let (mut session, _) = Session::with_code(&code).unwrap();
+        let answers = |session: &mut Session| -> Vec<Vec<_>> {
+            let scene = session.scene();
+            let violation = scene
+                .properties
+                .iter()
+                .filter_map(|property| property.violation.as_ref());
+            violation.map(|violation| violation.answers.to_vec()).collect()
+        };
+        let first = answers(&mut session);
+        session.update(Action::Select(Selection::Server(1)));
+        assert_eq!(answers(&mut session), first, "{}", included.name);
+        with_answers += first.iter().filter(|answers| !answers.is_empty()).count();
+    }
+    assert!(with_answers > 3, "{with_answers}");
+}

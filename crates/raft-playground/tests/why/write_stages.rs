@@ -1,0 +1,296 @@
+//! A write's stages, from the client's request until every server knows of the commit.
+//!
+//! `WriteAndFollow` issues a write and shows its stages. `NextStage` advances time until the write makes progress.
+
+use playground_text::write;
+use raft_core::{Index, NodeId, Rule};
+use raft_playground::model::details::{Details, WriteDetails, WriteOutcome};
+use raft_playground::session::{Action, Command, Session};
+use raft_sim::EventKind;
+
+use super::{
+    COMMITTED_STAGE, LEARNED_STAGE, SECOND_US, SENT_STAGE, STAGE_COUNT, STORED_STAGE, cause_chain, select_event,
+    select_latest_write, server_after, session_with_leader, step_to_higher_term,
+};
+use crate::controls::Controls;
+use crate::limit::Limit;
+
+fn done_by_stage(details: &WriteDetails) -> Vec<bool> {
+    details.stages.iter().map(|stage| stage.done.is_some()).collect()
+}
+
+fn stages_done(details: &WriteDetails) -> usize {
+    done_by_stage(details).iter().filter(|done| **done).count()
+}
+
+#[test]
+fn a_write_goes_through_its_stages_in_order() {
+    let mut session = session_with_leader(7);
+    session.update(Action::WriteAndFollow);
+    let mut seen = Vec::new();
+    let mut limit = Limit::default();
+    while select_latest_write(&mut session).can_progress {
+        limit.count();
+        let now_us = session.now_us();
+        session.update(Action::NextStage);
+        assert!(session.now_us() > now_us, "time advances");
+        seen.push(stages_done(&select_latest_write(&mut session)));
+    }
+
+    // The last stage is visited four times: once for each follower that learns of the commit.
+    assert!(
+        seen.is_sorted() && seen.len() > 6 && seen.ends_with(&[STAGE_COUNT; 4]),
+        "{seen:?}"
+    );
+    let details = select_latest_write(&mut session);
+    assert_eq!(details.outcome, WriteOutcome::Safe);
+    assert_eq!(details.stages[LEARNED_STAGE].notes[..], [write::others(4, 4)]);
+    let times: Vec<u64> = details.stages.iter().filter_map(|stage| Some(stage.done?.1)).collect();
+    assert!(times.is_sorted(), "{times:?}");
+}
+
+#[test]
+fn a_write_reports_waiting_and_pauses_at_a_retry() {
+    let mut session = session_with_leader(7);
+    let leader = session.scene().leader.unwrap();
+    session.update(Action::WriteAndFollow);
+    for _ in 0..2 {
+        session.update(Action::NextStage);
+    }
+
+    // A leader that gets no acknowledgement waits, and so does the client.
+    for from in (1..=5).map(NodeId).filter(|id| id.0 != leader) {
+        let to = NodeId(leader);
+        session.issue(Command::Cut { from, to });
+    }
+    let mut limit = Limit::default();
+    let asked = loop {
+        limit.count();
+        session.update(Action::NextStage);
+        let details = select_latest_write(&mut session);
+        if let Some(tries) = details.stages[SENT_STAGE]
+            .notes
+            .get(1)
+            .filter(|note| note.is_like(&write::tries(0)))
+        {
+            break tries.clone();
+        }
+        assert!(session.now_us() < 5 * SECOND_US, "{details:?}");
+    };
+    assert_eq!(asked, write::tries(2));
+}
+
+#[test]
+fn a_write_completes_on_a_crashed_follower_only_after_its_restart() {
+    let mut session = session_with_leader(7);
+    let leader = session.scene().leader.unwrap();
+    let server = server_after(leader);
+    session.update(Action::Crash { server });
+    session.update(Action::WriteAndFollow);
+    let mut limit = Limit::default();
+    let now_us = loop {
+        limit.count();
+        let now_us = session.now_us();
+        session.update(Action::NextStage);
+        if matches!(session.scene().details.as_deref(), Some(Details::Write(details)) if details.is_stuck) {
+            break now_us;
+        }
+    };
+    assert_eq!(session.now_us(), now_us, "time has not moved");
+    assert_eq!(
+        select_latest_write(&mut session).stages[LEARNED_STAGE].notes[..],
+        [write::others(3, 4)]
+    );
+
+    session.update(Action::Restart { server });
+    session.update(Action::NextStage);
+    assert_eq!(
+        select_latest_write(&mut session).stages[LEARNED_STAGE].notes[..],
+        [write::others(4, 4)]
+    );
+    assert!(!select_latest_write(&mut session).can_progress);
+}
+
+#[test]
+fn a_write_to_a_new_leader_completes() {
+    for seed in 0..8 {
+        let mut session = Session::new(seed);
+        let mut limit = Limit::default();
+        while session.scene().leader.is_none() {
+            limit.count();
+            session.update(Action::StepForward);
+        }
+        session.update(Action::Play);
+        session.update(Action::WriteAndFollow);
+        assert!(!session.is_playing());
+        let mut limit = Limit::default();
+        while select_latest_write(&mut session).can_progress {
+            limit.count();
+            let now_us = session.now_us();
+            session.update(Action::NextStage);
+            assert!(
+                session.now_us() > now_us,
+                "seed {seed}: {:?}",
+                select_latest_write(&mut session)
+            );
+        }
+        assert_eq!(
+            stages_done(&select_latest_write(&mut session)),
+            STAGE_COUNT,
+            "seed {seed}"
+        );
+    }
+}
+
+#[test]
+fn an_overwrite_is_not_counted_and_cites_the_heal() {
+    let mut session = session_with_leader(7);
+    let leader = session.scene().leader.unwrap();
+    session.update(Action::WriteAndFollow);
+    session.update(Action::NextStage);
+    let near = NodeId(server_after(leader));
+    let of_leader = vec![NodeId(leader), near];
+    let others = (1..=5).map(NodeId).filter(|id| !of_leader.contains(id)).collect();
+    let groups = vec![of_leader, others];
+    session.issue(Command::Partition { groups });
+    let mut limit = Limit::default();
+    while !matches!(select_latest_write(&mut session).outcome, WriteOutcome::Overwritten(_)) {
+        limit.count();
+        session.update(Action::StepForward);
+    }
+    let details = select_latest_write(&mut session);
+    assert_eq!(details.stages[STORED_STAGE].notes[..], [write::followers(1, 4)]);
+    assert!(details.stages[COMMITTED_STAGE].failed, "{details:?}");
+
+    session.issue(Command::HealAll);
+    let step_down = step_to_higher_term(&mut session, NodeId(leader));
+    let lines = cause_chain(&select_event(&mut session, step_down));
+    assert!(
+        lines.contains(&"All links were healed · manual".to_owned()),
+        "{lines:?}"
+    );
+}
+
+#[test]
+fn write_stages_handle_restarts_and_removals() {
+    let mut session = session_with_leader(7);
+    let leader = session.scene().leader.unwrap();
+    session.update(Action::WriteAndFollow);
+    let mut limit = Limit::default();
+    while select_latest_write(&mut session).can_progress {
+        limit.count();
+        session.update(Action::NextStage);
+    }
+
+    // A restarted server applies every entry again.
+    let server = server_after(leader);
+    session.update(Action::Crash { server });
+    session.update(Action::Restart { server });
+    let us = session.now_us() + 400_000;
+    session.seek_to_us(us);
+    let applied = session.timeline().events().iter().filter(|event| {
+        event.server == Some(NodeId(server)) && matches!(event.kind, EventKind::Applied { index: Index(2), .. })
+    });
+    assert_eq!(applied.count(), 2);
+    let details = select_latest_write(&mut session);
+    assert_eq!(details.stages[LEARNED_STAGE].notes[..], [write::others(4, 4)]);
+    assert!(!details.can_progress);
+
+    // A removed server has nothing to learn.
+    let change = raft_core::Change::Remove(NodeId(server));
+    session.issue(Command::ChangeMembers { change });
+    session.seek_to_us(us + SECOND_US);
+    session.update(Action::WriteAndFollow);
+    session.seek_to_us(us + SECOND_US + 300_000);
+    let details = select_latest_write(&mut session);
+    assert_eq!(details.stages[LEARNED_STAGE].notes[..], [write::others(3, 3)]);
+    assert!(!details.can_progress);
+}
+
+#[test]
+fn a_write_to_a_single_server_has_five_stages() {
+    let mut session = Session::new(7);
+    session.update(Action::SetServers { servers: 1 });
+    session.seek_to_us(SECOND_US);
+    session.update(Action::WriteAndFollow);
+    let mut limit = Limit::default();
+    while select_latest_write(&mut session).can_progress {
+        limit.count();
+        let now_us = session.now_us();
+        session.update(Action::NextStage);
+        assert!(session.now_us() > now_us);
+    }
+    let details = select_latest_write(&mut session);
+    assert_eq!(done_by_stage(&details), [true; 5], "{details:?}");
+    assert_eq!(details.outcome, WriteOutcome::Safe);
+}
+
+/// Crashes the leader once this many stages of a write are done. Returns the write's details right after the crash,
+/// and three seconds later.
+fn crash_leader_after_stages(stages: usize) -> (WriteDetails, WriteDetails) {
+    let mut session = session_with_leader(7);
+    let leader = session.scene().leader.unwrap();
+    session.update(Action::WriteNext);
+    let mut limit = Limit::default();
+    while stages_done(&select_latest_write(&mut session)) < stages {
+        limit.count();
+        session.update(Action::NextStage);
+    }
+    session.update(Action::Crash { server: leader });
+    let at_crash = select_latest_write(&mut session);
+    session.advance_us(3 * SECOND_US);
+    (at_crash, select_latest_write(&mut session))
+}
+
+#[test]
+fn write_outcomes_after_a_leader_crash() {
+    // Before the request arrives: the client retries on other servers until it reaches the next leader.
+    let (at_crash, later) = crash_leader_after_stages(1);
+    assert_eq!(at_crash.outcome, WriteOutcome::NotAppended);
+    assert_eq!(later.outcome, WriteOutcome::Safe);
+    assert!(later.stages[SENT_STAGE].notes[1].is_like(&write::tries(2)), "{later:?}");
+
+    // Only the leader has the entry, which may or may not have reached its disk.
+    let (at_crash, later) = crash_leader_after_stages(3);
+    assert!(
+        matches!(at_crash.outcome, WriteOutcome::Gone | WriteOutcome::Uncommitted(1)),
+        "{at_crash:?}"
+    );
+    assert_eq!(later.outcome, WriteOutcome::Safe, "the client retried");
+
+    // Some of the followers have the entry.
+    let (at_crash, later) = crash_leader_after_stages(4);
+    assert!(
+        matches!(at_crash.outcome, WriteOutcome::Uncommitted(1..)),
+        "{at_crash:?}"
+    );
+    assert_eq!(later.outcome, WriteOutcome::Safe);
+
+    // Once a majority has the entry, the write is safe, whether or not the client knows.
+    let (at_crash, later) = crash_leader_after_stages(6);
+    assert!(
+        matches!(at_crash.outcome, WriteOutcome::SafeUnanswered | WriteOutcome::Safe),
+        "{at_crash:?}"
+    );
+    assert_eq!(later.outcome, WriteOutcome::Safe);
+}
+
+#[test]
+fn the_commit_stage_names_the_disabled_majority_rule() {
+    let mut session = Session::new(7);
+    session.seek_to_us(SECOND_US);
+    let rule = Rule::Majority;
+    session.issue(Command::SetRule { rule, on: false });
+    session.update(Action::WriteAndFollow);
+    let mut limit = Limit::default();
+    while select_latest_write(&mut session).can_progress {
+        limit.count();
+        session.update(Action::NextStage);
+    }
+    let commit = &select_latest_write(&mut session).stages[COMMITTED_STAGE];
+    let said = format!("{:?} {:?}", commit.what, commit.notes);
+    assert!(
+        said.starts_with("The leader commits") && said.contains("is off"),
+        "{said}"
+    );
+}

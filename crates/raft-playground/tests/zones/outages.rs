@@ -1,0 +1,132 @@
+//! Opening a row of the failure table plays its outage, and the page counts the voters that are still connected.
+//!
+//! A layout such as `2+2+1@2,30,80` gives the voters in each zone, and then the round trip between each pair of zones
+//! in milliseconds. `L` marks learners.
+
+use playground_text::Lang;
+use raft_playground::model::Action;
+use raft_playground::model::zones::{Outage, Writes, ZoneFault};
+use raft_playground::session::{Change, Command, NodeId, Replay, Session, read_options};
+use raft_playground::view::library;
+
+use super::{failure_table, session_with_zones};
+use crate::controls::Controls;
+
+#[test]
+fn removing_a_dead_member_without_a_majority_is_reported_as_stuck() {
+    for (down, is_stuck) in [(1, false), (3, true)] {
+        let mut session = session_with_zones("5");
+        session.update(Action::OpenOutage(None));
+        (6 - down..=5).for_each(|server| session.update(Action::Crash { server }));
+        let change = Change::Remove(NodeId(5));
+        session.issue(Command::ChangeMembers { change });
+        session.advance_us(50_000);
+        let story: Vec<String> = session
+            .scene()
+            .story
+            .iter()
+            .map(|line| line.what.text(Lang::En))
+            .collect();
+        let says = |words| story.iter().any(|line| line.contains(words));
+        assert_eq!(
+            (says("cannot be committed"), says("switched to a configuration")),
+            (is_stuck, !is_stuck),
+            "{story:?}"
+        );
+    }
+}
+
+#[test]
+fn each_row_opens_a_run_with_its_outcome_that_can_be_shared_and_undone() {
+    for zones in ["3", "3+2", "2+2+1/1L@2,15,15"] {
+        let mut session = session_with_zones(zones);
+        let before = session.code();
+        for row in failure_table(&mut session).rows {
+            session.update(Action::OpenOutage(row.outage));
+            let scene = session.scene();
+            assert_eq!(scene.clients[0].call.is_some(), row.writes == Writes::No, "{row:?}");
+            if let Some(Outage::Zone { zone, fault, .. }) = row.outage {
+                let zone = &scene.zones[zone];
+                assert!(if fault == ZoneFault::Down {
+                    zone.is_down
+                } else {
+                    zone.is_cut_off
+                });
+            }
+            let (mut opened, replay) = Session::with_code(&session.code()).unwrap();
+            assert_eq!(
+                (replay, opened.scene().zones.clone()),
+                (Replay::Exact, scene.zones.clone())
+            );
+            session.update(Action::Undo);
+            assert_eq!(session.code(), before);
+        }
+    }
+}
+
+#[test]
+fn an_example_is_still_open_after_a_run_is_undone() {
+    let mut session = Session::new(1);
+    let example = library(Lang::En).find("two-data-centers").unwrap();
+    session.update(Action::OpenExample { example, stop: 1 });
+    session.update(Action::OpenOutage(None));
+    assert!(!session.shows_example());
+
+    session.update(Action::Undo);
+    assert!(session.shows_example());
+}
+
+#[test]
+fn the_run_of_a_row_counts_the_same_voters_as_the_row() {
+    for text in ["4", "3+2", "2+2", "2+2+1", "3+3L"] {
+        let mut session = session_with_zones(text);
+        for row in failure_table(&mut session).rows {
+            session.update(Action::OpenOutage(row.outage));
+            let quorum = session.scene().situation.quorum.expect(text);
+            assert_eq!(
+                (quorum.connected, quorum.is_met()),
+                (row.voters, row.writes != Writes::No),
+                "{text}: {row:?}"
+            );
+        }
+    }
+    assert_eq!(Session::new(7).scene().situation.quorum, None);
+}
+
+#[test]
+fn the_count_of_voters_warns_if_votes_arrive_after_the_timeout() {
+    let is_short = |layout| {
+        session_with_zones(layout)
+            .scene()
+            .situation
+            .quorum
+            .unwrap()
+            .is_timeout_short
+    };
+    assert!(is_short("1+1+1@400"));
+    assert!(!is_short("1+1+1@30"));
+    assert!(!is_short("3+2L@400"));
+}
+
+#[test]
+fn the_count_of_voters_names_a_stranded_leader_and_never_hides_why_writes_are_stuck() {
+    let mut session = session_with_zones("2+2+1");
+    let zone = 0;
+    let fault = ZoneFault::CutOff;
+    let server = None;
+    session.update(Action::OpenOutage(Some(Outage::Zone { zone, fault, server })));
+    assert_eq!(session.scene().situation.quorum.unwrap().stranded_leader, Some(1));
+
+    let (from, to) = (NodeId(2), NodeId(1));
+    for fault in [Command::Cut { from, to }, Command::StallDisk { server: to }] {
+        session.update(Action::OpenOutage(None));
+        assert_eq!(session.scene().situation.quorum.unwrap().stranded_leader, None);
+
+        session.issue(fault);
+        assert_eq!(session.scene().situation.quorum, None);
+    }
+
+    let (config, _) = read_options([("zones", "2+2"), ("loss", "100")]);
+    let scene = Session::with_config(config, 1).scene();
+    assert_eq!(scene.situation.quorum.unwrap().connected, 1);
+}

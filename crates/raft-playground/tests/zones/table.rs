@@ -1,0 +1,212 @@
+//! The failure table has a row for each outage, which says whether writes still succeed and how long they take.
+//!
+//! A layout such as `2+2+1@2,30,80` gives the voters in each zone, and then the round trip between each pair of zones
+//! in milliseconds. `L` marks learners.
+
+use playground_text::Lang;
+use raft_playground::model::zones::{Outage, Writes, ZoneFault};
+use raft_playground::model::{Action, Selection};
+use raft_playground::session::{Change, Command, DiskConfig, NodeId, Session, Zones, read_options};
+
+use super::{failure_table, session_with_zones};
+use crate::controls::Controls;
+
+/// Every way to give zones these many voters in all, each at least one.
+fn layouts(voters: u64) -> Vec<Vec<u64>> {
+    if voters == 0 {
+        return vec![Vec::new()];
+    }
+    let mut all = Vec::new();
+    for first in 1..=voters {
+        for rest in layouts(voters - first) {
+            all.push([vec![first], rest].concat());
+        }
+    }
+    all
+}
+
+/// A reference model that knows nothing of the simulator: it counts the voters that are up and can reach each other.
+/// `voters` has the number of voters in each zone.
+fn expected_writes(voters: &[u64], outage: Option<Outage>) -> Writes {
+    let all: u64 = voters.iter().sum();
+    let mut outside = all;
+    let mut cut_off_zone = None;
+    let mut crashed = 0;
+    match outage {
+        None => {}
+        Some(Outage::Servers(count)) => crashed = count,
+        Some(Outage::Zone { zone, fault, server }) => {
+            outside -= voters[zone];
+            cut_off_zone = (fault == ZoneFault::CutOff).then_some(zone);
+            crashed = u64::from(server.is_some());
+        }
+    }
+
+    let inside = cut_off_zone.map_or(0, |zone| voters[zone]);
+    let largest_group = inside.max(outside).saturating_sub(crashed);
+    if 2 * largest_group <= all {
+        return Writes::No;
+    }
+    match cut_off_zone {
+        Some(zone) if inside > outside => Writes::OnlyIn(zone),
+        Some(zone) if voters.len() == 2 => Writes::OnlyIn(1 - zone),
+        _ => Writes::Yes,
+    }
+}
+
+#[test]
+fn the_verdicts_agree_with_quorum_arithmetic() {
+    let sizes = (2..=9)
+        .flat_map(layouts)
+        .filter(|layout| (2..=Zones::ZONES_MAX).contains(&layout.len()));
+    // The order of the zones only matters for the names of the servers, so large clusters are tried in one order.
+    let sizes = sizes.filter(|layout| layout.iter().sum::<u64>() <= 5 || layout.is_sorted());
+    let texts = sizes.map(|layout| layout.iter().map(u64::to_string).collect::<Vec<_>>().join("+"));
+    let others = ["3+2L", "1L+1", "2/1L+1/2L", "1+1+1+2L@0", "2+2+1@2,15,15"].map(str::to_owned);
+    let mut rows = 0;
+    for text in texts.chain(others) {
+        let table = failure_table(&mut session_with_zones(&text));
+        let zones = &table.config.zones;
+        let voters: Vec<u64> = zones.list.iter().map(|zone| zone.voters).collect();
+        let all: u64 = voters.iter().sum();
+
+        // There is a row for no outage and one for a single crash. Each zone is down or cut off, with or without a
+        // further crash.
+        assert_eq!(
+            (table.rows.len(), table.short_timeout),
+            (2 + 4 * voters.len(), None),
+            "{text}"
+        );
+
+        for row in &table.rows {
+            let expected = expected_writes(&voters, row.outage);
+            assert_eq!(row.writes, expected, "{text}: {row:?}");
+            assert_eq!(2 * row.voters > all, expected != Writes::No, "{text}: {row:?}");
+            assert_eq!(
+                row.write_us.iter().any(Option::is_some),
+                expected != Writes::No,
+                "{text}: {row:?}"
+            );
+            rows += 1;
+        }
+    }
+    assert!(rows > 1_000, "{rows}");
+}
+
+#[test]
+fn one_site_survives_the_loss_of_a_minority() {
+    for (servers, spare) in [(1, 0), (2, 0), (3, 1), (4, 1), (5, 2), (9, 4)] {
+        let mut session = session_with_zones(&servers.to_string());
+        let table = failure_table(&mut session);
+        let found: Vec<_> = table.rows.iter().map(|row| (row.voters, row.writes)).collect();
+        let expected = (0..=servers).map(|down| (servers - down, if down <= spare { Writes::Yes } else { Writes::No }));
+        assert_eq!(found, expected.collect::<Vec<_>>());
+        assert!(
+            table.summary()[1]
+                .text(Lang::En)
+                .contains(&format!("so {spare} can fail"))
+        );
+        assert!(!session.scene().zones[0].is_cut_off);
+    }
+    let note = failure_table(&mut session_with_zones("4")).notes()[0].text(Lang::En);
+    assert!(
+        note.starts_with("A cluster of 4 voters is no safer than one of 3"),
+        "{note}"
+    );
+}
+
+#[test]
+fn a_write_takes_the_round_trip_to_the_nearest_majority_and_a_disk_write() {
+    let mut session = session_with_zones("2+2+1@2,30,80");
+    session.update(Action::SetElectionTimeout { ms: 1_000 });
+    let table = failure_table(&mut session);
+
+    // The expected round trip in milliseconds, with the leader in zone A, B and C.
+    let healthy = [Some(2), Some(2), Some(30)];
+    let without_a = [None, Some(80), Some(80)];
+    let without_b = [Some(30), None, Some(30)];
+    for (row, round_trips_ms) in [
+        (0, healthy),
+        // The leader's nearest voter is down.
+        (1, [Some(2), Some(2), Some(80)]),
+        (2, without_a),
+        // Zone A is down, and so is one more server.
+        (3, [None; 3]),
+        // Zone A is cut off.
+        (4, without_a),
+        (6, without_b),
+    ] {
+        for (us, ms) in table.rows[row].write_us.iter().zip(round_trips_ms) {
+            assert_eq!(us.is_some(), ms.is_some(), "row {row}");
+            if let Some((us, ms)) = us.zip(ms) {
+                let disk_us = us - 1_000 * ms;
+                assert!((2_000..=4_000).contains(&disk_us), "row {row}: {us}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_summary_names_the_zone_that_must_not_fail() {
+    for (zones, verdict) in [
+        ("east:3+west:2", "The cluster cannot survive the loss of east."),
+        ("2+2", "Losing any one zone stops the cluster."),
+        ("2+2+1", "The cluster survives the loss of any one zone."),
+    ] {
+        assert_eq!(
+            failure_table(&mut session_with_zones(zones)).summary()[0].text(Lang::En),
+            verdict
+        );
+    }
+}
+
+#[test]
+fn a_short_timeout_is_reported_and_its_remedy_works() {
+    let mut session = session_with_zones("1+1+1@1000");
+    let before = failure_table(&mut session);
+    assert_eq!(before.rows[0].writes, Writes::NoStableLeader);
+    assert!(before.summary()[0].text(Lang::En).contains("do not always succeed"));
+    let ms = before.short_timeout.expect("a warning").better_us / 1_000;
+    session.update(Action::SetElectionTimeout { ms });
+    assert_eq!(session.scene().selection, Selection::Failures);
+    let after = failure_table(&mut session);
+    assert_eq!((after.short_timeout, after.rows[1].writes), (None, Writes::Yes));
+    assert_eq!(after.rows[0].write_us[0].map(|us| us / 10_000), Some(100));
+    assert_eq!(failure_table(&mut session_with_zones("3+1L@1000")).short_timeout, None);
+}
+
+#[test]
+fn a_row_that_can_write_has_times_even_if_the_timeout_is_too_short() {
+    for options in [
+        [("zones", "1+1+1@200"), ("disk-write", "4")],
+        [("zones", "1+1+1"), ("disk-write", "200")],
+    ] {
+        let table = failure_table(&mut Session::with_config(read_options(options).0, 1));
+        assert_eq!(table.short_timeout.map(|timeout| timeout.slowest_us), Some(200_000));
+        assert_eq!(table.rows[0].writes, Writes::Yes);
+        assert!(
+            table.rows[0]
+                .write_us
+                .iter()
+                .all(|us| us.is_some_and(|us| us > 100_000)),
+            "{options:?}"
+        );
+    }
+}
+
+#[test]
+fn the_table_ignores_faults_but_mentions_other_members() {
+    let mut session = session_with_zones("2+2+1");
+    let before = failure_table(&mut session);
+    session.seek_to_us(2_000_000);
+    let disk = Some(DiskConfig {
+        write_us_min: 50_000,
+        write_us_max: 50_000,
+    });
+    session.update(Action::SetDisk { server: 5, disk });
+    assert_eq!(failure_table(&mut session), before);
+    assert_eq!(session.table_query().as_deref(), Some("zones=2+2+1"));
+    let change = Change::Remove(NodeId(5));
+    session.issue(Command::ChangeMembers { change });
+    assert!(failure_table(&mut session).has_other_members);
+}
