@@ -79,7 +79,10 @@ fn a_candidates_votes_are_on_their_way_then_granted() {
         .iter()
         .find(|server| server.role == Role::Candidate)
         .unwrap();
-    assert_eq!((candidate.votes.len(), candidate.majority), (5, 3));
+    assert_eq!(
+        (candidate.votes.len(), candidate.vote_tally().unwrap().groups[0].needed),
+        (5, 3)
+    );
     assert!(
         candidate.votes.iter().all(|vote| vote.state == VoteState::Pending),
         "the candidate's own vote is still being written"

@@ -136,7 +136,7 @@ fn notices_come_once_and_only_going_forward() {
     assert_eq!(kinds(&elected), [MarkKind::Elected]);
     assert_eq!(
         elected[0].text.text(Lang::En),
-        format!("S{first} is the leader of term 1")
+        format!("S{first} became the leader of term 1")
     );
     assert!(session.notices().is_empty());
 

@@ -63,7 +63,7 @@ fn acknowledgement_causes_skip_heartbeats() {
     let sent_causes = cause_chain(&select_event(&mut session, sent.id.0));
     assert_eq!(sent_causes[0], format!("S{follower} acknowledges S{leader}’s message"));
     assert_eq!(sent_causes[1], format!("S{leader}’s heartbeat timer expired"));
-    assert_eq!(sent_causes[2], format!("S{leader} is the leader of term 1"));
+    assert_eq!(sent_causes[2], format!("S{leader} became the leader of term 1"));
     let voted = format!(" voted for S{leader} in term 1");
     let voter = sent_causes
         .iter()

@@ -92,7 +92,7 @@ fn election_causes_skip_writes() {
     let why = select_event(&mut session, elected);
     let lines = cause_chain(&why);
     assert!(
-        lines.contains(&format!("S{server} is the leader of term 1")),
+        lines.contains(&format!("S{server} became the leader of term 1")),
         "{lines:?}"
     );
     assert!(lines.contains(&format!("S{server} crashed · manual")), "{lines:?}");

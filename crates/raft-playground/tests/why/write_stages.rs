@@ -290,7 +290,7 @@ fn the_commit_stage_names_the_disabled_majority_rule() {
     let commit = &select_latest_write(&mut session).stages[COMMITTED_STAGE];
     let said = format!("{:?} {:?}", commit.what, commit.notes);
     assert!(
-        said.starts_with("The leader commits") && said.contains("is off"),
+        said.starts_with("The leader commits") && said.contains("Without the rule"),
         "{said}"
     );
 }

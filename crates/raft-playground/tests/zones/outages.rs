@@ -29,7 +29,7 @@ fn removing_a_dead_member_without_a_majority_is_reported_as_stuck() {
             .collect();
         let says = |words| story.iter().any(|line| line.contains(words));
         assert_eq!(
-            (says("cannot be committed"), says("switched to a configuration")),
+            (says("is stuck for now"), says("switched to a configuration")),
             (is_stuck, !is_stuck),
             "{story:?}"
         );

@@ -42,7 +42,7 @@ fn a_cluster_without_a_majority_says_so() {
     let scenario = format!("servers: 6\n{START}at 300 ms: crash S4, S5, S6\nat 400 ms: restart S4");
     assert_says(
         &mut session_at(&scenario, 310),
-        &["No majority", warning, "committed", "cannot reach a majority"],
+        &["No majority", warning, "committed", "no majority can reply"],
     );
     assert!(
         !texts(&mut session_at(&scenario, 410))
@@ -86,7 +86,7 @@ fn a_stranded_leader_says_so_and_loses_its_entry() {
 #[test]
 fn a_write_that_was_retried_elsewhere_is_no_longer_called_stuck() {
     let mut session = after_start(&REPAIR.replace("500 ms: heal", "9 s: heal"), 3_000);
-    assert_says(&mut session, &["z=9 is committed", "cannot reach a majority"]);
+    assert_says(&mut session, &["z=9 is committed", "no majority can reply"]);
 }
 
 #[test]

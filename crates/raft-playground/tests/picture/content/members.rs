@@ -56,7 +56,7 @@ fn joint_consensus_has_two_tallies() {
     assert_says(
         &mut session,
         &[
-            "1/2 old, 1/2 new",
+            "1 old, needs 2 · 1 new, needs 2",
             "for S2: needs 2 of 3 old voters and 2 of 3 new voters",
         ],
     );

@@ -108,7 +108,7 @@ fn snapshots_are_in_the_story_but_not_their_pieces() {
             first_index: Index(1),
         },
         "S1 took a snapshot up to entry 19 / The snapshot holds the state these entries produced. The entries stay in \
-         the log for lagging followers. / §7",
+         the log in case another server needs them. / §7",
     );
 }
 
