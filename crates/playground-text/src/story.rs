@@ -65,8 +65,8 @@ crate::texts! {
 
     switched_configuration(server, members: Vec<Text>) = "{server:name} switched to a configuration of {members}",
         "{server:name} 启用新配置：{members}";
-    kept_configuration(server) = "{server:name} kept its configuration, which matches the snapshot’s",
-        "{server:name} 的配置与快照中的相同，保持不变";
+    kept_configuration(server) = "{server:name} kept the same configuration",
+        "{server:name} 的配置保持不变";
     change_is_stuck(server) = "{server:name} logged the membership change, which is stuck for now", "{server:name} 记下了成员变更，但眼下无法提交";
     entered_joint_consensus(server, members: Vec<Text>) = "{server:name} entered joint consensus, moving to {members}",
         "{server:name} 进入联合共识，新配置为{members}";

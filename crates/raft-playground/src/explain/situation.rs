@@ -28,10 +28,17 @@ pub fn headline(scene: &Scene, layers: Layers) -> Headline {
         (Some(Shortage::AllDown), _) => (words::all_down(), Some(words::disks_remain())),
         (Some(Shortage::TooFewRunning), _) => (words::too_few(), Some(words::bring_one_back())),
         (Some(Shortage::Disconnected), _) => (words::no_side(), Some(words::heal_to_go_on())),
-        (None, []) => (election(situation), missing_voters(situation)),
+        // A stalled disk can block every election, so it matters more than a pending write.
+        (None, []) if !situation.stalled.is_empty() => {
+            return Headline {
+                main: election(situation),
+                detail: Some(words::cannot_save_votes(names(&situation.stalled))),
+            };
+        }
+        (None, []) => (election(situation), down_names(situation).map(words::down)),
         (None, [leader]) if leader.standing == Standing::Sound => return replication(situation, leader, layers),
         (None, [new, old, ..]) if new.standing == Standing::Sound => match old.standing {
-            Standing::CutOff => (words::split(new.server, old.server), accepts_in_vain(old)),
+            Standing::CutOff if !old.hears_newer_leader => (words::split(new.server, old.server), accepts_in_vain(old)),
             _ => (
                 words::has_not_heard(new.server, old.server),
                 Some(words::will_step_down(old.server)),
@@ -89,15 +96,6 @@ fn election(situation: &Situation) -> Text {
         &[server] if has_campaign(server, Campaign::SavesOwnVote) => words::saving_vote(server),
         &[server] => words::one_candidate(server),
         servers => words::candidates(names(servers)),
-    }
-}
-
-/// Names servers that cannot take part in an election. A stalled disk comes first, because it is harder to see.
-fn missing_voters(situation: &Situation) -> Option<Text> {
-    if situation.stalled.is_empty() {
-        down_names(situation).map(words::down)
-    } else {
-        Some(words::cannot_save_votes(names(&situation.stalled)))
     }
 }
 

@@ -89,6 +89,8 @@ pub struct Leader {
     pub lacks_disks: bool,
     /// False during a leadership transfer.
     pub accepts_writes: bool,
+    /// Whether messages from the leader of a later term can reach it.
+    pub hears_newer_leader: bool,
     pub duty: Option<Duty>,
     /// Whether its election is the latest news: nothing has been done to the cluster or written to it since.
     pub is_new: bool,

@@ -36,7 +36,7 @@ pub struct Quorum {
     pub needed: u64,
     /// Which voters these numbers cover.
     pub among: VoterGroup,
-    /// The server whose voters were counted, if they are only one of two groups or not those that the page shows.
+    /// The server whose voters were counted, if the numbers are not simply those of the voters that the page shows.
     pub counted_by: Option<u64>,
     pub has_learners: bool,
     /// A server that still acts as the leader even though it cannot reach a majority.
@@ -87,14 +87,17 @@ impl Quorum {
 
     /// The warning that no majority is left, in a long and a short wording.
     pub fn warning(self) -> [Text; 2] {
-        let mut long = match self.among {
+        let long = match self.among {
             VoterGroup::All => picture::no_majority(self.connected, self.voters, self.needed),
             VoterGroup::Old | VoterGroup::New => self.shortfall(),
         };
-        if let Some(server) = self.counted_by {
-            long = picture::according_to(story::server(server), long);
+        match self.counted_by {
+            Some(server) => [
+                picture::according_to(story::server(server), long),
+                picture::majority_lost(),
+            ],
+            None => [long, self.shortfall()],
         }
-        [long, self.shortfall()]
     }
 
     fn shortfall(self) -> Text {

@@ -289,14 +289,19 @@ pub(super) fn quorum(world: &World, leaders: &[Leader]) -> Option<Quorum> {
         is_used && round_trip_us >= world.settings().election_timeout_us_min
     };
 
-    // Name the server whose tally is shown if it counts other voters than the witness does, or only one of two groups.
+    // Name the server whose tally is shown, unless a reader who counts the voters on the page gets the same numbers.
+    let shown_voters = electorate(&current_members(world), rules);
+    let visible_reaches: Vec<_> = running
+        .iter()
+        .map(|node| shown_voters.count(|voter| can_answer(world, node.id(), NodeId(voter))))
+        .collect();
+    let is_evident = quorum.among == VoterGroup::All && Quorum::best_of(&visible_reaches) == Some(quorum);
     let best = members
         .iter()
         .zip(&reaches)
         .rfind(|&(_, reach)| Quorum::best_of([reach]) == Some(quorum));
     if let Some((node, _)) = best
-        && (quorum.among != VoterGroup::All
-            || electorate(node.configuration(), rules) != electorate(&current_members(world), rules))
+        && (!is_evident || electorate(node.configuration(), rules) != shown_voters)
     {
         quorum.counted_by = Some(node.id().0);
     }

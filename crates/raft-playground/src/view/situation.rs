@@ -108,6 +108,9 @@ fn leader(timeline: &Timeline, node: &Node<kv::Command>) -> Option<Leader> {
         reaches_all: world.servers().len() > 1 && other_servers(world, id).all(follows),
         lacks_disks: reach.is_met() && !node.configuration().is_quorum(node.settings().rules, can_store),
         accepts_writes: leadership.transfer.is_none(),
+        hears_newer_leader: world
+            .leader()
+            .is_some_and(|newest| newest != id && delivers(world, newest, id)),
         duty: duty(world, node),
         is_new: last.is_some_and(|entry| matches!(entry.payload, Payload::NoOp)) && last_command < elected,
         has_pending_write,
@@ -156,7 +159,9 @@ fn duty(world: &World, node: &Node<kv::Command>) -> Option<Duty> {
         Some(Duty::MemberChange)
     } else {
         let (to, _) = leader.progress.iter().find(|(to, progress)| {
-            matches!(progress.state, ProgressState::Snapshot { .. }) && can_answer(world, node.id(), *to)
+            matches!(progress.state, ProgressState::Snapshot { .. })
+                && can_answer(world, node.id(), *to)
+                && !has_stalled_disk(world, *to)
         })?;
         Some(Duty::Snapshot { to: to.0 })
     }

@@ -181,7 +181,8 @@ impl StepContext<'_> {
         let has_installed = self
             .reasons(id)
             .any(|reason| matches!(reason, Reason::SnapshotInstalled { .. }));
-        if has_installed && self.configuration_before(id) == self.world().configuration(id) {
+        let waits_for_commit = !self.world().rules().has(Rule::ConfigurationWhenAppended);
+        if (has_installed || waits_for_commit) && self.configuration_before(id) == self.world().configuration(id) {
             let what = story::kept_configuration(id.0);
             Story {
                 what,

@@ -189,7 +189,12 @@ fn entry_stages(
         appended: StageProgress { done: Some(at), notes },
         replicated: StageProgress {
             done: sent.first().map(|event| event_and_time(event)),
-            notes: vec![words::messages(sent.len() as u64)],
+            // Only the first messages are known, and some followers may have been sent the entry later.
+            notes: if stored.len() <= sent.len() {
+                vec![words::messages(sent.len() as u64)]
+            } else {
+                Vec::new()
+            },
         },
         stored: StageProgress {
             done: stored.first().map(|first| first.at),
