@@ -20,7 +20,7 @@ const TIMINGS: u64 = 7;
 const WASM_ROUNDS: usize = 15;
 
 /// The cluster of all measurements: five servers, one client, ten writes per second.
-pub fn subject() -> Config {
+pub fn measured_cluster() -> Config {
     Config {
         workload: Some(Workload::puts(100_000)),
         ..Config::default()
@@ -75,12 +75,16 @@ impl std::fmt::Display for Measurement {
 /// The WebAssembly could not be run.
 pub fn run(wasm: Option<&Path>) -> Result<Vec<Measurement>, String> {
     // Memory is measured first, because later the process would reuse freed memory.
-    let memory = history_memory();
-    let mut rows = vec![yardstick(), without_properties(), with_properties()];
+    let memory = measure_history_memory();
+    let mut rows = vec![
+        measure_random_numbers(),
+        measure_unchecked_simulation(),
+        measure_checked_simulation(),
+    ];
     if let Some(wasm) = wasm {
-        rows.extend(in_wasm(wasm)?);
+        rows.extend(measure_wasm(wasm)?);
     }
-    rows.push(seek());
+    rows.push(measure_slowest_seek());
     rows.extend(memory);
     Ok(rows)
 }
@@ -121,7 +125,7 @@ fn thread_cpu_time() -> Option<Duration> {
     Some(Duration::from_nanos(ns))
 }
 
-fn yardstick() -> Measurement {
+fn measure_random_numbers() -> Measurement {
     let seconds = median_seconds(|seed| {
         let mut random = Random::new(seed);
         let start = Stopwatch::start();
@@ -145,8 +149,8 @@ fn time_simulation(mut world: World) -> Duration {
     start.elapsed()
 }
 
-fn without_properties() -> Measurement {
-    let seconds = median_seconds(|seed| time_simulation(World::without_properties(subject(), seed)));
+fn measure_unchecked_simulation() -> Measurement {
+    let seconds = median_seconds(|seed| time_simulation(World::without_properties(measured_cluster(), seed)));
     Measurement {
         name: "simulation, 5 servers, 10 writes per second",
         figure: SIMULATED_SECONDS as f64 / seconds,
@@ -155,8 +159,8 @@ fn without_properties() -> Measurement {
     }
 }
 
-fn with_properties() -> Measurement {
-    let seconds = median_seconds(|seed| time_simulation(World::new(subject(), seed)));
+fn measure_checked_simulation() -> Measurement {
+    let seconds = median_seconds(|seed| time_simulation(World::new(measured_cluster(), seed)));
     Measurement {
         name: "the same with all properties checked",
         figure: SIMULATED_SECONDS as f64 / seconds,
@@ -180,7 +184,7 @@ fn time_wasm(wasm: &Path) -> Result<f64, String> {
 
 /// Native and WebAssembly rounds alternate, because the speed of a shared machine changes from second to second. The
 /// result is the round with the median ratio.
-fn in_wasm(wasm: &Path) -> Result<[Measurement; 2], String> {
+fn measure_wasm(wasm: &Path) -> Result<[Measurement; 2], String> {
     struct Round {
         wasm_speed: f64,
         share_of_native: f64,
@@ -189,7 +193,7 @@ fn in_wasm(wasm: &Path) -> Result<[Measurement; 2], String> {
     let mut rounds = Vec::new();
     for _ in 0..WASM_ROUNDS {
         let seconds = time_wasm(wasm)?;
-        let native = time_simulation(World::new(subject(), 1)).as_secs_f64();
+        let native = time_simulation(World::new(measured_cluster(), 1)).as_secs_f64();
         rounds.push(Round {
             wasm_speed: SIMULATED_SECONDS as f64 / seconds,
             share_of_native: native / seconds,
@@ -216,8 +220,8 @@ fn in_wasm(wasm: &Path) -> Result<[Measurement; 2], String> {
 
 /// The slowest of a thousand random seeks in ten minutes of history. Each is measured three times and the fastest
 /// counts, because such short times are easily disturbed.
-fn seek() -> Measurement {
-    let mut timeline = Timeline::new(subject(), 1);
+fn measure_slowest_seek() -> Measurement {
+    let mut timeline = Timeline::new(measured_cluster(), 1);
     timeline.advance_to(Instant(600 * SECOND_US));
     let mut random = Random::new(2);
     let mut seeks: Vec<_> = (0..1_000)
@@ -242,9 +246,9 @@ fn seek() -> Measurement {
 }
 
 /// The memory of a thousand simulated seconds of history, if the system reports a process's memory use.
-fn history_memory() -> Option<Measurement> {
+fn measure_history_memory() -> Option<Measurement> {
     let before = resident_kb()?;
-    let mut timeline = Timeline::new(subject(), 1);
+    let mut timeline = Timeline::new(measured_cluster(), 1);
     timeline.advance_to(Instant(SIMULATED_SECONDS * SECOND_US));
     let after = resident_kb()?;
     black_box(timeline.end());

@@ -11,13 +11,16 @@
 //!
 //! A seed determines the whole campaign, starting with its [`Swarm`]: the cluster's configuration and the kinds of
 //! faults. Every command is recorded, so a failure can be replayed and shrunk. This file runs the phases and checks the
-//! world after each step. Phases 1 to 4 are in `faults`, `standing`, `returns` and `strains`.
+//! world after each step. The phases are in `faults`, `standing`, `returns`, `strains` and `recovery`.
 
+pub(crate) mod erasure;
 mod faults;
+mod outcome;
+mod recovery;
 mod requests;
-pub(crate) mod returns;
+mod returns;
 mod standing;
-pub(crate) mod strains;
+mod strains;
 mod surprises;
 #[cfg(test)]
 mod tests;
@@ -27,84 +30,18 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use raft_core::Random;
 use raft_core::session::ClientId;
-use raft_sim::{
-    Command, Config, Event, Links, Moment, NodeId, Observer, Properties, Property, Recording, Violation, World,
-};
+use raft_sim::{Command, Event, Moment, NodeId, Observer, Properties, Property, Recording, Violation, World};
 
 use crate::cost::Usages;
-use crate::liveness::{LivenessChecker, Outage};
-use crate::members::{MembersChecker, WrongMembers};
-use crate::swarm::{LARGE_BATCH_BYTES, Swarm};
+use crate::liveness::LivenessChecker;
+use crate::members::MembersChecker;
+use crate::swarm::Swarm;
 use surprises::Surprises;
 
+pub use outcome::{FailedCampaign, Finding, Summary};
+pub(crate) use recovery::repair_commands;
+
 const MS: u64 = 1_000;
-
-/// A leader with more uncommitted entries than this is overloaded.
-const BACKLOG_MAX: u64 = 100;
-
-/// The client that must get an answer after the repair. No other client has this number.
-const FRESH_CLIENT: ClientId = ClientId(Config::CLIENTS_MAX);
-
-/// What happened in a campaign.
-#[derive(Clone, Debug, Default)]
-pub struct Summary {
-    pub events: u64,
-    /// The simulated time, in microseconds.
-    pub cluster_us: u64,
-    pub commands: u64,
-    /// The committed entries, with no-ops.
-    pub committed: u64,
-    /// The coverage properties that were seen.
-    pub seen: Vec<Property>,
-    /// How close any server came to its limits on received messages.
-    pub usages: Usages,
-}
-
-/// A campaign that has found a problem.
-#[derive(Clone, Debug)]
-pub struct FailedCampaign {
-    pub seed: u64,
-    /// The history, to replay it.
-    pub recording: Recording,
-    /// When the problem was found. For a failed assertion: right before the step in which it fails.
-    pub moment: Moment,
-    pub problem: Finding,
-}
-
-#[derive(Clone, Debug)]
-pub enum Finding {
-    /// A property was violated.
-    Violated(Violation),
-    /// In phases 2 to 4, the cluster did not do what a working majority must do, or wasted messages.
-    Outage(Outage),
-    /// The members of a server contradicted the log.
-    WrongMembers(WrongMembers),
-    /// The cluster worked, but a client got no answer.
-    NoAnswer,
-    /// After the repair, the cluster was not healthy.
-    NotHealthy,
-    /// An assertion failed, with this message.
-    Panicked(String),
-}
-
-impl Finding {
-    /// The problem as a clause of a sentence.
-    pub fn describe(&self) -> String {
-        match self {
-            Finding::Violated(violation) => format!("{} was violated", violation.property.id()),
-            Finding::Outage(outage) => outage.describe().to_owned(),
-            Finding::WrongMembers(wrong) => wrong.describe().to_owned(),
-            Finding::NoAnswer => "no faults remained, but a client got no answer".to_owned(),
-            Finding::NotHealthy => "the cluster did not recover after all faults were repaired".to_owned(),
-            Finding::Panicked(words) => format!("an assertion failed: {words}"),
-        }
-    }
-
-    /// The same for all problems of one kind: an assertion's message can contain numbers.
-    pub fn kind(&self) -> String {
-        self.describe().replace(|letter: char| letter.is_ascii_digit(), "")
-    }
-}
 
 /// Runs the campaign of a seed.
 ///
@@ -112,7 +49,7 @@ impl Finding {
 ///
 /// The problem that it found.
 pub fn run(seed: u64) -> Result<Summary, Box<FailedCampaign>> {
-    run_for(seed, Swarm::SAFETY_US)
+    run_for(seed, Swarm::FAULT_PHASE_US)
 }
 
 /// Like [`run`], with another length of the first phase, in microseconds.
@@ -120,10 +57,10 @@ pub fn run(seed: u64) -> Result<Summary, Box<FailedCampaign>> {
 /// # Errors
 ///
 /// The problem that it found.
-pub fn run_for(seed: u64, safety_us: u64) -> Result<Summary, Box<FailedCampaign>> {
+pub fn run_for(seed: u64, fault_phase_us: u64) -> Result<Summary, Box<FailedCampaign>> {
     let mut random = Random::new(seed);
     let mut swarm = Swarm::draw(&mut random);
-    swarm.safety_us = safety_us;
+    swarm.fault_phase_us = fault_phase_us;
     let surprises = Surprises::draw(seed, &mut swarm.config);
     let mut campaign = Campaign::new(swarm, random, seed);
     campaign.surprises = Some(surprises);
@@ -150,7 +87,7 @@ fn run_campaign(mut campaign: Campaign, seed: u64) -> Result<Summary, Box<Failed
         if campaign.target.is_none() {
             campaign.run_with_standing_faults()?;
             campaign.let_servers_return()?;
-            campaign.strain()?;
+            campaign.run_staged_fault()?;
         }
         campaign.check_recovery()
     }));
@@ -178,14 +115,14 @@ pub(crate) fn panic_message(panic: &(dyn Any + Send)) -> String {
     text.unwrap_or_else(|| "an assertion without a message".to_owned())
 }
 
-/// A running campaign. All faults and requests go through `command`, so that `recording` can replay them.
+/// A running campaign. All faults and requests go through `issue`, so that `recording` can replay them.
 pub(crate) struct Campaign {
     swarm: Swarm,
     random: Random,
     pub(crate) recording: Recording,
     pub(crate) world: World,
     /// How many values have been written. Each write has a new one.
-    values: u64,
+    values_written: u64,
     /// The only property that counts; `None` if all of them count.
     target: Option<Property>,
     /// Checks liveness and cost in phases 2 to 4.
@@ -233,7 +170,7 @@ impl Campaign {
             random,
             world: World::new(config.clone(), seed),
             recording: Recording::new(config, seed),
-            values: 0,
+            values_written: 0,
             target: None,
             liveness: None,
             members: MembersChecker::default(),
@@ -259,69 +196,15 @@ impl Campaign {
         self.world.properties().expect("campaigns check the properties")
     }
 
-    /// The last phase. The world's own properties check that there is a leader and agreement in time. Then a client
-    /// that has not made a call before must get an answer.
-    pub(crate) fn check_recovery(&mut self) -> PhaseResult {
-        self.repair_everything();
-        if !self.world.is_healthy() {
-            return Err(Finding::NotHealthy);
-        }
-        self.await_agreement()?;
-        self.end_overload();
-
-        let write = self.next_put(FRESH_CLIENT).to(self.world.leader().unwrap_or(NodeId(1)));
-        self.command(write);
-        // Any command except a client's call restarts the time that the cluster has to agree.
-        self.command(Command::HealAll);
-        let deadline = self.world.now().after_us(self.world.liveness_timeout_us());
-        while self.is_waiting(FRESH_CLIENT) || self.properties().awaits_liveness() {
-            if self.world.now() >= deadline && self.is_waiting(FRESH_CLIENT) {
-                return Err(Finding::NoAnswer);
-            }
-            self.advance_undisturbed_us(10 * MS)?;
-        }
-        Ok(())
-    }
-
-    /// Allows larger batches if many entries wait for their commit. With one entry in each round trip, clients can
-    /// repeat their writes faster than any leader could commit them.
-    fn end_overload(&mut self) {
-        let leader = self.world.leader().and_then(|leader| self.world.node_of(leader));
-        let has_backlog = leader.is_some_and(|node| node.log().last_index().0 > node.commit_index().0 + BACKLOG_MAX);
-        if has_backlog && self.world.settings().batch_bytes_max < LARGE_BATCH_BYTES {
-            let mut settings = self.world.settings().clone();
-            settings.batch_bytes_max = LARGE_BATCH_BYTES;
-            self.command(Command::SetSettings(settings.into()));
-        }
-    }
-
     /// Whether a client waits for an answer.
     fn is_waiting(&self, id: ClientId) -> bool {
         self.world.client(id).is_some_and(|client| client.call().is_some())
     }
 
-    fn repair(&mut self) {
-        for repair in repairs(&self.world) {
-            self.command(repair);
-            // Finish what this command has triggered before the next one, as a replay by time does.
-            self.world.advance_to(self.world.now(), &mut ());
-        }
-    }
-
-    fn repair_everything(&mut self) {
-        self.repair();
-        if self.swarm.restart_after_repair {
-            self.cut_power();
-        }
-        for command in self.swarm.after_repair.clone() {
-            self.command(command);
-        }
-    }
-
     /// Ends the checks of liveness and cost.
     fn stop_liveness(&mut self) {
         if let Some(liveness) = self.liveness.take() {
-            self.usages.raise(liveness.highest_usages());
+            self.usages.keep_highest(liveness.highest_usages());
         }
     }
 
@@ -344,7 +227,7 @@ impl Campaign {
             let mut checkers = Checkers::new(&mut self.liveness, &mut self.members);
             self.world.step(&mut checkers);
             let server = checkers.server;
-            let commands = self.recording.commands.len();
+            let commands_before = self.recording.commands.len();
             self.check_step()?;
             next = self.world.next_step_at();
 
@@ -354,7 +237,8 @@ impl Campaign {
             {
                 after_step(self, server);
             }
-            if self.recording.commands.len() > commands {
+            let was_surprised = self.recording.commands.len() > commands_before;
+            if was_surprised {
                 self.check_step()?;
                 next = self.world.next_step_at();
             }
@@ -362,6 +246,10 @@ impl Campaign {
 
         self.world.idle_until(until);
         self.check_step()?;
+        self.check_properties()
+    }
+
+    fn check_properties(&self) -> PhaseResult {
         let mut violations = self.properties().violations();
         let is_sought = |violation: &&Violation| self.target.is_none_or(|target| violation.property == target);
         match violations.find(is_sought) {
@@ -380,7 +268,7 @@ impl Campaign {
         }
     }
 
-    pub(crate) fn command(&mut self, command: Command) {
+    pub(crate) fn issue(&mut self, command: Command) {
         // The command is recorded first, because an assertion can fail in it.
         self.recording.commands.push((self.world.moment(), command));
         let (_, command) = self
@@ -391,40 +279,6 @@ impl Campaign {
         let mut checkers = Checkers::new(&mut self.liveness, &mut self.members);
         self.world.command(command, &mut checkers);
     }
-}
-
-/// The commands that repair everything. Removed servers keep running.
-pub(crate) fn repairs(world: &World) -> Vec<Command> {
-    let on = Links::All;
-    let Config { network, disk, .. } = Config::default();
-    let mut repairs = vec![
-        Command::HealAll,
-        Command::SetLoss { on, ppm: 0 },
-        Command::SetDuplication { on, ppm: 0 },
-        Command::SetReordering { on, ppm: 0 },
-        Command::SetLatency {
-            on,
-            us_min: network.latency_us_min,
-            us_max: network.latency_us_max,
-        },
-        Command::SetDisk { server: None, disk },
-    ];
-    for server in world.servers() {
-        let id = server.id();
-        if server.clock().drift_ppm() != 0 {
-            repairs.push(Command::SetDrift { server: id, ppm: 0 });
-        }
-        if server.disk().is_stalled() {
-            repairs.push(Command::UnstallDisk { server: id });
-        }
-        if server.is_paused() {
-            repairs.push(Command::Resume { server: id });
-        }
-        if server.node().is_none() {
-            repairs.push(Command::Restart { server: id });
-        }
-    }
-    repairs
 }
 
 /// The moment right before the last step that the world has started: the last one before a failed assertion.

@@ -29,15 +29,16 @@
 //! each reply makes the leader send the missing entries again. These copies are accepted, so they cause no further
 //! ones. The messages and bytes for each committed entry stay limited.
 
+mod account;
 mod usage;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use raft_core::aliases::ReadIndexStarted;
-use raft_core::{
-    Body, Configuration, EntriesRejection, Entry, Index, Message, Payload, ProgressState, Reason, Role, Term,
-};
-use raft_sim::{Event, EventKind, Instant, NodeId, Packet, Server, World, kv};
+use raft_core::{Configuration, EntriesRejection, Index, Payload, Reason};
+use raft_sim::{Event, EventKind, Instant, NodeId, Packet, World};
+
+use account::{Account, Volume};
 
 pub use usage::{Resource, Usage, Usages};
 
@@ -52,7 +53,7 @@ const SNAPSHOTS_PER_LEADER: u64 = 2;
 pub struct CostChecker {
     since: Instant,
     /// All messages up to this number have been counted.
-    counted: u64,
+    last_counted_message: u64,
     accounts: BTreeMap<NodeId, Account>,
     /// The members of the latest configuration.
     members: Vec<NodeId>,
@@ -61,45 +62,11 @@ pub struct CostChecker {
     /// Appended entries whose size is still to be added.
     unsized_entries: Vec<(NodeId, Index)>,
     /// How many leaders were elected.
-    elected: u64,
+    leaders_elected: u64,
     /// How often a leader handed over or was removed, after which there is another election.
-    handed_over: u64,
+    handovers: u64,
     /// How many rounds of messages leaders have started for reads.
     reads: u64,
-}
-
-/// What one server has received.
-#[derive(Clone, Debug, Default)]
-struct Account {
-    /// The entries that it lacked at first.
-    lacked: Volume,
-    /// How many messages to or from the server were on their way at first. Each answer may
-    /// cause another message.
-    unanswered: u64,
-    /// The terms of its own entry and of the leader's, wherever it has rejected a probe because they differ.
-    conflicts: BTreeSet<(Term, Term)>,
-    /// AppendEntries.
-    appends: u64,
-    /// The entries in them.
-    entries: Volume,
-    vote_requests: u64,
-    /// The chunks of each snapshot since the server last joined, by the term of the leader and the last index.
-    snapshots: BTreeMap<(Term, Index), Chunks>,
-}
-
-/// A number of entries and their size.
-#[derive(Clone, Copy, Debug, Default)]
-struct Volume {
-    entries: u64,
-    bytes: u64,
-    /// The size of the largest entry.
-    largest: u64,
-}
-
-#[derive(Clone, Copy, Debug, Default)]
-struct Chunks {
-    sent: u64,
-    needed: u64,
 }
 
 impl CostChecker {
@@ -108,13 +75,13 @@ impl CostChecker {
         let accounts = world.running_nodes().map(|node| (node.id(), Account::new(node, world)));
         CostChecker {
             since: world.now(),
-            counted: world.messages(),
+            last_counted_message: world.messages(),
             accounts: accounts.collect(),
             members,
             appended: Volume::default(),
             unsized_entries: Vec::new(),
-            elected: 0,
-            handed_over: 0,
+            leaders_elected: 0,
+            handovers: 0,
             reads: 0,
         }
     }
@@ -134,8 +101,8 @@ impl CostChecker {
                     account.conflicts.insert((mine, previous.term));
                 }
             }
-            Reason::Elected { .. } => self.elected += 1,
-            Reason::TransferBegan { .. } | Reason::Removed { .. } => self.handed_over += 1,
+            Reason::Elected { .. } => self.leaders_elected += 1,
+            Reason::TransferBegan { .. } | Reason::Removed { .. } => self.handovers += 1,
             ReadIndexStarted { .. } => self.reads += 1,
             _ => (),
         }
@@ -155,13 +122,13 @@ impl CostChecker {
             }
         }
 
-        if self.counted == world.messages() {
+        if self.last_counted_message == world.messages() {
             return;
         }
 
         // Count the new messages, except for the duplicates that the network has made.
         for in_flight in world.in_flight() {
-            if in_flight.id.0 > self.counted
+            if in_flight.id.0 > self.last_counted_message
                 && in_flight.origin == in_flight.id
                 && let Packet::Raft(message) = &in_flight.packet
                 && group.contains(&message.from)
@@ -170,7 +137,7 @@ impl CostChecker {
                 account.add(message, world);
             }
         }
-        self.counted = world.messages();
+        self.last_counted_message = world.messages();
     }
 
     /// A leader keeps no entries for a server that is not a member, so one that joins may need a snapshot each time.
@@ -204,7 +171,7 @@ impl CostChecker {
             allowed: self.entry_bytes_allowed(account, copies, world),
         };
         let snapshots = Usage {
-            spent: account.snapshots_of_one_leader(),
+            spent: account.most_snapshots_from_one_leader(),
             allowed: SNAPSHOTS_PER_LEADER,
         };
         let chunks = Usage {
@@ -220,7 +187,7 @@ impl CostChecker {
 
     fn appends_allowed(&self, account: &Account, copies: u64, world: &World) -> u64 {
         let settings = world.settings();
-        let leaders = 1 + self.elected;
+        let leaders = 1 + self.leaders_elected;
         let entries = account.lacked.entries + self.appended.entries;
 
         let heartbeats = world.now().since_us(self.since) / settings.heartbeat_interval_us + 1;
@@ -232,7 +199,7 @@ impl CostChecker {
     }
 
     fn entry_bytes_allowed(&self, account: &Account, copies: u64, world: &World) -> u64 {
-        let leaders = 1 + self.elected;
+        let leaders = 1 + self.leaders_elected;
         let needed_bytes = account.lacked.bytes + self.appended.bytes;
         let sends_per_entry =
             copies * (REORDERING_FACTOR * leaders + account.conflicts.len() as u64) + account.unanswered;
@@ -250,7 +217,7 @@ impl CostChecker {
 
     fn vote_requests_allowed(&self, world: &World) -> u64 {
         // A leader that hands over or is removed causes another election.
-        let elections = 1 + self.handed_over;
+        let elections = 1 + self.handovers;
         let election_us = world
             .now()
             .since_us(self.since)
@@ -269,172 +236,5 @@ fn copies_per_message(world: &World) -> u64 {
     1 + heartbeats
 }
 
-impl Account {
-    fn new(node: &raft_core::Node<kv::Command>, world: &World) -> Account {
-        // A deposed leader, too, sends what it believes to be missing.
-        let mut known = node.commit_index();
-        for leader in world.running_nodes().filter_map(raft_core::Node::leader_state) {
-            if let Some(peer) = leader.progress.get(node.id()) {
-                known = known.min(peer.match_index);
-            }
-        }
-
-        let unanswered = world.in_flight().filter(|in_flight| match &in_flight.packet {
-            Packet::Raft(message) => message.from == node.id() || message.to == node.id(),
-            Packet::Request(_) | Packet::Reply(_) => false,
-        });
-        Account {
-            lacked: Volume::after(known, world),
-            unanswered: unanswered.count() as u64,
-            ..Account::default()
-        }
-    }
-
-    fn add(&mut self, message: &Message<kv::Command>, world: &World) {
-        match &message.body {
-            Body::RequestPreVote { .. } | Body::RequestVote { .. } => self.vote_requests += 1,
-            Body::AppendEntries(request) => {
-                self.appends += 1;
-                self.entries.add(&request.entries);
-            }
-            // Not a chunk, but the answer to a removed server.
-            Body::InstallSnapshot(chunk) if chunk.reports_removal() => (),
-            Body::InstallSnapshot(chunk) => {
-                let key = (message.term, chunk.last.index);
-                let chunks = self.snapshots.entry(key).or_insert_with(|| {
-                    let bytes = snapshot_bytes(world, message).unwrap_or(0);
-                    let chunk_bytes = world.settings().snapshot_chunk_bytes as u64;
-                    let needed = bytes.div_ceil(chunk_bytes).max(1);
-                    Chunks { sent: 0, needed }
-                });
-                chunks.sent += 1;
-            }
-            _ => (),
-        }
-    }
-
-    fn snapshots_of_one_leader(&self) -> u64 {
-        let terms = self.snapshots.keys().map(|&(term, _)| term);
-        let count = |of| self.snapshots.keys().filter(|&&(term, _)| term == of).count() as u64;
-        terms.map(count).max().unwrap_or(0)
-    }
-}
-
-/// The size of the snapshot of which a leader has just sent a chunk.
-fn snapshot_bytes(world: &World, chunk: &Message<kv::Command>) -> Option<u64> {
-    let Role::Leader(leader) = world.node_of(chunk.from)?.role() else {
-        return None;
-    };
-    match &leader.progress.get(chunk.to)?.state {
-        ProgressState::Snapshot { snapshot, .. } => Some(snapshot.data.len() as u64),
-        ProgressState::Probe { .. } | ProgressState::Replicate { .. } => None,
-    }
-}
-
-impl Volume {
-    fn add<'a>(&mut self, entries: impl IntoIterator<Item = &'a Entry<kv::Command>>) {
-        for entry in entries {
-            self.entries += 1;
-            self.bytes += entry.size_bytes();
-            self.largest = self.largest.max(entry.size_bytes());
-        }
-    }
-
-    /// All entries after an index, committed or not.
-    fn after(index: Index, world: &World) -> Volume {
-        let committed = world.properties().expect("the world checks its properties").committed();
-        let logs = world.servers().iter().map(Server::log);
-        let longest = logs.max_by_key(|log| log.last_index()).expect("there is a server");
-        let uncommitted = longest.iter_from(committed.last_index().max(index).next());
-        let entries = committed.iter_from(index.next()).chain(uncommitted);
-        let mut volume = Volume::default();
-        volume.add(entries.map(|(_, entry)| entry));
-        volume
-    }
-}
-
 #[cfg(test)]
-mod tests {
-    use raft_core::{Rule, Rules};
-    use raft_sim::{Command, Config, Links};
-
-    use super::*;
-
-    /// Runs a cluster of three up to a time, and returns what its server 3 has received since the beginning.
-    fn usages_after(world: &mut World, cost: &mut CostChecker, until: Instant) -> Usages {
-        let group = BTreeSet::from([1, 2, 3].map(NodeId));
-        while world.next_step_at().is_some_and(|next| next <= until) {
-            let mut events = Vec::new();
-            world.step(&mut events);
-            events.iter().for_each(|event| cost.record(event));
-            cost.count(world, &group);
-        }
-        world.advance_to(until, &mut ());
-        let mut usages = cost.usages(world);
-        usages.find(|(id, _)| *id == NodeId(3)).expect("it has an account").1
-    }
-
-    fn three_servers(change: impl Fn(&mut Config)) -> World {
-        let mut config = Config {
-            servers: 3,
-            ..Config::default()
-        };
-        change(&mut config);
-        World::new(config, 1)
-    }
-
-    #[test]
-    fn an_idle_leader_sends_only_heartbeats() {
-        let mut world = three_servers(|_| ());
-        world.command(&Command::TimeOut { server: NodeId(1) }, &mut ());
-        world.advance_to(Instant(1_000_000), &mut ());
-        let mut cost = CostChecker::new(&world, world.members());
-        let usages = usages_after(&mut world, &mut cost, Instant(1_750_000));
-
-        // 750 ms are ten heartbeat intervals, and nothing else is sent.
-        let spent: Vec<u64> = usages.iter().map(|(_, usage)| usage.spent).collect();
-        assert_eq!(spent, [10, 0, 0, 0, 0]);
-        assert_eq!(usages.exceeded(), None);
-    }
-
-    #[test]
-    fn snapshot_cost_is_bounded_under_duplication() {
-        let mut world = three_servers(|config| {
-            config.raft.snapshot_chunk_bytes = 1;
-            config.raft.compaction_keeps = 0;
-        });
-        let server = NodeId(3);
-        world.command(&Command::TimeOut { server: NodeId(1) }, &mut ());
-        world.advance_to(Instant(1_000_000), &mut ());
-
-        // Server 3 misses a write, which the leader compacts.
-        world.command(&Command::Crash { server }, &mut ());
-        world.command(&Command::put(raft_sim::ClientId(1), "x", "1"), &mut ());
-        world.advance_to(Instant(2_000_000), &mut ());
-        world.command(&Command::TakeSnapshot { server: NodeId(1) }, &mut ());
-
-        // It returns to a network that duplicates half of all messages.
-        let on = Links::All;
-        let ppm = 500_000;
-        world.command(&Command::SetDuplication { on, ppm }, &mut ());
-        world.command(&Command::Restart { server }, &mut ());
-        let mut cost = CostChecker::new(&world, world.members());
-        let usages = usages_after(&mut world, &mut cost, Instant(10_000_000));
-
-        let chunks = usages.of(Resource::Chunks);
-        assert!(chunks.spent >= 50, "{chunks:?}");
-        assert_eq!(usages.exceeded(), None);
-    }
-
-    #[test]
-    fn endless_elections_are_a_waste() {
-        // With this rule off, no server wins an election while all logs are equal.
-        let mut world = three_servers(|config| config.raft.rules = Rules::ALL.without(Rule::EqualLogsMayWin));
-        let mut cost = CostChecker::new(&world, world.members());
-        let soon = Instant(world.liveness_timeout_us());
-        assert_eq!(usages_after(&mut world, &mut cost, soon).exceeded(), None);
-        let late = Instant(20 * soon.0);
-        let exceeded = usages_after(&mut world, &mut cost, late).exceeded();
-        assert_eq!(exceeded, Some(Resource::VoteRequests));
-    }
-}
+mod tests;

@@ -41,11 +41,11 @@ pub struct TimeoutRange {
     pub timeout_us_max: u64,
     pub trials: u64,
     /// How close our median must be to the published one.
-    pub distance: Distance,
+    pub tolerance: Tolerance,
 }
 
 #[derive(Clone, Copy, Debug)]
-pub enum Distance {
+pub enum Tolerance {
     /// The largest deviation, in percent.
     Percent(f64),
     /// The largest ratio, in both directions.
@@ -56,42 +56,42 @@ pub enum Distance {
 
 /// The lines of the figure.
 pub const LINES: [TimeoutRange; 6] = [
-    TimeoutRange::new(150, 100, Distance::LongerThanMs(10_000.0)),
+    TimeoutRange::new(150, 100, Tolerance::LongerThanMs(10_000.0)),
     // With so little randomness it matters whether timers start in exactly the same microsecond.
-    TimeoutRange::new(151, 1_000, Distance::Factor(1.5)),
-    TimeoutRange::new(155, 1_000, Distance::Percent(10.0)),
-    TimeoutRange::new(175, 1_000, Distance::Percent(10.0)),
-    TimeoutRange::new(200, 1_000, Distance::Percent(10.0)),
-    TimeoutRange::new(300, 1_000, Distance::Percent(10.0)),
+    TimeoutRange::new(151, 1_000, Tolerance::Factor(1.5)),
+    TimeoutRange::new(155, 1_000, Tolerance::Percent(10.0)),
+    TimeoutRange::new(175, 1_000, Tolerance::Percent(10.0)),
+    TimeoutRange::new(200, 1_000, Tolerance::Percent(10.0)),
+    TimeoutRange::new(300, 1_000, Tolerance::Percent(10.0)),
 ];
 
-impl Distance {
+impl Tolerance {
     /// Whether our median is close enough to the published one, both in milliseconds.
     pub fn allows(self, ours: f64, published: f64) -> bool {
         match self {
-            Distance::Percent(percent) => (ours - published).abs() <= published * percent / 100.0,
-            Distance::Factor(factor) => ours <= published * factor && published <= ours * factor,
-            Distance::LongerThanMs(ms) => ours > ms,
+            Tolerance::Percent(percent) => (ours - published).abs() <= published * percent / 100.0,
+            Tolerance::Factor(factor) => ours <= published * factor && published <= ours * factor,
+            Tolerance::LongerThanMs(ms) => ours > ms,
         }
     }
 }
 
-impl fmt::Display for Distance {
+impl fmt::Display for Tolerance {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Distance::Percent(percent) => write!(f, "within {percent}%"),
-            Distance::Factor(factor) => write!(f, "within a factor of {factor}"),
-            Distance::LongerThanMs(ms) => write!(f, "over {} s", ms / 1e3),
+            Tolerance::Percent(percent) => write!(f, "within {percent}%"),
+            Tolerance::Factor(factor) => write!(f, "within a factor of {factor}"),
+            Tolerance::LongerThanMs(ms) => write!(f, "over {} s", ms / 1e3),
         }
     }
 }
 
 impl TimeoutRange {
-    const fn new(timeout_ms_max: u64, trials: u64, distance: Distance) -> TimeoutRange {
+    const fn new(timeout_ms_max: u64, trials: u64, tolerance: Tolerance) -> TimeoutRange {
         TimeoutRange {
             timeout_us_max: timeout_ms_max * 1_000,
             trials,
-            distance,
+            tolerance,
         }
     }
 
@@ -147,17 +147,17 @@ mod tests {
     /// A hundred trials are less precise than a thousand, so the limits are wider here.
     #[test]
     fn medians_come_near_the_published_ones() {
-        let check = |line: TimeoutRange, distance: Distance| {
+        let check = |line: TimeoutRange, tolerance: Tolerance| {
             let ours = line.run(100, 2).median();
             let published = published(&line).median();
             assert!(
-                distance.allows(ours, published),
+                tolerance.allows(ours, published),
                 "{line}: {ours} ms, published {published} ms"
             );
         };
         let [_, _, five_ms, _, _, widest] = LINES;
-        check(five_ms, Distance::Factor(1.5));
-        check(widest, Distance::Percent(20.0));
+        check(five_ms, Tolerance::Factor(1.5));
+        check(widest, Tolerance::Percent(20.0));
     }
 
     #[test]
@@ -168,13 +168,13 @@ mod tests {
 
     #[test]
     fn a_distance_has_two_sides() {
-        let tenth = Distance::Percent(10.0);
+        let tenth = Tolerance::Percent(10.0);
         assert!(tenth.allows(90.0, 100.0) && tenth.allows(110.0, 100.0));
         assert!(!tenth.allows(89.9, 100.0) && !tenth.allows(110.1, 100.0));
-        let half_again = Distance::Factor(1.5);
+        let half_again = Tolerance::Factor(1.5);
         assert!(half_again.allows(100.0, 150.0) && half_again.allows(150.0, 100.0));
         assert!(!half_again.allows(99.0, 150.0) && !half_again.allows(151.0, 100.0));
-        assert!(Distance::LongerThanMs(10.0).allows(f64::INFINITY, 1.0));
-        assert!(!Distance::LongerThanMs(10.0).allows(10.0, 1.0));
+        assert!(Tolerance::LongerThanMs(10.0).allows(f64::INFINITY, 1.0));
+        assert!(!Tolerance::LongerThanMs(10.0).allows(10.0, 1.0));
     }
 }

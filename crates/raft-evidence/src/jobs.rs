@@ -1,13 +1,15 @@
 //! Runs the campaigns of many seeds on several threads, and shows the progress.
 
+mod progress_bar;
+
 use std::collections::BTreeMap;
-use std::io::{IsTerminal, Write};
 use std::ops::Range;
 use std::sync::Mutex;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use crate::campaign::{self, FailedCampaign, Summary};
 use crate::cost::Usages;
+use progress_bar::ProgressBar;
 
 /// The sum of all campaigns.
 #[derive(Debug, Default)]
@@ -95,7 +97,7 @@ impl Total {
                 self.events += summary.events;
                 self.cluster_us += summary.cluster_us;
                 self.committed += summary.committed;
-                self.usages.raise(&summary.usages);
+                self.usages.keep_highest(&summary.usages);
             }
             Err(failure) => {
                 let kind = failure.problem.kind();
@@ -118,86 +120,9 @@ impl Total {
     }
 }
 
-/// Shows the progress: as a bar on a terminal, else as a line every few seconds.
-struct ProgressBar {
-    count: u64,
-    start: Instant,
-    last_drawn: Option<Instant>,
-    is_terminal: bool,
-}
-
-impl ProgressBar {
-    fn new(count: u64) -> ProgressBar {
-        ProgressBar {
-            count,
-            start: Instant::now(),
-            last_drawn: None,
-            is_terminal: std::io::stderr().is_terminal(),
-        }
-    }
-
-    fn show(&mut self, done: u64, events: u64) {
-        let now = Instant::now();
-        let every = Duration::from_millis(if self.is_terminal { 200 } else { 5_000 });
-        if now.duration_since(self.last_drawn.unwrap_or(self.start)) < every {
-            return;
-        }
-        self.last_drawn = Some(now);
-        let seconds = now.duration_since(self.start).as_secs_f64();
-        let text = progress(done, self.count, events, seconds);
-        let mut out = std::io::stderr();
-        let _ = if self.is_terminal {
-            write!(out, "\r{} {text}\x1b[K", bar(done, self.count))
-        } else {
-            writeln!(out, "{text}")
-        };
-        let _ = out.flush();
-    }
-
-    fn end(&self) {
-        if self.is_terminal && self.last_drawn.is_some() {
-            let _ = write!(std::io::stderr(), "\r\x1b[K");
-        }
-    }
-}
-
-fn bar(done: u64, of: u64) -> String {
-    const WIDTH: u64 = 24;
-    let full = done * WIDTH / of.max(1);
-    let cells = (0..WIDTH).map(|cell| if cell < full { '#' } else { '.' });
-    format!("[{}]", cells.collect::<String>())
-}
-
-fn progress(done: u64, of: u64, events: u64, seconds: f64) -> String {
-    let rate = events as f64 / seconds.max(0.001) / 1e6;
-    let left = match done {
-        0 => String::new(),
-        _ => {
-            let left = (seconds * (of - done) as f64 / done as f64).round() as u64;
-            format!(", about {}:{:02} left", left / 60, left % 60)
-        }
-    };
-    format!("{done} of {of} seeds, {rate:.2} million events per second{left}")
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn progress_is_a_bar_and_a_text() {
-        assert_eq!(bar(0, 10), "[........................]");
-        assert_eq!(bar(5, 10), "[############............]");
-        assert_eq!(bar(10, 10), "[########################]");
-        assert_eq!(
-            progress(100, 400, 3_000_000, 30.0),
-            "100 of 400 seeds, 0.10 million events per second, about 1:30 left"
-        );
-        assert_eq!(
-            progress(0, 400, 0, 0.0),
-            "0 of 400 seeds, 0.00 million events per second"
-        );
-    }
 
     #[test]
     fn there_are_no_more_threads_than_seeds() {

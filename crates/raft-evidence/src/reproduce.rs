@@ -8,8 +8,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use raft_sim::{ClientId, Command, Event, EventKind, Instant, Moment, Observer, Property, Recording, World};
 
-use crate::campaign::returns::may_lose_disk;
-use crate::campaign::strains::is_redundant_follower;
+use crate::campaign::erasure::{is_redundant_follower, may_lose_disk};
 use crate::campaign::{self, Finding, before_last_step};
 use crate::liveness::{LivenessChecker, Outage};
 use crate::members::{MembersChecker, WrongMembers};
@@ -147,7 +146,7 @@ impl Reproducer {
             Goal::Violates(_) | Goal::Outage(_) | Goal::WrongMembers(_) | Goal::Panics => false,
             Goal::NoAnswer => self.world.is_healthy() && self.has_waiting_client(),
             Goal::NotHealthy => {
-                let repairs = campaign::repairs(&self.world);
+                let repairs = campaign::repair_commands(&self.world);
                 repairs.iter().for_each(|repair| self.command(repair, observer));
                 !self.world.is_healthy()
             }

@@ -34,6 +34,9 @@ pub const SEEDS_MAX: u64 = 2_000;
 /// The distance between the first seeds of a rule's searches, which keeps their seeds apart.
 const SEEDS_BETWEEN_STARTS: u64 = 1_000_000;
 
+/// Only this many of the shortest histories are shrunk.
+const HISTORIES_TO_SHRINK: usize = 2;
+
 /// A search for a violation without a rule.
 pub struct RuleSearch {
     pub rule: Rule,
@@ -91,7 +94,7 @@ impl RuleSearch {
         found.sort_by_key(|failure| failure.moment.at);
         let counterexamples = found
             .iter()
-            .take(2)
+            .take(HISTORIES_TO_SHRINK)
             .filter_map(|failure| shrink::shrink(&failure.recording, goal, failure.moment.at));
         let shortest = counterexamples
             .min_by_key(|counterexample| (counterexample.recording.commands.len(), counterexample.moment));
@@ -126,7 +129,7 @@ impl RuleSearch {
     }
 
     /// The rules in force besides this one.
-    pub fn others(&self) -> Rules {
+    pub fn other_rules(&self) -> Rules {
         let also_off = catalogue::ALSO_OFF.iter().filter(|(rule, _)| *rule == self.rule);
         also_off.fold(Rules::ALL, |rules, &(_, other)| rules.without(other))
     }
@@ -145,7 +148,7 @@ impl RuleSearch {
         swarm.set_weight(Fault::Ask, 8);
         // Much happens in little time, so that the history shrinks faster.
         swarm.pause_us = (5 * MS) << random.between(0, 4);
-        swarm.safety_us = 15_000 * MS;
+        swarm.fault_phase_us = 15_000 * MS;
         swarm.config.servers = swarm.config.servers.clamp(2, 5);
         // Without randomness, the rest of a history changes less when a command is left out.
         if random.between(0, 1) == 1 {
@@ -155,7 +158,7 @@ impl RuleSearch {
 
         (self.apply_bias)(&mut swarm, random);
         swarm.respect_leases();
-        swarm.config.raft.rules = self.others().without(self.rule);
+        swarm.config.raft.rules = self.other_rules().without(self.rule);
         swarm
     }
 }
@@ -164,18 +167,14 @@ impl RuleSearch {
 pub fn run_all(jobs: usize, on_result: impl Fn(&RuleSearch, &SearchResult) + Sync) -> Vec<SearchResult> {
     let next = AtomicUsize::new(0);
     let results = Mutex::new(Vec::new());
+    // Campaigns catch and report their own failed assertions, so silence the default message.
     let hook = std::panic::take_hook();
     std::panic::set_hook(Box::new(|_| ()));
     std::thread::scope(|scope| {
         for _ in 0..jobs.max(1) {
             scope.spawn(|| {
                 while let Some(search) = SEARCHES.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    // The panic hook is off because of the campaigns' assertions, so a panic of the search itself is
-                    // printed here.
-                    let result = catch_unwind(AssertUnwindSafe(|| search.run())).unwrap_or_else(|panic| {
-                        eprintln!("{}: {}", search.rule.id(), campaign::panic_message(&*panic));
-                        resume_unwind(panic)
-                    });
+                    let result = run_and_print_panic(search);
                     on_result(search, &result);
                     let mut results = results.lock().expect("no thread panics with the lock");
                     results.push((search.rule, result));
@@ -188,4 +187,12 @@ pub fn run_all(jobs: usize, on_result: impl Fn(&RuleSearch, &SearchResult) + Syn
     let mut results = results.into_inner().expect("no thread panics with the lock");
     results.sort_by_key(|(rule, _)| *rule);
     results.into_iter().map(|(_, result)| result).collect()
+}
+
+/// Runs a search while the panic hook is off. If the search itself panics, the message is printed here.
+fn run_and_print_panic(search: &RuleSearch) -> SearchResult {
+    catch_unwind(AssertUnwindSafe(|| search.run())).unwrap_or_else(|panic| {
+        eprintln!("{}: {}", search.rule.id(), campaign::panic_message(&*panic));
+        resume_unwind(panic)
+    })
 }

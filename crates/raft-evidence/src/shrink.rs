@@ -63,13 +63,13 @@ pub fn shrink_with(recording: &Recording, goal: Goal, at: Instant, seeds: u64) -
         seeds: 0,
     };
 
-    shrinker.truncate();
+    shrinker.drop_commands_after_problem();
     shrinker.drop_beginning();
     // The less randomness there is, the fewer later events change when a command is left out. So the configuration is
     // simplified first.
-    shrinker.simplify();
+    shrinker.simplify_config();
     shrinker.drop_chunks();
-    shrinker.simplify();
+    shrinker.simplify_config();
 
     shrinker.seeds = seeds;
     shrinker.try_small_seeds();
@@ -77,7 +77,7 @@ pub fn shrink_with(recording: &Recording, goal: Goal, at: Instant, seeds: u64) -
     for _ in 0..ROUNDS_MAX {
         let before = shrinker.best.clone();
         shrinker.drop_chunks();
-        shrinker.simplify();
+        shrinker.simplify_config();
         shrinker.shorten_gaps();
         shrinker.round_times();
         if shrinker.best == before {
@@ -88,8 +88,7 @@ pub fn shrink_with(recording: &Recording, goal: Goal, at: Instant, seeds: u64) -
 }
 
 impl Shrinker {
-    /// Removes the commands after the problem.
-    fn truncate(&mut self) {
+    fn drop_commands_after_problem(&mut self) {
         self.best
             .commands
             .truncate(self.counterexample.recording.commands.len());
@@ -97,7 +96,7 @@ impl Shrinker {
 
     /// How long a smaller script is played: as long as the best one, or until liveness is violated after the last
     /// command.
-    fn horizon(&self, script: &TimedHistory) -> Instant {
+    fn play_until(&self, script: &TimedHistory) -> Instant {
         // `World::liveness_timeout_us` allows 20 standard elections, or 60 two-stage elections of about three timeouts
         // each. Allow one more.
         let timeouts = match script.config.raft.election_style {
@@ -124,7 +123,7 @@ impl Shrinker {
         let seeds = if is_short { self.seeds } else { 0 };
         let others = (0..seeds).filter(|&seed| seed != own);
         for seed in [own].into_iter().chain(others) {
-            let until = self.horizon(script);
+            let until = self.play_until(script);
             if self.budget_us < until.0 {
                 return false;
             }
@@ -133,7 +132,7 @@ impl Shrinker {
             if let Some(counterexample) = play(&script, self.goal, until) {
                 self.best = script;
                 self.counterexample = counterexample;
-                self.truncate();
+                self.drop_commands_after_problem();
                 return true;
             }
         }
@@ -183,14 +182,14 @@ impl Shrinker {
     }
 
     /// Tries fewer servers, no workload, and the default settings.
-    fn simplify(&mut self) {
+    fn simplify_config(&mut self) {
         for servers in 1..self.best.config.servers {
             if self.try_config(|config| config.servers = servers) {
                 break;
             }
         }
         let defaults = Config::default();
-        for change in SIMPLER {
+        for change in SIMPLIFICATIONS {
             self.try_config(|config| change(config, &defaults));
         }
     }
@@ -256,7 +255,7 @@ impl Shrinker {
 
 /// Changes that make a configuration simpler, given the default one. Sweeping changes come before the narrow ones that
 /// they include.
-const SIMPLER: &[fn(&mut Config, &Config)] = &[
+const SIMPLIFICATIONS: &[fn(&mut Config, &Config)] = &[
     |config, defaults| {
         let rules = config.raft.rules;
         config.raft = Settings {

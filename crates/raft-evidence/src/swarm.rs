@@ -91,7 +91,7 @@ pub struct Swarm {
     /// The mean time between two faults, in microseconds.
     pub pause_us: u64,
     /// The length of the first phase, in microseconds.
-    pub safety_us: u64,
+    pub fault_phase_us: u64,
     /// By how many millionths clocks can run fast or slow.
     pub drift_ppm_max: u64,
     /// How many clients make calls.
@@ -110,12 +110,12 @@ pub struct Swarm {
 
 impl Swarm {
     /// The usual length of the first phase, in microseconds.
-    pub const SAFETY_US: u64 = 30_000_000;
+    pub const FAULT_PHASE_US: u64 = 30_000_000;
 
     /// Draws a random swarm.
     pub fn draw(random: &mut Random) -> Swarm {
         // A cluster barely works with half of all fault kinds at once, so half of the swarms have fewer.
-        let rarity = if coin(random) { 2 } else { 5 };
+        let rarity = if flip_coin(random) { 2 } else { 5 };
         let mut faults = Vec::new();
         for &fault in Fault::ALL {
             let is_included = random.between(1, rarity) == 1;
@@ -128,8 +128,9 @@ impl Swarm {
         let mut swarm = Swarm {
             config: draw_config(random),
             faults,
+            // From 20 ms to 1.28 s, on a logarithmic scale.
             pause_us: (20 * MS) << random.between(0, 6),
-            safety_us: Swarm::SAFETY_US,
+            fault_phase_us: Swarm::FAULT_PHASE_US,
             drift_ppm_max: 0,
             clients: random.between(1, 5),
             keys: random.between(1, 4),
@@ -181,7 +182,7 @@ impl Swarm {
             lease_drift_ppm_max: current.lease_drift_ppm_max,
             check_quorum: other.raft.check_quorum || current.lease_drift_ppm_max.is_some(),
             snapshot_chunk_bytes: current.snapshot_chunk_bytes,
-            ..slower(&other.raft, 1 << random.between(0, 2))
+            ..scale_timing(&other.raft, 1 << random.between(0, 2))
         }
     }
 
@@ -200,7 +201,7 @@ impl Swarm {
 }
 
 /// These settings with a multiple of their heartbeat interval and election timeouts.
-pub(crate) fn slower(settings: &Settings, factor: u64) -> Settings {
+pub(crate) fn scale_timing(settings: &Settings, factor: u64) -> Settings {
     Settings {
         heartbeat_interval_us: factor * settings.heartbeat_interval_us,
         election_timeout_us_min: factor * settings.election_timeout_us_min,
@@ -213,7 +214,7 @@ fn draw_config(random: &mut Random) -> Config {
     let mut config = Config {
         servers: random.between(1, Config::SERVERS_MAX),
         client_timeout_us: random.between(100, 1_000) * MS,
-        snapshot_every: coin(random).then(|| random.between(2, 50)),
+        snapshot_every: flip_coin(random).then(|| random.between(2, 50)),
         manual_retention: Retention::ForNextLeader,
         ..Config::default()
     };
@@ -226,7 +227,7 @@ fn draw_config(random: &mut Random) -> Config {
     network.duplication_ppm = draw_rate_ppm(random);
     network.reordering_ppm = draw_rate_ppm(random);
     config.disk.write_us_max = random.between(config.disk.write_us_min, 30 * MS);
-    config.workload = coin(random).then(|| draw_workload(&config, random));
+    config.workload = flip_coin(random).then(|| draw_workload(&config, random));
     // Busy clients would outrun a snapshot in many chunks. The third phase has such snapshots in any case.
     if config.workload.is_some() && config.snapshot_every.is_some() {
         config.raft.snapshot_chunk_bytes = LARGE_CHUNK_BYTES;
@@ -244,8 +245,8 @@ fn draw_options(config: &mut Config, random: &mut Random) {
         1 => raft.pre_vote = true,
         _ => raft.pre_vote = false,
     }
-    raft.check_quorum = coin(random);
-    if raft.check_quorum && coin(random) {
+    raft.check_quorum = flip_coin(random);
+    if raft.check_quorum && flip_coin(random) {
         raft.lease_drift_ppm_max = Some(random.between(0, 200_000));
     }
 
@@ -255,7 +256,7 @@ fn draw_options(config: &mut Config, random: &mut Random) {
     raft.uncommitted_bytes_max = choose(random, &[30, 64 * 1024 * 1024]);
     raft.compaction_keeps = choose(random, &[0, 1, 4, 16]);
     raft.snapshot_chunk_bytes = choose(random, &[32, 100, LARGE_CHUNK_BYTES]);
-    raft.announce_commit = coin(random);
+    raft.announce_commit = flip_coin(random);
 }
 
 fn draw_workload(config: &Config, random: &mut Random) -> Workload {
@@ -276,10 +277,14 @@ fn draw_workload(config: &Config, random: &mut Random) -> Workload {
 
 /// The rate of a network fault: zero half of the time, and otherwise up to 20%.
 fn draw_rate_ppm(random: &mut Random) -> u64 {
-    if coin(random) { random.between(1, 200_000) } else { 0 }
+    if flip_coin(random) {
+        random.between(1, 200_000)
+    } else {
+        0
+    }
 }
 
-pub(crate) fn coin(random: &mut Random) -> bool {
+pub(crate) fn flip_coin(random: &mut Random) -> bool {
     random.between(0, 1) == 1
 }
 
@@ -289,11 +294,11 @@ pub(crate) fn one_in(random: &mut Random, n: u64) -> bool {
 }
 
 pub(crate) fn choose<T: Copy>(random: &mut Random, choices: &[T]) -> T {
-    choices[pick(random, choices.len())]
+    choices[pick_index(random, choices.len())]
 }
 
 /// A random index of a list with this length.
-pub(crate) fn pick(random: &mut Random, len: usize) -> usize {
+pub(crate) fn pick_index(random: &mut Random, len: usize) -> usize {
     let last = len.saturating_sub(1) as u64;
     usize::try_from(random.between(0, last)).expect("an index into a list")
 }

@@ -1,15 +1,18 @@
 //! The table of rules in `rules.md`. `cargo xtask rules` writes it, and a test checks each row.
 
+mod pre_vote;
+
 use std::fmt::Write;
 
 use playground_text::Lang;
-use raft_core::{Reason, Rule};
+use raft_core::Rule;
 use raft_playground::model::property::contradiction;
-use raft_sim::{Command, Config, Event, EventKind, Instant, Moment, NodeId, Observer, Recording, World};
+use raft_sim::{Moment, Recording};
 
 use crate::report::link;
 use crate::rules::{RuleSearch, SEARCHES, SEEDS_MAX, STARTS, SearchResult};
-use crate::script::{TimedHistory, play_through, replay};
+use crate::script::replay;
+use pre_vote::{PRE_VOTE_EXPLANATION, pre_vote_row};
 
 /// The path from the root of the repository.
 pub const PATH: &str = "crates/raft-evidence/rules.md";
@@ -66,9 +69,9 @@ pub fn write(rows: &[RuleRow]) -> String {
 
     text += "\n## How each violation was found\n\n";
     for (search, result) in SEARCHES.iter().zip(rows) {
-        let _ = writeln!(text, "{}", explanation(search, result));
+        let _ = writeln!(text, "{}", explain_search(search, result));
     }
-    text += PRE_VOTE;
+    text += PRE_VOTE_EXPLANATION;
     text
 }
 
@@ -92,7 +95,7 @@ fn format_seconds(moment: Moment) -> String {
     format!("{:.2} s", moment.at.0 as f64 / 1e6)
 }
 
-fn explanation(search: &RuleSearch, row: &RuleRow) -> String {
+fn explain_search(search: &RuleSearch, row: &RuleRow) -> String {
     let bias = if search.bias.is_empty() { "none" } else { search.bias };
     let mut text = format!("- **{}**. Bias: {bias}.", search.rule.id());
     if let Some((recording, moment)) = &row.history {
@@ -110,200 +113,5 @@ fn explanation(search: &RuleSearch, row: &RuleRow) -> String {
     text
 }
 
-const PRE_VOTE: &str = "- **pre-vote** is an option, not a rule. S1, S2 and S3 can reach each other, but S4 can only \
-    reach S2, and S5 can only reach S3. Without pre-votes, S4 and S5 never hear from most leaders, so they keep \
-    campaigning and depose one leader after another with their higher terms. With pre-votes, there are no elections \
-    after the links are cut, because a server that is hearing from a leader does not grant a pre-vote.\n";
-
-/// When the links are cut in the history for PreVote, which ends a minute later.
-const CUT_AT: Instant = Instant(1_000_000);
-const ENDS_AT: Instant = Instant(61_000_000);
-
-fn pre_vote_row() -> String {
-    let recording = partly_connected();
-    let without_pre_vote = elections(&recording, false);
-    let moment = end_of_the_minute(&recording);
-    let code = link(&recording, moment);
-    let commands = recording.commands.len();
-    format!(
-        "| pre-vote (option) | servers campaign without asking for pre-votes \
-         | a stable leader: {without_pre_vote} elections in a minute instead of {} | 1 | {commands} | {} | `{code}` |",
-        elections(&recording, true),
-        format_seconds(moment),
-    )
-}
-
-/// Five servers with a leader. Then server 4 reaches only server 2, and server 5 only server 3.
-pub fn partly_connected() -> Recording {
-    let mut script = TimedHistory {
-        config: Config {
-            manual_retention: raft_core::Retention::ForNextLeader,
-            ..Config::default()
-        },
-        seed: 0,
-        commands: Vec::new(),
-    };
-    for (a, b) in [(1, 4), (1, 5), (2, 5), (3, 4), (4, 5)] {
-        for (from, to) in [(a, b), (b, a)] {
-            let (from, to) = (NodeId(from), NodeId(to));
-            script.commands.push((CUT_AT, Command::Cut { from, to }));
-        }
-    }
-
-    // The leader must be one that a majority still reaches.
-    let leads = |seed: &u64| {
-        let mut world = World::without_properties(script.config.clone(), *seed);
-        world.advance_to(CUT_AT, &mut ());
-        world.leader().is_some_and(|leader| leader.0 <= 3)
-    };
-    script.seed = (0..100).find(leads).unwrap_or(0);
-    play_through(&script, Instant(0)).0
-}
-
-fn end_of_the_minute(recording: &Recording) -> Moment {
-    let (_, world) = play_through(&TimedHistory::of(recording), ENDS_AT);
-    world.moment()
-}
-
-/// The number of elections in the minute after the links are cut.
-pub fn elections(recording: &Recording, pre_vote: bool) -> u64 {
-    struct Counter(u64);
-    impl Observer for Counter {
-        fn observe(&mut self, event: Event) {
-            let is_elected = matches!(event.kind, EventKind::Because(Reason::Elected { .. }));
-            self.0 += u64::from(is_elected && event.at > CUT_AT);
-        }
-    }
-
-    let mut config = recording.config.clone();
-    config.raft.pre_vote = pre_vote;
-    let mut world = World::new(config, recording.seed);
-    let mut counter = Counter(0);
-    for (moment, command) in &recording.commands {
-        world.advance_to(moment.at, &mut counter);
-        world.command(command, &mut counter);
-    }
-    world.advance_to(ENDS_AT, &mut counter);
-    counter.0
-}
-
 #[cfg(test)]
-mod tests {
-    use raft_sim::Code;
-
-    use super::*;
-
-    const TABLE: &str = include_str!("../rules.md");
-
-    const SEEDS_COLUMN: usize = 3;
-    const HISTORY_COLUMN: usize = 6;
-
-    /// The cells of the table in `rules.md`, without its two header lines.
-    fn rows() -> Vec<Vec<&'static str>> {
-        let rows = TABLE.lines().filter(|line| line.starts_with("| ")).skip(2);
-        let cells = |row: &'static str| row.trim_matches('|').split('|').map(str::trim).collect();
-        rows.map(cells).collect()
-    }
-
-    fn without_code(line: &str) -> &str {
-        line.split("`#").next().unwrap_or(line)
-    }
-
-    /// The result that a row shows, and its code.
-    fn parse_row(row: &[&str]) -> (RuleRow, Option<Code>) {
-        let seeds = row[SEEDS_COLUMN];
-        let history = row[HISTORY_COLUMN];
-        let code = history.trim_matches('`').strip_prefix('#');
-        let code = code.map(|code| Code::decode(code).expect("a code"));
-        let row = RuleRow {
-            seeds: (seeds != "—").then(|| seeds.parse().expect("a number of seeds")),
-            history: code.as_ref().map(|code| (code.recording.clone(), code.moment)),
-        };
-        (row, code)
-    }
-
-    #[test]
-    fn every_rule_has_a_row_that_can_be_replayed() {
-        let rows = rows();
-        let ids: Vec<&str> = rows.iter().map(|row| row[0]).collect();
-        let mut expected: Vec<&str> = Rule::ALL.iter().map(|rule| rule.id()).collect();
-        expected.push("pre-vote (option)");
-        assert_eq!(ids, expected);
-
-        for (row, search) in rows.iter().zip(SEARCHES) {
-            let id = search.rule.id();
-            let (row, code) = parse_row(row);
-            let is_explained = EXPLAINED.iter().any(|(rule, _)| *rule == search.rule);
-            assert!(
-                row.seeds.is_some() || is_explained,
-                "{id}: nothing found, and not explained"
-            );
-
-            // With the rule off, the history ends in the violation.
-            let Some(code) = code else { continue };
-            let config = &code.recording.config;
-            assert_eq!(
-                config.raft.rules,
-                search.others().without(search.rule),
-                "{id}: the rule is off"
-            );
-            let (_, world) = replay(&code.recording, code.moment);
-            assert!(
-                code.matches(world.trace_hash()),
-                "{id} replays differently: run `cargo xtask rules` again"
-            );
-            let properties = world.properties().unwrap();
-            let violation = properties.violation(search.breaks);
-            assert_eq!(violation.map(|violation| violation.at), Some(code.moment.at), "{id}");
-
-            // With the rule on, the same commands violate nothing.
-            let mut script = TimedHistory::of(&code.recording);
-            script.config.raft.rules = search.others();
-            let (_, world) = play_through(&script, code.moment.at);
-            let violations: Vec<_> = world.properties().unwrap().violations().collect();
-            assert!(violations.is_empty(), "{id}: with the rule on: {violations:?}");
-        }
-    }
-
-    /// Compares every line except for the codes, which can come from an older engine. The medians and histories are
-    /// taken from the file itself. With `UPDATE_GOLDENFILES=1` the file is written again with them.
-    #[test]
-    fn the_file_is_up_to_date() {
-        let results: Vec<RuleRow> = rows().iter().take(SEARCHES.len()).map(|row| parse_row(row).0).collect();
-        let generated = write(&results);
-        if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
-            std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/rules.md"), generated)
-                .expect("the file can be written");
-            return;
-        }
-        for (line, generated) in TABLE.lines().zip(generated.lines()) {
-            assert_eq!(without_code(line), without_code(generated));
-        }
-        assert_eq!(TABLE.lines().count(), generated.lines().count());
-    }
-
-    #[test]
-    fn only_failed_searches_are_explained() {
-        let (rule, why) = EXPLAINED[0];
-        let pos = SEARCHES.iter().position(|search| search.rule == rule).unwrap();
-        let (mut result, _) = parse_row(&rows()[pos]);
-        result.seeds = Some(355);
-        assert!(!explanation(&SEARCHES[pos], &result).contains(why));
-        result.seeds = None;
-        assert!(explanation(&SEARCHES[pos], &result).ends_with(why));
-    }
-
-    #[test]
-    fn without_pre_vote_partly_connected_servers_depose_stable_leaders() {
-        let recording = partly_connected();
-        assert!(elections(&recording, false) > 20);
-        assert_eq!(elections(&recording, true), 0);
-
-        // The table's last row links to this history.
-        let (_, code) = parse_row(rows().last().unwrap());
-        let code = code.unwrap();
-        let (_, world) = replay(&recording, end_of_the_minute(&recording));
-        assert_eq!((code.recording.clone(), code.moment), (recording, world.moment()));
-        assert!(code.matches(world.trace_hash()));
-    }
-}
+mod tests;

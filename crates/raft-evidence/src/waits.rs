@@ -176,6 +176,12 @@ impl WaitChecker {
 
     /// Checks the world after a step.
     pub(crate) fn check(&mut self, world: &World) -> Result<(), NeedlessWait> {
+        self.check_writes(world)?;
+        self.check_lost_quorum(world)?;
+        self.check_reads(world)
+    }
+
+    fn check_writes(&self, world: &World) -> Result<(), NeedlessWait> {
         let settings = world.settings();
         let has_stepped_down = |id| world.node_of(id).is_some_and(|node| node.leader_state().is_none());
         for write in self.writes.values() {
@@ -189,16 +195,20 @@ impl WaitChecker {
             }
         }
 
+        Ok(())
+    }
+
+    fn check_lost_quorum(&mut self, world: &World) -> Result<(), NeedlessWait> {
         let has_lost_quorum = std::mem::take(&mut self.has_lost_quorum);
-        if has_lost_quorum
-            && self
-                .silences
-                .iter()
-                .any(|(&id, silence)| silence.is_needless(id, world))
-        {
+        let mut silences = self.silences.iter();
+        if has_lost_quorum && silences.any(|(&id, silence)| silence.is_needless(id, world)) {
             return Err(NeedlessWait::ForSlowDisk);
         }
 
+        Ok(())
+    }
+
+    fn check_reads(&mut self, world: &World) -> Result<(), NeedlessWait> {
         let reconfigured = self.reconfigured.take().and_then(|id| world.node_of(id));
         if reconfigured.is_some_and(holds_confirmed_read) {
             return Err(NeedlessWait::ForFormerMembers);

@@ -7,7 +7,7 @@
 use raft_sim::{Command, DiskConfig, Instant, Links, MessageId, NodeId, Server};
 
 use super::{Campaign, MS, PhaseResult};
-use crate::swarm::{Fault, coin, one_in, pick};
+use crate::swarm::{Fault, flip_coin, one_in, pick_index};
 
 /// At most half of a link's messages are lost, duplicated or reordered.
 const RATE_PPM_MAX: u64 = 500_000;
@@ -17,10 +17,10 @@ impl Campaign {
     pub(crate) fn inject_faults(&mut self) -> PhaseResult {
         for (at, command) in self.swarm.opening.clone() {
             self.advance_us(at.since_us(self.world.now()))?;
-            self.command(command);
+            self.issue(command);
         }
 
-        while self.world.now() < Instant(self.swarm.safety_us) {
+        while self.world.now() < Instant(self.swarm.fault_phase_us) {
             let pause_us = self.random.between(1, 2 * self.swarm.pause_us);
             self.advance_us(pause_us)?;
             if let Some(fault) = self.swarm.draw_fault(&mut self.random) {
@@ -30,7 +30,7 @@ impl Campaign {
 
         // The later phases start from the original settings.
         if self.varies_settings() {
-            self.command(Command::SetSettings(self.swarm.config.raft.clone().into()));
+            self.issue(Command::SetSettings(self.swarm.config.raft.clone().into()));
         }
         Ok(())
     }
@@ -67,19 +67,19 @@ impl Campaign {
             Fault::Snapshot => Some(Command::TakeSnapshot {
                 server: self.random_server(),
             }),
-            Fault::Members => Some(self.change_members()),
+            Fault::Members => Some(self.draw_membership_command()),
             Fault::Transfer => Some(Command::TransferLeadership {
                 to: self.random_server(),
             }),
             Fault::Ask => Some(self.random_call()),
         };
         if let Some(command) = command {
-            self.command(command);
+            self.issue(command);
         }
     }
 
     pub(super) fn random_server(&mut self) -> NodeId {
-        let position = pick(&mut self.random, self.world.servers().len());
+        let position = pick_index(&mut self.random, self.world.servers().len());
         self.world.servers()[position].id()
     }
 
@@ -116,29 +116,29 @@ impl Campaign {
 
     fn quick_restart(&mut self) {
         let server = self.random_server_or_leader();
-        self.command(Command::Crash { server });
-        self.command(Command::Restart { server });
+        self.issue(Command::Crash { server });
+        self.issue(Command::Restart { server });
     }
 
     /// With a probability of one half, a random server that matches, if there is one.
     fn random_match(&mut self, matches: impl Fn(&Server) -> bool) -> Option<NodeId> {
         let servers = self.world.servers().iter().filter(|server| matches(server));
         let matching: Vec<NodeId> = servers.map(Server::id).collect();
-        if matching.is_empty() || !coin(&mut self.random) {
+        if matching.is_empty() || !flip_coin(&mut self.random) {
             return None;
         }
-        Some(matching[pick(&mut self.random, matching.len())])
+        Some(matching[pick_index(&mut self.random, matching.len())])
     }
 
     pub(super) fn cut_power(&mut self) {
         let ids: Vec<NodeId> = self.world.servers().iter().map(Server::id).collect();
         for &server in &ids {
             if self.is_up(server) {
-                self.command(Command::Crash { server });
+                self.issue(Command::Crash { server });
             }
         }
         for server in ids {
-            self.command(Command::Restart { server });
+            self.issue(Command::Restart { server });
         }
     }
 
@@ -167,8 +167,8 @@ impl Campaign {
 
     fn cut_or_heal(&mut self) -> Command {
         let cuts: Vec<_> = self.world.network().cuts().collect();
-        if !cuts.is_empty() && coin(&mut self.random) {
-            let (from, to) = cuts[pick(&mut self.random, cuts.len())];
+        if !cuts.is_empty() && flip_coin(&mut self.random) {
+            let (from, to) = cuts[pick_index(&mut self.random, cuts.len())];
             return Command::Heal { from, to };
         }
         let (from, to) = self.two_servers();
@@ -176,13 +176,13 @@ impl Campaign {
     }
 
     fn partition_or_heal(&mut self) -> Command {
-        if self.world.network().cuts().next().is_some() && coin(&mut self.random) {
+        if self.world.network().cuts().next().is_some() && flip_coin(&mut self.random) {
             return Command::HealAll;
         }
         let mut groups = vec![Vec::new(), Vec::new()];
         let ids: Vec<NodeId> = self.world.servers().iter().map(Server::id).collect();
         for id in ids {
-            groups[pick(&mut self.random, 2)].push(id);
+            groups[pick_index(&mut self.random, 2)].push(id);
         }
         Command::Partition { groups }
     }
@@ -197,7 +197,7 @@ impl Campaign {
 
     /// A rate for a network fault. Half of the time it is zero, which ends the fault.
     fn random_rate_ppm(&mut self) -> u64 {
-        if coin(&mut self.random) {
+        if flip_coin(&mut self.random) {
             0
         } else {
             self.random.between(1, RATE_PPM_MAX)
@@ -216,7 +216,7 @@ impl Campaign {
     fn disturb_message(&mut self) -> Option<Command> {
         let mut ids: Vec<MessageId> = self.world.in_flight().map(|in_flight| in_flight.id).collect();
         ids.sort_unstable();
-        let message = *ids.get(pick(&mut self.random, ids.len()))?;
+        let message = *ids.get(pick_index(&mut self.random, ids.len()))?;
         Some(match self.random.between(0, 2) {
             0 => Command::Drop { message },
             1 => Command::Duplicate { message },
@@ -228,7 +228,7 @@ impl Campaign {
     }
 
     fn slow_disk(&mut self) -> Command {
-        let server = coin(&mut self.random).then(|| self.random_server_or_leader());
+        let server = flip_coin(&mut self.random).then(|| self.random_server_or_leader());
 
         // From 0.1 ms to about 51 ms, on a logarithmic scale.
         let write_us_min = 100 << self.random.between(0, 9);

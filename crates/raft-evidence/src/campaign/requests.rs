@@ -6,10 +6,10 @@ use raft_core::{Change, Configuration, ReadMode};
 use raft_sim::{ClientId, Command, Config, NodeId, Operation, Server, kv};
 
 use super::Campaign;
-use crate::swarm::{coin, one_in, pick};
+use crate::swarm::{flip_coin, one_in, pick_index};
 
 impl Campaign {
-    pub(super) fn change_members(&mut self) -> Command {
+    pub(super) fn draw_membership_command(&mut self) -> Command {
         let change = self.random_change();
         Command::ChangeMembers { change }
     }
@@ -41,8 +41,8 @@ impl Campaign {
     /// A client's read or write. Half of the calls name the server to ask.
     pub(super) fn random_call(&mut self) -> Command {
         let client = ClientId(self.random.between(1, self.swarm.clients));
-        let key = ["a", "b", "c", "d"][pick(&mut self.random, usize::try_from(self.swarm.keys).unwrap_or(1))];
-        let to = coin(&mut self.random).then(|| self.random_server_or_leader());
+        let key = ["a", "b", "c", "d"][pick_index(&mut self.random, usize::try_from(self.swarm.keys).unwrap_or(1))];
+        let to = flip_coin(&mut self.random).then(|| self.random_server_or_leader());
         let operation = if self.random.between(0, 99) < self.swarm.reads_percent {
             let mode = self.random_read_mode();
             Operation::Read { key: key.into(), mode }
@@ -63,9 +63,9 @@ impl Campaign {
 
     /// Usually a put. Otherwise a compare-and-set that expects a random server's value, which may be stale.
     fn random_write(&mut self, key: &str) -> kv::Write {
-        self.values += 1;
+        self.values_written += 1;
         let key = key.into();
-        let value = self.values.to_string().into();
+        let value = self.values_written.to_string().into();
         if !one_in(&mut self.random, 4) {
             return kv::Write::Put { key, value };
         }
@@ -76,7 +76,7 @@ impl Campaign {
     }
 
     pub(super) fn next_put(&mut self, client: ClientId) -> Command {
-        self.values += 1;
-        Command::put(client, "a", self.values.to_string())
+        self.values_written += 1;
+        Command::put(client, "a", self.values_written.to_string())
     }
 }

@@ -9,21 +9,19 @@
 //! afterwards, so that it would have to recover by itself.
 
 use raft_core::{Change, Payload};
-use raft_sim::{ClientId, Command, Config, Instant, Links, NodeId, Packet, Server, World};
+use raft_sim::{ClientId, Command, Config, Instant, Links, NodeId, Server};
 
+use super::erasure::{ERASE_ATTEMPTS, may_lose_disk};
 use super::standing::{WRITERS, has_majority};
 use super::{Campaign, MS, PhaseResult};
 use crate::liveness::LivenessChecker;
-use crate::swarm::{LARGE_BATCH_BYTES, coin, one_in, pick};
+use crate::swarm::{LARGE_BATCH_BYTES, flip_coin, one_in, pick_index};
 
 /// The client that writes.
 const WRITER: ClientId = ClientId(*WRITERS.start());
 
 /// A server has caught up if its commit index is at most this many entries behind the leader's.
 const LAG_MAX: u64 = 5;
-
-/// How often to look for a moment at which a disk can be erased safely, before giving up.
-pub(super) const ERASE_ATTEMPTS: u32 = 30;
 
 impl Campaign {
     /// Runs the phase. The settings are the same afterwards.
@@ -36,11 +34,11 @@ impl Campaign {
             phase_settings.batch_bytes_max = LARGE_BATCH_BYTES;
         }
         // A snapshot in many chunks takes seconds, in which the leader compacts its log further.
-        if coin(&mut self.random) {
+        if flip_coin(&mut self.random) {
             phase_settings.snapshot_chunk_bytes = 8;
             phase_settings.compaction_keeps = 0;
         }
-        self.command(Command::SetSettings(phase_settings.into()));
+        self.issue(Command::SetSettings(phase_settings.into()));
 
         self.liveness = Some(LivenessChecker::default());
         self.await_agreement()?;
@@ -48,7 +46,7 @@ impl Campaign {
             self.let_server_return()?;
         }
         self.stop_liveness();
-        self.command(Command::SetSettings(settings.into()));
+        self.issue(Command::SetSettings(settings.into()));
         Ok(())
     }
 
@@ -58,26 +56,26 @@ impl Campaign {
         if candidates.is_empty() {
             return Ok(());
         }
-        let away = candidates[pick(&mut self.random, candidates.len())];
+        let absent = candidates[pick_index(&mut self.random, candidates.len())];
 
         self.stop_liveness();
-        self.crash_or_cut_off(away);
+        self.crash_or_cut_off(absent);
 
         if one_in(&mut self.random, 8) {
-            self.replace_at_once(away)?;
+            self.replace_at_once(absent)?;
         } else {
-            self.change_while_away(away)?;
+            self.change_while_away(absent)?;
         }
 
-        self.bring_back(away);
+        self.bring_back(absent);
         self.liveness = Some(LivenessChecker::default());
 
         // A client keeps writing, so that the server has to catch up with a log that grows.
-        let ends = self.world.now().after_us(2_000 * MS);
-        let deadline = self.deadline();
+        let earliest_end = self.world.now().after_us(2_000 * MS);
+        let deadline = self.liveness_deadline();
         self.write_until(|campaign| {
             let now = campaign.world.now();
-            now >= deadline || (now >= ends && campaign.has_caught_up(away))
+            now >= deadline || (now >= earliest_end && campaign.has_caught_up(absent))
         })?;
         self.await_agreement()
     }
@@ -86,39 +84,39 @@ impl Campaign {
     fn dispensable_followers(&self) -> Vec<NodeId> {
         let members = self.configuration_in_force();
         let leader = self.world.leader();
-        let others = |away| members.members().filter(move |&id| id != away).collect();
+        let others = |absent| members.members().filter(move |&id| id != absent).collect();
         let mut candidates: Vec<NodeId> = members.members().filter(|&id| Some(id) != leader).collect();
         candidates.retain(|&id| has_majority(&members, &others(id)));
         candidates
     }
 
-    fn crash_or_cut_off(&mut self, away: NodeId) {
-        if coin(&mut self.random) {
-            self.command(Command::Crash { server: away });
+    fn crash_or_cut_off(&mut self, absent: NodeId) {
+        if flip_coin(&mut self.random) {
+            self.issue(Command::Crash { server: absent });
         } else {
-            let others = self.world.servers().iter().map(Server::id).filter(|&id| id != away);
-            let links = others.flat_map(|other| [(other, away), (away, other)]);
+            let others = self.world.servers().iter().map(Server::id).filter(|&id| id != absent);
+            let links = others.flat_map(|other| [(other, absent), (absent, other)]);
             for (from, to) in links.collect::<Vec<_>>() {
-                self.command(Command::Cut { from, to });
+                self.issue(Command::Cut { from, to });
             }
         }
     }
 
     /// Reconnects and restarts a server, possibly on a network that duplicates half of all messages.
-    fn bring_back(&mut self, away: NodeId) {
-        let ppm = if coin(&mut self.random) { 500_000 } else { 0 };
+    fn bring_back(&mut self, absent: NodeId) {
+        let ppm = if flip_coin(&mut self.random) { 500_000 } else { 0 };
         let on = Links::All;
-        self.command(Command::SetDuplication { on, ppm });
-        if coin(&mut self.random) {
+        self.issue(Command::SetDuplication { on, ppm });
+        if flip_coin(&mut self.random) {
             // Repeated answers arrive after later ones only if latencies differ by more than a round trip.
-            self.command(Command::SetLatency {
+            self.issue(Command::SetLatency {
                 on,
                 us_min: MS,
                 us_max: 25 * MS,
             });
         }
-        self.command(Command::HealAll);
-        self.command(Command::Restart { server: away });
+        self.issue(Command::HealAll);
+        self.issue(Command::Restart { server: absent });
     }
 
     /// Whether a server is not a member, or has almost everything that the leader has committed.
@@ -129,12 +127,12 @@ impl Campaign {
     }
 
     /// Removes a server and adds it again with an empty disk, so soon that the leader still remembers it.
-    fn replace_at_once(&mut self, away: NodeId) -> PhaseResult {
-        self.change_and_wait(Change::Remove(away))?;
+    fn replace_at_once(&mut self, absent: NodeId) -> PhaseResult {
+        self.change_and_wait(Change::Remove(absent))?;
         for _ in 0..ERASE_ATTEMPTS {
-            if may_lose_disk(&self.world, away) {
-                self.command(Command::EraseDisk { server: away });
-                return self.change_and_wait(Change::AddVoter(away));
+            if may_lose_disk(&self.world, absent) {
+                self.issue(Command::EraseDisk { server: absent });
+                return self.change_and_wait(Change::AddVoter(absent));
             }
             self.advance_us(10 * MS)?;
         }
@@ -142,12 +140,12 @@ impl Campaign {
     }
 
     /// What happens while a server is away.
-    fn change_while_away(&mut self, away: NodeId) -> PhaseResult {
-        let is_removed = coin(&mut self.random);
+    fn change_while_away(&mut self, absent: NodeId) -> PhaseResult {
+        let is_removed = flip_coin(&mut self.random);
         self.write_for(1_000 * MS)?;
         self.maybe_take_snapshot();
         if is_removed {
-            self.change_and_wait(Change::Remove(away))?;
+            self.change_and_wait(Change::Remove(absent))?;
         }
 
         for _ in 0..self.random.between(0, 3) {
@@ -156,37 +154,37 @@ impl Campaign {
                 1 => self.maybe_take_snapshot(),
                 2 => {
                     let id = NodeId(self.random.between(1, Config::SERVERS_MAX));
-                    if id != away {
+                    if id != absent {
                         self.change_and_wait(Change::AddVoter(id))?;
                     }
                 }
                 _ => {
                     let to = self.random_server();
-                    self.command(Command::TransferLeadership { to });
+                    self.issue(Command::TransferLeadership { to });
                     self.advance_us(500 * MS)?;
                 }
             }
         }
 
-        if is_removed && coin(&mut self.random) && may_lose_disk(&self.world, away) {
-            self.command(Command::EraseDisk { server: away });
-            self.change_and_wait(Change::AddVoter(away))?;
+        if is_removed && flip_coin(&mut self.random) && may_lose_disk(&self.world, absent) {
+            self.issue(Command::EraseDisk { server: absent });
+            self.change_and_wait(Change::AddVoter(absent))?;
         }
         Ok(())
     }
 
     fn maybe_take_snapshot(&mut self) {
         if let Some(server) = self.world.leader()
-            && coin(&mut self.random)
+            && flip_coin(&mut self.random)
         {
-            self.command(Command::TakeSnapshot { server });
+            self.issue(Command::TakeSnapshot { server });
         }
     }
 
     /// Changes the members, and waits until the change is committed.
     fn change_and_wait(&mut self, change: Change) -> PhaseResult {
-        self.command(Command::ChangeMembers { change });
-        let deadline = self.deadline();
+        self.issue(Command::ChangeMembers { change });
+        let deadline = self.liveness_deadline();
         while self.world.now() < deadline && self.is_change_pending() {
             self.advance_us(10 * MS)?;
         }
@@ -212,8 +210,8 @@ impl Campaign {
     }
 
     fn write_for(&mut self, us_max: u64) -> PhaseResult {
-        let ends = self.world.now().after_us(self.random.between(0, us_max));
-        self.write_until(|campaign| campaign.world.now() >= ends)
+        let earliest_end = self.world.now().after_us(self.random.between(0, us_max));
+        self.write_until(|campaign| campaign.world.now() >= earliest_end)
     }
 
     /// Lets a client write, slowly enough for a follower that gets one entry in each round trip.
@@ -223,9 +221,9 @@ impl Campaign {
                 && !self.is_waiting(WRITER)
             {
                 let write = self.next_put(WRITER).to(leader);
-                self.command(write);
+                self.issue(write);
                 if one_in(&mut self.random, 4) {
-                    self.command(Command::TakeSnapshot { server: leader });
+                    self.issue(Command::TakeSnapshot { server: leader });
                 }
             }
             self.advance_us(100 * MS)?;
@@ -234,50 +232,7 @@ impl Campaign {
     }
 
     /// The time by which a healthy cluster must have a leader and agreement, counted from now.
-    pub(super) fn deadline(&self) -> Instant {
+    pub(super) fn liveness_deadline(&self) -> Instant {
         self.world.now().after_us(self.world.liveness_timeout_us())
     }
-}
-
-/// Whether a removed server may lose its disk and be added again under its old name.
-///
-/// The disk held its votes. It may vote again in the same term only if no candidate counts its vote: if every other
-/// server either has the committed entry that removes it, or is itself removed and knows it. Nor may a message that
-/// it sent before arrive later: it could acknowledge entries that are lost.
-pub(crate) fn may_lose_disk(world: &World, removed: NodeId) -> bool {
-    if was_only_voter(world, removed) {
-        return false;
-    }
-    let committed = world.properties().expect("campaigns check the properties").committed();
-
-    // The last committed configuration is the removal or a later change.
-    let changes = committed.iter_from(committed.first_index());
-    let changes = changes.filter(|(_, entry)| matches!(entry.payload, Payload::Configuration(_)));
-    let Some((removed_at, _)) = changes.last() else {
-        return false;
-    };
-
-    let mut arriving = world.in_flight().filter(|in_flight| !in_flight.lost);
-    if arriving.any(|in_flight| matches!(&in_flight.packet, Packet::Raft(message) if message.from == removed)) {
-        return false;
-    }
-
-    let mut others = world.servers().iter().filter(|server| server.id() != removed);
-    others.all(|server| {
-        let Some(node) = server.node() else { return false };
-        let has_removal = node.commit_index() >= removed_at && node.durable_index() >= removed_at;
-        let is_removed_too = !node.configuration().contains(node.id());
-        (has_removal || is_removed_too) && !server.configuration().contains(removed)
-    })
-}
-
-/// Whether a server has ever been the only voter. With an empty disk, it could elect itself under that old
-/// configuration.
-pub(super) fn was_only_voter(world: &World, id: NodeId) -> bool {
-    let committed = world.properties().expect("campaigns check the properties").committed();
-    let mut entries = committed.iter_from(committed.first_index());
-    if world.config().initial_members().voters() == [id] {
-        return true;
-    }
-    entries.any(|(_, entry)| matches!(&entry.payload, Payload::Configuration(members) if members.voters() == [id]))
 }

@@ -4,14 +4,16 @@
 //! Meanwhile the members change, removed servers keep running, and leadership is transferred. [`LivenessChecker`] knows
 //! what Raft guarantees in this situation.
 
+mod requests;
+
 use std::collections::BTreeSet;
 
-use raft_core::{Change, Configuration, ElectionStyle, Random, Rules};
+use raft_core::{Configuration, ElectionStyle, Random, Rules};
 use raft_sim::{ClientId, Command, Config, NodeId, Server};
 
 use super::{Campaign, MS, PhaseResult};
 use crate::liveness::{LivenessChecker, find_group};
-use crate::swarm::{LARGE_BATCH_BYTES, choose, coin, pick};
+use crate::swarm::{LARGE_BATCH_BYTES, choose, flip_coin, pick_index};
 
 /// Clients that neither the workload nor a fault uses. They write to the leader.
 pub(super) const WRITERS: std::ops::RangeInclusive<u64> = 10..=Config::CLIENTS_MAX - 1;
@@ -48,7 +50,7 @@ impl Campaign {
         self.repair();
         let settings = self.world.settings().clone();
         let mut standing = settings.clone();
-        if coin(&mut self.random) {
+        if flip_coin(&mut self.random) {
             standing.election_style = ElectionStyle::Standard;
             standing.pre_vote = true;
             standing.check_quorum = true;
@@ -58,7 +60,7 @@ impl Campaign {
         if self.swarm.config.workload.is_some() {
             standing.batch_bytes_max = LARGE_BATCH_BYTES;
         }
-        self.command(Command::SetSettings(standing.into()));
+        self.issue(Command::SetSettings(standing.into()));
 
         self.liveness = Some(LivenessChecker::default());
         // The faults can happen before or after the next election.
@@ -72,7 +74,7 @@ impl Campaign {
         self.await_commit()?;
 
         self.stop_liveness();
-        self.command(Command::SetSettings(settings.into()));
+        self.issue(Command::SetSettings(settings.into()));
         Ok(())
     }
 
@@ -90,7 +92,7 @@ impl Campaign {
             1
         };
         for _ in 0..tries {
-            let server = ids[pick(&mut self.random, ids.len())];
+            let server = ids[pick_index(&mut self.random, ids.len())];
             let is_leader = self.world.leader() == Some(server);
             let others: BTreeSet<NodeId> = healthy.iter().copied().filter(|&id| id != server).collect();
             if has_majority(&self.configuration_in_force(), &others) && (tolerates_any_fault || !is_leader) {
@@ -108,23 +110,23 @@ impl Campaign {
         if self.world.servers().iter().any(is_stalled)
             && let Some(server) = self.world.leader().filter(|leader| healthy.contains(leader))
         {
-            self.command(Command::Crash { server });
-            self.command(Command::Restart { server });
+            self.issue(Command::Crash { server });
+            self.issue(Command::Restart { server });
         }
     }
 
     fn add_fault(&mut self, server: NodeId, ids: &[NodeId], fault: StandingFault) {
         let others = ids.iter().copied().filter(|&other| other != server);
         match fault {
-            StandingFault::ReceivesNothing => others.for_each(|from| self.command(Command::Cut { from, to: server })),
-            StandingFault::SendsNothing => others.for_each(|to| self.command(Command::Cut { from: server, to })),
-            StandingFault::Paused => self.command(Command::Pause { server }),
-            StandingFault::Crashed => self.command(Command::Crash { server }),
+            StandingFault::ReceivesNothing => others.for_each(|from| self.issue(Command::Cut { from, to: server })),
+            StandingFault::SendsNothing => others.for_each(|to| self.issue(Command::Cut { from: server, to })),
+            StandingFault::Paused => self.issue(Command::Pause { server }),
+            StandingFault::Crashed => self.issue(Command::Crash { server }),
             StandingFault::StalledDisk => self.stall_disk(server),
             StandingFault::RandomCuts => {
                 for (from, to) in others.flat_map(|other| [(server, other), (other, server)]) {
-                    if coin(&mut self.random) {
-                        self.command(Command::Cut { from, to });
+                    if flip_coin(&mut self.random) {
+                        self.issue(Command::Cut { from, to });
                     }
                 }
             }
@@ -133,67 +135,17 @@ impl Campaign {
 
     /// Stalls the disk of a server, and lets its clock run so fast that it times out before the others.
     fn stall_disk(&mut self, server: NodeId) {
-        self.command(Command::StallDisk { server });
+        self.issue(Command::StallDisk { server });
         let group: Vec<NodeId> = find_group(&self.world, &self.configuration_in_force())
             .into_iter()
             .collect();
 
         // Use the fastest clock with which the group still meets Raft's timing requirement.
         for ppm in [4_000_000, 2_000_000, 1_000_000, 500_000, 0] {
-            self.command(Command::SetDrift { server, ppm });
+            self.issue(Command::SetDrift { server, ppm });
             if self.world.is_healthy_among(&group) {
                 break;
             }
-        }
-    }
-
-    /// Makes the requests that a working cluster must be able to handle at any moment.
-    fn make_requests(&mut self) -> PhaseResult {
-        // Each kind of request is drawn in proportion to its weight.
-        let change_weight = self.draw_weight(4);
-        let transfer_weight = self.draw_weight(4);
-        let call_weight = self.draw_weight(8);
-        let total = change_weight + transfer_weight + call_weight;
-        let mean_pause_us = (10 * MS) << self.random.between(0, 6);
-        let ends = self.world.now().after_us(self.random.between(1_000, 4_000) * MS);
-
-        while self.world.now() < ends {
-            let pause_us = self.random.between(1, 2 * mean_pause_us);
-            self.advance_us(pause_us)?;
-
-            let roll = self.random.between(1, total.max(1));
-            let command = if total == 0 {
-                None
-            } else if roll <= change_weight {
-                Some(self.change_members()).filter(|command| self.leaves_majority(command))
-            } else if roll <= change_weight + transfer_weight {
-                Some(Command::TransferLeadership {
-                    to: self.random_server(),
-                })
-            } else {
-                Some(self.random_call())
-            };
-            let Some(command) = command else { continue };
-            let is_change = matches!(command, Command::ChangeMembers { .. });
-            self.command(command);
-
-            // A change takes two round trips. Without this, a transfer would rarely fall into one.
-            if is_change && transfer_weight > 0 && coin(&mut self.random) {
-                let soon_us = self.random.between(1, 60 * MS);
-                self.advance_us(soon_us)?;
-                let to = self.random_server();
-                self.command(Command::TransferLeadership { to });
-            }
-        }
-        Ok(())
-    }
-
-    /// Half of the time the weight is zero, so that a kind of request is left out entirely.
-    fn draw_weight(&mut self, max: u64) -> u64 {
-        if coin(&mut self.random) {
-            self.random.between(1, max)
-        } else {
-            0
         }
     }
 
@@ -215,7 +167,7 @@ impl Campaign {
         {
             if let (Some(leader), Some(writer)) = (self.world.leader(), writers.next()) {
                 let write = self.next_put(ClientId(writer)).to(leader);
-                self.command(write);
+                self.issue(write);
             }
             self.advance_us(100 * MS)?;
         }
@@ -233,32 +185,6 @@ impl Campaign {
     pub(super) fn configuration_in_force(&self) -> Configuration {
         let leader = self.world.leader().and_then(|leader| self.world.server(leader));
         leader.unwrap_or(&self.world.servers()[0]).configuration()
-    }
-
-    /// Whether a membership change leaves a majority to servers that work together or do not exist yet.
-    fn leaves_majority(&self, command: &Command) -> bool {
-        let Command::ChangeMembers { change } = command else {
-            return true;
-        };
-        let current = self.configuration_in_force();
-        let next = match change {
-            Change::AddVoter(id) => current.with_voter(*id),
-            Change::AddLearner(id) => current.with_learner(*id),
-            Change::Remove(id) => current.without(*id),
-            Change::Replace(next) => current.joint_with(next),
-        };
-
-        let mut group = find_group(&self.world, &current);
-        let is_new = |id: &NodeId| self.world.server(*id).is_none();
-        // A new server reaches all others, also the one that must receive nothing.
-        if next.members().any(|id| is_new(&id))
-            && !self.tolerates_any_fault()
-            && self.world.network().cuts().next().is_some()
-        {
-            return false;
-        }
-        group.extend(next.members().filter(is_new));
-        has_majority(&next, &group)
     }
 }
 

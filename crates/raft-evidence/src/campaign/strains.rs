@@ -4,11 +4,11 @@
 use raft_core::{Body, ElectionStyle};
 use raft_sim::{ClientId, Command, DiskConfig, InFlight, MessageId, NodeId, Packet, Server, World};
 
-use super::returns::{ERASE_ATTEMPTS, was_only_voter};
+use super::erasure::{ERASE_ATTEMPTS, is_redundant_follower};
 use super::standing::WRITERS;
 use super::{Campaign, MS, PhaseResult};
-use crate::liveness::{LivenessChecker, is_led};
-use crate::swarm::{LARGE_BATCH_BYTES, choose, pick, slower};
+use crate::liveness::LivenessChecker;
+use crate::swarm::{LARGE_BATCH_BYTES, choose, pick_index, scale_timing};
 
 /// The size of the large write, which leaves no room for any other write.
 const LARGE_BYTES: u64 = 200;
@@ -31,7 +31,7 @@ const STRAINS: &[Strain] = &[
 
 impl Campaign {
     /// Runs the phase. The settings are the same afterwards.
-    pub(super) fn strain(&mut self) -> PhaseResult {
+    pub(super) fn run_staged_fault(&mut self) -> PhaseResult {
         self.repair();
         let settings = self.world.settings().clone();
         let mut strained = settings.clone();
@@ -47,7 +47,7 @@ impl Campaign {
             strained.heartbeat_interval_us = 75 * MS;
         }
 
-        self.command(Command::SetSettings(strained.into()));
+        self.issue(Command::SetSettings(strained.into()));
         self.liveness = Some(LivenessChecker::default());
         self.await_agreement()?;
         if self.varies_settings() {
@@ -64,20 +64,20 @@ impl Campaign {
         }
 
         self.stop_liveness();
-        self.command(Command::SetSettings(settings.into()));
+        self.issue(Command::SetSettings(settings.into()));
         Ok(())
     }
 
     /// The timeouts get much longer and then shorter again, which the leader must survive.
     fn change_timeouts(&mut self) -> PhaseResult {
         let usual = self.world.settings().clone();
-        let slow = slower(&usual, self.random.between(2, 20));
+        let slow = scale_timing(&usual, self.random.between(2, 20));
         let slow_us = self.random.between(0, 2 * slow.heartbeat_interval_us);
         let settle_us = 2 * usual.election_timeout_us_max;
         self.advance_us(settle_us)?;
-        self.command(Command::SetSettings(slow.into()));
+        self.issue(Command::SetSettings(slow.into()));
         self.advance_us(slow_us)?;
-        self.command(Command::SetSettings(usual.into()));
+        self.issue(Command::SetSettings(usual.into()));
         self.advance_us(settle_us)?;
         self.await_agreement()
     }
@@ -86,13 +86,13 @@ impl Campaign {
     fn erase_a_follower(&mut self, leader: NodeId) -> PhaseResult {
         let members = self.configuration_in_force();
         let followers: Vec<NodeId> = members.members().filter(|&id| id != leader).collect();
-        let Some(&server) = followers.get(pick(&mut self.random, followers.len())) else {
+        let Some(&server) = followers.get(pick_index(&mut self.random, followers.len())) else {
             return Ok(());
         };
         for _ in 0..ERASE_ATTEMPTS {
             if is_redundant_follower(&self.world, server) {
-                self.command(Command::EraseDisk { server });
-                self.command(Command::Restart { server });
+                self.issue(Command::EraseDisk { server });
+                self.issue(Command::Restart { server });
                 return self.await_agreement();
             }
             self.advance_us(10 * MS)?;
@@ -104,14 +104,14 @@ impl Campaign {
     fn write_large_among_small(&mut self, leader: NodeId) -> PhaseResult {
         let large_writer = ClientId(*WRITERS.end());
         let asks_at = self.world.now().after_us(100 * MS);
-        let deadline = self.deadline();
+        let deadline = self.liveness_deadline();
         let mut has_asked = false;
         // Among many removed servers, a client that asks at random can take any time to find the leader again.
         while (!has_asked || self.is_waiting(large_writer)) && self.world.now() < deadline {
             if !has_asked && self.world.now() >= asks_at {
-                self.values += 1;
-                let value = format!("{:0width$}", self.values, width = LARGE_BYTES as usize);
-                self.command(Command::put(large_writer, "a", value).to(leader));
+                self.values_written += 1;
+                let value = format!("{:0width$}", self.values_written, width = LARGE_BYTES as usize);
+                self.issue(Command::put(large_writer, "a", value).to(leader));
                 has_asked = true;
             }
             self.write_with_an_idle_client(leader, Some(large_writer));
@@ -124,12 +124,12 @@ impl Campaign {
     fn isolate_the_leader(&mut self, leader: NodeId) -> PhaseResult {
         let others = self.world.servers().iter().map(Server::id).filter(|&id| id != leader);
         let groups = vec![vec![leader], others.collect()];
-        self.command(Command::Partition { groups });
+        self.issue(Command::Partition { groups });
         for _ in 0..4 {
             self.write_with_an_idle_client(leader, None);
             self.advance_us(200 * MS)?;
         }
-        self.command(Command::HealAll);
+        self.issue(Command::HealAll);
         self.await_agreement()
     }
 
@@ -140,7 +140,7 @@ impl Campaign {
             write_us_min: write_us,
             write_us_max: write_us,
         };
-        self.command(Command::SetDisk { server: None, disk });
+        self.issue(Command::SetDisk { server: None, disk });
         self.write_with_an_idle_client(leader, None);
 
         // Wait up to 30 ms for the leader to send entries, and drop those messages.
@@ -148,7 +148,7 @@ impl Campaign {
             self.advance_us(MS)?;
             let messages = entries_in_flight(&self.world);
             for &message in &messages {
-                self.command(Command::Drop { message });
+                self.issue(Command::Drop { message });
             }
             if !messages.is_empty() {
                 break;
@@ -167,7 +167,7 @@ impl Campaign {
         let mut writers = WRITERS.map(ClientId).filter(|&writer| Some(writer) != except);
         if let Some(writer) = writers.find(|&writer| !self.is_waiting(writer)) {
             let write = self.next_put(writer).to(leader);
-            self.command(write);
+            self.issue(write);
         }
     }
 }
@@ -192,21 +192,4 @@ fn carries_entries_to(in_flight: &InFlight, server: NodeId) -> bool {
         return false;
     };
     message.to == server && !request.entries.is_empty()
-}
-
-/// Whether a member can lose its disk without harm: no election is under way in which it could vote again, and all
-/// other members have its entries on their disks.
-pub(crate) fn is_redundant_follower(world: &World, id: NodeId) -> bool {
-    let Some(follower) = world.node_of(id).filter(|node| node.leader_state().is_none()) else {
-        return false;
-    };
-    let has_its_entries = |other: &NodeId| {
-        let other = world.node_of(*other);
-        other.is_some_and(|other| other.durable_index() >= follower.log().last_index())
-    };
-    let everybody = world.servers().iter().map(Server::id).collect();
-    !was_only_voter(world, id)
-        && world.is_healthy()
-        && is_led(world, &everybody)
-        && world.members().iter().all(has_its_entries)
 }

@@ -7,7 +7,7 @@ use raft_core::{Random, Retention};
 use raft_sim::{Command, Config, NodeId};
 
 use super::Campaign;
-use crate::swarm::{choose, coin, pick};
+use crate::swarm::{choose, flip_coin, pick_index};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Surprise {
@@ -42,13 +42,14 @@ impl Surprises {
         let mut random = Random::new(!seed);
         // Without the entries for its followers, a leader cannot avoid sending one snapshot after another.
         config.manual_retention = choose(&mut random, &[Retention::ForFollowers, Retention::ForNextLeader]);
-        config.newcomers_know_initial_members = coin(&mut random);
+        config.newcomers_know_initial_members = flip_coin(&mut random);
         let mut kinds = vec![Snapshot, TornWrite, Members, Transfer, TimeOut, Settings];
         kinds.retain(|&kind| {
             let chances_in_four = if kind == Snapshot { 3 } else { 1 };
             random.between(0, 3) < chances_in_four
         });
         kinds.retain(|&kind| kind != TimeOut || config.raft.lease_drift_ppm_max.is_none());
+        // From 64 to 1,024 steps, on a logarithmic scale.
         let one_in = 64 << random.between(0, 4);
         Surprises { random, kinds, one_in }
     }
@@ -66,15 +67,17 @@ impl Campaign {
             return;
         }
 
-        let kind = surprises.kinds.get(pick(&mut surprises.random, surprises.kinds.len()));
-        let is_first_phase = self.liveness.is_none() && self.world.now().0 < self.swarm.safety_us;
+        let kind = surprises
+            .kinds
+            .get(pick_index(&mut surprises.random, surprises.kinds.len()));
+        let is_first_phase = self.liveness.is_none() && self.world.now().0 < self.swarm.fault_phase_us;
         let Some(&kind) = kind.filter(|&&kind| is_first_phase || kind == Surprise::Snapshot) else {
             return;
         };
         let command = match kind {
             Surprise::Snapshot => Command::TakeSnapshot { server },
             Surprise::TornWrite => {
-                self.command(Command::CrashWhileWriting { server });
+                self.issue(Command::CrashWhileWriting { server });
                 Command::Restart { server }
             }
             Surprise::Members => {
@@ -88,7 +91,7 @@ impl Campaign {
             Surprise::TimeOut => Command::TimeOut { server },
             Surprise::Settings => Command::SetSettings(self.swarm.draw_other_settings(&mut self.random).into()),
         };
-        self.command(command);
+        self.issue(command);
     }
 
     /// Whether the settings can change by surprise in this campaign.

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use raft_sim::{PropertyKind, Timeline};
+use raft_sim::{Config, PropertyKind, Timeline};
 
 use super::*;
 
@@ -96,7 +96,7 @@ fn a_cluster_without_a_leader_is_reported() {
     let mut random = Random::new(5);
     let mut swarm = Swarm::draw(&mut random);
     swarm.faults.clear();
-    swarm.safety_us = 0;
+    swarm.fault_phase_us = 0;
     swarm.config = Config {
         servers: 3,
         ..Config::default()

@@ -69,7 +69,7 @@ impl Usages {
     }
 
     /// Replaces each usage that is closer to its limit in `other`.
-    pub fn raise(&mut self, other: &Usages) {
+    pub fn keep_highest(&mut self, other: &Usages) {
         for (mine, theirs) in self.0.iter_mut().zip(other.0) {
             if theirs.share() > mine.share() {
                 *mine = theirs;

@@ -29,7 +29,7 @@ impl CurveComparison {
 
     /// Whether the medians are close enough.
     pub fn is_near(&self) -> bool {
-        self.line.distance.allows(self.ours.median(), self.published.median())
+        self.line.tolerance.allows(self.ours.median(), self.published.median())
     }
 }
 
@@ -48,7 +48,7 @@ impl fmt::Display for CurveComparison {
             String::new()
         };
         let verdict = if self.is_near() { "yes" } else { "NO" };
-        write!(f, " {ratio:>7}   {}: {verdict}", line.distance)
+        write!(f, " {ratio:>7}   {}: {verdict}", line.tolerance)
     }
 }
 

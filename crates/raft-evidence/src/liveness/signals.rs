@@ -20,7 +20,7 @@ pub(super) enum Signal {
         /// The term of the next election.
         next_term: Term,
         /// Whether the server has already raised its term.
-        raised: bool,
+        has_raised_term: bool,
     },
     /// A server has seen a higher term.
     HigherTerm {
@@ -46,17 +46,17 @@ impl Signal {
                 Reason::ElectionTimedOut { term, .. } | Reason::HeartbeatTimedOut { term, .. } => Signal::TimedOut {
                     server,
                     next_term: term,
-                    raised: true,
+                    has_raised_term: true,
                 },
                 Reason::PreVoteBegan { next_term, .. } => Signal::TimedOut {
                     server,
                     next_term,
-                    raised: false,
+                    has_raised_term: false,
                 },
                 Reason::QuorumLost { term } => Signal::TimedOut {
                     server,
                     next_term: term.next(),
-                    raised: false,
+                    has_raised_term: false,
                 },
                 Reason::HigherTerm { mine, theirs, .. } => Signal::HigherTerm { server, mine, theirs },
                 Reason::Removed { .. } => Signal::LeaderRemoved,

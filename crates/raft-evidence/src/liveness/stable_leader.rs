@@ -16,6 +16,25 @@ use super::{LivenessChecker, Outage};
 /// has just been deposed, or that does not know yet that the removal is committed.
 const CAMPAIGNS_MAX: u32 = 2;
 
+/// The group's leader and the threats to it. Resetting this allows elections until there is a leader again.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Leadership {
+    /// Whether the whole group follows one of its servers, or the successor after a transfer.
+    pub(super) is_led: bool,
+    /// Whether this has been true since the last disturbance.
+    pub(super) was_led: bool,
+    /// The target of a transfer that must succeed.
+    transfer: Option<NodeId>,
+    /// The leader, if it is in the group, and its term, at the last check.
+    pub(super) leader: Option<(NodeId, Term)>,
+    /// How often each removed server has campaigned while there was a leader.
+    campaigns: BTreeMap<NodeId, u32>,
+    /// The same count for servers that may have been away when they were removed, and so have their own terms.
+    uninformed_campaigns: BTreeMap<NodeId, u32>,
+    /// The terms that only removed servers have started, each with that server.
+    removed_terms: Vec<(Term, NodeId)>,
+}
+
 impl LivenessChecker {
     pub(super) fn check_signal(&mut self, signal: Signal, world: &World) -> Result<(), Outage> {
         match signal {
@@ -28,26 +47,26 @@ impl LivenessChecker {
             Signal::TimedOut {
                 server,
                 next_term,
-                raised,
-            } => return self.check_timeout(server, next_term, raised, world),
+                has_raised_term,
+            } => return self.check_timeout(server, next_term, has_raised_term, world),
             Signal::HigherTerm { server, mine, theirs } => return self.check_higher_term(server, mine, theirs, world),
             // The others time out, as they would after a crash.
-            Signal::LeaderRemoved => self.is_led = false,
+            Signal::LeaderRemoved => self.leadership.is_led = false,
             Signal::TimeoutNowReceived(server, started) => {
-                self.removed_terms.retain(|&(term, _)| term != started);
+                self.leadership.removed_terms.retain(|&(term, _)| term != started);
                 // A target that does not reach the whole group can lose its election, and has deposed the leader.
                 if !self.group.contains(&server) {
-                    self.forget_leader();
+                    self.leadership = Leadership::default();
                 }
             }
             Signal::TransferBegan(to) => {
                 let last = |id| world.server(id).map(|server| server.log().last_index());
                 let has_all_entries = last(to) == world.leader().and_then(last);
-                let must_succeed = self.is_led && has_all_entries && self.group.contains(&to);
-                self.transfer = must_succeed.then_some(to);
+                let must_succeed = self.leadership.is_led && has_all_entries && self.group.contains(&to);
+                self.leadership.transfer = must_succeed.then_some(to);
             }
             Signal::TransferAbandoned(to) => {
-                if self.is_led && self.transfer == Some(to) {
+                if self.leadership.is_led && self.leadership.transfer == Some(to) {
                     return Err(Outage::TransferFailed);
                 }
             }
@@ -55,35 +74,42 @@ impl LivenessChecker {
         Ok(())
     }
 
-    /// Judges a server's timeout. `raised` says whether it has already raised its term to `next_term`.
-    fn check_timeout(&mut self, server: NodeId, next_term: Term, raised: bool, world: &World) -> Result<(), Outage> {
+    /// Judges a server's timeout. `has_raised_term` says whether it has already raised its term to `next_term`.
+    fn check_timeout(
+        &mut self,
+        server: NodeId,
+        next_term: Term,
+        has_raised_term: bool,
+        world: &World,
+    ) -> Result<(), Outage> {
         self.check_uninformed(server, world)?;
         let is_in_group = self.group.contains(&server);
-        let is_removed = self.was_led && is_in_group && !self.is_member(world, server);
+        let is_removed = self.leadership.was_led && is_in_group && !self.membership.is_member(world, server);
 
         // The leader tells a removed server of its removal. If it stepped down just then, the next leader does so when
         // the removed server campaigns, which must not affect the others. The same holds for a server that was away,
         // because the leader stops sending to a removed server that is silent.
         let was_away = self
+            .membership
             .removed_at
             .get(&server)
             .is_some_and(|&index| index <= self.unsettled_until);
-        let has_new_leader = self.leader.is_none_or(|(_, term)| term.next() != next_term);
+        let has_new_leader = self.leadership.leader.is_none_or(|(_, term)| term.next() != next_term);
         let is_expected = is_removed && (was_away || has_new_leader || is_behind_leaders_snapshot(world, server));
-        if self.is_led && (is_in_group || raised) && !is_expected {
+        if self.leadership.is_led && (is_in_group || has_raised_term) && !is_expected {
             return Err(Outage::NeedlessTimeout);
         }
 
         // A term is blamed on removed servers only while no other server campaigns for it.
         if !is_removed {
-            self.removed_terms.retain(|&(term, _)| term != next_term);
+            self.leadership.removed_terms.retain(|&(term, _)| term != next_term);
             return Ok(());
         }
-        if raised {
-            self.removed_terms.push((next_term, server));
+        if has_raised_term {
+            self.leadership.removed_terms.push((next_term, server));
         }
-        if self.leader.is_some() {
-            count_campaign(&mut self.campaigns, server)?;
+        if self.leadership.leader.is_some() {
+            count_campaign(&mut self.leadership.campaigns, server)?;
         }
         Ok(())
     }
@@ -91,18 +117,18 @@ impl LivenessChecker {
     /// Checks a removed server that may have been away. It campaigns until it asks a server that knows of the removal.
     /// It knows only the voters of its own configuration.
     fn check_uninformed(&mut self, server: NodeId, world: &World) -> Result<(), Outage> {
-        let Some(&removed_at) = self.removed_at.get(&server) else {
+        let Some(&removed_at) = self.membership.removed_at.get(&server) else {
             return Ok(());
         };
         let node = |id| world.node_of(id);
         let knows_of_removal = |id: &NodeId| node(*id).is_some_and(|node| node.commit_index() >= removed_at);
         let mut asked_voters = node(server).into_iter().flat_map(|node| node.configuration().voters());
         let can_learn = self.group.contains(&server)
-            && self.leader.is_some()
-            && !self.is_member(world, server)
+            && self.leadership.leader.is_some()
+            && !self.membership.is_member(world, server)
             && asked_voters.any(|id| *id != server && self.group.contains(id) && knows_of_removal(id));
         if can_learn {
-            count_campaign(&mut self.uninformed_campaigns, server)?;
+            count_campaign(&mut self.leadership.uninformed_campaigns, server)?;
         }
         Ok(())
     }
@@ -115,22 +141,22 @@ impl LivenessChecker {
         let mut is_removed_term = false;
         let mut lacks_removal = false;
         let mut is_added_again = false;
-        for (_, removed) in self.removed_terms.iter().filter(|(term, _)| *term == theirs) {
+        for (_, removed) in self.leadership.removed_terms.iter().filter(|(term, _)| *term == theirs) {
             is_removed_term = true;
-            lacks_removal |= last_index < self.removed_at.get(removed).copied();
-            is_added_again |= self.is_member(world, *removed);
+            lacks_removal |= last_index < self.membership.removed_at.get(removed).copied();
+            is_added_again |= self.membership.is_member(world, *removed);
         }
 
         // A member must pass on the term of a server that is a member too, as far as it knows (§5.1).
-        if is_added_again || (lacks_removal && self.is_member(world, server)) {
-            self.removed_terms.retain(|&(term, _)| term != theirs);
+        if is_added_again || (lacks_removal && self.membership.is_member(world, server)) {
+            self.leadership.removed_terms.retain(|&(term, _)| term != theirs);
             return Ok(());
         }
         // A former member that lacks the entry takes the term too, and passes it on if it is added again.
         if lacks_removal {
-            self.removed_terms.push((theirs, server));
+            self.leadership.removed_terms.push((theirs, server));
         }
-        if is_removed_term && self.leader == Some((server, mine)) {
+        if is_removed_term && self.leadership.leader == Some((server, mine)) {
             return Err(Outage::RemovedDeposes);
         }
         Ok(())

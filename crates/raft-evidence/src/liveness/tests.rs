@@ -1,6 +1,6 @@
 //! Tests that the liveness checker accepts what Raft allows and reports what it forbids.
 
-use raft_core::{Change, Reason, Rule};
+use raft_core::{Change, Reason, Rule, Rules};
 use raft_sim::{ClientId, Command, Config, EventId, EventKind};
 
 use super::*;
@@ -32,7 +32,7 @@ fn cluster_of(servers: u64) -> Config {
 }
 
 /// Cuts the links from these servers to another one.
-fn deafen(to: NodeId, others: &[u64]) -> Vec<(u64, Command)> {
+fn cut_links_to(to: NodeId, others: &[u64]) -> Vec<(u64, Command)> {
     let cut = |&from: &u64| (0, Command::Cut { from: NodeId(from), to });
     others.iter().map(cut).collect()
 }
@@ -41,7 +41,7 @@ fn deafen(to: NodeId, others: &[u64]) -> Vec<(u64, Command)> {
 fn deaf_candidate_does_not_block_commits() {
     for others in [&[2, 3][..], &[2, 3, 4, 5]] {
         let config = cluster_of(others.len() as u64 + 1);
-        let (verdict, checker, world) = check_cluster(config, &deafen(NodeId(1), others));
+        let (verdict, checker, world) = check_cluster(config, &cut_links_to(NodeId(1), others));
         assert_eq!(verdict, Ok(()));
         assert!(checker.expects_commits());
         assert!(world.properties().unwrap().committed().last_index() > Index(0));
@@ -68,7 +68,7 @@ fn a_removed_server_does_not_disturb_the_others() {
     ] {
         let (verdict, checker, world) = check_cluster(config, &commands);
         assert_eq!(verdict, Ok(()));
-        assert!(checker.is_led);
+        assert!(checker.leadership.is_led);
         assert_eq!(world.leader(), Some(NodeId(1)));
     }
 }
@@ -79,10 +79,10 @@ fn other_timeouts_do_not_excuse_a_new_election() {
     let mut checker = LivenessChecker::default();
     checker.advance(&mut world, Instant(2_000 * MS)).unwrap();
 
-    let slow = crate::swarm::slower(world.settings(), 10);
+    let slow = crate::swarm::scale_timing(world.settings(), 10);
     world.command(&Command::SetSettings(slow.into()), &mut checker);
     checker.check(&world).unwrap();
-    assert!(checker.is_led);
+    assert!(checker.leadership.is_led);
 }
 
 #[test]
@@ -98,7 +98,7 @@ fn transfer_during_membership_change_has_no_timeout() {
             ];
             let (verdict, checker, world) = check_cluster(cluster_of(3), &commands);
             assert_eq!(verdict, Ok(()), "to {to}, {after_ms} ms after the change");
-            assert!(checker.is_led);
+            assert!(checker.leadership.is_led);
             assert_eq!(world.leader(), Some(to));
         }
     }
@@ -110,7 +110,7 @@ fn a_cluster_that_commits_nothing_is_reported() {
     let mut config = cluster_of(3);
     config.raft.rules = Rules::ALL.without(Rule::KeepTimerOnDeniedVote);
     // Server 3 misses the write, so no server votes for it.
-    let mut commands = deafen(NodeId(3), &[1, 2]);
+    let mut commands = cut_links_to(NodeId(3), &[1, 2]);
     commands.push((1_000, Command::put(ClientId(1), "x", "1")));
 
     assert_eq!(check_cluster(config, &commands).0, Err(Outage::NothingCommitted));

@@ -7,7 +7,7 @@ use crate::swarm::{Fault, Swarm};
 pub(super) fn no_bias(_: &mut Swarm, _: &mut Random) {}
 
 /// Only these faults happen. The situation that a rule guards against is rare if all faults happen.
-pub(super) fn only(swarm: &mut Swarm, faults: &[(Fault, u64)]) {
+pub(super) fn set_faults(swarm: &mut Swarm, faults: &[(Fault, u64)]) {
     swarm.faults = faults.to_vec();
 }
 
@@ -23,7 +23,7 @@ pub(super) const ELECTIONS: &[(Fault, u64)] = &[
 ];
 
 pub(super) fn frequent_elections(swarm: &mut Swarm, random: &mut Random) {
-    only(swarm, ELECTIONS);
+    set_faults(swarm, ELECTIONS);
     swarm.config.servers = random.between(3, 5);
     swarm.config.raft.lease_drift_ppm_max = None;
     swarm.config.raft.check_quorum = false;
@@ -44,6 +44,6 @@ pub(super) fn many_reads(swarm: &mut Swarm) {
 
 pub(super) fn no_faults(swarm: &mut Swarm, _: &mut Random) {
     swarm.faults.clear();
-    swarm.safety_us = 0;
+    swarm.fault_phase_us = 0;
     swarm.config.servers = swarm.config.servers.max(3);
 }

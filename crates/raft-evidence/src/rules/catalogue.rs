@@ -2,12 +2,13 @@
 //!
 //! A search turns its rule off and simulates random clusters until the property `breaks` is violated. A *swarm* is one
 //! such cluster, with the faults that can happen to it and their relative weights. `apply_bias` steers it toward the
-//! situation in which the rule matters; `only` replaces all its faults. `off` and `bias` are the texts for `rules.md`.
+//! situation in which the rule matters; `set_faults` replaces all its faults. `off` and `bias` are the texts for
+//! `rules.md`.
 
 use raft_core::{ElectionStyle, Rule};
 use raft_sim::{Command, Links, NodeId, Property};
 
-use super::biases::{frequent_elections, many_reads, no_bias, no_faults, one_entry_per_message, only};
+use super::biases::{frequent_elections, many_reads, no_bias, no_faults, one_entry_per_message, set_faults};
 use super::openings::{
     figure_8, late_snapshot, learners_decide, new_side_decides, old_lease, stale_tail, term_after_entries,
 };
@@ -33,7 +34,7 @@ pub const SEARCHES: &[RuleSearch] = &[
         bias: "timeouts, and servers that restart immediately, because only a crash makes a server forget its vote",
         apply_bias: |swarm, random| {
             frequent_elections(swarm, random);
-            only(swarm, &[(Fault::TimeOut, 8), (Fault::QuickRestart, 8), (Fault::Cut, 1)]);
+            set_faults(swarm, &[(Fault::TimeOut, 8), (Fault::QuickRestart, 8), (Fault::Cut, 1)]);
             swarm.config.servers = 3;
         },
     },
@@ -51,7 +52,7 @@ pub const SEARCHES: &[RuleSearch] = &[
         bias: "timeouts and delayed messages, because an old reply must arrive late",
         apply_bias: |swarm, random| {
             frequent_elections(swarm, random);
-            only(
+            set_faults(
                 swarm,
                 &[
                     (Fault::TimeOut, 8),
@@ -113,7 +114,7 @@ pub const SEARCHES: &[RuleSearch] = &[
             after the new one's",
         apply_bias: |swarm, random| {
             frequent_elections(swarm, random);
-            only(
+            set_faults(
                 swarm,
                 &[
                     (Fault::Cut, 2),
@@ -200,7 +201,7 @@ pub const SEARCHES: &[RuleSearch] = &[
         bias: "partitions, and many reads of one key",
         apply_bias: |swarm, random| {
             frequent_elections(swarm, random);
-            only(swarm, &[(Fault::Partition, 1), (Fault::Cut, 1), (Fault::Ask, 20)]);
+            set_faults(swarm, &[(Fault::Partition, 1), (Fault::Cut, 1), (Fault::Ask, 20)]);
             many_reads(swarm);
             swarm.pause_us = 20 * MS;
         },
@@ -234,7 +235,7 @@ pub const SEARCHES: &[RuleSearch] = &[
             leader's first commit",
         apply_bias: |swarm, random| {
             frequent_elections(swarm, random);
-            only(
+            set_faults(
                 swarm,
                 &[
                     (Fault::Members, 12),

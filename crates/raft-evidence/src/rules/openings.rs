@@ -9,7 +9,7 @@ use raft_core::{Change, Configuration, Random, ReadMode};
 use raft_sim::{ClientId, Command, Config, DiskConfig, Instant, Links, NodeId};
 
 use super::MS;
-use super::biases::{frequent_elections, one_entry_per_message, only};
+use super::biases::{frequent_elections, one_entry_per_message, set_faults};
 use crate::swarm::{Fault, Swarm, one_in};
 
 /// Server 1 leads term 1 and sends entry x to 3 with a long delay. It crashes before x is durable, and 2 becomes the
@@ -17,7 +17,7 @@ use crate::swarm::{Fault, Swarm, one_in};
 /// before the term is durable, and then accepts x.
 pub(super) fn term_after_entries(swarm: &mut Swarm, random: &mut Random) {
     frequent_elections(swarm, random);
-    three_servers(swarm, 10 * MS);
+    use_three_servers(swarm, 10 * MS);
     let [s1, s2, s3] = [1, 2, 3].map(NodeId);
     let disk = |server, write_us_min, write_us_max| Command::SetDisk {
         server: Some(server),
@@ -63,7 +63,7 @@ pub(super) fn term_after_entries(swarm: &mut Swarm, random: &mut Random) {
 /// by counting. Then 3 becomes the leader with the vote of 2.
 pub(super) fn figure_8(swarm: &mut Swarm, random: &mut Random) {
     frequent_elections(swarm, random);
-    three_servers(swarm, 10 * MS);
+    use_three_servers(swarm, 10 * MS);
     one_entry_per_message(swarm);
     let [s1, s2, s3] = [1, 2, 3].map(NodeId);
     let script = [
@@ -96,7 +96,7 @@ pub(super) fn figure_8(swarm: &mut Swarm, random: &mut Random) {
 /// another server becomes the leader and commits a write, and clients read from 1.
 pub(super) fn old_lease(swarm: &mut Swarm, random: &mut Random) {
     frequent_elections(swarm, random);
-    three_servers(swarm, MS);
+    use_three_servers(swarm, MS);
     swarm.config.client_timeout_us = 40 * MS;
     let raft = &mut swarm.config.raft;
     raft.check_quorum = true;
@@ -120,14 +120,14 @@ pub(super) fn old_lease(swarm: &mut Swarm, random: &mut Random) {
         (880, Command::read(ClientId(4), "x", ReadMode::Lease).to(s1)),
     ];
     open_with(swarm, random, script);
-    only(swarm, &[]);
+    set_faults(swarm, &[]);
 }
 
 /// Servers 4 and 5 are learners. Server 1 appends a change to {1, 4, 5}, which neither 2 nor 3 receives. Server 4 has a
 /// majority of the new voters, and 2 and 3 are a majority of the old ones. Then 4 and 2 campaign at the same time.
 pub(super) fn new_side_decides(swarm: &mut Swarm, random: &mut Random) {
     frequent_elections(swarm, random);
-    three_servers(swarm, 10 * MS);
+    use_three_servers(swarm, 10 * MS);
     let [s1, s2, s3, s4, s5] = [1, 2, 3, 4, 5].map(NodeId);
     let change = |change| Command::ChangeMembers { change };
     let script = [
@@ -140,7 +140,7 @@ pub(super) fn new_side_decides(swarm: &mut Swarm, random: &mut Random) {
         (520, Command::TimeOut { server: s2 }),
     ];
     open_with(swarm, random, script);
-    only(swarm, &[]);
+    set_faults(swarm, &[]);
 }
 
 /// Servers 6 and 7 are learners. Server 3 appends a change to {3, 4, 5} that no other server has. Server 1 becomes the
@@ -148,7 +148,7 @@ pub(super) fn new_side_decides(swarm: &mut Swarm, random: &mut Random) {
 /// configuration, which include 4 and 5.
 pub(super) fn learners_decide(swarm: &mut Swarm, random: &mut Random) {
     frequent_elections(swarm, random);
-    three_servers(swarm, 10 * MS);
+    use_three_servers(swarm, 10 * MS);
     swarm.config.servers = 5;
     let [s1, s2, s3, s4, s5] = [1, 2, 3, 4, 5].map(NodeId);
     let change = |change| Command::ChangeMembers { change };
@@ -173,7 +173,7 @@ pub(super) fn learners_decide(swarm: &mut Swarm, random: &mut Random) {
 /// the snapshot. But x and y arrive first, and y is committed.
 pub(super) fn late_snapshot(swarm: &mut Swarm, random: &mut Random) {
     frequent_elections(swarm, random);
-    three_servers(swarm, 10 * MS);
+    use_three_servers(swarm, 10 * MS);
     swarm.config.raft.batch_bytes_max = 1;
     swarm.config.raft.compaction_keeps = 0;
     let [s1, s2, s3] = [1, 2, 3].map(NodeId);
@@ -205,7 +205,7 @@ pub(super) fn late_snapshot(swarm: &mut Swarm, random: &mut Random) {
 /// heartbeat and acknowledges up to y. Before this reply arrives, server 1 appends z, and counts 3 for it.
 pub(super) fn stale_tail(swarm: &mut Swarm, random: &mut Random) {
     frequent_elections(swarm, random);
-    three_servers(swarm, 10 * MS);
+    use_three_servers(swarm, 10 * MS);
     let [s1, s2, s3] = [1, 2, 3].map(NodeId);
     let script = [
         (0, Command::TimeOut { server: s3 }),
@@ -238,13 +238,13 @@ pub(super) fn open_with<const N: usize>(swarm: &mut Swarm, random: &mut Random, 
         at = at.max(Instant(ms * MS + jitter_us));
         swarm.opening.push((at, command));
     }
-    only(swarm, &[(Fault::TimeOut, 1)]);
-    swarm.safety_us = 3_000 * MS;
+    set_faults(swarm, &[(Fault::TimeOut, 1)]);
+    swarm.fault_phase_us = 3_000 * MS;
     swarm.pause_us = 300 * MS;
 }
 
 /// Three servers on a network with a constant latency.
-pub(super) fn three_servers(swarm: &mut Swarm, latency_us: u64) {
+pub(super) fn use_three_servers(swarm: &mut Swarm, latency_us: u64) {
     swarm.config = Config {
         servers: 3,
         ..Config::default()

@@ -11,7 +11,7 @@ use crate::script::{play_through, replay};
 
 /// A cluster of four in which two votes are enough, so both halves of a partition elect a leader. Many other things
 /// happen, too.
-fn noisy() -> Recording {
+fn noisy_recording() -> Recording {
     let mut config = Config {
         servers: 4,
         ..Config::default()
@@ -49,7 +49,7 @@ fn noisy() -> Recording {
 
 #[test]
 fn a_noisy_recording_shrinks_to_one_command() {
-    let noisy = noisy();
+    let noisy = noisy_recording();
     let goal = Goal::Violates(Property::ElectionSafety);
 
     let counterexample = shrink(&noisy, goal, Instant(10_000_000)).expect("two halves elect two leaders");
@@ -107,14 +107,14 @@ fn no_answer_needs_the_full_liveness_timeout() {
 
 #[test]
 fn not_healthy_reproduces_without_the_repair() {
-    let mut script = TimedHistory::of(&noisy());
+    let mut script = TimedHistory::of(&noisy_recording());
     let until = Instant(4_000_000);
-    assert!(shrink(&noisy(), Goal::NotHealthy, until).is_none());
+    assert!(shrink(&noisy_recording(), Goal::NotHealthy, until).is_none());
 
     // If all timeouts are equal, the cluster is never healthy.
     script.config.raft.election_timeout_us_max = script.config.raft.election_timeout_us_min;
     let (recording, world) = play_through(&script, until);
-    let healing = campaign::repairs(&world)
+    let healing = campaign::repair_commands(&world)
         .into_iter()
         .map(|repair| (world.moment(), repair));
     let recording = Recording {
@@ -128,7 +128,7 @@ fn not_healthy_reproduces_without_the_repair() {
     let fresh_world = World::new(counterexample.recording.config.clone(), 0);
     assert_eq!(
         counterexample.recording.commands.len(),
-        campaign::repairs(&fresh_world).len(),
+        campaign::repair_commands(&fresh_world).len(),
         "only the repair remains"
     );
 }
@@ -154,7 +154,7 @@ fn panic_in_a_command_is_reported_with_the_moment_before() {
 
 /// Panics at the first event that matches `is_cause`, and checks that the counterexample ends just before it.
 fn check_panic(is_cause: fn(&EventKind) -> bool) {
-    let script = TimedHistory::of(&noisy());
+    let script = TimedHistory::of(&noisy_recording());
     let until = Instant(10_000_000);
     let counterexample =
         play_observed(&script, Goal::Panics, until, &mut FailingAssertion(is_cause)).expect("the assertion fails");
@@ -191,5 +191,5 @@ fn check_panic(is_cause: fn(&EventKind) -> bool) {
 #[test]
 fn a_history_without_the_problem_is_not_shrunk() {
     let goal = Goal::Violates(Property::LogMatching);
-    assert!(shrink(&noisy(), goal, Instant(10_000_000)).is_none());
+    assert!(shrink(&noisy_recording(), goal, Instant(10_000_000)).is_none());
 }

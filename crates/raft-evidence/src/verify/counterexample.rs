@@ -13,20 +13,20 @@ pub(super) fn describe(cluster: &ClusterModel, property: &str, path: Path<Cluste
     let steps = path.into_vec();
     let mut lines: Vec<String> = steps
         .iter()
-        .filter_map(|(state, action)| action.map(|action| step(cluster, state, action)))
+        .filter_map(|(state, action)| action.map(|action| describe_step(cluster, state, action)))
         .collect();
     if let Some((end, _)) = steps.last() {
-        lines.push(format!("{property} is violated: {}", violation(property, end)));
+        lines.push(format!("{property} is violated: {}", describe_violation(property, end)));
     }
     lines
 }
 
 /// What happens to a server, and below it each of its decisions.
-fn step(cluster: &ClusterModel, state: &ClusterState, action: Transition) -> String {
-    let mut lines = vec![event(cluster, state, action)];
+fn describe_step(cluster: &ClusterModel, state: &ClusterState, action: Transition) -> String {
+    let mut lines = vec![describe_event(cluster, state, action)];
     let mut effects = Vec::new();
     let mut missing = Vec::new();
-    cluster.act(state, action, Some(&mut missing), &mut |node, effect| {
+    cluster.apply_action(state, action, Some(&mut missing), &mut |node, effect| {
         effects.push((node.clone(), effect.clone()));
     });
     for (node, effect) in effects {
@@ -39,7 +39,7 @@ fn step(cluster: &ClusterModel, state: &ClusterState, action: Transition) -> Str
     lines.join("\n          ")
 }
 
-fn event(cluster: &ClusterModel, state: &ClusterState, action: Transition) -> String {
+fn describe_event(cluster: &ClusterModel, state: &ClusterState, action: Transition) -> String {
     match action {
         Transition::Timer(id) => events::timer_ran_out(id.0).text(Lang::En),
         Transition::Arrival(envelope) => report::message(&cluster.messages.message(envelope)),
@@ -57,7 +57,7 @@ fn event(cluster: &ClusterModel, state: &ClusterState, action: Transition) -> St
     }
 }
 
-fn terms<'a>(entries: impl IntoIterator<Item = &'a Entry<u64>>) -> String {
+fn format_terms<'a>(entries: impl IntoIterator<Item = &'a Entry<u64>>) -> String {
     let terms: Vec<String> = entries.into_iter().map(|entry| entry.term.to_string()).collect();
     if terms.is_empty() {
         "no entries".to_owned()
@@ -66,8 +66,8 @@ fn terms<'a>(entries: impl IntoIterator<Item = &'a Entry<u64>>) -> String {
     }
 }
 
-fn log(log: &Log<u64>) -> String {
-    let entries = terms(log.iter_from(Index(1)).map(|(_, entry)| entry));
+fn format_log(log: &Log<u64>) -> String {
+    let entries = format_terms(log.iter_from(Index(1)).map(|(_, entry)| entry));
     match log.base().index {
         Index(0) => entries,
         index => format!("after {index} {entries}"),
@@ -75,15 +75,15 @@ fn log(log: &Log<u64>) -> String {
 }
 
 /// Describes the violation in a state.
-fn violation(property: &str, end: &ClusterState) -> String {
-    let logs = list(&end.servers, |server| {
-        format!("S{} {}", server.node.id(), log(server.node.log()))
+fn describe_violation(property: &str, end: &ClusterState) -> String {
+    let logs = format_list(&end.servers, |server| {
+        format!("S{} {}", server.node.id(), format_log(server.node.log()))
     });
-    let leaders = list(&end.history.leaders, |(term, id)| format!("S{id} in term {term}"));
-    let committed = list(&end.history.committed, |known| {
+    let leaders = format_list(&end.history.leaders, |(term, id)| format!("S{id} in term {term}"));
+    let committed = format_list(&end.history.committed, |known| {
         format!("{} in term {}", known.entry.term, known.in_term)
     });
-    let members = list(&end.servers, |server| {
+    let members = format_list(&end.servers, |server| {
         let id = server.node.id();
         let snapshot = server.node.snapshot();
         format!("S{id} {} up to {}", snapshot.configuration, snapshot.last.index)
@@ -97,6 +97,6 @@ fn violation(property: &str, end: &ClusterState) -> String {
     }
 }
 
-fn list<T>(items: &[T], describe: impl Fn(&T) -> String) -> String {
+fn format_list<T>(items: &[T], describe: impl Fn(&T) -> String) -> String {
     items.iter().map(describe).collect::<Vec<_>>().join(", ")
 }

@@ -52,22 +52,23 @@ impl Envelope {
     pub(super) fn is_dead(self, node: &Node<u64>, disk: &Stable<u64>) -> bool {
         let term = Term(self.term.into());
         let durable_term = disk.hard_state.current_term;
-        let is_over = term < durable_term || term == durable_term && node.current_term() == term;
+        let is_old = term < durable_term;
+        let is_current_and_durable = term == durable_term && node.current_term() == term;
         match (self.kind, node.role()) {
             // Even a request from an earlier term is answered.
             (Kind::Request, _) => false,
             (Kind::PreVoteReply, _) => term <= durable_term,
-            (Kind::VoteReply, Role::Candidate(_)) => term < durable_term,
+            (Kind::VoteReply, Role::Candidate(_)) => is_old,
             (Kind::LeaderReply, Role::Leader(leader)) => {
-                term < durable_term
+                is_old
                     || self
                         .acknowledged
                         .is_some_and(|acknowledged| acknowledged.is_superseded(leader))
             }
 
             // In a two-stage election, this follower can still become a candidate in its term.
-            (Kind::VoteReply, Role::Follower(follower)) if follower.waits_to_stand => term < durable_term,
-            (Kind::VoteReply | Kind::LeaderReply, _) => is_over,
+            (Kind::VoteReply, Role::Follower(follower)) if follower.waits_to_stand => is_old,
+            (Kind::VoteReply | Kind::LeaderReply, _) => is_old || is_current_and_durable,
         }
     }
 }

@@ -35,15 +35,15 @@ pub fn verify(is_large: bool) -> bool {
         bounds.len(),
         grouped(states),
         needed_rules.len(),
-        duration(started.elapsed())
+        format_duration(started.elapsed())
     );
     held == bounds.len() && confirmed == needed_rules.len()
 }
 
 fn explore(bound: &Bound) -> Exploration {
-    println!("\n{}, {} election: {bound}", bound.name, style(bound));
+    println!("\n{}, {} election: {bound}", bound.name, election_style_name(bound));
     let outcome = run(bound, SearchOrder::Everything, &mut print_progress);
-    println!("  {}", figures(&outcome.explored));
+    println!("  {}", format_size(&outcome.explored));
     for property in &outcome.held {
         println!("  holds: {property}");
     }
@@ -57,14 +57,18 @@ fn explore(bound: &Bound) -> Exploration {
 /// Whether a rule is necessary: without it there is a violation, and with it there is none in as many steps.
 fn check_needed(needed: &NeededRule) -> bool {
     let NeededRule { rule, breaks, bound } = needed;
-    println!("\nwithout {}, {} election: {bound}", rule.id(), style(bound));
+    println!(
+        "\nwithout {}, {} election: {bound}",
+        rule.id(),
+        election_style_name(bound)
+    );
     let search = SearchOrder::ShortestViolation(breaks);
     let off = run(&needed.without_rule(), search, &mut print_progress);
     let Some((_, steps)) = off.violated.iter().find(|(property, _)| property == breaks) else {
-        println!("  NOT FOUND: {breaks} holds; {}", figures(&off.explored));
+        println!("  NOT FOUND: {breaks} holds; {}", format_size(&off.explored));
         return false;
     };
-    println!("  {breaks} is violated; found among {}", figures(&off.explored));
+    println!("  {breaks} is violated; found among {}", format_size(&off.explored));
     print_steps(steps);
 
     // The last line describes the violation and is not a step.
@@ -75,7 +79,7 @@ fn check_needed(needed: &NeededRule) -> bool {
     } else {
         "STILL VIOLATED"
     };
-    println!("  with the rule: {verdict}; {}", figures(&on.explored));
+    println!("  with the rule: {verdict}; {}", format_size(&on.explored));
     for (property, steps) in &on.violated {
         print_violation(property, steps);
     }
@@ -83,7 +87,7 @@ fn check_needed(needed: &NeededRule) -> bool {
 }
 
 fn print_progress(explored: &Explored) {
-    println!("  … {}", figures(explored));
+    println!("  … {}", format_size(explored));
 }
 
 fn print_problems(outcome: &Exploration) {
@@ -106,14 +110,14 @@ fn print_steps(steps: &[String]) {
     }
 }
 
-fn style(bound: &Bound) -> &'static str {
+fn election_style_name(bound: &Bound) -> &'static str {
     match bound.settings.election_style {
         ElectionStyle::Standard => "standard",
         ElectionStyle::TwoStage { .. } => "two-stage",
     }
 }
 
-fn figures(explored: &Explored) -> String {
+fn format_size(explored: &Explored) -> String {
     let Explored {
         states,
         steps,
@@ -124,10 +128,10 @@ fn figures(explored: &Explored) -> String {
         "{} states, {} transitions, up to {depth} steps deep, {}",
         grouped(*states as u64),
         grouped(*steps as u64),
-        duration(*took)
+        format_duration(*took)
     )
 }
 
-fn duration(duration: Duration) -> String {
+fn format_duration(duration: Duration) -> String {
     format!("{:.1} s", duration.as_secs_f64())
 }

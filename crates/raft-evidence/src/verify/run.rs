@@ -58,17 +58,17 @@ pub enum SearchOrder {
 pub fn run(bound: &Bound, search: SearchOrder, on_progress: &mut dyn FnMut(&Explored)) -> Exploration {
     let checker = ClusterModel::new(bound.clone()).checker();
     match search {
-        SearchOrder::Everything => watch(checker.threads(2).spawn_dfs(), on_progress),
+        SearchOrder::Everything => wait_for_checker(checker.threads(2).spawn_dfs(), on_progress),
         SearchOrder::ShortestViolation(property) => {
             let violated = HasDiscoveries::AllOf([property].into());
-            watch(checker.finish_when(violated).spawn_bfs(), on_progress)
+            wait_for_checker(checker.finish_when(violated).spawn_bfs(), on_progress)
         }
         // The checker counts states instead of steps, and excludes the maximum.
-        SearchOrder::Steps(steps) => watch(checker.target_max_depth(steps + 2).spawn_bfs(), on_progress),
+        SearchOrder::Steps(steps) => wait_for_checker(checker.target_max_depth(steps + 2).spawn_bfs(), on_progress),
     }
 }
 
-fn watch(mut checker: impl Checker<ClusterModel>, on_progress: &mut dyn FnMut(&Explored)) -> Exploration {
+fn wait_for_checker(mut checker: impl Checker<ClusterModel>, on_progress: &mut dyn FnMut(&Explored)) -> Exploration {
     const PAUSE: Duration = Duration::from_millis(5);
     const BETWEEN_REPORTS: Duration = Duration::from_secs(10);
     let started = Clock::now();
@@ -78,16 +78,16 @@ fn watch(mut checker: impl Checker<ClusterModel>, on_progress: &mut dyn FnMut(&E
         thread::sleep(PAUSE);
         if reported.elapsed() >= BETWEEN_REPORTS {
             reported = Clock::now();
-            on_progress(&explored(&checker, started));
+            on_progress(&measure_progress(&checker, started));
         }
     }
     for handle in handles {
         handle.join().expect("no node and no property panics");
     }
-    outcome(&checker, started)
+    collect_results(&checker, started)
 }
 
-fn explored(checker: &impl Checker<ClusterModel>, started: Clock) -> Explored {
+fn measure_progress(checker: &impl Checker<ClusterModel>, started: Clock) -> Explored {
     Explored {
         states: checker.unique_state_count(),
         steps: checker.state_count(),
@@ -96,8 +96,8 @@ fn explored(checker: &impl Checker<ClusterModel>, started: Clock) -> Explored {
     }
 }
 
-fn outcome(checker: &impl Checker<ClusterModel>, started: Clock) -> Exploration {
-    let explored = explored(checker, started);
+fn collect_results(checker: &impl Checker<ClusterModel>, started: Clock) -> Exploration {
+    let explored = measure_progress(checker, started);
     let cluster = checker.model();
     let mut found = checker.discoveries();
     let mut outcome = Exploration {

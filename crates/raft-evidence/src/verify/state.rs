@@ -38,15 +38,15 @@ pub(super) struct ObservedPast {
     /// The committed entries, from index 1 on.
     pub(super) committed: Vec<Committed>,
     /// Whether two servers have applied different entries at the same index.
-    pub(super) diverged: bool,
+    pub(super) has_diverged: bool,
     /// Whether a leader has changed or removed entries of its own log.
-    pub(super) rewrote: bool,
+    pub(super) leader_rewrote_log: bool,
     /// The reads that have been requested, each with the commit index at that time.
     pub(super) reads: Vec<(ReadId, Index)>,
     /// Whether a read has been answered.
     pub(super) read: bool,
     /// Whether a read missed an entry that was committed when it was requested.
-    pub(super) stale: bool,
+    pub(super) has_stale_read: bool,
 }
 
 /// A committed entry.

@@ -18,7 +18,7 @@ pub(super) fn record_effect(history: &mut Cow<'_, ObservedPast>, node: &Node<u64
     match effect {
         Effect::Apply { index, entry } => match committed_at(index) {
             Some(known) if *known == entry => {}
-            Some(_) => history.to_mut().diverged = true,
+            Some(_) => history.to_mut().has_diverged = true,
             None => {
                 let in_term = node.current_term();
                 history.to_mut().committed.push(Committed { entry, in_term });
@@ -27,7 +27,7 @@ pub(super) fn record_effect(history: &mut Cow<'_, ObservedPast>, node: &Node<u64
         Effect::Restore { snapshot } => {
             let Position { term, index } = snapshot.last;
             if committed_at(index).map(|known| known.term) != Some(term) {
-                history.to_mut().diverged = true;
+                history.to_mut().has_diverged = true;
             }
         }
         Effect::Because(Reason::Elected { term, .. }) => {
@@ -41,7 +41,7 @@ pub(super) fn record_effect(history: &mut Cow<'_, ObservedPast>, node: &Node<u64
             let is_stale = asked.any(|&(asked, committed)| asked == id && index < committed);
             let history = history.to_mut();
             history.read = true;
-            history.stale |= is_stale;
+            history.has_stale_read |= is_stale;
         }
         _ => {}
     }
@@ -51,7 +51,7 @@ pub(super) fn record_effect(history: &mut Cow<'_, ObservedPast>, node: &Node<u64
 pub(super) fn record_log_change(history: &mut Cow<'_, ObservedPast>, before: &Node<u64>, after: &Node<u64>) {
     let leadership = |node: &Node<u64>| node.leader_state().map(|_| node.current_term());
     let still_leads = leadership(before).is_some() && leadership(before) == leadership(after);
-    if still_leads && !properties::continues(after.log(), before.log()) {
-        history.to_mut().rewrote = true;
+    if still_leads && !properties::extends_log(after.log(), before.log()) {
+        history.to_mut().leader_rewrote_log = true;
     }
 }

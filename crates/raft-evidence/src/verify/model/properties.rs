@@ -36,7 +36,7 @@ const ALWAYS: [Check; 7] = [
     Check {
         name: "Leader Append-Only",
         applies: |_| true,
-        holds: |_, state| !state.history.rewrote,
+        holds: |_, state| !state.history.leader_rewrote_log,
     },
     Check {
         name: "Log Matching",
@@ -51,12 +51,12 @@ const ALWAYS: [Check; 7] = [
     Check {
         name: "State Machine Safety",
         applies: |_| true,
-        holds: |_, state| !state.history.diverged,
+        holds: |_, state| !state.history.has_diverged,
     },
     Check {
         name: "Linearizable reads",
         applies: |bound| bound.requests.contains(&LeaderRequest::Read),
-        holds: |_, state| !state.history.stale,
+        holds: |_, state| !state.history.has_stale_read,
     },
     Check {
         name: "Members match the log",
@@ -204,7 +204,11 @@ fn always<const N: usize>() -> Property<ClusterModel> {
 fn sometimes<const N: usize>() -> Property<ClusterModel> {
     Property::sometimes(SOMETIMES[N].name, |cluster, state| {
         let found = &cluster.found.sometimes[N];
-        !found.load(Ordering::Relaxed) && (SOMETIMES[N].holds)(cluster, state) && !found.swap(true, Ordering::Relaxed)
+        if found.load(Ordering::Relaxed) || !(SOMETIMES[N].holds)(cluster, state) {
+            return false;
+        }
+        // Another thread may have found an example in the meantime.
+        !found.swap(true, Ordering::Relaxed)
     })
 }
 
@@ -270,7 +274,7 @@ fn leader_completeness(_: &ClusterModel, state: &ClusterState) -> bool {
 
 /// "A leader never overwrites or deletes entries in its log; it only appends new entries" (§5.3): whether `after`
 /// extends `before`, apart from compacted entries.
-pub(super) fn continues(after: &Log<u64>, before: &Log<u64>) -> bool {
+pub(super) fn extends_log(after: &Log<u64>, before: &Log<u64>) -> bool {
     let first = after.first_index();
     let mut common = before.iter_from(first).zip(after.iter_from(first));
     after.last_index() >= before.last_index() && common.all(|(before, after)| before == after)

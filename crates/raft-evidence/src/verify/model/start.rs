@@ -20,7 +20,7 @@ pub(super) fn prepare(bound: &Bound, start: Start, state: ClusterState) -> Clust
         ..bound.clone()
     });
     let mut state = [Transition::Timer(LEADER); 2].into_iter().fold(state, |state, action| {
-        let state = cluster.act(&state, action, None, &mut |_, _| {});
+        let state = cluster.apply_action(&state, action, None, &mut |_, _| {});
         deliver_all(&cluster, state.expect("each prepared action has an effect"), start)
     });
     assert!(state.server(LEADER).node.leader_state().is_some(), "S1 leads");
@@ -40,7 +40,7 @@ fn deliver_all(cluster: &ClusterModel, mut state: ClusterState, start: Start) ->
             return state;
         };
         state = cluster
-            .act(&state, Transition::Arrival(envelope), None, &mut |_, _| {})
+            .apply_action(&state, Transition::Arrival(envelope), None, &mut |_, _| {})
             .unwrap_or(state);
     }
 }

@@ -6,6 +6,7 @@ use std::hash::Hash;
 use raft_core::ElectionStyle;
 
 use super::*;
+use crate::verify::bound::LeaderRequest;
 
 /// All reachable states.
 fn reachable_states(cluster: &ClusterModel) -> HashSet<ClusterState> {

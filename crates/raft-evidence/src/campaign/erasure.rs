@@ -1,0 +1,72 @@
+//! Decides when a server's disk can be erased without breaking Raft.
+//!
+//! Raft assumes that votes and acknowledged entries are never lost. Erasing a disk at the wrong moment would therefore
+//! cause a violation that is no bug.
+
+use raft_core::Payload;
+use raft_sim::{NodeId, Packet, Server, World};
+
+use crate::liveness::is_led;
+
+/// How often to look for a moment at which a disk can be erased safely, before giving up.
+pub(super) const ERASE_ATTEMPTS: u32 = 30;
+
+/// Whether a member can lose its disk without harm: no election is under way in which it could vote again, and all
+/// other members have its entries on their disks.
+pub(crate) fn is_redundant_follower(world: &World, id: NodeId) -> bool {
+    let Some(follower) = world.node_of(id).filter(|node| node.leader_state().is_none()) else {
+        return false;
+    };
+    let has_its_entries = |other: &NodeId| {
+        let other = world.node_of(*other);
+        other.is_some_and(|other| other.durable_index() >= follower.log().last_index())
+    };
+    let everybody = world.servers().iter().map(Server::id).collect();
+    !was_only_voter(world, id)
+        && world.is_healthy()
+        && is_led(world, &everybody)
+        && world.members().iter().all(has_its_entries)
+}
+
+/// Whether a removed server may lose its disk and be added again under its old name.
+///
+/// The disk held its votes. It may vote again in the same term only if no candidate counts its vote: if every other
+/// server either has the committed entry that removes it, or is itself removed and knows it. Nor may a message that
+/// it sent before arrive later: it could acknowledge entries that are lost.
+pub(crate) fn may_lose_disk(world: &World, removed: NodeId) -> bool {
+    if was_only_voter(world, removed) {
+        return false;
+    }
+    let committed = world.properties().expect("campaigns check the properties").committed();
+
+    // The last committed configuration is the removal or a later change.
+    let changes = committed.iter_from(committed.first_index());
+    let changes = changes.filter(|(_, entry)| matches!(entry.payload, Payload::Configuration(_)));
+    let Some((removed_at, _)) = changes.last() else {
+        return false;
+    };
+
+    let mut arriving = world.in_flight().filter(|in_flight| !in_flight.lost);
+    if arriving.any(|in_flight| matches!(&in_flight.packet, Packet::Raft(message) if message.from == removed)) {
+        return false;
+    }
+
+    let mut others = world.servers().iter().filter(|server| server.id() != removed);
+    others.all(|server| {
+        let Some(node) = server.node() else { return false };
+        let has_removal = node.commit_index() >= removed_at && node.durable_index() >= removed_at;
+        let is_removed_too = !node.configuration().contains(node.id());
+        (has_removal || is_removed_too) && !server.configuration().contains(removed)
+    })
+}
+
+/// Whether a server has ever been the only voter. With an empty disk, it could elect itself under that old
+/// configuration.
+fn was_only_voter(world: &World, id: NodeId) -> bool {
+    let committed = world.properties().expect("campaigns check the properties").committed();
+    let mut entries = committed.iter_from(committed.first_index());
+    if world.config().initial_members().voters() == [id] {
+        return true;
+    }
+    entries.any(|(_, entry)| matches!(&entry.payload, Payload::Configuration(members) if members.voters() == [id]))
+}

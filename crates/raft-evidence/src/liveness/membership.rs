@@ -1,0 +1,51 @@
+//! Follows the committed log to know which servers are members, and which have been removed.
+
+use std::collections::BTreeMap;
+
+use raft_core::{Configuration, Index, Payload};
+use raft_sim::{NodeId, World};
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Membership {
+    /// The last committed configuration, and how far the committed log has been searched for it.
+    pub(super) committed: Configuration,
+    pub(super) searched_up_to: Index,
+    /// The committed entry that removed each server which is not a member.
+    pub(super) removed_at: BTreeMap<NodeId, Index>,
+}
+
+impl Membership {
+    pub(super) fn is_member(&self, world: &World, id: NodeId) -> bool {
+        self.configurations(world)
+            .any(|configuration| configuration.contains(id))
+    }
+
+    /// The last committed configuration, and all later ones in the logs of running servers. Any of them can be in
+    /// force.
+    pub(super) fn configurations<'a>(&'a self, world: &'a World) -> impl Iterator<Item = &'a Configuration> {
+        let logs = world.running_nodes().map(raft_core::Node::log);
+        let later = logs.flat_map(|log| log.iter_from(self.searched_up_to.next()));
+        let later = later.filter_map(|(_, entry)| match &entry.payload {
+            Payload::Configuration(configuration) => Some(configuration),
+            Payload::Command(_) | Payload::NoOp => None,
+        });
+        std::iter::once(&self.committed).chain(later)
+    }
+
+    /// Searches the newly committed entries for a configuration.
+    pub(super) fn search_committed(&mut self, world: &World) {
+        if self.searched_up_to == Index(0) {
+            self.committed = Configuration::new((1..=world.config().servers).map(NodeId));
+        }
+        let committed = world.properties().expect("the world checks its properties").committed();
+        for (index, entry) in committed.iter_from(self.searched_up_to.next()) {
+            if let Payload::Configuration(configuration) = &entry.payload {
+                let gone = self.committed.members().filter(|&id| !configuration.contains(id));
+                self.removed_at.extend(gone.map(|id| (id, index)));
+                self.removed_at.retain(|&id, _| !configuration.contains(id));
+                self.committed = configuration.clone();
+            }
+            self.searched_up_to = index;
+        }
+    }
+}
