@@ -30,72 +30,89 @@ fn main() {
     println!("cargo::rerun-if-changed=scenarios");
     let root = env::var_os("CARGO_MANIFEST_DIR").expect("cargo names the folder");
     let folder = Path::new(&root).join("scenarios");
+    let chapters = list_chapters(&folder);
+    let all_paths: Vec<PathBuf> = chapters
+        .iter()
+        .flat_map(|chapter| paths_in(&folder.join(&chapter.name)))
+        .collect();
+    let code: String = chapters
+        .into_iter()
+        .map(|chapter| generate_chapter(chapter, &folder, &all_paths))
+        .collect();
+    fs::write(out, format!("&[{code}]")).expect("the folder can be written to");
+}
+
+/// The chapters in `contents.txt`, followed by any folders that it does not list.
+fn list_chapters(folder: &Path) -> Vec<Chapter> {
     let contents = fs::read_to_string(folder.join("contents.txt")).expect("there is a list of the chapters");
-    let mut chapters = read(&contents);
-    for path in paths_in(&folder).into_iter().filter(|path| path.is_dir()) {
+    let mut chapters = parse_contents(&contents);
+    for path in paths_in(folder).into_iter().filter(|path| path.is_dir()) {
         let name = name_of(&path);
         if !chapters.iter().any(|chapter| chapter.name == name) {
             chapters.push(Chapter::new(&name, &name));
         }
     }
-    let all: Vec<PathBuf> = chapters
-        .iter()
-        .flat_map(|chapter| paths_in(&folder.join(&chapter.name)))
-        .collect();
-    let mut code = String::new();
-    for Chapter { name, title, mut files } in chapters {
-        let own = paths_in(&folder.join(&name));
-        let is_course = own.is_empty();
-        for name in own.iter().map(|path| name_of(path)) {
-            if !files.iter().any(|file| file.name == name) {
-                files.push(File { name, setting: None });
-            }
-        }
-        let (en, zh) = title.split_once('|').unwrap_or((&title, &title));
-        let en = en.trim();
-        let zh = zh.trim();
-        let _ = writeln!(
-            code,
-            "Chapter {{ is_course: {is_course}, en: {en:?}, zh: {zh:?}, scenarios: &["
-        );
-        for File { name: file, setting } in files {
-            let Some(path) = all.iter().find(|path| name_of(path) == file) else {
-                println!("cargo::error=scenarios/contents.txt lists `{file}`, but there is no such scenario");
-                continue;
-            };
-            // An editor or a checkout on Windows may have given it CRLF line endings.
-            let source = fs::read_to_string(path).expect("a scenario is a text");
-            let mut source = source.replace("\r\n", "\n");
-            if let Some(setting) = setting
-                .as_ref()
-                .filter(|setting| !source.lines().any(|line| line == **setting))
-            {
-                // The setting replaces the empty line after the header, so that errors still name the right line.
-                match source.split_once("\n\n") {
-                    Some((head, script)) => source = format!("{head}\n{setting}\n{script}"),
-                    None => println!(
-                        "cargo::error=`{file}` needs an empty line after its header to make room for `{setting}`"
-                    ),
-                }
-            }
-            let id = if is_course { format!("{name}-{file}") } else { file };
-            let _ = writeln!(
-                code,
-                "    Included {{ chapter: {name:?}, name: {id:?}, source: {source:?} }},"
-            );
-        }
-        code += "]},\n";
-    }
-    fs::write(out, format!("&[{code}]")).expect("the folder can be written to");
+    chapters
 }
 
-/// Reads `contents.txt`.
-fn read(contents: &str) -> Vec<Chapter> {
+/// The Rust code for one chapter. A course has no files of its own, so files are looked up in `all_paths`.
+fn generate_chapter(chapter: Chapter, folder: &Path, all_paths: &[PathBuf]) -> String {
+    let Chapter { name, title, mut files } = chapter;
+    let own_paths = paths_in(&folder.join(&name));
+    let is_course = own_paths.is_empty();
+
+    // Files that `contents.txt` does not list come last.
+    for name in own_paths.iter().map(|path| name_of(path)) {
+        if !files.iter().any(|file| file.name == name) {
+            files.push(File { name, setting: None });
+        }
+    }
+
+    let (en, zh) = title.split_once('|').unwrap_or((&title, &title));
+    let en = en.trim();
+    let zh = zh.trim();
+    let mut code = format!("Chapter {{ is_course: {is_course}, en: {en:?}, zh: {zh:?}, scenarios: &[\n");
+    for File { name: file, setting } in files {
+        let Some(path) = all_paths.iter().find(|path| name_of(path) == file) else {
+            println!("cargo::error=scenarios/contents.txt lists `{file}`, but there is no such scenario");
+            continue;
+        };
+        let source = read_scenario(path, setting.as_deref());
+        let id = if is_course { format!("{name}-{file}") } else { file };
+        let _ = writeln!(
+            code,
+            "    Included {{ chapter: {name:?}, name: {id:?}, source: {source:?} }},"
+        );
+    }
+    code + "]},\n"
+}
+
+/// Reads a scenario, and adds the setting to its header unless it is already there.
+fn read_scenario(path: &Path, setting: Option<&str>) -> String {
+    let source = fs::read_to_string(path).expect("a scenario is a text");
+    // An editor or a checkout on Windows may have given it CRLF line endings.
+    let source = source.replace("\r\n", "\n");
+    let Some(setting) = setting else { return source };
+    if source.lines().any(|line| line == setting) {
+        return source;
+    }
+
+    // The setting replaces the empty line after the header, so that errors still name the right line.
+    let Some((head, script)) = source.split_once("\n\n") else {
+        let file = name_of(path);
+        println!("cargo::error=`{file}` needs an empty line after its header to make room for `{setting}`");
+        return source;
+    };
+    format!("{head}\n{setting}\n{script}")
+}
+
+/// An unindented line begins a chapter. An indented line is a setting if it has a colon, and otherwise a file's name.
+fn parse_contents(contents: &str) -> Vec<Chapter> {
     let mut chapters: Vec<Chapter> = Vec::new();
     // The setting applies to the files below it.
     let mut setting = None;
-    let is_meant = |line: &&str| !line.starts_with('#') && !line.trim().is_empty();
-    for line in contents.lines().filter(is_meant) {
+    let has_content = |line: &&str| !line.starts_with('#') && !line.trim().is_empty();
+    for line in contents.lines().filter(has_content) {
         if !line.starts_with(' ') {
             let (name, title) = line.split_once(':').expect("a chapter has a title");
             chapters.push(Chapter::new(name.trim(), title.trim()));

@@ -127,17 +127,26 @@ const ADVICE: &[Row] = &[
 
 /// The advice for an error, if it is inside a known phrase. `before` and `after` are the line, split at the error.
 pub(crate) fn advice(before: &str, after: &str) -> Option<Text> {
-    let surrounds = |phrase: &&str| {
-        let phrase: Vec<&str> = phrase.split(' ').collect();
-        (0..phrase.len()).any(|split| {
-            let mut earlier = words(before).rev();
-            let mut later = words(after);
-            phrase[..split].iter().rev().all(|word| fits(earlier.next(), word))
-                && phrase[split..].iter().all(|word| fits(later.next(), word))
-        })
-    };
-    let row = ADVICE.iter().find(|(phrases, _)| phrases.iter().any(surrounds));
-    row.map(|(_, advice)| advice())
+    for (phrases, advice) in ADVICE {
+        if phrases.iter().any(|phrase| contains_error(phrase, before, after)) {
+            return Some(advice());
+        }
+    }
+    None
+}
+
+/// Whether the phrase can be split so that `before` ends with its first part and `after` begins with the rest.
+fn contains_error(phrase: &str, before: &str, after: &str) -> bool {
+    let phrase: Vec<&str> = phrase.split(' ').collect();
+    (0..phrase.len()).any(|split| {
+        let mut earlier = words(before).rev();
+        let mut later = words(after);
+        phrase[..split]
+            .iter()
+            .rev()
+            .all(|word| matches_word(earlier.next(), word))
+            && phrase[split..].iter().all(|word| matches_word(later.next(), word))
+    })
 }
 
 fn try_like(example: &str) -> Text {
@@ -148,13 +157,14 @@ fn words(text: &str) -> impl DoubleEndedIterator<Item = &str> {
     text.split([' ', ':', ';', ',']).filter(|word| !word.is_empty())
 }
 
-fn fits(token: Option<&str>, word: &str) -> bool {
+/// Whether the author's token matches a word of a phrase: a pattern like "S#" or "#%", a keyword, or a sign.
+fn matches_word(token: Option<&str>, word: &str) -> bool {
     let token = token.unwrap_or_default();
     match word.split_once('#') {
-        Some((letter, sign)) => token.split_at_checked(letter.len()).is_some_and(|(start, number)| {
-            start.eq_ignore_ascii_case(letter)
+        Some((prefix, suffix)) => token.split_at_checked(prefix.len()).is_some_and(|(start, number)| {
+            start.eq_ignore_ascii_case(prefix)
                 && number.starts_with(|char: char| char.is_ascii_digit())
-                && number.ends_with(sign)
+                && number.ends_with(suffix)
         }),
         None if word.starts_with(char::is_alphabetic) => is_keyword(token, word),
         None => token.starts_with(word),

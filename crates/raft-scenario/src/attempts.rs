@@ -53,14 +53,16 @@ const BEHAVIORS: [Behavior; 5] = [
 
 /// Which parts of the behavior a script leaves open. `version: 2` leaves none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct OpenSettings {
+pub(crate) struct UnspecifiedSettings {
+    /// Whether leaders that step down answer their waiting clients.
     pub(crate) former_leaders: bool,
+    /// Which entries a manual snapshot keeps in the log.
     pub(crate) reserve: bool,
 }
 
-impl OpenSettings {
-    /// Gives the open settings their values for the first attempt.
-    pub(crate) fn begin(self, config: &mut Config, is_puzzle: bool) {
+impl UnspecifiedSettings {
+    /// Gives the unspecified settings their values for the first attempt.
+    pub(crate) fn apply_first_defaults(self, config: &mut Config, is_puzzle: bool) {
         if self.former_leaders {
             // A stored solution counts only if former leaders behave as they did when it was found.
             config.former_leaders_answer = !is_puzzle;
@@ -82,7 +84,7 @@ impl Scenario {
     }
 }
 
-/// The attempts to play one script.
+/// The attempts to play one script. Either call `play`, or alternate between `scenario` and `judge` until the last one.
 #[derive(Debug)]
 pub struct Attempts {
     scenario: Scenario,
@@ -115,13 +117,16 @@ pub struct Judged {
 impl Attempts {
     pub fn new(scenario: Scenario) -> Attempts {
         let first = Behavior::of(&scenario.config);
-        let open = OpenSettings {
-            former_leaders: scenario.open.former_leaders && scenario.puzzle.is_none(),
-            ..scenario.open
+        let unspecified = UnspecifiedSettings {
+            former_leaders: scenario.unspecified.former_leaders && scenario.puzzle.is_none(),
+            ..scenario.unspecified
         };
+        // Only behaviors that agree with everything that the script specifies are tried.
         let others = BEHAVIORS.into_iter().filter(|&other| other != first);
         Attempts {
-            untried: others.filter(|&other| first.with(other, open) == other).collect(),
+            untried: others
+                .filter(|&other| first.overridden_by(other, unspecified) == other)
+                .collect(),
             scenario,
             first,
             best: None,
@@ -216,11 +221,11 @@ impl Attempts {
 
     /// If the script has passed at once, one more run shows whether it owes that to an older default.
     fn plan_check_with_current_defaults(&mut self, attempt: Attempt) {
-        let relevant = OpenSettings {
-            reserve: self.scenario.open.reserve && attempt.has_manual_snapshot,
-            ..self.scenario.open
+        let relevant = UnspecifiedSettings {
+            reserve: self.scenario.unspecified.reserve && attempt.has_manual_snapshot,
+            ..self.scenario.unspecified
         };
-        let current = self.first.with(Behavior::of(&Config::default()), relevant);
+        let current = self.first.overridden_by(Behavior::of(&Config::default()), relevant);
         if current != self.first {
             self.untried.push_back(current);
         }
@@ -240,13 +245,16 @@ impl Attempts {
             Some(_) if best.behavior != self.first => problems::fails_with_older_behavior,
             _ => return None,
         };
-        let open = self.scenario.open;
+        let unspecified = self.scenario.unspecified;
         let chosen = best.behavior;
         let mut lines = vec![grammar::quoted(VERSION_LINE)];
-        if open.former_leaders && !chosen.former_leaders_answer {
+        if unspecified.former_leaders && !chosen.former_leaders_answer {
             lines.push(grammar::quoted(&former_leaders_line(false)));
         }
-        if open.reserve && best.has_manual_snapshot && chosen.manual_retention != Config::default().manual_retention {
+        if unspecified.reserve
+            && best.has_manual_snapshot
+            && chosen.manual_retention != Config::default().manual_retention
+        {
             lines.push(grammar::quoted(&reserve_line(chosen.manual_retention)));
         }
         Some(note(lines))
@@ -261,12 +269,12 @@ impl Behavior {
         }
     }
 
-    /// Takes the open settings from another behavior.
-    fn with(mut self, other: Behavior, open: OpenSettings) -> Behavior {
-        if open.former_leaders {
+    /// Takes the unspecified settings from another behavior.
+    fn overridden_by(mut self, other: Behavior, unspecified: UnspecifiedSettings) -> Behavior {
+        if unspecified.former_leaders {
             self.former_leaders_answer = other.former_leaders_answer;
         }
-        if open.reserve {
+        if unspecified.reserve {
             self.manual_retention = other.manual_retention;
         }
         self

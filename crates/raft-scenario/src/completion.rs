@@ -30,21 +30,34 @@ pub fn completions(text_before_cursor: &str) -> Completions {
     if typed.is_empty() && !word.is_empty() {
         return Completions::default();
     }
+
+    // Parse the text with the probe, and see which keywords the parser tries in its place.
     let probed = format!("{}{PROBE}", &text[..text.len() - typed.len()]);
     let mut parser = Parser::new(&probed);
     let mut tried = Vec::new();
     let mut beginning = "";
     let mut lines = lines(&probed).peekable();
     while let Some(written) = lines.next() {
-        let source = parser.source(1, written).without_hints();
+        let source = parser.prepare_line(1, written).without_hints();
         if lines.peek().is_some() {
             let _may_fail = parser.parse_line(&source);
         } else {
-            let _fails = parser.context().parse_line(&source);
+            let _fails = parser.trial_copy().parse_line(&source);
             beginning = &written[..written.len() - PROBE.len()];
             tried = source.tried_after(beginning);
         }
     }
+
+    let keywords = best_keywords(tried, typed);
+    let options = keywords.into_iter().map(|words| with_colon(&parser, beginning, words));
+    Completions {
+        replaces: typed.chars().count(),
+        options: options.collect(),
+    }
+}
+
+/// The distinct keywords that begin with `typed`. Synonyms are left out if a preferred wording fits.
+fn best_keywords(mut tried: Vec<(&'static str, Offer)>, typed: &str) -> Vec<&'static str> {
     let prefix = in_ascii(typed).to_ascii_lowercase();
     tried.retain(|(words, offer)| *offer != Offer::Never && words.to_ascii_lowercase().starts_with(&prefix));
     let best = tried.iter().map(|(_, offer)| *offer).min();
@@ -54,11 +67,7 @@ pub fn completions(text_before_cursor: &str) -> Completions {
             keywords.push(words);
         }
     }
-    let options = keywords.into_iter().map(|words| with_colon(&parser, beginning, words));
-    Completions {
-        replaces: typed.chars().count(),
-        options: options.collect(),
-    }
+    keywords
 }
 
 fn is_in_word(char: char) -> bool {
@@ -70,8 +79,8 @@ fn with_colon(parser: &Parser, beginning: &str, words: &str) -> String {
     let written = format!("{beginning}{words}{PROBE}");
     let column = written.chars().count() - PROBE.len() + 1;
     let error = parser
-        .context()
-        .parse_line(&parser.source(1, &written).without_hints())
+        .trial_copy()
+        .parse_line(&parser.prepare_line(1, &written).without_hints())
         .err();
     let needs_colon = error.is_some_and(|error| error.kind == ParseErrorKind::NoColon && error.column == column);
     if needs_colon {

@@ -7,6 +7,7 @@ mod event;
 mod negation;
 mod parse;
 mod server;
+mod subject;
 
 use std::sync::Arc;
 

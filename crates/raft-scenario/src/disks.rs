@@ -37,7 +37,7 @@ struct GivenDisk {
 }
 
 impl DiskLines {
-    pub(crate) fn begin(mut line: Line<'_>) -> bool {
+    pub(crate) fn is_disk_line(mut line: Line<'_>) -> bool {
         Part::parse(&mut line).is_some()
     }
 

@@ -5,7 +5,15 @@ use raft_sim::{Command, World};
 
 /// The commands that will end faults, each with its time, in the order in which they were scheduled.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Endings(Vec<(Instant, Command)>);
+pub(crate) struct Endings {
+    scheduled: Vec<Ending>,
+}
+
+#[derive(Clone, Debug)]
+struct Ending {
+    at: Instant,
+    command: Command,
+}
 
 impl Endings {
     /// Updates the schedule for a command that the script is about to issue. `lasts_us` is the duration of its fault,
@@ -13,33 +21,40 @@ impl Endings {
     ///
     /// If durations overlap, the fault lasts until the last one ends. If the script also causes the fault without a
     /// duration, it never ends by itself.
-    pub(crate) fn note(&mut self, command: &Command, lasts_us: Option<u64>, world: &World) {
-        let resets_links = matches!(command, Command::Partition { .. } | Command::HealAll);
-        self.0.retain(|(_, ending)| {
-            ending != command && !(resets_links && matches!(ending, Command::Heal { .. } | Command::HealAll))
-        });
-        let Some((ending, is_in_effect)) = ending_of(command, world) else {
+    pub(crate) fn update(&mut self, command: &Command, lasts_us: Option<u64>, world: &World) {
+        self.scheduled.retain(|ending| !supersedes(command, &ending.command));
+        let Some((undo, is_in_effect)) = ending_of(command, world) else {
             return;
         };
-        let scheduled = self.0.iter().position(|(_, other)| *other == ending);
-        let scheduled = scheduled.map(|position| self.0.remove(position).0);
+
+        let position = self.scheduled.iter().position(|ending| ending.command == undo);
+        let previous_end = position.map(|position| self.scheduled.remove(position).at);
+        let is_permanent = is_in_effect && previous_end.is_none();
         if let Some(us) = lasts_us
-            && (scheduled.is_some() || !is_in_effect)
+            && !is_permanent
         {
-            let at = world.now().after_us(us);
-            self.0.push((scheduled.map_or(at, |other| other.max(at)), ending));
+            let own_end = world.now().after_us(us);
+            let at = previous_end.map_or(own_end, |end| end.max(own_end));
+            self.scheduled.push(Ending { at, command: undo });
         }
     }
 
     pub(crate) fn next_at(&self) -> Option<Instant> {
-        self.0.iter().map(|(at, _)| *at).min()
+        self.scheduled.iter().map(|ending| ending.at).min()
     }
 
     /// Removes the next command that is due.
     pub(crate) fn pop_due(&mut self, now: Instant) -> Option<Command> {
-        let position = self.0.iter().position(|(at, _)| *at <= now)?;
-        Some(self.0.remove(position).1)
+        let position = self.scheduled.iter().position(|ending| ending.at <= now)?;
+        Some(self.scheduled.remove(position).command)
     }
+}
+
+/// Whether a command makes a scheduled one obsolete: it is the same, or it resets the links that the other would heal.
+fn supersedes(command: &Command, scheduled: &Command) -> bool {
+    let resets_links = matches!(command, Command::Partition { .. } | Command::HealAll);
+    let heals_links = matches!(scheduled, Command::Heal { .. } | Command::HealAll);
+    command == scheduled || (resets_links && heals_links)
 }
 
 /// The command that ends a fault, and whether the fault is already in effect.

@@ -8,7 +8,7 @@ mod server;
 use raft_core::{Configuration, Index, NodeId, Position, Term};
 
 use crate::condition::{ClientState, Condition, EventFilter, MemberList, Membership, ServerEvent, ServerState};
-use crate::server_selector::{ServerSelector, configuration};
+use crate::server_selector::{ServerSelector, current_configuration};
 use crate::tally::{Epoch, EventTally};
 use crate::times::Times;
 use crate::truth::{self, Truth};
@@ -29,11 +29,11 @@ pub(crate) struct Context<'a> {
 impl Condition {
     /// Whether the condition is known to be true.
     pub(crate) fn holds(&self, context: Context<'_>) -> bool {
-        self.truth(context) == Ok(true)
+        self.evaluate(context) == Ok(true)
     }
 
     pub(crate) fn truth_of_all(conditions: &[Condition], context: Context<'_>) -> Truth {
-        truth::all(conditions.iter().map(|condition| condition.truth(context)))
+        truth::all(conditions.iter().map(|condition| condition.evaluate(context)))
     }
 
     /// The servers whose events, messages and links the condition asks about by number.
@@ -44,12 +44,12 @@ impl Condition {
             Condition::Happened(who, _) | Condition::HappenedTimes(who, ..) => Some(who),
             _ => None,
         };
-        let selectors = self.objects().into_iter().flatten().chain(subject);
+        let selectors = self.other_servers().into_iter().flatten().chain(subject);
         selectors.flat_map(ServerSelector::numbers).copied().collect()
     }
 
     /// The servers that an event, a message or a link must involve, apart from the condition's subject.
-    fn objects(&self) -> [Option<&ServerSelector>; 2] {
+    fn other_servers(&self) -> [Option<&ServerSelector>; 2] {
         match self {
             Condition::Happened(_, event) | Condition::HappenedTimes(_, event, _) => [event.peers(), None],
             Condition::Client(_, ClientState::TurnedAway { by, to })
@@ -60,65 +60,69 @@ impl Condition {
         }
     }
 
-    fn truth(&self, context: Context<'_>) -> Truth {
+    fn evaluate(&self, context: Context<'_>) -> Truth {
         let Context { world, tally, since } = context;
         tally.add_work(1);
-        for who in self.objects().into_iter().flatten() {
+        for who in self.other_servers().into_iter().flatten() {
             who.check_zone(world)?;
         }
         Ok(match self {
-            Condition::Not(condition) => !condition.truth(context)?,
+            Condition::Not(condition) => !condition.evaluate(context)?,
             Condition::Either(groups) => {
                 truth::any(groups.iter().map(|group| Condition::truth_of_all(group, context)))?
             }
+
+            // States of servers. Without a leader, "the leader leads" is false rather than unknown.
             Condition::Server(ServerSelector::Leader, ServerState::Leads(_)) if world.leader().is_none() => false,
             // "nobody believes S1 leads" is about the servers that are up.
-            Condition::Server(who @ ServerSelector::Anybody, state) if state.is_volatile_knowledge() => {
-                who.holds_for(world, |id| Ok(world.node_of(id).is_some() && state.truth(id, context)?))?
-            }
-            Condition::Server(who, state) => who.holds_for(world, |id| state.truth(id, context))?,
+            Condition::Server(who @ ServerSelector::Anybody, state) if state.is_volatile_knowledge() => who
+                .holds_for(world, |id| {
+                    Ok(world.node_of(id).is_some() && state.evaluate(id, context)?)
+                })?,
+            Condition::Server(who, state) => who.holds_for(world, |id| state.evaluate(id, context))?,
+
+            // Events on servers.
             Condition::Happened(who, event) => {
-                who.holds_for(world, |id| event.happened(id, Times::AtLeast(1), context))?
+                who.holds_for(world, |id| event.has_happened(id, Times::AtLeast(1), context))?
             }
+            // "somebody crashed twice" adds up the events of all servers.
             Condition::HappenedTimes(who @ ServerSelector::Anybody, event, times) => {
-                let count = |id| tally.times(event, id, since, world);
+                let count = |id| tally.event_count(event, id, since, world);
                 times.fit(who.ids(world).into_iter().map(count).sum())
             }
             Condition::HappenedTimes(who, event, times) => {
-                who.holds_for(world, |id| event.happened(id, *times, context))?
+                who.holds_for(world, |id| event.has_happened(id, *times, context))?
             }
             Condition::Ever(event) => {
                 let mut servers = world.servers().iter();
-                servers.any(|server| tally.times(event, server.id(), Epoch::FIRST, world) > 0)
+                servers.any(|server| tally.event_count(event, server.id(), Epoch::FIRST, world) > 0)
                     || event.is_committed_at_start(context)
             }
+
+            // Clients.
             Condition::Client(client, ClientState::Waits) => world.client(*client).and_then(Client::call).is_some(),
             Condition::Client(client, ClientState::Believes(leader)) => refers_to(
                 leader.as_ref(),
                 world.client(*client).and_then(Client::known_leader),
                 world,
             )?,
-            Condition::Client(client, state) => tally.times_at_client(*client, state, since, world) > 0,
+            Condition::Client(client, state) => tally.client_event_count(*client, state, since, world) > 0,
             Condition::ClientTimes(client, state, times) => {
-                times.fit(tally.times_at_client(*client, state, since, world))
+                times.fit(tally.client_event_count(*client, state, since, world))
             }
+
+            // The cluster as a whole.
             Condition::Member(who, membership) => {
-                let configuration = configuration(world);
+                let configuration = current_configuration(world);
                 who.holds_for(world, |id| Ok(membership.applies_to(id, &configuration)))?
             }
-            Condition::Members(members) => members.equal_to(&configuration(world)),
+            Condition::Members(members) => members.equal_to(&current_configuration(world)),
             Condition::InFlight(filter) => {
                 let mut in_flight = world.in_flight().inspect(|_| tally.add_work(1));
                 in_flight.any(|in_flight| !in_flight.lost && filter.matches(in_flight, world))
             }
             Condition::NobodyLeads => world.leader().is_none(),
-            Condition::TwoLead => {
-                world
-                    .running_nodes()
-                    .filter(|node| node.leader_state().is_some())
-                    .count()
-                    >= 2
-            }
+            Condition::TwoLead => count_leaders(world) >= 2,
             Condition::SplitVote => is_vote_split(world),
             Condition::WriteVanished => tally.has_write_vanished(world),
             Condition::Violated(violated) => violated.iter().all(|&property| is_violated(world, property)),
@@ -126,13 +130,7 @@ impl Condition {
                 let properties = world.properties();
                 properties.is_some_and(|properties| properties.violations().next().is_none())
             }
-            Condition::Seen(property) => match property.kind() {
-                PropertyKind::Sometimes => {
-                    let properties = world.properties();
-                    properties.is_some_and(|properties| properties.seen(*property).is_some())
-                }
-                PropertyKind::Always | PropertyKind::Eventually => is_violated(world, *property),
-            },
+            Condition::Seen(property) => is_seen(world, *property),
         })
     }
 }
@@ -172,9 +170,9 @@ impl EventFilter {
     }
 
     /// With a group as its peer, as in "got a vote from everybody", the event must involve each server of the group.
-    fn happened(&self, on: NodeId, times: Times, context: Context<'_>) -> Truth {
+    fn has_happened(&self, on: NodeId, times: Times, context: Context<'_>) -> Truth {
         let Context { world, tally, since } = context;
-        let fits = |peer| Ok(times.fit(tally.times_with(self, on, peer, since, world)));
+        let fits = |peer| Ok(times.fit(tally.event_count_with_peer(self, on, peer, since, world)));
         match self.peers() {
             Some(group) if group.is_group() => group.holds_for_peers(on, world, |peer| fits(Some(peer))),
             _ => fits(None),
@@ -191,7 +189,7 @@ fn refers_to(who: Option<&ServerSelector>, meant: Option<NodeId>, world: &World)
 
 /// Whether all voters have voted in the same term, and no candidate has a majority.
 fn is_vote_split(world: &World) -> bool {
-    let configuration = configuration(world);
+    let configuration = current_configuration(world);
     let vote = |id: &NodeId| {
         let server = world.server(*id)?;
         Some((term_of(server), vote_of(server)?))
@@ -205,6 +203,23 @@ fn is_vote_split(world: &World) -> bool {
         .all(|((term, _), (next_term, _))| term == next_term);
     let has_majority = |vote| votes.iter().filter(|&other| other == vote).count() >= configuration.majority();
     is_one_term && !votes.iter().any(has_majority)
+}
+
+fn count_leaders(world: &World) -> usize {
+    world
+        .running_nodes()
+        .filter(|node| node.leader_state().is_some())
+        .count()
+}
+
+/// A coverage property is seen when its situation occurs, and any other property when it is violated.
+fn is_seen(world: &World, property: Property) -> bool {
+    match property.kind() {
+        PropertyKind::Sometimes => world
+            .properties()
+            .is_some_and(|properties| properties.seen(property).is_some()),
+        PropertyKind::Always | PropertyKind::Eventually => is_violated(world, property),
+    }
 }
 
 fn is_violated(world: &World, property: Property) -> bool {

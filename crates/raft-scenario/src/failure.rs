@@ -121,7 +121,7 @@ impl Failure {
                     Some(index) => hints::wait_for_commit(by.0, index.0),
                     None => hints::expect_refusal(by.0),
                 };
-                mistakes::with_hint(failures::refused(by.0, request, reason(*why)), hint)
+                mistakes::with_hint(failures::refused(by.0, request, describe_refusal(*why)), hint)
             }
             FailureKind::NoMatch => failures::no_match(script),
             FailureKind::NoMessage => failures::no_message(script),
@@ -154,7 +154,7 @@ impl fmt::Display for Failure {
     }
 }
 
-fn reason(why: Refusal) -> Text {
+fn describe_refusal(why: Refusal) -> Text {
     match why {
         Refusal::NotLeader { leader: Some(leader) } => failures::other_leader(leader.0),
         Refusal::NotLeader { leader: None } => failures::unknown_leader(),

@@ -68,29 +68,14 @@ pub(crate) enum Continuation {
     },
 }
 
-fn repeated(start: Line<'_>, what: Text) -> ParseError {
-    let error = start.error(ParseErrorKind::Repeated(what));
-    error.with_hint(hints::remove_one())
-}
-
-/// Parses "version: 2". Returns `false` if the line begins with something else.
-pub(crate) fn parse_version(line: &mut Line<'_>) -> Result<bool, ParseError> {
-    let start = *line;
-    if !line.accept("version") {
-        return Ok(false);
-    }
-    line.expect_colon(&start)?;
-    let value = *line;
-    match line.rest_before_comment() {
-        given if in_ascii(given) == "2" => Ok(true),
-        given => Err(value.error(ParseErrorKind::Version(given.to_owned()))),
-    }
-}
-
 impl Head {
-    /// Reads an unindented header line, and returns what an indented line below it would continue. `continues` is that
-    /// result for the line above, and only affects hints.
-    pub(crate) fn parse(&mut self, line: &mut Line<'_>, continues: Continuation) -> Result<Continuation, ParseError> {
+    /// Reads an unindented header line, and returns what an indented line below it would continue. `continuation` is
+    /// that result for the line above, and only affects hints.
+    pub(crate) fn parse(
+        &mut self,
+        line: &mut Line<'_>,
+        continuation: Continuation,
+    ) -> Result<Continuation, ParseError> {
         let start = *line;
         if let Some(text) = self.parse_text(line)? {
             return Ok(Continuation::Text(text));
@@ -109,7 +94,7 @@ impl Head {
             return line.expect_end().map(|()| Continuation::Nothing);
         }
 
-        self.parse_setting(line, continues, is_prose)?;
+        self.parse_setting(line, continuation, is_prose)?;
         Ok(Continuation::Nothing)
     }
 
@@ -117,13 +102,13 @@ impl Head {
     fn parse_setting(
         &mut self,
         line: &mut Line<'_>,
-        continues: Continuation,
+        continuation: Continuation,
         is_prose: bool,
     ) -> Result<(), ParseError> {
         let start = *line;
         if parse_version(line)? {
             if std::mem::replace(&mut self.has_version, true) {
-                return Err(repeated(start, grammar::quoted("version")));
+                return Err(repeated_error(start, grammar::quoted("version")));
             }
         } else if !is_prose && line.accept("leader") {
             line.expect_colon(&start)?;
@@ -133,30 +118,23 @@ impl Head {
                 line: start.number(),
                 text: line.written_since(&start).to_owned(),
             };
-            if self.opening.replace(opening).is_some() {
-                return Err(repeated(start, grammar::this_setting()));
-            }
+            set_once(&mut self.opening, opening, start, grammar::this_setting())?;
         } else if !is_prose && let Some(timeouts) = timeouts::parse(line)? {
             timeouts.apply_to(&mut self.manual_timeouts);
         } else if let Some(placement) = Placement::parse(line)? {
             self.placements.push(placement);
         } else if line.accept("moves") {
             line.expect_colon(&start)?;
-            if self.puzzle.moves.replace(line.integer(grammar::number())?).is_some() {
-                return Err(repeated(start, grammar::quoted("moves")));
-            }
+            let moves = line.integer(grammar::number())?;
+            set_once(&mut self.puzzle.moves, moves, start, grammar::quoted("moves"))?;
         } else if line.accept("seed") {
             line.expect_colon(&start)?;
             let seed = line.integer_up_to(u64::MAX, grammar::number())?;
-            if self.seed.replace(seed).is_some() {
-                return Err(repeated(start, grammar::seed()));
-            }
+            set_once(&mut self.seed, seed, start, grammar::seed())?;
         } else if line.accept("patience") {
             line.expect_colon(&start)?;
             let us = line.time_us()?;
-            if self.wait_us_max.replace(us).is_some() {
-                return Err(repeated(start, grammar::patience()));
-            }
+            set_once(&mut self.wait_us_max, us, start, grammar::patience())?;
         } else if Instruction::is_change_of_links(start) {
             let change = Instruction::parse_link_change(line)?.expect("the line begins with a link setting");
             let text = line.written_since(&start).to_string();
@@ -164,9 +142,9 @@ impl Head {
                 .push((start.number(), text, ScriptAction::Do(change)));
         } else {
             let (setting, servers) =
-                Setting::parse(line)?.ok_or_else(|| self.unknown_line(start, continues, is_prose))?;
+                Setting::parse(line)?.ok_or_else(|| self.unknown_line_error(start, continuation, is_prose))?;
             if let Some(who) = servers {
-                let action = ScriptAction::Do(Instruction::set_of(who, setting));
+                let action = ScriptAction::Do(Instruction::set_for_servers(who, setting));
                 let text = line.written_since(&start).to_string();
                 self.initial_actions.push((start.number(), text, action));
                 return line.expect_end();
@@ -182,7 +160,7 @@ impl Head {
         let is_same = |other: &Setting| std::mem::discriminant(other) == std::mem::discriminant(&setting);
         let mut others = self.settings.iter().map(|(_, other)| other);
         if others.clone().any(is_same) {
-            return Err(repeated(start, grammar::this_setting()));
+            return Err(repeated_error(start, grammar::this_setting()));
         }
         if others.any(|other| other.contradicts(&setting)) {
             return Err(start
@@ -202,20 +180,20 @@ impl Head {
 
     /// All servers but the first leader, which is taken to be S1 unless `leader:` names another.
     pub(crate) fn first_followers(&self) -> Vec<NodeId> {
-        let (config, _) = self.config().unwrap_or_default();
+        let (config, _) = self.build_config().unwrap_or_default();
         let leader = self.opening.as_ref().map_or(NodeId(1), |opening| opening.leader);
         (1..=config.servers).map(NodeId).filter(|&id| id != leader).collect()
     }
 
     /// The error for a line that is no header line, with a guess at what it was meant to be.
-    fn unknown_line(&self, start: Line<'_>, continues: Continuation, is_prose: bool) -> ParseError {
+    fn unknown_line_error(&self, start: Line<'_>, continuation: Continuation, is_prose: bool) -> ParseError {
         let what = grammar::setting_or_step();
-        let error = hint_at_time(start, start.expected(what));
+        let error = with_time_hint(start, start.expected(what));
         let written = start.rest_as_written();
         let is_first = self.title.en.is_none() && self.title.zh.is_none() && self.settings.is_empty();
-        let mut rest = start.aside();
+        let mut rest = start.quiet_copy();
         let is_instruction = rest.accept("expect") || Instruction::parse(&mut rest).is_ok() && rest.is_at_end();
-        match continues {
+        match continuation {
             _ if is_instruction => start.suggest_rest(error, &format!("at 0 ms: {written}")),
             Continuation::Nothing if is_prose && is_first && error.hint.is_none() => {
                 start.suggest_rest(error, &format!("title: {written}"))
@@ -226,14 +204,12 @@ impl Head {
     }
 
     /// Skips the keyword that begins a puzzle's solution, if it comes next. `script` holds the steps above it.
-    pub(crate) fn begins_solution(&mut self, line: &mut Line<'_>, script: &[ScriptStep]) -> Result<bool, ParseError> {
+    pub(crate) fn accept_solution(&mut self, line: &mut Line<'_>, script: &[ScriptStep]) -> Result<bool, ParseError> {
         let start = *line;
         if !line.accept("solution") {
             return Ok(false);
         }
-        if self.puzzle.solution.replace(start.number()).is_some() {
-            return Err(repeated(start, grammar::solution()));
-        }
+        set_once(&mut self.puzzle.solution, start.number(), start, grammar::solution())?;
         match script.iter().flat_map(ScriptStep::captions).count() {
             1 => Ok(true),
             _ => Err(start.error(ParseErrorKind::NumberOfTasks)),
@@ -241,13 +217,40 @@ impl Head {
     }
 }
 
-fn missing(line: usize, what: Text, hint: Text) -> ParseError {
+/// Stores the value of a heading that may appear only once. `what` names the heading in the error.
+fn set_once<T>(field: &mut Option<T>, value: T, start: Line<'_>, what: Text) -> Result<(), ParseError> {
+    match field.replace(value) {
+        Some(_) => Err(repeated_error(start, what)),
+        None => Ok(()),
+    }
+}
+
+fn repeated_error(start: Line<'_>, what: Text) -> ParseError {
+    let error = start.error(ParseErrorKind::Repeated(what));
+    error.with_hint(hints::remove_one())
+}
+
+/// Parses "version: 2". Returns `false` if the line begins with something else.
+pub(crate) fn parse_version(line: &mut Line<'_>) -> Result<bool, ParseError> {
+    let start = *line;
+    if !line.accept("version") {
+        return Ok(false);
+    }
+    line.expect_colon(&start)?;
+    let value = *line;
+    match line.rest_before_comment() {
+        given if in_ascii(given) == "2" => Ok(true),
+        given => Err(value.error(ParseErrorKind::Version(given.to_owned()))),
+    }
+}
+
+fn missing_error(line: usize, what: Text, hint: Text) -> ParseError {
     ParseError::in_line(line, ParseErrorKind::Missing(what)).with_hint(hint)
 }
 
 /// Adds a hint if the line begins with a time that lacks "at" or "+".
-pub(crate) fn hint_at_time(start: Line<'_>, error: ParseError) -> ParseError {
-    let mut line = start.aside();
+pub(crate) fn with_time_hint(start: Line<'_>, error: ParseError) -> ParseError {
+    let mut line = start.quiet_copy();
     line.accept_sign("@");
     let time_start = line;
     if line.time_us().is_err() {

@@ -15,38 +15,50 @@ const PUBLIC_HEADINGS: &[&str] = &["title", "标题", "標題", "text", "descrip
 /// comments. The result has the same start and goals, so it accepts the same solutions. `None` if the text is not a
 /// valid puzzle.
 pub fn without_solution(text: &str) -> Option<String> {
-    let scenario = Scenario::parse_without_suggestions(text, ServerNames::default())
-        .ok()
-        .filter(|scenario| scenario.puzzle.is_some())?;
-    let solution_line = line_after_task(&scenario).unwrap_or(usize::MAX);
-    let (_, task) = scenario.script.iter().flat_map(ScriptStep::captions).next()?;
-    let has_choices = !task.choices.is_empty();
-    let text = without_byte_order_mark(text);
-    let mut parser = Parser::new(text);
-    let mut public = String::new();
+    let scenario = Scenario::parse_without_suggestions(text, ServerNames::default()).ok()?;
+    scenario.puzzle.as_ref()?;
+    let mut homework = public_lines(without_byte_order_mark(text), &scenario)?;
+
     // Only the solution reveals which snapshot reserve the script needs, so the homework must state it.
     let retention = scenario.play_as_written().recording.config.manual_retention;
     if retention != scenario.config.manual_retention {
-        public = reserve_line(retention) + "\n";
+        homework = format!("{}\n{homework}", reserve_line(retention));
     }
+    Some(homework)
+}
+
+/// Copies the lines that students may see. Each is parsed again, because only the parser knows where a comment begins.
+fn public_lines(text: &str, scenario: &Scenario) -> Option<String> {
+    let solution_line = line_after_task(scenario).unwrap_or(usize::MAX);
+    let (_, task) = scenario.script.iter().flat_map(ScriptStep::captions).next()?;
+    let has_choices = !task.choices.is_empty();
+
+    let mut parser = Parser::new(text);
+    let mut public = String::new();
     // A blank line is only kept if a line follows it.
-    let mut gap = "";
+    let mut pending_blank_line = "";
     let mut is_secret = false;
     for (number, (written, ending)) in (1..solution_line).zip(lines_with_endings(text)) {
-        let source = parser.source(number, written);
+        let source = parser.prepare_line(number, written);
         parser.parse_line(&source).ok()?;
         if written.trim().is_empty() {
-            gap = ending;
+            pending_blank_line = ending;
         }
         if source.line().is_at_end() {
             continue;
         }
+
+        // An indented line is as secret as the heading above it.
         if !parser.is_indented(written) {
             is_secret = begins_secret(source.line());
         }
         // Choices need the caption that answers them, which belongs to the solution.
         if !(is_secret || has_choices && begins_with(source.line(), "choice")) {
-            public.extend([std::mem::take(&mut gap), source.without_comment(), ending]);
+            public.extend([
+                std::mem::take(&mut pending_blank_line),
+                source.without_comment(),
+                ending,
+            ]);
         }
     }
     Some(public)

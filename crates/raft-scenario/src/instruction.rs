@@ -18,8 +18,8 @@ use raft_sim::{DiskConfig, Operation};
 pub use request::AdminRequest;
 pub use server_action::ServerAction;
 
-pub(crate) use parse::drift_ppm;
-pub(crate) use request::{describe_request, members};
+pub(crate) use parse::parse_drift_ppm;
+pub(crate) use request::{describe_request, parse_members};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Instruction {

@@ -69,7 +69,10 @@ impl Judge {
             Ok(reached) => reached,
             Err(Forged) => return Verdict::Forged,
         };
-        match (self.count_moves(before(own, reached.unwrap_or(until))), reached) {
+        match (
+            self.count_moves(commands_before(own, reached.unwrap_or(until))),
+            reached,
+        ) {
             (Err(objection), _) => Verdict::NotAllowed(objection),
             (Ok(moves), None) => Verdict::Open { moves },
             (Ok(moves), Some(at)) => Verdict::Solved { at, moves },
@@ -94,7 +97,7 @@ impl Judge {
 
     /// Why these commands would not be allowed at a moment of a recording.
     pub fn objection(&self, recording: &Recording, now: Moment, commands: &[Command]) -> Option<Objection> {
-        let mut all = before(self.own_commands(recording)?, now).to_vec();
+        let mut all = commands_before(self.own_commands(recording)?, now).to_vec();
         let moments = (now.step..).map(|step| Moment { step, ..now });
         all.extend(moments.zip(commands.iter().cloned()));
         self.count_moves(&all).err()
@@ -120,6 +123,6 @@ impl Judge {
 }
 
 /// The commands that were carried out before a moment.
-fn before(commands: &[(Moment, Command)], moment: Moment) -> &[(Moment, Command)] {
+fn commands_before(commands: &[(Moment, Command)], moment: Moment) -> &[(Moment, Command)] {
     &commands[..commands.partition_point(|(other, _)| other.step < moment.step && other.at <= moment.at)]
 }

@@ -186,7 +186,7 @@ pub struct Scenario {
     /// Whether the servers' initial terms had to be chosen, because the terms of their last entries do not fit the
     /// logs.
     pub has_chosen_terms: bool,
-    open: attempts::OpenSettings,
+    unspecified: attempts::UnspecifiedSettings,
     /// The election that `leader:` asks for.
     opening: Option<opening::Opening>,
     /// The servers that would be in no zone if they were added, although the cluster has zones.

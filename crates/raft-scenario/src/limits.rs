@@ -69,7 +69,7 @@ fn most_common(world: &World) -> Option<Text> {
     let mut kinds: HashMap<Text, (u64, MessageId)> = HashMap::new();
     for in_flight in world.in_flight() {
         let kind = match &in_flight.packet {
-            Packet::Raft(message) => failures::between(name(&message.body), message.from.0, message.to.0),
+            Packet::Raft(message) => failures::between(describe_kind(&message.body), message.from.0, message.to.0),
             Packet::Request(_) => failures::requests(),
             Packet::Reply(_) => failures::replies(),
         };
@@ -83,7 +83,7 @@ fn most_common(world: &World) -> Option<Text> {
     most_common.map(|(kind, _)| kind)
 }
 
-fn name<C>(body: &Body<C>) -> Text {
+fn describe_kind<C>(body: &Body<C>) -> Text {
     match body {
         Body::AppendEntries(_) => failures::append_entries(),
         Body::AppendEntriesReply { .. } | Body::AppendEntriesRejected { .. } => failures::append_entries_replies(),

@@ -5,7 +5,7 @@
 //! they follow and returns whether they did; `expect` returns an error instead of `false`.
 //!
 //! Keywords that fail to match are noted in the `SourceLine`, which all cursors share. Completions and spelling hints
-//! come from these notes, so even a failed attempt has an effect. Use [`Line::aside`] to avoid offering a keyword.
+//! come from these notes, so even a failed attempt has an effect. Use [`Line::quiet_copy`] to avoid offering a keyword.
 
 mod errors;
 mod names;
@@ -60,7 +60,7 @@ impl<'a> Line<'a> {
     }
 
     /// A copy for diagnosing a mistake. What is tried on it is not offered as a completion.
-    pub(crate) fn aside(&self) -> Line<'a> {
+    pub(crate) fn quiet_copy(&self) -> Line<'a> {
         Line {
             offer: Offer::Never,
             ..*self
@@ -68,7 +68,7 @@ impl<'a> Line<'a> {
     }
 
     /// Records that these words would have been valid here, for completions and suggestions.
-    fn note(&self, words: &'static str, offer: Offer) {
+    fn record_tried(&self, words: &'static str, offer: Offer) {
         if self.source.end > NOTED_BYTES_MAX {
             return;
         }
@@ -153,9 +153,8 @@ impl<'a> Line<'a> {
         let mut end = 0;
         for (offset, char) in rest.char_indices() {
             let after = rest[offset + char.len_utf8()..].chars().next();
-            let is_inside = char.is_alphanumeric()
-                || char == '_'
-                || char == '-' && offset > 0 && after.is_some_and(char::is_alphanumeric);
+            let is_inner_hyphen = char == '-' && offset > 0 && after.is_some_and(char::is_alphanumeric);
+            let is_inside = char.is_alphanumeric() || char == '_' || is_inner_hyphen;
             if !is_inside {
                 break;
             }
@@ -190,13 +189,10 @@ impl<'a> Line<'a> {
     fn word_of_any_length(&mut self, what: Text) -> Result<&'a str, ParseError> {
         if self.accept_sign("'") || self.accept_sign("‘") {
             let start = *self;
-            let len = self.rest().find(['\'', '’']);
-            self.at += len.ok_or_else(|| self.expected(grammar::closing_quote()))?;
-            let text = self.written_since(&start);
-            self.token();
-            return Ok(text);
+            return self.read_to_closing_quote(&start, &['\'', '’']);
         }
 
+        // A single word is normalized to ASCII even in double quotes. Any other quotation is kept as written.
         let is_quoted = self.accept_sign("\"");
         let start = *self;
         let word = self.peek();
@@ -207,10 +203,15 @@ impl<'a> Line<'a> {
         if !is_quoted || self.accept_sign("\"") {
             return Ok(word);
         }
-        let len = self.rest().find('"');
+        self.read_to_closing_quote(&start, &['"'])
+    }
+
+    /// Moves past the closing quotation mark, and returns what was written between `start` and that mark.
+    fn read_to_closing_quote(&mut self, start: &Line<'_>, marks: &[char]) -> Result<&'a str, ParseError> {
+        let len = self.rest().find(marks);
         self.at += len.ok_or_else(|| self.expected(grammar::closing_quote()))?;
-        let text = self.written_since(&start);
-        self.skip(1);
+        let text = self.written_since(start);
+        self.token();
         Ok(text)
     }
 
@@ -225,9 +226,9 @@ impl<'a> Line<'a> {
         let mut missing = words;
         for word in words.split(' ') {
             if !ahead.accept_word(word) {
-                self.note(words, offer);
+                self.record_tried(words, offer);
                 if ahead.at > self.at {
-                    ahead.note(missing, offer);
+                    ahead.record_tried(missing, offer);
                 }
                 return false;
             }
@@ -270,7 +271,7 @@ impl<'a> Line<'a> {
             _ => &[],
         };
         if !other_forms.is_empty() {
-            self.note(sign, Offer::Preferred);
+            self.record_tried(sign, Offer::Preferred);
         }
         let rest = self.rest();
         let found = [sign]
@@ -310,7 +311,7 @@ impl<'a> Line<'a> {
             Ok(())
         } else {
             let error = self.expected(grammar::end_of_line());
-            Err(if self.aside().is_at_name('s') {
+            Err(if self.quiet_copy().is_at_server() {
                 error.with_hint(hints::separate_servers())
             } else {
                 error
@@ -331,10 +332,11 @@ impl<'a> Line<'a> {
     pub(crate) fn optional<T>(&mut self, read: impl FnOnce(&mut Line<'a>) -> Result<T, ParseError>) -> Option<T> {
         let mut ahead = *self;
         let hides_errors = self.source.hides_errors.replace(true);
-        let read = read(&mut ahead);
+        let result = read(&mut ahead);
         self.source.hides_errors.set(hides_errors);
-        let read = read.ok()?;
+
+        let value = result.ok()?;
         *self = ahead;
-        Some(read)
+        Some(value)
     }
 }

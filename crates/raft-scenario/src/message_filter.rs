@@ -1,20 +1,24 @@
 //! Selects messages by kind, term, entry, sender and receiver.
 //!
 //! A filter is a kind and optional clauses, all of which must match. A role like "the leader" is resolved whenever a
-//! message is tested, unless [`MessageFilter::settled`] has fixed the servers.
+//! message is tested, unless [`MessageFilter::resolve_roles`] has fixed the servers.
+
+mod kind;
 
 use std::sync::Arc;
 
-use playground_text::{grammar, hints, mistakes};
+use playground_text::{grammar, mistakes};
 use raft_core::session::ClientId;
 use raft_core::{Body, Index, Payload, Term};
 
 use crate::condition::MessageFate;
-use crate::error::{NameKind, ParseError, ParseErrorKind};
+use crate::error::{ParseError, ParseErrorKind};
 use crate::failure::FailureKind;
 use crate::line::Line;
 use crate::server_selector::ServerSelector;
 use raft_sim::{InFlight, MessageId, Operation, Packet, World, kv};
+
+pub use kind::MessageKind;
 
 /// The sender or the receiver of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,88 +41,6 @@ impl Endpoint {
         match line.optional(Line::client) {
             Some(client) => Ok(Endpoint::Client(client)),
             None => ServerSelector::parse(line).map(Endpoint::Server),
-        }
-    }
-}
-
-macro_rules! kinds {
-    ($($(#[$doc:meta])* $name:ident = $word:literal,)*) => {
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        pub enum MessageKind {
-            $($(#[$doc])* $name,)*
-        }
-
-        impl MessageKind {
-            const ALL: &[(MessageKind, &str)] = &[$((MessageKind::$name, $word),)*];
-        }
-    };
-}
-
-kinds! {
-    /// Any message.
-    Message = "message",
-    RequestVote = "RequestVote",
-    /// A granted vote.
-    Vote = "vote",
-    /// A denied vote.
-    Denial = "denial",
-    RequestPreVote = "RequestPreVote",
-    /// The reply to RequestPreVote.
-    PreVote = "PreVote",
-    /// AppendEntries, with or without entries.
-    AppendEntries = "AppendEntries",
-    /// AppendEntries with entries.
-    Entries = "entries",
-    /// AppendEntries without entries.
-    Heartbeat = "heartbeat",
-    /// The reply to AppendEntries if the follower has the entries.
-    Acknowledgement = "acknowledgement",
-    /// The reply to AppendEntries if the entries do not fit the follower's log or its term.
-    Rejection = "rejection",
-    /// The reply to a chunk of a snapshot.
-    SnapshotAcknowledgement = "snapshot acknowledgement",
-    /// A chunk of a snapshot.
-    Snapshot = "snapshot",
-    TimeoutNow = "TimeoutNow",
-    /// A client's request.
-    Request = "request",
-    /// A server's reply to a client.
-    Answer = "answer",
-}
-
-impl MessageKind {
-    pub(crate) fn parse(line: &mut Line<'_>) -> Result<MessageKind, ParseError> {
-        let found = MessageKind::ALL.iter().find(|(_, word)| line.accept(word));
-        if let Some((kind, _)) = found {
-            return Ok(*kind);
-        }
-        let mut error = line.unknown(NameKind::MessageKind);
-        error.hint.get_or_insert_with(hints::name_message_kind);
-        Err(error)
-    }
-
-    fn fits(self, packet: &Packet) -> bool {
-        let body = match packet {
-            Packet::Raft(message) => &message.body,
-            Packet::Request(_) => return matches!(self, MessageKind::Request | MessageKind::Message),
-            Packet::Reply(_) => return matches!(self, MessageKind::Answer | MessageKind::Message),
-        };
-        match self {
-            MessageKind::Message => true,
-            MessageKind::RequestVote => matches!(body, Body::RequestVote { .. }),
-            MessageKind::Vote => matches!(body, Body::RequestVoteReply { granted: true }),
-            MessageKind::Denial => matches!(body, Body::RequestVoteReply { granted: false }),
-            MessageKind::RequestPreVote => matches!(body, Body::RequestPreVote { .. }),
-            MessageKind::PreVote => matches!(body, Body::RequestPreVoteReply { .. }),
-            MessageKind::AppendEntries => matches!(body, Body::AppendEntries(_)),
-            MessageKind::Entries => matches!(body, Body::AppendEntries(request) if !request.entries.is_empty()),
-            MessageKind::Heartbeat => matches!(body, Body::AppendEntries(request) if request.entries.is_empty()),
-            MessageKind::Acknowledgement => matches!(body, Body::AppendEntriesReply { .. }),
-            MessageKind::Rejection => matches!(body, Body::AppendEntriesRejected { .. }),
-            MessageKind::SnapshotAcknowledgement => matches!(body, Body::InstallSnapshotReply { .. }),
-            MessageKind::Snapshot => matches!(body, Body::InstallSnapshot(_)),
-            MessageKind::TimeoutNow => matches!(body, Body::TimeoutNow),
-            MessageKind::Request | MessageKind::Answer => false,
         }
     }
 }
@@ -215,7 +137,7 @@ impl MessageFilter {
 
     /// The end of a condition's subject, and the other end. The subject is the sender of a sent message, and the
     /// receiver of a received or missed one.
-    pub(crate) fn ends(&self, fate: MessageFate) -> (Option<&Endpoint>, Option<&Endpoint>) {
+    pub(crate) fn own_and_other_end(&self, fate: MessageFate) -> (Option<&Endpoint>, Option<&Endpoint>) {
         match fate {
             MessageFate::Sent => (self.from.as_ref(), self.to.as_ref()),
             MessageFate::Received | MessageFate::Missed => (self.to.as_ref(), self.from.as_ref()),
@@ -229,7 +151,7 @@ impl MessageFilter {
 
     /// The servers at the other end.
     pub(crate) fn peers(&self, fate: MessageFate) -> Option<&ServerSelector> {
-        match self.ends(fate) {
+        match self.own_and_other_end(fate) {
             (_, Some(Endpoint::Server(who))) => Some(who),
             _ => None,
         }
@@ -251,7 +173,7 @@ impl MessageFilter {
     }
 
     /// Replaces roles by the numbers of the servers that have them now.
-    pub(crate) fn settled(mut self, world: &World) -> Result<MessageFilter, FailureKind> {
+    pub(crate) fn resolve_roles(mut self, world: &World) -> Result<MessageFilter, FailureKind> {
         for end in [&mut self.from, &mut self.to] {
             if let Some(Endpoint::Server(who)) = end {
                 let ids = who.ids(world);
@@ -272,7 +194,7 @@ impl MessageFilter {
 
     pub fn matches(&self, in_flight: &InFlight, world: &World) -> bool {
         let packet = &in_flight.packet;
-        let (from, to) = ends(packet);
+        let (from, to) = sender_and_receiver(packet);
         let has_term = |term: Term| matches!(packet, Packet::Raft(message) if message.term == term);
         self.kind.fits(packet)
             && self.number.is_none_or(|number| number == in_flight.id)
@@ -292,7 +214,7 @@ pub(crate) fn describe_message(packet: &Packet) -> String {
         Endpoint::Server(who) => who.to_string(),
         Endpoint::Client(client) => format!("c{}", client.0),
     };
-    let (from, to) = ends(packet);
+    let (from, to) = sender_and_receiver(packet);
     format!(
         "{} from {} to {}",
         kind.map_or("message", |(_, word)| word),
@@ -303,16 +225,12 @@ pub(crate) fn describe_message(packet: &Packet) -> String {
 
 /// Whether a message carries the entry with this index.
 fn has_entry(packet: &Packet, index: Index) -> bool {
-    match packet {
-        Packet::Raft(message) => match &message.body {
-            Body::AppendEntries(request) => {
-                let first = request.previous.index.next().0;
-                (first..first + request.entries.len() as u64).contains(&index.0)
-            }
-            _ => false,
-        },
-        _ => false,
-    }
+    let Packet::Raft(message) = packet else { return false };
+    let Body::AppendEntries(request) = &message.body else {
+        return false;
+    };
+    let first = request.previous.index.next().0;
+    (first..first + request.entries.len() as u64).contains(&index.0)
 }
 
 /// Whether a message carries a client's write of this value, in an entry or as a request.
@@ -331,8 +249,7 @@ fn has_write(packet: &Packet, (key, value): &(Arc<str>, Arc<str>)) -> bool {
     }
 }
 
-/// A message's sender and receiver.
-fn ends(packet: &Packet) -> (Endpoint, Endpoint) {
+fn sender_and_receiver(packet: &Packet) -> (Endpoint, Endpoint) {
     let server = |id| Endpoint::Server(ServerSelector::Server(id));
     match packet {
         Packet::Raft(message) => (server(message.from), server(message.to)),

@@ -61,18 +61,18 @@ pub(crate) fn with_nearest(mut error: ParseError, written: &str, grammar: &Gramm
     }
     let clause = Clause::at(written, error.column, grammar.is_header);
     let mut steps = timing::as_steps(&clause).into_iter();
-    let mut respelled = notation::respelled(written, error.column, grammar.zones).into_iter();
+    let mut other_notations = notation::other_notations(written, error.column, grammar.zones).into_iter();
     let nearest = if let Some((step, hint)) = steps.find(|(step, _)| grammar.accepts(step)) {
         error = error.with_hint(hint);
         Some(NearestLines::Rewordings(vec![step]))
     } else if let Some(line) = grammar.with_named_successors(&clause) {
         error = error.with_hint(hints::wait_for_new_leader());
         Some(NearestLines::Example(line))
-    } else if let Some(line) = respelled.find(|line| grammar.accepts(line)) {
+    } else if let Some(line) = other_notations.find(|line| grammar.accepts(line)) {
         Some(NearestLines::Rewordings(vec![line]))
     } else {
-        let example = || grammar.example(written, error.column).map(NearestLines::Example);
-        grammar.rewordings(&clause).or_else(example)
+        let example = || grammar.find_example(written, error.column).map(NearestLines::Example);
+        grammar.find_rewordings(&clause).or_else(example)
     };
     error.nearest = nearest.map(Box::new);
     error
@@ -83,18 +83,18 @@ impl Grammar<'_> {
     fn with_named_successors(&self, clause: &Clause) -> Option<String> {
         let rest = idioms::after_new_leader(&clause.text)?;
         let successors: Vec<String> = self.successors.iter().map(|id| format!("S{id}")).collect();
-        self.line_with(clause, &format!("{} leads{rest}", successors.join(" or ")))
+        self.replace_clause(clause, &format!("{} leads{rest}", successors.join(" or ")))
     }
 
     /// The lines that may say what the author meant, best first.
-    fn rewordings(&self, clause: &Clause) -> Option<NearestLines> {
+    fn find_rewordings(&self, clause: &Clause) -> Option<NearestLines> {
         if !self.is_header {
             if timing::has_delay(clause) || idioms::has_exception(&clause.text) {
                 // The search would turn a delay into a duration, and "everybody but S1" into "S1".
                 return None;
             }
-            if let Some(wording) = idioms::reworded(&clause.text) {
-                return Some(NearestLines::Rewordings(vec![self.line_with(clause, &wording)?]));
+            if let Some(wording) = idioms::reword(&clause.text) {
+                return Some(NearestLines::Rewordings(vec![self.replace_clause(clause, &wording)?]));
             }
         }
         let mut words = Words::of(&clause.text, (self.source)("").line().names())?;
@@ -102,7 +102,7 @@ impl Grammar<'_> {
         let mut drafts = self.search(&clause.before, &clause.after, &mut words);
         if clause.has_advice {
             // The advice already says what to do, so only a close match adds anything.
-            drafts.retain(|draft| draft.is_close(&words));
+            drafts.retain(|draft| draft.omits_only_fillers(&words));
         }
         drafts.sort_by_key(|draft| Reverse(draft.score));
 
@@ -112,9 +112,9 @@ impl Grammar<'_> {
     /// Chooses among drafts that are sorted best first, and says how far the author can trust the result.
     fn best_lines(&self, clause: &Clause, drafts: &[Draft], words: &Words) -> Option<NearestLines> {
         let best = drafts.first()?;
-        let is_plausible = |draft: &&Draft| draft.rivals(best) && !draft.is_guess(words);
+        let is_plausible = |draft: &&Draft| draft.scores_close_to(best) && !draft.may_change_meaning(words);
         let Some(first) = drafts.iter().find(is_plausible) else {
-            let guess = self.line_with(clause, &best.text)?;
+            let guess = self.replace_clause(clause, &best.text)?;
             return (self.fits_cluster)(&guess).then_some(NearestLines::Example(guess));
         };
 
@@ -125,7 +125,7 @@ impl Grammar<'_> {
             .iter()
             .filter(is_plausible)
             .filter(|draft| draft.omitted_words(words) == omitted && shown.insert(draft.sorted_words()))
-            .filter_map(|draft| self.line_with(clause, &draft.text))
+            .filter_map(|draft| self.replace_clause(clause, &draft.text))
             .take(SUGGESTIONS_MAX)
             .collect();
         if lines.is_empty() {
@@ -138,23 +138,23 @@ impl Grammar<'_> {
     }
 
     /// Puts a wording in the clause's place. The rest of the line is left out if it has a mistake of its own.
-    fn line_with(&self, clause: &Clause, wording: &str) -> Option<String> {
+    fn replace_clause(&self, clause: &Clause, wording: &str) -> Option<String> {
         let lines = [&clause.after, ""].map(|rest| format!("{}{wording}{rest}", clause.before));
         let line = lines.iter().find(|line| self.accepts(line))?;
         Some(line.trim().to_owned())
     }
 
     /// A valid line that keeps as many as possible of the words before the error's column.
-    fn example(&self, written: &str, column: usize) -> Option<String> {
+    fn find_example(&self, written: &str, column: usize) -> Option<String> {
         let understood: String = written.chars().take(column - 1).collect();
         let words: Vec<&str> = understood.split_whitespace().collect();
         (0..=words.len())
             .rev()
-            .find_map(|kept| self.completed(&words[..kept].join(" ")))
+            .find_map(|kept| self.complete_line(&words[..kept].join(" ")))
     }
 
     /// Makes a valid line of this beginning, by appending at most one phrase.
-    fn completed(&self, beginning: &str) -> Option<String> {
+    fn complete_line(&self, beginning: &str) -> Option<String> {
         let is_unfinished = beginning.is_empty() || beginning.ends_with([':', ';', ',']) || beginning.ends_with(" and");
         let is_valid = |line: &str| self.accepts(line) && (self.fits_cluster)(line);
         if !is_unfinished && is_valid(beginning) {

@@ -50,7 +50,11 @@ impl Placement {
 }
 
 /// Puts the newcomers into their zones. Returns the servers that would need a zone if they were added.
-pub(crate) fn place(header: &[Placement], script: &[ScriptStep], zones: &mut Zones) -> Result<Vec<NodeId>, ParseError> {
+pub(crate) fn assign_zones(
+    header: &[Placement],
+    script: &[ScriptStep],
+    zones: &mut Zones,
+) -> Result<Vec<NodeId>, ParseError> {
     let mut unplaced = Vec::new();
     if !zones.is_empty() {
         unplaced.extend((zones.servers() + 1..=Config::SERVERS_MAX).map(NodeId));

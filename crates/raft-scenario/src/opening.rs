@@ -9,7 +9,7 @@ use raft_sim::{Config, ManualTimeout, World};
 
 use crate::failure::FailureKind;
 use crate::line::TIME_US_MAX;
-use crate::server_selector::configuration;
+use crate::server_selector::current_configuration;
 use crate::{
     Condition, Instruction, LinkChange, ScriptAction, ScriptStep, ServerAction, ServerSelector, ServerState, When,
 };
@@ -83,7 +83,7 @@ impl Opening {
 
     /// Why the election has failed.
     pub(crate) fn failure(&self, world: &World) -> FailureKind {
-        let members = configuration(world);
+        let members = current_configuration(world);
         let log_end = |id| {
             let log = world.server(id)?.log();
             Some((log.term_at(log.last_index()), log.last_index()))

@@ -8,29 +8,29 @@
 //! again, followed by the proposed replacement.
 
 mod action;
+mod continuation;
 mod layout;
 mod prose;
 mod repeated;
+mod suggestions;
 mod trigger;
 
 use std::rc::Rc;
 
 use playground_text::{ServerNames, grammar, hints};
 
-use crate::caption::CaptionLine;
 use crate::error::{ParseError, ParseErrorKind};
-use crate::head::{Continuation, Head, hint_at_time};
+use crate::head::{Continuation, Head, with_time_hint};
 use crate::indentation::Indentation;
 use crate::keys::Keys;
 use crate::line::{Line, SourceLine};
-use crate::nearest::{Grammar, with_nearest};
 use crate::presentation::declared_names;
 use crate::repair::with_tried_hint;
 use crate::size::SizeLimit;
-use crate::{Scenario, ScriptAction, ScriptStep, Warning, When};
-use action::{OpenCaption, action, add_actions, within_us};
+use crate::{Scenario, ScriptStep, Warning, When};
+use action::{add_actions, parse_action, parse_within_us};
 use layout::{indentation, margin};
-use prose::{ActionKind, check_continuation, check_no_action, continue_text, is_certainly_script};
+use suggestions::with_suggestions;
 use trigger::expect_colon_of_step;
 
 pub(crate) use layout::{lines, lines_with_endings, without_byte_order_mark};
@@ -64,10 +64,10 @@ impl Scenario {
     pub fn parse_without_suggestions(text: &str, names: ServerNames) -> Result<Scenario, ParseError> {
         let text = without_byte_order_mark(text);
         check_size(text)?;
-        let parser = Parser::after(text, names, lines(text)).map_err(|error| {
+        let parser = Parser::parse_lines(text, names, lines(text)).map_err(|error| {
             let above = error.line - 1;
             with_tried_hint(error, |line| {
-                Parser::after(text, names, lines(text).take(above).chain([line])).map(drop)
+                Parser::parse_lines(text, names, lines(text).take(above).chain([line])).map(drop)
             })
         })?;
         check_choices(&parser.script)?;
@@ -84,33 +84,16 @@ impl Scenario {
             let mut step = source.line();
             let is_title = title.accept_any(&["title", "标题", "標題"]) && title.accept_sign(":");
             let is_step = step.optional(When::parse).flatten().is_some() && step.accept_sign(":");
-            is_title || is_step && step.optional(action).is_some()
+            is_title || is_step && step.optional(parse_action).is_some()
         })
     }
-}
-
-/// Adds to an error what the author could write instead.
-fn with_suggestions(mut error: ParseError, text: &str, names: ServerNames) -> ParseError {
-    let above = lines(text).take(error.line - 1);
-    let Some(written) = lines(text).nth(error.line - 1) else {
-        return error;
-    };
-    if matches!(error.kind, ParseErrorKind::Repeated(_)) {
-        let names = Parser::new(text).names.or(names);
-        error.hint = repeated::hint(&above.collect::<Vec<_>>(), written, names).or(error.hint);
-    } else if error.is_about_wording()
-        && let Ok(parser) = Parser::after(text, names, above)
-    {
-        error = parser.with_nearest(error, written);
-    }
-    error
 }
 
 /// What has been read so far. Lines must be passed to [`Parser::parse_line`] in order.
 pub(crate) struct Parser {
     head: Head,
     script: Vec<ScriptStep>,
-    continues: Continuation,
+    continuation: Continuation,
     /// The indentation that all lines share, in characters. It is ignored.
     margin: usize,
     /// Read in advance, because the header can use the names above the line that declares them.
@@ -126,7 +109,7 @@ impl Parser {
         Parser {
             head: Head::default(),
             script: Vec::new(),
-            continues: Continuation::Nothing,
+            continuation: Continuation::Nothing,
             margin,
             names: headings.find_map(declared_names).unwrap_or_default(),
             keys: Rc::new(Keys::of(text)),
@@ -135,7 +118,7 @@ impl Parser {
     }
 
     /// The parser for a text after it has read these lines, which can differ from the text's own.
-    pub(crate) fn after<'a>(
+    pub(crate) fn parse_lines<'a>(
         text: &str,
         names: ServerNames,
         lines: impl Iterator<Item = &'a str>,
@@ -143,42 +126,21 @@ impl Parser {
         let mut parser = Parser::new(text);
         parser.names = parser.names.or(names);
         for (number, written) in (1..).zip(lines) {
-            let source = parser.source(number, written);
+            let source = parser.prepare_line(number, written);
             parser.parse_line(&source).map_err(|error| source.cause_of(error))?;
             parser.warnings.extend(source.warning());
         }
         Ok(parser)
     }
 
-    pub(crate) fn source<'a>(&self, number: usize, written: &'a str) -> SourceLine<'a> {
+    pub(crate) fn prepare_line<'a>(&self, number: usize, written: &'a str) -> SourceLine<'a> {
         SourceLine::new(number, written)
             .with_names(self.names)
             .with_keys(Rc::clone(&self.keys))
     }
 
-    /// Adds suggestions to the error of the next line.
-    fn with_nearest(&self, error: ParseError, written: &str) -> ParseError {
-        let mut after = self.context();
-        if after.parse_line(&self.source(1, written)).is_ok() {
-            // The line only conflicts with an earlier one.
-            return error;
-        }
-        let grammar = Grammar {
-            source: &|written| self.source(1, written),
-            parse: &|source| self.context().parse_line(source),
-            fits_cluster: &|written| {
-                let mut parser = self.context();
-                parser.parse_line(&self.source(1, written)).is_ok() && parser.head.config().is_ok()
-            },
-            is_header: after.script.is_empty(),
-            zones: self.head.zones(),
-            successors: &self.head.first_followers(),
-        };
-        with_nearest(error, written, &grammar)
-    }
-
     /// A cheap copy that accepts the same keywords in the next line but leaves out the earlier lines.
-    pub(crate) fn context(&self) -> Parser {
+    pub(crate) fn trial_copy(&self) -> Parser {
         let mut parser = Parser {
             margin: self.margin,
             ..Parser::new("")
@@ -191,7 +153,7 @@ impl Parser {
                 .actions
                 .extend(last_action);
         }
-        parser.continues = self.continues;
+        parser.continuation = self.continuation;
         parser.head.presentation.show.clone_from(&self.head.presentation.show);
         parser
     }
@@ -203,12 +165,11 @@ impl Parser {
 
     /// Reads the next line. After an error, parsing can continue with the following line.
     pub(crate) fn parse_line(&mut self, source: &SourceLine<'_>) -> Result<(), ParseError> {
-        let is_sequence = self.head.presentation.shows_sequence();
-        let mut line = source.line();
+        let line = source.line();
         let written = source.written();
 
         // Captions and texts can begin with anything.
-        let is_text = matches!(self.continues, Continuation::Text(_) | Continuation::Caption { .. });
+        let is_text = matches!(self.continuation, Continuation::Text(_) | Continuation::Caption { .. });
         if let Some(mark) = comment_mark(written)
             && !(is_text && self.is_indented(written))
         {
@@ -216,7 +177,7 @@ impl Parser {
             return Err(error.with_hint(hints::comment_mark()));
         }
         if line.is_at_end() {
-            if let Continuation::Text(field) = self.continues
+            if let Continuation::Text(field) = self.continuation
                 && written.trim().is_empty()
                 && let Some(text) = field.get_mut(&mut self.head)
             {
@@ -230,7 +191,13 @@ impl Parser {
             return self.parse_continuation(line, Indentation::of(written));
         }
 
-        let when = if self.head.begins_solution(&mut line, &self.script)? {
+        self.parse_unindented(line)
+    }
+
+    /// An unindented line begins a step, adds to the last step, or belongs to the header if there is no step yet.
+    fn parse_unindented(&mut self, mut line: Line<'_>) -> Result<(), ParseError> {
+        let is_sequence = self.head.presentation.shows_sequence();
+        let when = if self.head.accept_solution(&mut line, &self.script)? {
             Some(Ok(When::After(0)))
         } else {
             When::parse(&mut line).transpose()
@@ -239,13 +206,14 @@ impl Parser {
             self.parse_step(line, when)
         } else if let Some(step) = self.script.last_mut() {
             // An action or expectation that belongs to the last step.
-            self.continues = Continuation::Step;
+            self.continuation = Continuation::Step;
             let start = line;
             let parsed = add_actions(&mut line, step, is_sequence);
-            parsed.map(|_| ()).map_err(|error| hint_at_time(start, error))
+            parsed.map(|_| ()).map_err(|error| with_time_hint(start, error))
         } else {
-            let above = std::mem::replace(&mut self.continues, Continuation::Mistake);
-            self.continues = self.head.parse(&mut line, above)?;
+            // If the line has an error, the continuation stays `Mistake`.
+            let above = std::mem::replace(&mut self.continuation, Continuation::Mistake);
+            self.continuation = self.head.parse(&mut line, above)?;
             Ok(())
         }
     }
@@ -256,7 +224,7 @@ impl Parser {
         let step = self.begin_step(line);
         step.when = when?;
         if matches!(step.when, When::Until(_)) {
-            step.wait_us_max = within_us(&mut line)?;
+            step.wait_us_max = parse_within_us(&mut line)?;
         }
         if !line.is_at_end() {
             expect_colon_of_step(&mut line)?;
@@ -268,7 +236,7 @@ impl Parser {
     }
 
     fn begin_step(&mut self, line: Line<'_>) -> &mut ScriptStep {
-        self.continues = Continuation::Step;
+        self.continuation = Continuation::Step;
         self.script.push(ScriptStep {
             line: line.number(),
             text: line.whole().trim().to_string(),
@@ -277,55 +245,6 @@ impl Parser {
             actions: Vec::new(),
         });
         self.script.last_mut().expect("there is a step")
-    }
-
-    fn parse_continuation(&mut self, mut line: Line<'_>, indentation: Indentation) -> Result<(), ParseError> {
-        let is_sequence = self.head.presentation.shows_sequence();
-        match self.continues {
-            Continuation::Text(field) if !is_certainly_script(line) => {
-                if let Some(text) = field.get_mut(&mut self.head) {
-                    continue_text(text, line.rest_as_written());
-                }
-            }
-            // With mixed tabs and spaces, a line may only look deeper. It then continues the caption unless it is an
-            // action.
-            Continuation::Caption {
-                indentation: caption_indentation,
-                is_chinese,
-            } if indentation.is_deeper_than(caption_indentation)
-                || indentation.looks_deeper_than(caption_indentation) && ActionKind::of(line).is_none() =>
-            {
-                let step = self.script.last_mut().expect("there is a step");
-                if let Some((_, _, ScriptAction::Say(caption))) = step.actions.last_mut() {
-                    let text = caption.words_mut(is_chinese);
-                    check_continuation(text, line, indentation.is_deeper_than(caption_indentation))?;
-                    check_no_action(line, ActionKind::Instruction)?;
-                    continue_text(text, line.rest_as_written());
-                }
-            }
-            Continuation::Step | Continuation::Caption { .. } => {
-                let step = self.script.last_mut().expect("there is a step");
-                self.continues = match add_actions(&mut line, step, is_sequence)? {
-                    Some(OpenCaption { is_chinese }) => Continuation::Caption {
-                        indentation,
-                        is_chinese,
-                    },
-                    None => Continuation::Step,
-                };
-            }
-            // An action shows that the mistake above was meant to be a step.
-            Continuation::Mistake => {
-                let mut ahead = line;
-                if action(&mut ahead).is_ok() || CaptionLine::parse(&mut line, is_sequence)?.is_some() {
-                    self.begin_step(line);
-                }
-            }
-            Continuation::Text(_) | Continuation::Nothing => {
-                let error = line.error(ParseErrorKind::Indented);
-                return Err(error.with_hint(hints::unindent()));
-            }
-        }
-        Ok(())
     }
 }
 

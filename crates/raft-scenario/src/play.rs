@@ -201,7 +201,7 @@ impl Playing {
 
         self.wait = None;
         self.actions_done = Some(position + 1);
-        runner.act(*line, text, action);
+        runner.perform_action(*line, text, action);
         self.lines.push((*line, runner.world.moment()));
     }
 

@@ -16,9 +16,9 @@ use crate::error::{ParseError, ParseErrorKind};
 use crate::line::{Line, SourceLine};
 use crate::parse::{Parser, lines_with_endings, without_byte_order_mark};
 use crate::spelling::in_ascii;
-use names::{corrected_names, respelled};
+use names::{corrected_names, with_declared_spelling};
 
-pub(crate) use names::has_a_meaning;
+pub(crate) use names::is_reserved_name;
 pub use names::parse_names;
 pub(crate) use width::{check_width, cut_to_width};
 
@@ -110,8 +110,8 @@ impl Presentation {
             let (field, words) = match heading {
                 "show" => (&mut self.show, keywords()),
                 "layers" => (&mut self.layers, keywords()),
-                "hide" => (&mut self.hide, respelled(written, line.names())),
-                "lifelines" => (&mut self.lifelines, respelled(written, line.names())),
+                "hide" => (&mut self.hide, with_declared_spelling(written, line.names())),
+                "lifelines" => (&mut self.lifelines, with_declared_spelling(written, line.names())),
                 _ => (&mut self.labels, written.to_owned()),
             };
             let setting = PageSetting {

@@ -23,17 +23,17 @@ pub(crate) struct GoalProgress {
     begin: Moment,
     player: Replayer,
     /// The part of the recording that has been replayed.
-    followed: Recording,
+    replayed: Recording,
     /// The time of the last step, or a later time at which the goals had held for long enough.
     now: Instant,
     tally: EventTally,
     /// The first epoch whose events count; `None` until the task begins.
     since: Option<Epoch>,
     /// How many goals have been met and are no longer evaluated.
-    passed: usize,
+    goals_passed: usize,
     /// For each goal, since when its conditions have been true.
     true_since: Vec<Option<Instant>>,
-    reached: Option<Moment>,
+    solved_at: Option<Moment>,
 }
 
 /// The recording has a command at a moment that its history does not have. Replaying it would stop or reverse time.
@@ -46,11 +46,11 @@ impl GoalProgress {
         GoalProgress {
             tally: EventTally::new(goals.iter().flat_map(|goal| &goal.conditions)),
             true_since: vec![None; goals.len()],
-            followed: Recording::new(recording.config.clone(), recording.seed),
+            replayed: Recording::new(recording.config.clone(), recording.seed),
             now: player.world.now(),
             since: None,
-            passed: 0,
-            reached: None,
+            goals_passed: 0,
+            solved_at: None,
             goals,
             begin,
             player,
@@ -62,24 +62,34 @@ impl GoalProgress {
         if !self.is_prefix_of(recording, until) {
             *self = GoalProgress::new(std::mem::take(&mut self.goals), recording, self.begin);
         }
-        while self.reached.is_none() {
+        while self.solved_at.is_none() {
             let world = &self.player.world;
             let next = self.player.next_step_at(recording);
-            let is_before_next = |due: &Instant| {
-                world.next_step_at().is_none_or(|step| *due < step) && next.is_none_or(|next| *due <= next)
-            };
-            if self.since.is_none() && world.steps() >= self.begin.step && self.begin.at <= until.at {
+            let begins_now = self.since.is_none() && world.steps() >= self.begin.step && self.begin.at <= until.at;
+            let can_step = world.steps() < until.step && next.is_some_and(|next| next <= until.at);
+
+            if begins_now {
                 self.since = Some(self.tally.begin_epoch());
                 self.evaluate(self.begin.at);
-            } else if let Some(due) = self.due().filter(|due| *due <= until.at).filter(is_before_next) {
+            } else if let Some(due) = self.stage_due_at()
+                && due <= until.at
+                && self.precedes_next_step(due, recording)
+            {
                 self.evaluate(due);
-            } else if world.steps() < until.step && next.is_some_and(|next| next <= until.at) {
+            } else if can_step {
                 self.step(recording)?;
             } else {
                 break;
             }
         }
-        Ok(self.reached)
+        Ok(self.solved_at)
+    }
+
+    /// On a tie, the simulator's own steps come before `at`, and recorded commands come after it.
+    fn precedes_next_step(&self, at: Instant, recording: &Recording) -> bool {
+        let own_step = self.player.world.next_step_at();
+        let step_or_command = self.player.next_step_at(recording);
+        own_step.is_none_or(|next| at < next) && step_or_command.is_none_or(|next| at <= next)
     }
 
     pub(crate) fn steps(&self) -> u64 {
@@ -88,22 +98,29 @@ impl GoalProgress {
 
     /// For each goal, how much of it is met at a time before the next step, in percent.
     pub(crate) fn percents(&self, now: Instant) -> Vec<u8> {
-        let percent = |(position, goal): (usize, &Goal)| match self.true_since[position] {
-            _ if position < self.passed => 100,
-            None => 0,
-            Some(since) => {
-                let lasted_us = now.0.saturating_sub(since.0).min(goal.lasts_us);
-                (lasted_us * 100)
-                    .checked_div(goal.lasts_us)
-                    .map_or(100, |share| share as u8)
-            }
+        (0..self.goals.len())
+            .map(|position| self.percent(position, now))
+            .collect()
+    }
+
+    fn percent(&self, position: usize, now: Instant) -> u8 {
+        if position < self.goals_passed {
+            return 100;
+        }
+        let Some(true_since) = self.true_since[position] else {
+            return 0;
         };
-        self.goals.iter().enumerate().map(percent).collect()
+        let needed_us = self.goals[position].lasts_us;
+        let lasted_us = now.0.saturating_sub(true_since.0);
+        if lasted_us >= needed_us {
+            return 100;
+        }
+        (lasted_us * 100 / needed_us) as u8
     }
 
     /// Whether the part replayed so far is a prefix of this history.
     fn is_prefix_of(&self, recording: &Recording, until: Moment) -> bool {
-        let Recording { config, seed, commands } = &self.followed;
+        let Recording { config, seed, commands } = &self.replayed;
         let is_ahead = |moment: Moment| moment.step >= self.player.world.steps() && moment.at >= self.now;
         let next = recording.commands.get(commands.len());
         (config, seed) == (&recording.config, &recording.seed)
@@ -119,7 +136,7 @@ impl GoalProgress {
             if passes_step || moment.at < world.now() {
                 return Err(Forged);
             }
-            self.followed.commands.push(recorded.clone());
+            self.replayed.commands.push(recorded.clone());
         }
         step_and_count(&mut self.player, recording, &mut self.tally);
         self.evaluate(self.player.world.now());
@@ -128,12 +145,12 @@ impl GoalProgress {
 
     /// The positions of the goals that count now.
     fn current_stage(&self) -> std::ops::Range<usize> {
-        let later = (self.passed + 1..self.goals.len()).find(|&position| self.goals[position].follows);
-        self.passed..later.unwrap_or(self.goals.len())
+        let later = (self.goals_passed + 1..self.goals.len()).find(|&position| self.goals[position].follows);
+        self.goals_passed..later.unwrap_or(self.goals.len())
     }
 
     /// When the current goals will have lasted long enough, if all are true.
-    fn due(&self) -> Option<Instant> {
+    fn stage_due_at(&self) -> Option<Instant> {
         // Nothing is due before the task begins.
         self.since?;
         let mut due = self.now;
@@ -161,10 +178,10 @@ impl GoalProgress {
                 self.true_since[position] = None;
             }
         }
-        if self.due() == Some(self.now) {
-            self.passed = self.current_stage().end;
+        if self.stage_due_at() == Some(self.now) {
+            self.goals_passed = self.current_stage().end;
             self.since = Some(self.tally.begin_epoch());
-            self.reached = (self.passed == self.goals.len()).then_some(Moment {
+            self.solved_at = (self.goals_passed == self.goals.len()).then_some(Moment {
                 step: self.player.world.steps(),
                 at: self.now,
             });

@@ -9,8 +9,8 @@ use crate::server_selector::ServerSelector;
 use raft_sim::{Command, Event, EventKind, World};
 
 /// The failure if a command was refused. `events` are the command's events.
-pub(crate) fn refusal(events: &[Event], world: &World) -> Option<FailureKind> {
-    let (command, by, why) = refused(events)?;
+pub(crate) fn refusal_failure(events: &[Event], world: &World) -> Option<FailureKind> {
+    let (command, by, why) = find_refusal(events)?;
     if is_already_so(command, by, why) {
         return None;
     }
@@ -19,19 +19,19 @@ pub(crate) fn refusal(events: &[Event], world: &World) -> Option<FailureKind> {
         by,
         request: describe_request(command)?,
         why,
-        wait_for: node.and_then(|node| wait_for(node, why)),
+        wait_for: node.and_then(|node| entry_to_wait_for(node, why)),
     })
 }
 
 /// The request that was refused in these events, and the server that refused it, if there was a leader.
 pub(crate) fn refused_request(events: &[Event]) -> Option<(Option<NodeId>, String)> {
-    let (command, by, _) = refused(events)?;
+    let (command, by, _) = find_refusal(events)?;
     Some((by, describe_request(command)?))
 }
 
 /// The command that was refused in these events, the server that refused it, and why. A command's first event is the
 /// command itself.
-fn refused(events: &[Event]) -> Option<(&Command, Option<NodeId>, Refusal)> {
+fn find_refusal(events: &[Event]) -> Option<(&Command, Option<NodeId>, Refusal)> {
     let first = events.first()?;
     let EventKind::Commanded(command) = &first.kind else {
         return None;
@@ -54,7 +54,7 @@ fn is_already_so(command: &Command, by: Option<NodeId>, why: Refusal) -> bool {
 }
 
 /// The entry that completes the change in progress.
-fn wait_for<C: raft_core::Command>(node: &Node<C>, why: Refusal) -> Option<Index> {
+fn entry_to_wait_for<C: raft_core::Command>(node: &Node<C>, why: Refusal) -> Option<Index> {
     match why {
         // The entry that ends a joint configuration comes next.
         Refusal::ChangeUnderWay { index } if node.configuration().is_joint() => Some(index.next()),

@@ -17,7 +17,7 @@ use crate::instruction::Instruction;
 use crate::line::{SourceLine, TIME_US_MAX};
 use crate::newcomers;
 use crate::quantities::time;
-use crate::refusal::refusal;
+use crate::refusal::refusal_failure;
 use crate::setting::reserve_line;
 use crate::spelling::{char_in_ascii, in_ascii};
 use wordings::wordings;
@@ -31,7 +31,7 @@ pub fn script_of(recording: &Recording, end: Moment, title: &str) -> String {
     let mut writer = ScriptWriter {
         recording,
         player: Replayer::new(recording),
-        text: head(recording, title),
+        text: write_header(recording, title),
         trigger: String::new(),
         actions: Vec::new(),
         written_until: None,
@@ -51,7 +51,7 @@ pub fn script_of(recording: &Recording, end: Moment, title: &str) -> String {
     text
 }
 
-fn head(recording: &Recording, title: &str) -> String {
+fn write_header(recording: &Recording, title: &str) -> String {
     let title = title.replace(is_line_break, " ");
     let title = if in_ascii(&title).trim().is_empty() {
         "Untitled"
@@ -62,7 +62,7 @@ fn head(recording: &Recording, title: &str) -> String {
     if recording.seed != 1 {
         text += &format!("seed: {}\n", recording.seed);
     }
-    let settings = settings::of_config(&recording.config);
+    let settings = settings::header_lines(&recording.config);
     for line in settings.into_iter().chain(newcomers::header_lines(recording)) {
         text.extend([&line, "\n"]);
     }
@@ -113,13 +113,13 @@ impl ScriptWriter<'_> {
         let exact = wordings
             .iter()
             .find_map(|wording| Some((wording.clone(), self.commands_covered(wording, at, end_step)?)));
-        let (mut action, count) = exact.unwrap_or_else(|| (closest(&wordings, world), 1));
+        let (mut action, count) = exact.unwrap_or_else(|| (inexact_wording(&wordings, world), 1));
 
         let mut events = Vec::new();
         for _ in 0..count {
             self.player.step(self.recording, &mut events);
         }
-        if refusal(&events, &self.player.world).is_some() && !action.starts_with('#') {
+        if refusal_failure(&events, &self.player.world).is_some() && !action.starts_with('#') {
             action.insert_str(0, "try to ");
         }
         self.actions.push(action);
@@ -202,7 +202,7 @@ fn commands_of(wording: &str, world: &World) -> Option<Vec<Command>> {
 }
 
 /// The last wording, marked as inexact. If it cannot be carried out at all, it becomes a comment.
-fn closest(wordings: &[String], world: &World) -> String {
+fn inexact_wording(wordings: &[String], world: &World) -> String {
     let wording = wordings.last().map_or("", String::as_str);
     match commands_of(wording, world) {
         Some(_) => format!("{wording}  # Not exactly what was recorded."),
@@ -211,7 +211,7 @@ fn closest(wordings: &[String], world: &World) -> String {
 }
 
 /// A key or a value, in quotation marks unless it is a plain word. "no" is a keyword after "if".
-fn word(text: &str) -> String {
+fn quote_if_needed(text: &str) -> String {
     if !text.is_empty() && text.chars().all(char::is_alphanumeric) && !text.eq_ignore_ascii_case("no") {
         return text.to_string();
     }

@@ -1,4 +1,5 @@
 //! Searches for other solutions of a puzzle: shorter ones, and ones that bypass its idea.
+//! The *idea* is a list of hidden goals that the author expects every solution to meet along the way.
 //!
 //! The search tries the moves that the page offers, at random moments, and variations of the author's solution. Finding
 //! nothing proves nothing, so the page says "fewest known".
@@ -6,12 +7,15 @@
 //! Each attempt makes a plan, plays it from the start of the task, and skips the moves that the puzzle does not allow.
 //! A [`Judge`] then checks the recording against the goals, and another one checks it against the idea.
 
-use raft_core::{Change, NodeId, Random, ReadMode};
+mod moves;
+
+use raft_core::Random;
 
 use crate::allowed::Allowed;
 use crate::judge::{Judge, Verdict};
 use crate::{Play, Scenario};
-use raft_sim::{ClientId, Code, Command, Moment, Recording, Timeline, World};
+use moves::offered_moves;
+use raft_sim::{Code, Command, Moment, Recording, Timeline};
 
 /// After its last move an attempt runs for as long as the author's whole solution, and this many microseconds more.
 const EXTRA_US: u64 = 1_000_000;
@@ -26,7 +30,7 @@ struct PlannedMove {
     /// How long the cluster runs before the move.
     pause_us: u64,
     /// `None` for a random move, which is chosen when its time comes.
-    known: Option<Move>,
+    fixed_move: Option<Move>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -86,11 +90,11 @@ impl Scenario {
         let mut start = Timeline::replay(goal.start().clone());
         start.seek(task_stop.moment);
 
-        let known = moves_of(&play, task_stop.moment);
+        let authors_moves = group_into_moves(&play, task_stop.moment);
         let has_solution = puzzle.line.is_some();
-        let fewest_known = puzzle.moves.or(has_solution.then_some(known.len() as u64));
+        let fewest_known = puzzle.moves.or(has_solution.then_some(authors_moves.len() as u64));
         let mut search = SolutionSearch {
-            known,
+            authors_moves,
             solution_us: if has_solution {
                 play.end.at.0 - task_stop.moment.at.0
             } else {
@@ -105,11 +109,11 @@ impl Scenario {
         let mut findings = Findings::default();
         for nth in 0..attempts {
             let plan = if has_solution && nth % 2 == 0 {
-                search.variation()
+                search.vary_solution()
             } else {
                 search.random_plan()
             };
-            let (recording, until) = search.attempt(plan);
+            let (recording, until) = search.play_plan(plan);
             let Verdict::Solved { at, moves } = goal.verdict(&recording, until) else {
                 continue;
             };
@@ -128,7 +132,7 @@ struct SolutionSearch {
     start: Timeline,
     allowed: Allowed,
     /// The author's solution: each move after a pause in microseconds.
-    known: Vec<(u64, Move)>,
+    authors_moves: Vec<(u64, Move)>,
     /// How long the author's solution takes.
     solution_us: u64,
     /// How many moves a solution is expected to need.
@@ -138,11 +142,11 @@ struct SolutionSearch {
 
 impl SolutionSearch {
     /// Makes one attempt with allowed moves. Returns its recording and the moment at which it ends.
-    fn attempt(&mut self, plan: Vec<PlannedMove>) -> (Recording, Moment) {
+    fn play_plan(&mut self, plan: Vec<PlannedMove>) -> (Recording, Moment) {
         let mut timeline = self.start.clone();
-        for PlannedMove { pause_us, known } in plan {
+        for PlannedMove { pause_us, fixed_move } in plan {
             timeline.advance_to(timeline.world().now().after_us(pause_us));
-            let mut offered = known.map_or_else(|| offered(timeline.world()), |known| vec![known]);
+            let mut offered = fixed_move.map_or_else(|| offered_moves(timeline.world()), |fixed_move| vec![fixed_move]);
             offered.retain(|commands| self.is_allowed(commands, &timeline));
             if !offered.is_empty() {
                 let chosen = offered.swap_remove(self.random_below(offered.len() as u64) as usize);
@@ -169,26 +173,29 @@ impl SolutionSearch {
         (0..moves)
             .map(|_| PlannedMove {
                 pause_us: self.random_pause_us(),
-                known: None,
+                fixed_move: None,
             })
             .collect()
     }
 
     /// The solution with some moves left out, replaced, or at other times.
-    fn variation(&mut self) -> Vec<PlannedMove> {
+    fn vary_solution(&mut self) -> Vec<PlannedMove> {
         let mut plan = Vec::new();
-        for (pause_us, known) in self.known.clone() {
+        for (pause_us, fixed_move) in self.authors_moves.clone() {
             // Four of the 2n + 2 outcomes change a move, so on average one or two of the n moves change.
-            match self.random_below(2 * self.known.len() as u64 + 2) {
+            match self.random_below(2 * self.authors_moves.len() as u64 + 2) {
                 0 => {}
-                1 => plan.push(PlannedMove { pause_us, known: None }),
+                1 => plan.push(PlannedMove {
+                    pause_us,
+                    fixed_move: None,
+                }),
                 2 | 3 => plan.push(PlannedMove {
                     pause_us: self.random_pause_us(),
-                    known: Some(known),
+                    fixed_move: Some(fixed_move),
                 }),
                 _ => plan.push(PlannedMove {
                     pause_us,
-                    known: Some(known),
+                    fixed_move: Some(fixed_move),
                 }),
             }
         }
@@ -210,7 +217,7 @@ impl SolutionSearch {
 }
 
 /// Groups a script's commands after `begin` into moves, each with the pause before it.
-fn moves_of(play: &Play, begin: Moment) -> Vec<(u64, Move)> {
+fn group_into_moves(play: &Play, begin: Moment) -> Vec<(u64, Move)> {
     let own = play
         .recording
         .commands
@@ -229,56 +236,5 @@ fn moves_of(play: &Play, begin: Moment) -> Vec<(u64, Move)> {
         }
         last = moment.at;
     }
-    moves
-}
-
-/// The moves that the page's buttons and server menus offer.
-fn offered(world: &World) -> Vec<Move> {
-    let ids: Vec<NodeId> = world.servers().iter().map(raft_sim::Server::id).collect();
-    let is_free = |id: &ClientId| world.client(*id).is_none_or(|client| client.call().is_none());
-    let client = (1..=3).map(ClientId).find(is_free).unwrap_or(ClientId(1));
-    let members = |change| Command::ChangeMembers { change };
-    let mut single = vec![
-        Command::HealAll,
-        members(Change::AddVoter(NodeId(ids.len() as u64 + 1))),
-    ];
-    let mut moves = Vec::new();
-    for &server in &ids {
-        let others = || ids.iter().copied().filter(move |&other| other != server);
-        single.extend([
-            Command::Crash { server },
-            Command::Restart { server },
-            Command::Pause { server },
-            Command::TimeOut { server },
-            Command::StallDisk { server },
-            Command::TakeSnapshot { server },
-            Command::EraseDisk { server },
-            Command::TransferLeadership { to: server },
-            Command::put(client, "x", world.steps().to_string()).to(server),
-            members(Change::Remove(server)),
-            members(Change::AddLearner(server)),
-            Command::Partition {
-                groups: vec![vec![server], others().collect()],
-            },
-        ]);
-        // Half speed and double speed.
-        single.extend([-500_000, 1_000_000].map(|ppm| Command::SetDrift { server, ppm }));
-        let modes = [ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Local];
-        single.extend(modes.map(|mode| Command::read(client, "x", mode).to(server)));
-        for other in others().filter(|&other| other > server) {
-            let rest = others().filter(|&third| third != other).collect();
-            let groups = vec![vec![server, other], rest];
-            single.push(Command::Partition { groups });
-            let toggle = |(from, to)| {
-                if world.network().is_cut(server, other) {
-                    Command::Heal { from, to }
-                } else {
-                    Command::Cut { from, to }
-                }
-            };
-            moves.push([(server, other), (other, server)].map(toggle).to_vec());
-        }
-    }
-    moves.extend(single.into_iter().map(|command| vec![command]));
     moves
 }

@@ -66,7 +66,7 @@ impl ServerSelector {
             loop {
                 let mut ahead = *line;
                 // A comma can also be followed by an action or a condition.
-                if !ahead.accept_sign(",") || !ahead.is_at_name('s') {
+                if !ahead.accept_sign(",") || !ahead.is_at_server() {
                     return Ok(ServerSelector::of(list));
                 }
                 *line = ahead;
@@ -182,7 +182,7 @@ impl ServerSelector {
             ServerSelector::Follower => followers().take(1).collect(),
             ServerSelector::Followers => followers().collect(),
             ServerSelector::Everybody | ServerSelector::Anybody => world.servers().iter().map(Server::id).collect(),
-            ServerSelector::Majority => configuration(world).voters().to_vec(),
+            ServerSelector::Majority => current_configuration(world).voters().to_vec(),
             ServerSelector::List(ids) => ids.clone(),
             ServerSelector::Zone(name) | ServerSelector::AnyInZone(name) => {
                 let zones = &world.config().zones;
@@ -216,7 +216,7 @@ impl fmt::Display for ServerSelector {
 }
 
 /// The current configuration: the leader's or, without a leader, the one in the most up-to-date log.
-pub(crate) fn configuration(world: &World) -> Configuration {
+pub(crate) fn current_configuration(world: &World) -> Configuration {
     let leader = world.leader().and_then(|id| world.server(id));
     let end = |server: &&Server| {
         let log = server.log();

@@ -9,7 +9,7 @@ use raft_core::{ElectionStyle, Retention, Rule, Settings};
 
 use raft_sim::{Config, DiskConfig, Workload, Zones};
 
-pub(crate) use parse::{disk, rule};
+pub(crate) use parse::{parse_disk_config, parse_rule};
 
 /// A setting and its value. Times are in microseconds, and percentages in parts per million.
 #[derive(Clone, Debug, PartialEq, Eq)]

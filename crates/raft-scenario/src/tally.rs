@@ -9,6 +9,7 @@
 //! condition can ask about recent events only, and a wait that is rewound can take its events back.
 
 mod counting;
+mod epoch;
 mod queries;
 
 use std::cell::{Cell, RefCell};
@@ -20,7 +21,10 @@ use raft_core::{Index, NodeId, Payload, Term};
 
 use crate::condition::{ClientState, Condition, EventFilter, MessageFate, ServerEvent, ServerState};
 use crate::message_filter::MessageFilter;
+use epoch::Count;
 use raft_sim::{InFlight, MessageId, Operation, World, kv};
+
+pub(crate) use epoch::Epoch;
 
 /// What a condition about events asks for, apart from the servers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -38,47 +42,6 @@ enum CountKey {
     NotAsExpected(ClientId),
     TurnedAway(ClientId),
     AskedAgain(ClientId),
-}
-
-/// A numbered stretch of the history. Each epoch begins when the previous one ends.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Epoch(u64);
-
-impl Epoch {
-    /// The beginning of the history.
-    pub(crate) const FIRST: Epoch = Epoch(0);
-}
-
-/// A count of events, which can also be queried for any epoch onwards.
-#[derive(Clone, Debug, Default)]
-struct Count {
-    total: u64,
-    /// The epochs that have such events, each with the count at its start.
-    epochs: Vec<(Epoch, u64)>,
-}
-
-impl Count {
-    fn add(&mut self, epoch: Epoch) {
-        if self.epochs.last().is_none_or(|(last, _)| *last < epoch) {
-            self.epochs.push((epoch, self.total));
-        }
-        self.total += 1;
-    }
-
-    /// The count at the start of an epoch.
-    fn before(&self, epoch: Epoch) -> u64 {
-        let position = self.epochs.partition_point(|(other, _)| *other < epoch);
-        self.epochs.get(position).map_or(self.total, |(_, before)| *before)
-    }
-
-    fn since(&self, epoch: Epoch) -> u64 {
-        self.total - self.before(epoch)
-    }
-
-    fn forget_since(&mut self, epoch: Epoch) {
-        self.total = self.before(epoch);
-        self.epochs.retain(|(other, _)| *other < epoch);
-    }
 }
 
 /// The server on which an event happened, and the other server involved, if any.
@@ -100,7 +63,7 @@ impl EventServers {
 
 /// The messages that a condition asks for.
 #[derive(Clone, Debug)]
-struct Messages {
+struct WatchedMessages {
     fate: MessageFate,
     filter: MessageFilter,
     /// Keyed by the server that sends or receives the messages, and its peer.
@@ -116,15 +79,22 @@ struct MessageCount {
 
 /// State that later events replace instead of adding to.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Latest {
+pub(crate) struct LatestState {
     /// The latest call of each client.
     calls: HashMap<ClientId, (Serial, Operation)>,
-    /// The latest answer to each client: the key and value that it reports, if any, and whether it is stale.
-    answers: HashMap<ClientId, (Option<KeyValue>, bool)>,
+    /// The latest answer to each client.
+    answers: HashMap<ClientId, ClientAnswer>,
     /// The messages in flight, if there is a condition about messages.
     in_flight: HashMap<MessageId, InFlight>,
     /// All entries with a write that have been in a log, if the script asks whether one has vanished.
     writes: Option<BTreeSet<(Index, Term)>>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct ClientAnswer {
+    /// `None` if the answer reports no value, as for a compare-and-set that has failed.
+    pub(crate) reported: Option<KeyValue>,
+    pub(crate) is_stale: bool,
 }
 
 /// A key and its value, if it has one.
@@ -138,15 +108,15 @@ type Put = (Arc<str>, Arc<str>);
 pub(crate) struct EventTally {
     epoch: Epoch,
     counts: HashMap<CountKey, HashMap<EventServers, Count>>,
-    messages: Vec<Messages>,
-    latest: Latest,
+    messages: Vec<WatchedMessages>,
+    latest: LatestState,
     /// For each write that the script looks for in logs: where servers have written it. It may have been removed since.
-    written: HashMap<Put, BTreeSet<(Index, Term)>>,
+    write_positions: HashMap<Put, BTreeSet<(Index, Term)>>,
     /// The same writes, by their positions.
-    written_at: HashMap<(Index, Term), Put>,
+    writes_by_position: HashMap<(Index, Term), Put>,
     has_read_initial_logs: bool,
     /// For two servers whose logs have been compared: the last index up to which they are known to be the same.
-    same_until: RefCell<HashMap<(NodeId, NodeId), Index>>,
+    logs_match_until: RefCell<HashMap<(NodeId, NodeId), Index>>,
     work: Cell<u64>,
 }
 
@@ -168,7 +138,7 @@ impl EventTally {
                 }
                 Condition::Server(_, state) => {
                     if let ServerState::Logged(key, value) = state.positive() {
-                        tally.written.entry((key.clone(), value.clone())).or_default();
+                        tally.write_positions.entry((key.clone(), value.clone())).or_default();
                     }
                 }
                 Condition::WriteVanished => tally.latest.writes = Some(BTreeSet::new()),
@@ -180,12 +150,12 @@ impl EventTally {
 
     fn register(&mut self, filter: &EventFilter) {
         if let EventFilter::Event(ServerEvent::AppliedWrite(key, value), _) = filter {
-            self.written.entry((key.clone(), value.clone())).or_default();
+            self.write_positions.entry((key.clone(), value.clone())).or_default();
         }
         match filter {
             EventFilter::Event(event, _) => drop(self.counts.entry(CountKey::Server(event.clone())).or_default()),
             EventFilter::Message(fate, filter) if self.messages_of(*fate, filter).is_none() => {
-                self.messages.push(Messages {
+                self.messages.push(WatchedMessages {
                     fate: *fate,
                     filter: filter.clone(),
                     counts: HashMap::new(),
@@ -195,14 +165,17 @@ impl EventTally {
         }
     }
 
-    fn messages_of(&self, fate: MessageFate, filter: &MessageFilter) -> Option<&Messages> {
+    fn messages_of(&self, fate: MessageFate, filter: &MessageFilter) -> Option<&WatchedMessages> {
         let mut all = self.messages.iter();
         all.find(|messages| messages.fate == fate && messages.filter == *filter)
     }
 
     /// Whether any condition needs more than the world's current state.
     pub(crate) fn needs_events(&self) -> bool {
-        !self.counts.is_empty() || !self.written.is_empty() || self.latest.writes.is_some() || self.needs_messages()
+        !self.counts.is_empty()
+            || !self.write_positions.is_empty()
+            || self.latest.writes.is_some()
+            || self.needs_messages()
     }
 
     /// Whether a condition asks for the content of messages.
@@ -219,16 +192,16 @@ impl EventTally {
     }
 
     pub(crate) fn begin_epoch(&mut self) -> Epoch {
-        self.epoch.0 += 1;
+        self.epoch = self.epoch.next();
         self.epoch
     }
 
-    pub(crate) fn latest(&self) -> &Latest {
+    pub(crate) fn latest(&self) -> &LatestState {
         &self.latest
     }
 
     /// Forgets everything since the start of an epoch. `latest` is the state at that time.
-    pub(crate) fn forget_since(&mut self, epoch: Epoch, latest: Latest) {
+    pub(crate) fn forget_since(&mut self, epoch: Epoch, latest: LatestState) {
         let counts = self.counts.values_mut().flat_map(HashMap::values_mut);
         let messages = self
             .messages
@@ -236,7 +209,7 @@ impl EventTally {
             .flat_map(|messages| messages.counts.values_mut());
         let counts = counts.chain(messages.map(|messages| &mut messages.count));
         counts.for_each(|count| count.forget_since(epoch));
-        self.same_until.get_mut().clear();
+        self.logs_match_until.get_mut().clear();
         self.latest = latest;
     }
 
@@ -250,9 +223,9 @@ impl EventTally {
     }
 }
 
-impl Latest {
-    /// The latest answer to a client: the key and value that it reports, if any, and whether it is stale.
-    pub(crate) fn answer_to(&self, client: ClientId) -> Option<&(Option<KeyValue>, bool)> {
+impl LatestState {
+    /// The latest answer to a client.
+    pub(crate) fn answer_to(&self, client: ClientId) -> Option<&ClientAnswer> {
         self.answers.get(&client)
     }
 }

@@ -108,7 +108,7 @@ impl Task {
             follows,
             conditions,
             lasts_us,
-            words: words(line, written)?,
+            words: parse_description(line, written)?,
         });
         Ok(())
     }
@@ -119,14 +119,14 @@ impl Choice {
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<Choice, ParseError> {
         let start = *line;
         let conditions = Condition::parse_all(line, false)?;
-        let words = words(line, line.written_since(&start))?;
+        let words = parse_description(line, line.written_since(&start))?;
         Ok(Choice { conditions, words })
     }
 }
 
 /// Parses a description like `| English | 中文`. A single text serves both languages, and the default is the condition
 /// itself.
-fn words(line: &mut Line<'_>, condition: &str) -> Result<LocalizedText, ParseError> {
+fn parse_description(line: &mut Line<'_>, condition: &str) -> Result<LocalizedText, ParseError> {
     if !line.is_at_end() && !line.accept_sign("|") {
         return Err(line.expected(one_of_or_end(&["|"])));
     }

@@ -53,7 +53,7 @@ pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<Timeouts>, ParseError>
 
 /// Points to the header's form if something like "of S2: manual" follows where it is not valid.
 pub(crate) fn refuse_manual(line: Line<'_>) -> Result<(), ParseError> {
-    let mut ahead = line.aside();
+    let mut ahead = line.quiet_copy();
     if ahead.accept("of") {
         ahead.optional(ServerSelector::parse_joined);
     }
@@ -65,7 +65,7 @@ pub(crate) fn refuse_manual(line: Line<'_>) -> Result<(), ParseError> {
 }
 
 /// Ends the manual timeouts that have no end yet.
-pub(crate) fn ended(timeouts: &[ManualTimeout], now: Instant) -> Vec<ManualTimeout> {
+pub(crate) fn end_open_timeouts(timeouts: &[ManualTimeout], now: Instant) -> Vec<ManualTimeout> {
     let mut timeouts = timeouts.to_vec();
     for manual in timeouts.iter_mut().filter(|manual| manual.until_us == TIME_US_MAX) {
         manual.until_us = now.0;

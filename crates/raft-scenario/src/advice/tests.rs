@@ -53,7 +53,7 @@ fn quotations(text: &str) -> impl Iterator<Item = &str> {
 fn is_accepted(wording: &str) -> bool {
     PLACES.iter().any(|place| {
         let text = place.replace('_', wording);
-        Parser::after(&text, ServerNames::default(), lines(&text)).is_ok()
+        Parser::parse_lines(&text, ServerNames::default(), lines(&text)).is_ok()
     })
 }
 

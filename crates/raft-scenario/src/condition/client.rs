@@ -60,7 +60,7 @@ impl ClientState {
             None
         };
         if line.accept("no") {
-            let key = line.absent_key()?;
+            let key = line.key_after_no()?;
             return Ok(ClientState::Told {
                 key,
                 value: None,

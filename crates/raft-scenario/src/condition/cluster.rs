@@ -14,7 +14,7 @@ use crate::server_selector::ServerSelector;
 use raft_sim::Property;
 
 /// Parses a condition about Raft's properties, like "nothing violated". Returns `None` if something else follows.
-pub(super) fn about_properties(line: &mut Line<'_>) -> Result<Option<Condition>, ParseError> {
+pub(super) fn parse_property_condition(line: &mut Line<'_>) -> Result<Option<Condition>, ParseError> {
     if line.accept_any(&[
         "nothing violated",
         "nothing is violated",
@@ -24,29 +24,29 @@ pub(super) fn about_properties(line: &mut Line<'_>) -> Result<Option<Condition>,
         return Ok(Some(Condition::NothingViolated));
     }
     if line.accept("violated") {
-        let mut violated = vec![property(line)?];
+        let mut violated = vec![parse_property(line)?];
         while line.accept_sign(",") {
-            violated.push(property(line)?);
+            violated.push(parse_property(line)?);
         }
         return Ok(Some(Condition::Violated(violated)));
     }
     if line.accept("held") {
-        let violated = Condition::Violated(vec![property(line)?]);
+        let violated = Condition::Violated(vec![parse_property(line)?]);
         return Ok(Some(Condition::Not(Box::new(violated))));
     }
     if line.accept("seen") {
-        return property(line).map(Condition::Seen).map(Some);
+        return parse_property(line).map(Condition::Seen).map(Some);
     }
     Ok(None)
 }
 
-fn property(line: &mut Line<'_>) -> Result<Property, ParseError> {
+fn parse_property(line: &mut Line<'_>) -> Result<Property, ParseError> {
     let found = Property::ALL.iter().find(|property| line.accept(property.id()));
     found.copied().ok_or_else(|| line.unknown(NameKind::Property))
 }
 
 /// Parses "the leader is S1" or "the leader is not S1".
-pub(super) fn named_leader(line: &mut Line<'_>) -> Result<Condition, ParseError> {
+pub(super) fn parse_named_leader(line: &mut Line<'_>) -> Result<Condition, ParseError> {
     line.expect("the leader is")?;
     let is_negated = line.accept_synonyms(&["not"]);
     let who = ServerSelector::Server(line.server()?);
@@ -54,7 +54,7 @@ pub(super) fn named_leader(line: &mut Line<'_>) -> Result<Condition, ParseError>
 }
 
 /// Parses a fixed phrase about the whole cluster, like "there is no leader".
-pub(super) fn about_cluster(line: &mut Line<'_>) -> Option<Condition> {
+pub(super) fn parse_cluster_phrase(line: &mut Line<'_>) -> Option<Condition> {
     if line.accept_any(&["there is a leader", "a leader is elected"]) {
         return Some(Condition::Server(ServerSelector::Anybody, ServerState::Leads(None)));
     }
@@ -77,7 +77,7 @@ pub(super) fn about_cluster(line: &mut Line<'_>) -> Option<Condition> {
 }
 
 /// Parses "x=1 is committed" or "entry 2 is not committed". An entry is committed once any server has applied it.
-pub(super) fn committed(line: &mut Line<'_>) -> Result<Condition, ParseError> {
+pub(super) fn parse_committed(line: &mut Line<'_>) -> Result<Condition, ParseError> {
     let event = ServerEvent::parse_applied(line)?;
     let start = *line;
     let negation = Negation::parse(line);
@@ -92,12 +92,12 @@ pub(super) fn committed(line: &mut Line<'_>) -> Result<Condition, ParseError> {
 }
 
 /// Parses a variable and its value, like "the term of S1 is 2". Returns `None` if something else follows.
-pub(super) fn variable(line: &mut Line<'_>) -> Result<Option<Condition>, ParseError> {
+pub(super) fn parse_variable(line: &mut Line<'_>) -> Result<Option<Condition>, ParseError> {
     type Build = fn(ServerSelector, u64) -> Condition;
     fn leader_believes(belief: Belief) -> Condition {
         Condition::Server(ServerSelector::Leader, ServerState::Believes(belief))
     }
-    const POINTERS: [(&[&str], Build); 2] = [
+    const LEADER_INDEXES: [(&[&str], Build); 2] = [
         (&["nextIndex of", "next index of"], |who, index| {
             leader_believes(Belief::NextIndex(who, Index(index)))
         }),
@@ -107,10 +107,10 @@ pub(super) fn variable(line: &mut Line<'_>) -> Result<Option<Condition>, ParseEr
     ];
     let mut ahead = *line;
     ahead.accept_synonyms(&["the"]);
-    if let Some((_, build)) = POINTERS.iter().find(|(names, _)| ahead.accept_any(names)) {
+    if let Some((_, build)) = LEADER_INDEXES.iter().find(|(names, _)| ahead.accept_any(names)) {
         *line = ahead;
         let read = |line: &mut Line<'_>| line.expect("is").and_then(|()| line.integer(grammar::number()));
-        return about_servers(line, read, |who, value| build(who, *value)).map(Some);
+        return parse_about_servers(line, read, |who, value| build(who, *value)).map(Some);
     }
 
     let counter = if ahead.accept_any(&["commitIndex of", "commit index of"]) {
@@ -122,11 +122,11 @@ pub(super) fn variable(line: &mut Line<'_>) -> Result<Option<Condition>, ParseEr
     };
     *line = ahead;
     let read = |line: &mut Line<'_>| line.expect("is").and_then(|()| counter.parse_comparison(line));
-    about_servers(line, read, |who, state| Condition::Server(who, state.clone())).map(Some)
+    parse_about_servers(line, read, |who, state| Condition::Server(who, state.clone())).map(Some)
 }
 
 /// Parses servers, an optional negation and what `read` reads, as in "S1 is not stalled" after "the disk of".
-pub(super) fn about_servers<T>(
+pub(super) fn parse_about_servers<T>(
     line: &mut Line<'_>,
     read: impl Fn(&mut Line<'_>) -> Result<T, ParseError>,
     build: impl Fn(ServerSelector, &T) -> Condition,
@@ -146,7 +146,7 @@ pub(super) fn about_servers<T>(
 }
 
 /// Parses a condition like "a vote from S3 to S1 is in flight".
-pub(super) fn in_flight(line: &mut Line<'_>) -> Result<Condition, ParseError> {
+pub(super) fn parse_in_flight(line: &mut Line<'_>) -> Result<Condition, ParseError> {
     let is_none = !line.accept_synonyms(&["a", "an", "the"]) && line.accept_synonyms(&["no"]);
     let filter = MessageFilter::parse(line)?;
     let is_negated = is_none || line.accept_adverb("not");

@@ -124,7 +124,7 @@ impl ServerEvent {
 /// Skips "received a snapshot", which means all of its chunks. With a sender, it is about a message like any other.
 fn received_whole_snapshot(line: &mut Line<'_>) -> Result<(), ParseError> {
     let is_whole = line.accept_synonyms(&["received a snapshot", "got a snapshot"])
-        && !line.aside().accept_any(&["from", "acknowledgement", "of term"]);
+        && !line.quiet_copy().accept_any(&["from", "acknowledgement", "of term"]);
     if is_whole {
         Ok(())
     } else {

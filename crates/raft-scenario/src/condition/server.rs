@@ -10,14 +10,14 @@ use raft_core::Index;
 use super::counter::Counter;
 use super::{Belief, MemberList, Membership, ServerState};
 use crate::error::ParseError;
-use crate::instruction::members;
+use crate::instruction::parse_members;
 use crate::line::Line;
 use crate::lists::one_of;
 use crate::server_selector::ServerSelector;
 
 impl MemberList {
     pub(super) fn parse(line: &mut Line<'_>) -> Result<MemberList, ParseError> {
-        let (members, names_learners) = members(line)?;
+        let (members, names_learners) = parse_members(line)?;
         Ok(MemberList {
             ids: members.members().collect(),
             learners: names_learners.then(|| members.learners().to_vec()),
@@ -69,7 +69,7 @@ impl ServerState {
         let mut ahead = *line;
         if ahead.accept("has") && ahead.is_after_no() && ahead.is_at_used_key() {
             *line = ahead;
-            let key = line.absent_key()?;
+            let key = line.key_after_no()?;
             let value = line.accept_sign("=").then(|| line.word(grammar::value())).transpose()?;
             return Ok(ServerState::Value(key, value.map(Into::into)));
         }
@@ -84,6 +84,7 @@ impl ServerState {
             return Ok(ServerState::SameLog(with.unwrap_or(ServerSelector::Leader)));
         }
 
+        // Roles, and the states without arguments.
         if line.accept_any(&["is a follower", "is follower"]) {
             let leader = line.optional(|line| line.expect("of").and_then(|()| ServerSelector::parse(line)));
             return ServerState::parse_follower(line, leader);
@@ -111,6 +112,7 @@ impl ServerState {
             return ServerState::parse_follower(line, leader);
         }
 
+        // What the server knows, and whom it reaches.
         if line.accept_any(&["believes", "thinks"]) {
             return Belief::parse(line).map(ServerState::Believes);
         }
@@ -124,14 +126,10 @@ impl ServerState {
             || line.accept_sign("can't reach")
             || line.accept_sign("can’t reach")
         {
-            // "cannot reach a majority" denies the whole statement, while "cannot reach S2, S3" is about each server.
-            use ServerSelector::{Anybody, Everybody, Majority};
-            return Ok(match ServerSelector::parse(line)? {
-                who @ (Anybody | Everybody | Majority) => ServerState::Reaches(who, true).negated(),
-                who => ServerState::Reaches(who, false),
-            });
+            return ServerState::parse_unreachable(line);
         }
 
+        // Its term and vote.
         if line.accept("is in term") {
             return line.term().map(ServerState::InTerm);
         }
@@ -146,6 +144,7 @@ impl ServerState {
             return line.term().map(ServerState::PastTerm);
         }
 
+        // Its log and its state machine.
         if line.accept("lacks entry") {
             return ServerState::parse_entry(line).map(ServerState::negated);
         }
@@ -156,6 +155,15 @@ impl ServerState {
             return Err(line.expected(grammar::server_condition()));
         }
         ServerState::parse_has(line)
+    }
+
+    fn parse_unreachable(line: &mut Line<'_>) -> Result<ServerState, ParseError> {
+        // "cannot reach a majority" denies the whole statement, while "cannot reach S2, S3" is about each server.
+        use ServerSelector::{Anybody, Everybody, Majority};
+        Ok(match ServerSelector::parse(line)? {
+            who @ (Anybody | Everybody | Majority) => ServerState::Reaches(who, true).negated(),
+            who => ServerState::Reaches(who, false),
+        })
     }
 
     fn parse_follower(line: &mut Line<'_>, leader: Option<ServerSelector>) -> Result<ServerState, ParseError> {
@@ -174,10 +182,10 @@ impl ServerState {
             let mut ahead = *line;
             if ahead.accept_any(&["entries", "log entries", "log"]) && !ahead.is_at_digit() {
                 *line = ahead;
-                return Ok(ServerState::at_least(1));
+                return Ok(ServerState::has_at_least_entries(1));
             }
             if !line.clone().accept_any(&["snapshot", "entry"]) {
-                return Ok(ServerState::Value(line.absent_key()?, None));
+                return Ok(ServerState::Value(line.key_after_no()?, None));
             }
         }
 
@@ -198,21 +206,26 @@ impl ServerState {
             return line.index().map(ServerState::Committed);
         }
 
+        ServerState::parse_log_contents_or_votes(line)
+    }
+
+    /// Parses "at least 2 entries", "a snapshot", "entry 2" or "2 votes", after "has".
+    fn parse_log_contents_or_votes(line: &mut Line<'_>) -> Result<ServerState, ParseError> {
         let entries = |line: &mut Line<'_>| line.quantity("entries", grammar::number_of_entries());
         if line.accept("at least") {
-            return entries(line).map(ServerState::at_least);
+            return entries(line).map(ServerState::has_at_least_entries);
         }
         if line.accept("at most") {
-            return Ok(ServerState::at_least(entries(line)? + 1).negated());
+            return Ok(ServerState::has_at_least_entries(entries(line)? + 1).negated());
         }
         if line.accept_synonyms(&["more than"]) {
-            return Ok(ServerState::at_least(entries(line)? + 1));
+            return Ok(ServerState::has_at_least_entries(entries(line)? + 1));
         }
         if line.accept_synonyms(&["fewer than", "less than"]) {
             let start = *line;
             return match entries(line)? {
                 0 => Err(start.expected(grammar::positive_number())),
-                entries => Ok(ServerState::at_least(entries).negated()),
+                entries => Ok(ServerState::has_at_least_entries(entries).negated()),
             };
         }
 
@@ -241,7 +254,7 @@ impl ServerState {
     }
 
     /// A log has at least n entries if it has entry n.
-    fn at_least(entries: u64) -> ServerState {
+    fn has_at_least_entries(entries: u64) -> ServerState {
         ServerState::Entry {
             index: Index(entries),
             term: None,

@@ -20,7 +20,7 @@ impl ServerState {
     }
 
     /// Whether the server `id` is in this state. An arm that uses `server?` is unknown if there is no such server.
-    pub(super) fn truth(&self, id: NodeId, context: Context<'_>) -> Truth {
+    pub(super) fn evaluate(&self, id: NodeId, context: Context<'_>) -> Truth {
         let Context { world, tally, .. } = context;
         let existing = |id| world.server(id).ok_or(Unknown::NoServer(id));
         let server = existing(id);
@@ -33,7 +33,7 @@ impl ServerState {
         let leader = node.and_then(Node::leader_state);
         let in_term = |term: &Option<Term>| term.is_none() || *term == node.map(Node::current_term);
         Ok(match self {
-            Self::Not(state) => !state.truth(id, context)?,
+            Self::Not(state) => !state.evaluate(id, context)?,
             Self::Leads(term) => leader.is_some() && in_term(term),
             Self::IsCandidate(term) => matches!(role, Some(Role::Candidate(_))) && in_term(term),
             Self::Follows(None) => matches!(role, Some(Role::Follower(_))),
@@ -44,7 +44,9 @@ impl ServerState {
                 };
                 refers_to(who.as_ref(), followed, world)?
             }
-            Self::FollowsInTerm(who, term) => Self::Follows(who.clone()).truth(id, context)? && in_term(&Some(*term)),
+            Self::FollowsInTerm(who, term) => {
+                Self::Follows(who.clone()).evaluate(id, context)? && in_term(&Some(*term))
+            }
             Self::Waits => matches!(role, Some(Role::Follower(follower)) if follower.waits_to_stand),
             Self::IsDown => server?.node().is_none(),
             Self::IsUp => node.is_some(),
@@ -53,22 +55,10 @@ impl ServerState {
             Self::IsWriting => server?.disk().pending() > 0,
             Self::ClockRuns(ppm) => server?.clock().drift_ppm() == *ppm,
             Self::AsksForPreVotes => matches!(role, Some(Role::PreCandidate(_))),
-            Self::HasVotes(votes) => match role {
-                Some(Role::Candidate(candidate)) => {
-                    candidate.votes.values().filter(|&&granted| granted).count() as u64 == *votes
-                }
-                _ => false,
-            },
-            Self::HasCommittedInTerm => {
-                leader.is_some()
-                    && node.is_some_and(|node| node.log().term_at(node.commit_index()) == Some(node.current_term()))
-            }
-            Self::HasLease => {
-                let now = server?.clock().shows_at(world.now());
-                leader
-                    .and_then(|leader| leader.lease)
-                    .is_some_and(|lease| !lease.is_due(now))
-            }
+            Self::HasVotes(votes) => role.and_then(count_votes) == Some(*votes),
+            Self::HasCommittedInTerm => leader.is_some() && node.is_some_and(has_committed_in_term),
+            Self::HasLease => has_lease(server?, world),
+            // Neither the term nor the vote is only in memory.
             Self::HasVoteOnDisk => server?.volatile_state() == (None, None),
             Self::HasSnapshot(last) => {
                 let snapshot = node.map_or(&*server?.disk().stable().snapshot, Node::snapshot);
@@ -85,12 +75,7 @@ impl ServerState {
                     who.holds_for_peers(server?.id(), world, fits)?
                 }
             }
-            Self::IsIsolated => {
-                let id = server?.id();
-                let is_cut = |from, to| from == to || world.network().is_cut(from, to);
-                let mut others = world.servers().iter().map(Server::id);
-                others.all(|other| is_cut(id, other) && is_cut(other, id))
-            }
+            Self::IsIsolated => is_isolated(server?.id(), world),
             Self::InTerm(term) => term_of(server?) == *term,
             Self::PastTerm(term) => term_of(server?) > *term,
             Self::VotedFor(who) => refers_to(who.as_ref(), vote_of(server?), world)?,
@@ -115,16 +100,12 @@ impl ServerState {
                 truth::any(tally.positions_of(key, value).map(has_write))?
             }
             Self::LoggedAnyValue => has_logged_any_value(server?)?,
-            Self::AnyValue => remembers(server?, |_, state| state.iter().next().is_some())?,
-            Self::Committed(index) => remembers(server?, |commit_index, _| commit_index >= *index)?,
-            Self::CommitIndex(index) => remembers(server?, |commit_index, _| commit_index == *index)?,
-            Self::Value(key, None) => remembers(server?, |_, state| state.get(key).is_some())?,
-            Self::Value(key, value) => remembers(server?, |_, state| state.get(key) == value.as_ref())?,
-            Self::AllMatched => node.zip(leader).is_some_and(|(node, leader)| {
-                let last = node.log().last_index();
-                let mut followers = node.configuration().members().filter(|&member| member != id);
-                followers.all(|id| leader.progress.get(id).is_some_and(|peer| peer.match_index == last))
-            }),
+            Self::AnyValue => query_memory(server?, |_, state| state.iter().next().is_some())?,
+            Self::Committed(index) => query_memory(server?, |commit_index, _| commit_index >= *index)?,
+            Self::CommitIndex(index) => query_memory(server?, |commit_index, _| commit_index == *index)?,
+            Self::Value(key, None) => query_memory(server?, |_, state| state.get(key).is_some())?,
+            Self::Value(key, value) => query_memory(server?, |_, state| state.get(key) == value.as_ref())?,
+            Self::AllMatched => node.is_some_and(have_followers_caught_up),
         })
     }
 }
@@ -161,6 +142,40 @@ impl Belief {
     }
 }
 
+/// The votes that a candidate has been granted; `None` for any other role.
+fn count_votes(role: &Role) -> Option<u64> {
+    let Role::Candidate(candidate) = role else { return None };
+    Some(candidate.votes.values().filter(|&&granted| granted).count() as u64)
+}
+
+fn has_committed_in_term(node: &Node<kv::Command>) -> bool {
+    node.log().term_at(node.commit_index()) == Some(node.current_term())
+}
+
+fn has_lease(server: &Server, world: &World) -> bool {
+    let Some(leader) = server.node().and_then(Node::leader_state) else {
+        return false;
+    };
+    let now = server.clock().shows_at(world.now());
+    leader.lease.is_some_and(|lease| !lease.is_due(now))
+}
+
+fn is_isolated(id: NodeId, world: &World) -> bool {
+    let network = world.network();
+    let mut others = world.servers().iter().map(Server::id).filter(|&other| other != id);
+    others.all(|other| network.is_cut(id, other) && network.is_cut(other, id))
+}
+
+/// Whether the node leads, and all other members have acknowledged its whole log.
+fn have_followers_caught_up(node: &Node<kv::Command>) -> bool {
+    let Some(leader) = node.leader_state() else {
+        return false;
+    };
+    let last = node.log().last_index();
+    let mut followers = node.configuration().members().filter(|&member| member != node.id());
+    followers.all(|id| leader.progress.get(id).is_some_and(|peer| peer.match_index == last))
+}
+
 /// A server's current term, which is read from its disk if the server is down.
 pub(super) fn term_of(server: &Server) -> Term {
     let durable = server.disk().stable().hard_state;
@@ -175,7 +190,7 @@ pub(crate) fn vote_of(server: &Server) -> Option<NodeId> {
 
 /// Asks about the commit index and the state machine, which are only in memory. A crashed server certainly lacks what
 /// it lacked when it crashed. What it had is gone for now but can come back, so neither answer would be right.
-fn remembers(server: &Server, has: impl Fn(Index, &kv::Store) -> bool) -> Truth {
+fn query_memory(server: &Server, has: impl Fn(Index, &kv::Store) -> bool) -> Truth {
     if let Some((node, state)) = server.node().zip(server.state()) {
         return Ok(has(node.commit_index(), state));
     }

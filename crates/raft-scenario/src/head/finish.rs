@@ -3,8 +3,8 @@
 use playground_text::{failures, grammar, hints};
 use raft_core::Instant;
 
-use super::{Head, missing};
-use crate::attempts::OpenSettings;
+use super::{Head, missing_error};
+use crate::attempts::UnspecifiedSettings;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::invalid::hint_for_config_error;
 use crate::newcomers;
@@ -19,10 +19,10 @@ impl Head {
     /// Builds the scenario. Its script begins with the settings of single servers and links, then the election that
     /// `leader:` asks for, and then the author's steps.
     pub(crate) fn finish(self, mut script: Vec<ScriptStep>, last_line: usize) -> Result<Scenario, ParseError> {
-        let (mut config, has_chosen_terms) = self.config()?;
-        let open = self.open_settings();
-        let no_title = || missing(1, grammar::title(), hints::add_title());
-        let title = self.title.words().ok_or_else(no_title)?;
+        let (mut config, has_chosen_terms) = self.build_config()?;
+        let unspecified = self.unspecified_settings();
+        let no_title = || missing_error(1, grammar::title(), hints::add_title());
+        let title = self.title.into_localized().ok_or_else(no_title)?;
         let questions = self.questions.finish(last_line)?;
 
         if script.is_empty() && (!config.initial_disks.is_empty() || self.opening.is_some()) {
@@ -37,11 +37,11 @@ impl Head {
         }
         if script.is_empty() {
             let hint = hints::add_step();
-            return Err(missing(last_line, grammar::script(), hint));
+            return Err(missing_error(last_line, grammar::script(), hint));
         }
 
         config.manual_timeouts = self.manual_timeouts;
-        let unplaced = newcomers::place(&self.placements, &script, &mut config.zones)?;
+        let unplaced = newcomers::assign_zones(&self.placements, &script, &mut config.zones)?;
         if let Some(opening) = &self.opening {
             if opening.leader.0 > config.servers {
                 let kind = ParseErrorKind::Invalid(failures::server_is_missing(opening.leader.0));
@@ -61,17 +61,17 @@ impl Head {
         }
 
         let puzzle = self.puzzle.finish(&mut script, last_line)?;
-        open.begin(&mut config, puzzle.is_some());
+        unspecified.apply_first_defaults(&mut config, puzzle.is_some());
         Ok(Scenario {
             puzzle,
             title,
-            text: self.text.words().unwrap_or_default(),
+            text: self.text.into_localized().unwrap_or_default(),
             questions,
-            keywords: self.keywords.words().unwrap_or_default(),
+            keywords: self.keywords.into_localized().unwrap_or_default(),
             presentation: self.presentation,
             config,
             has_chosen_terms,
-            open,
+            unspecified,
             opening: self.opening,
             unplaced,
             warnings: Vec::new(),
@@ -82,18 +82,18 @@ impl Head {
     }
 
     /// The settings that may get the defaults of older releases, because the header has neither them nor a version.
-    fn open_settings(&self) -> OpenSettings {
-        let is_open =
+    fn unspecified_settings(&self) -> UnspecifiedSettings {
+        let is_unspecified =
             |sets: fn(&Setting) -> bool| !self.has_version && !self.settings.iter().any(|(_, setting)| sets(setting));
-        OpenSettings {
-            former_leaders: is_open(|setting| matches!(setting, Setting::FormerLeadersAnswer(_))),
-            reserve: is_open(|setting| matches!(setting, Setting::ManualSnapshotReserve(_))),
+        UnspecifiedSettings {
+            former_leaders: is_unspecified(|setting| matches!(setting, Setting::FormerLeadersAnswer(_))),
+            reserve: is_unspecified(|setting| matches!(setting, Setting::ManualSnapshotReserve(_))),
         }
     }
 
     /// Applies all settings. Only the final configuration must be valid. If it is not, the error points to the first
     /// setting after which the same error occurred. Also returns whether the servers' terms were chosen.
-    pub(crate) fn config(&self) -> Result<(Config, bool), ParseError> {
+    pub(crate) fn build_config(&self) -> Result<(Config, bool), ParseError> {
         let mut config = Config::default();
         let mut errors = Vec::new();
         // Zones set the number of servers too. They are applied first, so that a conflicting `servers:` is reported

@@ -2,7 +2,7 @@
 
 use playground_text::{grammar, hints};
 
-use super::{PartialText, missing};
+use super::{PartialText, missing_error};
 use crate::error::ParseError;
 use crate::{LocalizedText, Question};
 
@@ -19,7 +19,7 @@ pub(crate) struct QuestionLines {
 
 impl QuestionLines {
     pub(super) fn finish(&self, last_line: usize) -> Result<Vec<Question>, ParseError> {
-        let unpaired = |line| missing(line, grammar::answer(), hints::pair_questions());
+        let unpaired = |line| missing_error(line, grammar::answer(), hints::pair_questions());
         if let Some(line) = self.first_unpaired_line() {
             return Err(unpaired(line));
         }
@@ -56,5 +56,5 @@ impl QuestionLines {
 
 fn localized(en: &TextList, zh: &TextList, position: usize) -> Option<LocalizedText> {
     let [en, zh] = [en, zh].map(|texts| texts.get(position).map(|(_, text)| text.clone()));
-    PartialText { en, zh }.words()
+    PartialText { en, zh }.into_localized()
 }

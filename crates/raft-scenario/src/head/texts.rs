@@ -6,7 +6,7 @@
 use playground_text::{Text, grammar};
 
 use super::questions::{QuestionLines, TextList};
-use super::{Head, repeated};
+use super::{Head, repeated_error};
 use crate::LocalizedText;
 use crate::error::ParseError;
 use crate::line::Line;
@@ -128,7 +128,7 @@ impl Head {
                 line.expect_colon(&start)?;
                 let text = field(self);
                 if text.is_some() {
-                    return Err(repeated(start, label()));
+                    return Err(repeated_error(start, label()));
                 }
                 *text = Some(line.rest_as_written().to_string());
                 return Ok(Some(HeaderText::Single(*field)));
@@ -147,7 +147,7 @@ impl Head {
 
 impl PartialText {
     /// A text in only one language is used for both.
-    pub(super) fn words(self) -> Option<LocalizedText> {
+    pub(super) fn into_localized(self) -> Option<LocalizedText> {
         let filled = |text: Option<String>| text.map(|text| text.trim().to_string()).filter(|text| !text.is_empty());
         let en = filled(self.en);
         let zh = filled(self.zh);

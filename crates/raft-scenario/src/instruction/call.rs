@@ -17,12 +17,12 @@ impl Instruction {
         let (key, value) = line.key_value()?;
         let mut route = Route::default();
         route.parse(line)?;
-        let write = match line.after_keyword(&["if"], |line| expected_value(line, &key))? {
+        let write = match line.after_keyword(&["if"], |line| parse_expected_value(line, &key))? {
             Some(expected) => kv::Write::CompareAndSet { key, expected, value },
             None => kv::Write::Put { key, value },
         };
         route.parse(line)?;
-        if route == Route::default() && !line.peek().is_empty() && !line.aside().accept("and") {
+        if route == Route::default() && !line.peek().is_empty() && !line.quiet_copy().accept("and") {
             let error = line.expected(grammar::quoted("by"));
             let is_explained = line.is_at_digit() && error.hint.is_some();
             return Err(if is_explained {
@@ -36,7 +36,7 @@ impl Instruction {
 
     /// Parses "x", "x locally" or "x with lease", each optionally with "by c2" and "to S2".
     pub(super) fn parse_read(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
-        if line.aside().accept("locally") {
+        if line.quiet_copy().accept("locally") {
             return Err(line.expected(grammar::key()));
         }
         let key = line.word(grammar::key())?.into();
@@ -80,7 +80,7 @@ impl Route {
 }
 
 /// Parses the "x=1" or "no x" of a compare-and-set.
-fn expected_value(line: &mut Line<'_>, key: &str) -> Result<Option<Arc<str>>, ParseError> {
+fn parse_expected_value(line: &mut Line<'_>, key: &str) -> Result<Option<Arc<str>>, ParseError> {
     let is_unset = line.accept("no");
     let start = *line;
     if line.word(grammar::same_key())? != key {

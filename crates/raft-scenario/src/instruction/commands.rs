@@ -5,13 +5,14 @@
 
 use std::sync::Arc;
 
-use raft_core::NodeId;
+use raft_core::{NodeId, Settings};
 
 use super::server_action::link_command;
 use super::{Group, Instruction, LinkChange, LinkEnds, MessageScope, ServerAction};
 use crate::failure::FailureKind;
 use crate::server_selector::ServerSelector;
-use raft_sim::{Command, Links, Server, World};
+use crate::{MessageFilter, Setting};
+use raft_sim::{Command, Links, MessageId, Server, World};
 
 impl Instruction {
     /// The commands that carry out the instruction now. There is always at least one.
@@ -22,25 +23,28 @@ impl Instruction {
     pub(crate) fn commands(&self, world: &World) -> Result<Vec<Command>, FailureKind> {
         let commands: Vec<Command> = match self {
             // The servers of an isolated zone still reach each other.
-            Instruction::To(act @ (ServerAction::Isolate | ServerAction::Rejoin), zone @ ServerSelector::Zone(_)) => {
+            Instruction::To(
+                action @ (ServerAction::Isolate | ServerAction::Rejoin),
+                zone @ ServerSelector::Zone(_),
+            ) => {
                 let links = LinkEnds {
                     from: Some(zone.clone()),
                     to: None,
                     both_ways: true,
                 };
-                let cut = *act == ServerAction::Isolate;
+                let cut = *action == ServerAction::Isolate;
                 Instruction::Links { cut, links }.commands(world)?
             }
-            Instruction::To(act, who) => {
-                let ids = match act {
-                    ServerAction::Isolate | ServerAction::Rejoin => who.named(world)?,
+            Instruction::To(action, who) => {
+                let ids = match action {
+                    ServerAction::Isolate | ServerAction::Rejoin => who.resolve_allowing_future(world)?,
                     _ => who.resolve(world)?,
                 };
-                if let Some(problem) = ids.iter().find_map(|&id| act.problem(id, world)) {
+                if let Some(problem) = ids.iter().find_map(|&id| action.problem(id, world)) {
                     return Err(problem);
                 }
                 let ids = ids.into_iter();
-                ids.flat_map(|server| act.commands(server, world)).collect()
+                ids.flat_map(|server| action.commands(server, world)).collect()
             }
             Instruction::For(fault, _) => fault.commands(world)?,
             Instruction::Disk(who, disk) => {
@@ -63,18 +67,20 @@ impl Instruction {
                 ids.map(|server| Command::SetClock { server, by_us: *by_us }).collect()
             }
             Instruction::Links { cut, links } => {
-                let ways = links.resolve(world)?.into_iter();
-                ways.map(|way| link_command(way, *cut)).collect()
+                let pairs = links.resolve(world)?.into_iter();
+                pairs.map(|pair| link_command(pair, *cut)).collect()
             }
             Instruction::Partition(groups) => vec![Command::Partition {
-                groups: partition(groups, world)?,
+                groups: resolve_groups(groups, world)?,
             }],
             Instruction::HealAll => vec![Command::HealAll],
             Instruction::StopWorkload => vec![Command::StopWorkload],
             Instruction::Link(change, None) => vec![change.command(Links::All)],
             Instruction::Link(change, Some(links)) => {
-                let ways = links.resolve(world)?.into_iter();
-                ways.map(|(from, to)| change.command(Links::One { from, to })).collect()
+                let pairs = links.resolve(world)?.into_iter();
+                pairs
+                    .map(|(from, to)| change.command(Links::One { from, to }))
+                    .collect()
             }
             Instruction::Ask(client, to, operation) => {
                 let to = to.as_ref().map(|who| who.resolve(world)).transpose()?;
@@ -94,31 +100,18 @@ impl Instruction {
                 request.commands(at.as_ref(), world)?
             }
             Instruction::Rule(rule, on) => vec![Command::SetRule { rule: *rule, on: *on }],
-            Instruction::Set(changes) => {
-                let mut settings = world.settings().clone();
-                changes.iter().for_each(|change| change.apply_to_nodes(&mut settings));
-                settings.check().map_err(FailureKind::Settings)?;
-                vec![Command::SetSettings(Arc::new(settings))]
-            }
+            Instruction::Set(changes) => vec![Command::SetSettings(apply_changes(world.settings().clone(), changes)?)],
             Instruction::SetOf(who, changes) => {
-                let ids = who.resolve(world)?.into_iter();
-                let commands = ids.map(|server| {
-                    let mut settings = world.settings_of(server);
-                    changes.iter().for_each(|change| change.apply_to_nodes(&mut settings));
-                    settings.check().map_err(FailureKind::Settings)?;
-                    let settings = Arc::new(settings);
-                    Ok(Command::SetServerSettings { server, settings })
-                });
-                commands.collect::<Result<_, _>>()?
+                let mut commands = Vec::new();
+                for server in who.resolve(world)? {
+                    let settings = apply_changes(world.settings_of(server), changes)?;
+                    commands.push(Command::SetServerSettings { server, settings });
+                }
+                commands
             }
             Instruction::Messages(fault, MessageScope::Now, filter) => {
-                let matching = world.in_flight().filter(|in_flight| filter.selects(in_flight, world));
-                let mut ids: Vec<_> = matching.map(|in_flight| in_flight.id).collect();
-                if ids.is_empty() {
-                    return Err(FailureKind::NoMessage);
-                }
-                ids.sort_unstable();
-                ids.into_iter().map(|message| fault.command(message)).collect()
+                let messages = select_messages(filter, world)?.into_iter();
+                messages.map(|message| fault.command(message)).collect()
             }
             // The script runner carries these out, because they concern what happens later.
             Instruction::Messages(..) | Instruction::LeaveMessages | Instruction::AutomaticTimeouts => Vec::new(),
@@ -129,9 +122,7 @@ impl Instruction {
         }
         Ok(commands)
     }
-}
 
-impl Instruction {
     /// A server that does not exist yet, but whose links the instruction changes.
     pub(crate) fn future_server(&self, world: &World) -> Option<NodeId> {
         let named: Vec<&ServerSelector> = match self {
@@ -157,13 +148,16 @@ impl Instruction {
 impl LinkEnds {
     /// Each link as sender and receiver. Links can be changed before their servers are added.
     fn resolve(&self, world: &World) -> Result<Vec<(NodeId, NodeId)>, FailureKind> {
-        let named = |end: &Option<ServerSelector>| end.as_ref().map_or(Ok(Vec::new()), |who| who.named(world));
+        let named = |end: &Option<ServerSelector>| {
+            end.as_ref()
+                .map_or(Ok(Vec::new()), |who| who.resolve_allowing_future(world))
+        };
         let mut from = named(&self.from)?;
         let mut to = named(&self.to)?;
         if from.is_empty() {
-            from = rest(&to, world);
+            from = servers_except(&to, world);
         } else if to.is_empty() {
-            to = rest(&from, world);
+            to = servers_except(&from, world);
         }
         let pairs = from.iter().flat_map(|&from| to.iter().map(move |&to| (from, to)));
         let mut links: Vec<_> = pairs.filter(|(from, to)| from != to).collect();
@@ -185,17 +179,40 @@ impl LinkChange {
     }
 }
 
+/// Fails if the resulting settings are invalid.
+fn apply_changes(mut settings: Settings, changes: &[Setting]) -> Result<Arc<Settings>, FailureKind> {
+    for change in changes {
+        change.apply_to_nodes(&mut settings);
+    }
+    settings.check().map_err(FailureKind::Settings)?;
+    Ok(Arc::new(settings))
+}
+
+/// The matching messages in flight, oldest first. Fails if there are none.
+fn select_messages(filter: &MessageFilter, world: &World) -> Result<Vec<MessageId>, FailureKind> {
+    let matching = world.in_flight().filter(|in_flight| filter.selects(in_flight, world));
+    let mut ids: Vec<_> = matching.map(|in_flight| in_flight.id).collect();
+    if ids.is_empty() {
+        return Err(FailureKind::NoMessage);
+    }
+    ids.sort_unstable();
+    Ok(ids)
+}
+
 /// The servers in each group. A single group is ambiguous if it leaves out several servers: together, or each alone?
-fn partition(groups: &[Group], world: &World) -> Result<Vec<Vec<NodeId>>, FailureKind> {
-    let named = |group: &Group| match group {
-        Group::Servers(who) => {
-            let ids: Result<Vec<_>, _> = who.iter().map(|who| who.named(world)).collect();
-            ids.map(|ids| ids.concat())
+fn resolve_groups(groups: &[Group], world: &World) -> Result<Vec<Vec<NodeId>>, FailureKind> {
+    let mut named: Vec<Vec<NodeId>> = Vec::new();
+    for group in groups {
+        let mut ids = Vec::new();
+        if let Group::Servers(selectors) = group {
+            for who in selectors {
+                ids.extend(who.resolve_allowing_future(world)?);
+            }
         }
-        Group::Rest | Group::RestAlone => Ok(Vec::new()),
-    };
-    let mut named: Vec<Vec<NodeId>> = groups.iter().map(named).collect::<Result<_, _>>()?;
-    let rest = rest(&named.concat(), world);
+        named.push(ids);
+    }
+
+    let rest = servers_except(&named.concat(), world);
     match groups {
         [Group::Servers(_)] if rest.len() > 1 => return Err(FailureKind::OneSided),
         // The simulator leaves a server alone if it is in no group.
@@ -211,7 +228,7 @@ fn partition(groups: &[Group], world: &World) -> Result<Vec<Vec<NodeId>>, Failur
 }
 
 /// All existing servers but these.
-fn rest(taken: &[NodeId], world: &World) -> Vec<NodeId> {
+fn servers_except(taken: &[NodeId], world: &World) -> Vec<NodeId> {
     let ids = world.servers().iter().map(Server::id);
     ids.filter(|id| !taken.contains(id)).collect()
 }

@@ -1,15 +1,17 @@
 //! Requests to the leader: membership changes and leadership transfers. The leader may refuse them, and other
 //! servers always do.
 
+mod commands;
+
 use playground_text::{grammar, hints};
-use raft_core::{Change, Configuration, NodeId};
+use raft_core::{Configuration, NodeId};
 
 use super::Instruction;
 use crate::error::{ParseError, ParseErrorKind};
-use crate::failure::FailureKind;
 use crate::line::Line;
-use crate::server_selector::{ServerSelector, configuration};
-use raft_sim::{Command, Server, World};
+use crate::server_selector::ServerSelector;
+
+pub(crate) use commands::describe_request;
 
 /// An administrator's request to the leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -76,19 +78,19 @@ impl AdminRequest {
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<(AdminRequest, Option<ServerSelector>)>, ParseError> {
         let mut from = None;
         let request = if line.accept_any(&["add learner", "add non-voter"]) {
-            AdminRequest::AddLearner(single_server(line)?)
+            AdminRequest::AddLearner(parse_single_server(line)?)
         } else if line.accept("demote") {
-            let who = single_server(line)?;
+            let who = parse_single_server(line)?;
             line.accept_synonyms(&["to learner", "to a learner", "to non-voter"]);
             AdminRequest::Demote(who)
         } else if line.accept("add voter") {
-            AdminRequest::AddVoter(single_server(line)?)
+            AdminRequest::AddVoter(parse_single_server(line)?)
         } else if line.accept("promote") {
-            let who = single_server(line)?;
+            let who = parse_single_server(line)?;
             line.accept_synonyms(&["to voter", "to a voter"]);
             AdminRequest::Promote(who)
         } else if line.accept_synonyms(&["add", "make"]) {
-            let who = single_server(line)?;
+            let who = parse_single_server(line)?;
             if line.accept_any(&["as a learner", "as learner", "a learner"]) {
                 AdminRequest::AddLearner(who)
             } else {
@@ -96,7 +98,7 @@ impl AdminRequest {
                 AdminRequest::AddVoter(who)
             }
         } else if line.accept("remove") {
-            AdminRequest::Remove(single_server(line)?)
+            AdminRequest::Remove(parse_single_server(line)?)
         } else if line.accept_any(&[
             "replace members by",
             "replace the members by",
@@ -105,13 +107,13 @@ impl AdminRequest {
             "change members to",
             "change the members to",
         ]) {
-            AdminRequest::Replace(members(line)?.0)
+            AdminRequest::Replace(parse_members(line)?.0)
         } else if line.accept("replace") {
-            let old = single_server(line)?;
+            let old = parse_single_server(line)?;
             if !line.accept_synonyms(&["with"]) {
                 line.expect("by")?;
             }
-            AdminRequest::Exchange(old, single_server(line)?)
+            AdminRequest::Exchange(old, parse_single_server(line)?)
         } else if line.accept_any(&["transfer leadership", "transfer the leadership"]) {
             if line.accept("from") {
                 from = Some(ServerSelector::parse(line)?);
@@ -138,86 +140,10 @@ impl AdminRequest {
             _ => None,
         }
     }
-
-    /// The commands that send the request to the servers `at`, or else to the leader.
-    pub(super) fn commands(&self, at: Option<&ServerSelector>, world: &World) -> Result<Vec<Command>, FailureKind> {
-        let Some(at) = at else {
-            return self.commands_at(None, world);
-        };
-        let at = at.resolve(world)?;
-        let is_active = |id: &&NodeId| world.server(**id).is_some_and(Server::is_active);
-        if let Some(id) = at.iter().find(|id| !is_active(id)) {
-            return Err(FailureKind::NotActive(*id));
-        }
-        let commands = at.into_iter().map(|at| self.commands_at(Some(at), world));
-        Ok(commands.collect::<Result<Vec<_>, _>>()?.concat())
-    }
-
-    fn commands_at(&self, at: Option<NodeId>, world: &World) -> Result<Vec<Command>, FailureKind> {
-        let change = |change| match at {
-            None => Command::ChangeMembers { change },
-            Some(server) => Command::ChangeMembersAt { server, change },
-        };
-        let transfer = |to| match at {
-            None => Command::TransferLeadership { to },
-            Some(server) => Command::TransferLeadershipAt { server, to },
-        };
-        let change_each =
-            |ids: Vec<NodeId>, kind: fn(NodeId) -> Change| ids.into_iter().map(|id| change(kind(id))).collect();
-        let members_only = |ids| require_members(ids, at, world);
-
-        Ok(match self {
-            // Servers that are added may not exist yet.
-            AdminRequest::AddVoter(who) => change_each(who.named(world)?, Change::AddVoter),
-            AdminRequest::AddLearner(who) => change_each(who.named(world)?, Change::AddLearner),
-            AdminRequest::Promote(who) => change_each(members_only(who.named(world)?)?, Change::AddVoter),
-            AdminRequest::Demote(who) => change_each(members_only(who.named(world)?)?, Change::AddLearner),
-            AdminRequest::Remove(who) => change_each(who.resolve(world)?, Change::Remove),
-            AdminRequest::Replace(next) => vec![change(Change::Replace(next.clone()))],
-            AdminRequest::Exchange(old, new) => {
-                let old = members_only(old.resolve(world)?)?;
-                let new = new.named(world)?;
-                let current = configuration(world).leave_joint();
-                let next = old.into_iter().fold(current, |next, id| next.without(id));
-                let next = new.into_iter().fold(next, |next, id| next.with_voter(id));
-                vec![change(Change::Replace(next))]
-            }
-            AdminRequest::Transfer(who) => who.resolve(world)?.into_iter().take(1).map(transfer).collect(),
-        })
-    }
-
-    /// The command that sends the request to the leader; `None` if that would depend on the cluster's state.
-    pub(crate) fn plain_command(&self) -> Option<Command> {
-        let change = |change| Some(Command::ChangeMembers { change });
-        match *self {
-            AdminRequest::AddVoter(ServerSelector::Server(id)) | AdminRequest::Promote(ServerSelector::Server(id)) => {
-                change(Change::AddVoter(id))
-            }
-            AdminRequest::AddLearner(ServerSelector::Server(id)) | AdminRequest::Demote(ServerSelector::Server(id)) => {
-                change(Change::AddLearner(id))
-            }
-            AdminRequest::Remove(ServerSelector::Server(id)) => change(Change::Remove(id)),
-            AdminRequest::Replace(ref next) => change(Change::Replace(next.clone())),
-            AdminRequest::Transfer(ServerSelector::Server(to)) => Some(Command::TransferLeadership { to }),
-            _ => None,
-        }
-    }
-}
-
-/// Returns `ids` if the server that gets the request, `at` or else the leader, has them all as members. Only a leader
-/// is checked, because any other server refuses the request anyway.
-fn require_members(ids: Vec<NodeId>, at: Option<NodeId>, world: &World) -> Result<Vec<NodeId>, FailureKind> {
-    if let Some(asked) = at.or(world.leader()).and_then(|id| world.node_of(id))
-        && asked.leader_state().is_some()
-        && let Some(&outsider) = ids.iter().find(|&&id| !asked.configuration().contains(id))
-    {
-        return Err(FailureKind::NotAMember(outsider));
-    }
-    Ok(ids)
 }
 
 /// Parses a single server, because a leader adds or removes only one at a time.
-fn single_server(line: &mut Line<'_>) -> Result<ServerSelector, ParseError> {
+fn parse_single_server(line: &mut Line<'_>) -> Result<ServerSelector, ParseError> {
     let start = *line;
     match ServerSelector::parse_joined(line)? {
         ServerSelector::List(_) | ServerSelector::Zone(_) => {
@@ -230,7 +156,7 @@ fn single_server(line: &mut Line<'_>) -> Result<ServerSelector, ParseError> {
 
 /// Parses a configuration like "S1, S2 and learner S4", and also returns whether it names learners. A comma or "and"
 /// can also be followed by another instruction or condition.
-pub(crate) fn members(line: &mut Line<'_>) -> Result<(Configuration, bool), ParseError> {
+pub(crate) fn parse_members(line: &mut Line<'_>) -> Result<(Configuration, bool), ParseError> {
     let mut voters = Vec::new();
     let mut learners = Vec::new();
     let mut are_learners = false;
@@ -246,7 +172,7 @@ pub(crate) fn members(line: &mut Line<'_>) -> Result<(Configuration, bool), Pars
         } else {
             voters.push(id);
         }
-        if line.optional(another_member).is_none() {
+        if line.optional(skip_member_separator).is_none() {
             let names_learners = !learners.is_empty();
             return Ok((Configuration::new(voters).with_learners(learners), names_learners));
         }
@@ -254,7 +180,7 @@ pub(crate) fn members(line: &mut Line<'_>) -> Result<(Configuration, bool), Pars
 }
 
 /// Skips the comma or the "and" before another member.
-fn another_member(line: &mut Line<'_>) -> Result<(), ParseError> {
+fn skip_member_separator(line: &mut Line<'_>) -> Result<(), ParseError> {
     if !line.accept_sign(",") {
         line.expect("and")?;
     }
@@ -269,30 +195,5 @@ fn another_member(line: &mut Line<'_>) -> Result<(), ParseError> {
         Ok(())
     } else {
         Err(ahead.expected(grammar::end_of_list()))
-    }
-}
-
-/// What the command asks a leader to do, as a script would write it; `None` if it is not a request.
-pub(crate) fn describe_request(command: &Command) -> Option<String> {
-    Some(match command {
-        Command::ChangeMembers { change } | Command::ChangeMembersAt { change, .. } => match change {
-            Change::AddVoter(id) => format!("add voter S{id}"),
-            Change::AddLearner(id) => format!("add learner S{id}"),
-            Change::Remove(id) => format!("remove S{id}"),
-            Change::Replace(next) => format!("replace members by {}", describe_members(next)),
-        },
-        Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. } => {
-            format!("transfer leadership to S{to}")
-        }
-        _ => return None,
-    })
-}
-
-/// Formats members like "S1, S2 and learner S4".
-fn describe_members(configuration: &Configuration) -> String {
-    let voters = ServerSelector::List(configuration.voters().to_vec()).to_string();
-    match configuration.learners() {
-        [] => voters,
-        learners => format!("{voters} and learner {}", ServerSelector::List(learners.to_vec())),
     }
 }

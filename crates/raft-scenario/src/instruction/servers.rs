@@ -13,7 +13,7 @@ impl ServerSelector {
     ///
     /// If no server matches, or a named server does not exist.
     pub(crate) fn resolve(&self, world: &World) -> Result<Vec<NodeId>, FailureKind> {
-        let ids = self.named(world)?;
+        let ids = self.resolve_allowing_future(world)?;
         match ids.iter().find(|&&id| world.server(id).is_none()) {
             Some(&id) => Err(FailureKind::NoServer(id)),
             None => Ok(ids),
@@ -25,7 +25,7 @@ impl ServerSelector {
     /// # Errors
     ///
     /// If no server matches.
-    pub(crate) fn named(&self, world: &World) -> Result<Vec<NodeId>, FailureKind> {
+    pub(crate) fn resolve_allowing_future(&self, world: &World) -> Result<Vec<NodeId>, FailureKind> {
         let mut ids = self.ids(world);
         if *self == ServerSelector::Anybody {
             ids.retain(|&id| world.server(id).is_some_and(|server| server.node().is_some()));

@@ -16,7 +16,7 @@ impl Line<'_> {
         }
     }
 
-    /// Warns the author about this line, unless the cursor is only an [aside](Line::aside).
+    /// Warns the author about this line, unless the cursor is only a [quiet copy](Line::quiet_copy).
     pub(crate) fn warn(&self, message: Text) {
         if self.offer != Offer::Never {
             self.source.warning.get_or_init(|| message);

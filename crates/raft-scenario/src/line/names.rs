@@ -11,9 +11,13 @@ use raft_core::{Index, NodeId, Term};
 
 use super::{Line, Offer};
 use crate::error::{ParseError, ParseErrorKind};
-use crate::presentation::has_a_meaning;
+use crate::presentation::is_reserved_name;
 use crate::spelling::{is_keyword, len_of_name};
 use raft_sim::Config;
+
+/// The first letters of numbered names, in lower case.
+const SERVER_LETTER: char = 's';
+const CLIENT_LETTER: char = 'c';
 
 const SERVERS: [&str; Config::SERVERS_MAX as usize] = ["S1", "S2", "S3", "S4", "S5", "S6", "S7", "S8", "S9"];
 #[rustfmt::skip]
@@ -26,7 +30,7 @@ impl<'a> Line<'a> {
             self.skip(len);
             return Ok(server);
         }
-        self.numbered_name('s', &["server", "node"], Config::SERVERS_MAX)
+        self.numbered_name(SERVER_LETTER, &["server", "node"], Config::SERVERS_MAX)
             .map(NodeId)
             .ok_or_else(|| self.expected(grammar::server()))
     }
@@ -46,12 +50,12 @@ impl<'a> Line<'a> {
 
     /// The server whose given name comes next, and the name's length in bytes. The longest name wins.
     pub(super) fn given_name(&self) -> Option<(NodeId, usize)> {
-        self.next_name(|name| !has_a_meaning(name))
+        self.next_name(|name| !is_reserved_name(name))
     }
 
     /// Refuses a name such as "Leader", because its server and the role that it means can be different servers.
     pub(crate) fn refuse_displayed_name(&self) -> Result<(), ParseError> {
-        match (self.given_name(), self.next_name(has_a_meaning)) {
+        match (self.given_name(), self.next_name(is_reserved_name)) {
             (None, Some((server, len))) => {
                 let why = mistakes::displayed_name(&self.rest()[..len], server.0);
                 Err(self.error(ParseErrorKind::Invalid(why)))
@@ -75,16 +79,24 @@ impl<'a> Line<'a> {
     }
 
     pub(crate) fn client(&mut self) -> Result<ClientId, ParseError> {
-        self.numbered_name('c', &["client"], Config::CLIENTS_MAX)
+        self.numbered_name(CLIENT_LETTER, &["client"], Config::CLIENTS_MAX)
             .map(ClientId)
             .ok_or_else(|| self.expected(grammar::client()))
     }
 
-    /// Whether a server (`s`) or a client (`c`) follows, even one that does not exist.
-    pub(crate) fn is_at_name(&self, letter: char) -> bool {
-        self.note_names(letter);
+    /// Whether a server's name follows, even if there is no such server.
+    pub(crate) fn is_at_server(&self) -> bool {
+        self.is_at_name(SERVER_LETTER)
+    }
+
+    pub(crate) fn is_at_client(&self) -> bool {
+        self.is_at_name(CLIENT_LETTER)
+    }
+
+    fn is_at_name(&self, letter: char) -> bool {
+        self.record_tried_names(letter);
         if self.given_name().is_some() {
-            return letter == 's';
+            return letter == SERVER_LETTER;
         }
         let mut chars = self.peek().chars();
         chars.next().is_some_and(|char| char.eq_ignore_ascii_case(&letter))
@@ -93,24 +105,24 @@ impl<'a> Line<'a> {
 
     /// Records the names that start with this letter as completions. A completion's probe is never a word, so this is
     /// skipped if a word follows.
-    fn note_names(&self, letter: char) {
-        let names: &[&str] = if letter == 's' { &SERVERS } else { &CLIENTS };
-        if letter == 's' {
+    fn record_tried_names(&self, letter: char) {
+        let names: &[&str] = if letter == SERVER_LETTER { &SERVERS } else { &CLIENTS };
+        if letter == SERVER_LETTER {
             // These are also the suggestions for a misspelled name.
             self.names()
                 .given()
                 .iter()
-                .filter(|name| !has_a_meaning(name))
-                .for_each(|name| self.note(name, Offer::Preferred));
+                .filter(|name| !is_reserved_name(name))
+                .for_each(|name| self.record_tried(name, Offer::Preferred));
         }
         if self.peek().is_empty() {
-            names.iter().for_each(|name| self.note(name, Offer::Preferred));
+            names.iter().for_each(|name| self.record_tried(name, Offer::Preferred));
         }
     }
 
     /// Reads a name like "S2" or "server 2", and returns its number. `letter` is in lower case.
     fn numbered_name(&mut self, letter: char, nouns: &[&str], max: u64) -> Option<u64> {
-        self.note_names(letter);
+        self.record_tried_names(letter);
         let letters = [letter, letter.to_ascii_uppercase()];
         // A hyphen ends the name, as in "S1-S2".
         let word = |line: &Line<'a>| line.peek().split('-').next().unwrap_or_default();
@@ -164,7 +176,7 @@ impl<'a> Line<'a> {
     }
 
     /// Reads a key after "no", where a stray word must not pass for one.
-    pub(crate) fn absent_key(&mut self) -> Result<Arc<str>, ParseError> {
+    pub(crate) fn key_after_no(&mut self) -> Result<Arc<str>, ParseError> {
         let word = self.peek();
         if !word.is_empty() && !self.source.keys.is_plausible(word) {
             let doubt = mistakes::unused_key(word);

@@ -90,7 +90,7 @@ impl Line<'_> {
         if self.accept(units) {
             Ok(number)
         } else {
-            Err(self.no_unit(&start, &[units]))
+            Err(self.missing_unit_error(&start, &[units]))
         }
     }
 
@@ -101,7 +101,7 @@ impl Line<'_> {
         let start = *self;
         let number = self.millionths(grammar::number_of_bytes())?;
         let unit = UNITS.iter().position(|unit| self.accept(unit));
-        let unit = unit.ok_or_else(|| self.no_unit(&start, &UNITS))?;
+        let unit = unit.ok_or_else(|| self.missing_unit_error(&start, &UNITS))?;
         match number.saturating_mul(FACTORS[unit]) / ONE {
             bytes @ ..=NUMBER_MAX => Ok(bytes),
             _ => Err(start.error(ParseErrorKind::TooLarge { max: NUMBER_MAX })),
@@ -109,7 +109,7 @@ impl Line<'_> {
     }
 
     /// The error for a number that begins at `start` and lacks one of these units.
-    fn no_unit(&self, start: &Line<'_>, units: &[&str]) -> ParseError {
+    fn missing_unit_error(&self, start: &Line<'_>, units: &[&str]) -> ParseError {
         if !self.peek().is_empty() {
             return self.expected(one_of(units));
         }
@@ -142,7 +142,7 @@ impl Line<'_> {
         unit.map(|(_, us)| *us)
     }
 
-    fn in_us(&self, millionths: u64, unit_us: u64) -> Result<u64, ParseError> {
+    fn scale_to_us(&self, millionths: u64, unit_us: u64) -> Result<u64, ParseError> {
         let us = u128::from(millionths) * u128::from(unit_us) / u128::from(ONE);
         let us = u64::try_from(us).ok().filter(|&us| us <= TIME_US_MAX);
         us.ok_or_else(|| self.error(ParseErrorKind::TooLong))
@@ -153,35 +153,39 @@ impl Line<'_> {
         let start = *self;
         let number = self.millionths(grammar::time())?;
         match self.unit_us() {
-            Some(unit_us) => start.in_us(number, unit_us),
+            Some(unit_us) => start.scale_to_us(number, unit_us),
             None if number == 0 && self.peek().is_empty() => Ok(0),
-            None => Err(self.no_unit(&start, TIME_UNITS)),
+            None => Err(self.missing_unit_error(&start, TIME_UNITS)),
         }
     }
 
     /// Reads "10 to 15 ms", "10-15 ms" or just "10 ms", in microseconds. The shorter time comes first.
-    pub(crate) fn times_us(&mut self) -> Result<(u64, u64), ParseError> {
+    pub(crate) fn time_range_us(&mut self) -> Result<(u64, u64), ParseError> {
         let start = *self;
         let min = self.millionths(grammar::time_range())?;
         let min_unit_us = self.unit_us();
         let end = *self;
         let is_range =
             self.accept_any(&["to", "至", "到"]) || ["-", "~", "...", ".."].iter().any(|sign| self.accept_sign(sign));
-        let (min_us, max_us) = match min_unit_us {
-            Some(unit_us) if !is_range => (start.in_us(min, unit_us)?, start.in_us(min, unit_us)?),
-            None if !is_range && min == 0 && end.peek().is_empty() => (0, 0),
-            None if !is_range => return Err(end.no_unit(&start, TIME_UNITS)),
-            _ => {
-                let second = *self;
-                let max = self.millionths(grammar::time())?;
-                let after = *self;
-                let max_unit_us = self.unit_us().ok_or_else(|| after.no_unit(&start, TIME_UNITS))?;
-                (
-                    start.in_us(min, min_unit_us.unwrap_or(max_unit_us))?,
-                    second.in_us(max, max_unit_us)?,
-                )
-            }
-        };
+        if !is_range {
+            let us = match min_unit_us {
+                Some(unit_us) => start.scale_to_us(min, unit_us)?,
+                None if min == 0 && end.peek().is_empty() => 0,
+                None => return Err(end.missing_unit_error(&start, TIME_UNITS)),
+            };
+            return Ok((us, us));
+        }
+
+        let max_start = *self;
+        let max = self.millionths(grammar::time())?;
+        let max_end = *self;
+        let max_unit_us = self
+            .unit_us()
+            .ok_or_else(|| max_end.missing_unit_error(&start, TIME_UNITS))?;
+
+        // In "10 to 15 ms", the second unit also applies to the first number.
+        let min_us = start.scale_to_us(min, min_unit_us.unwrap_or(max_unit_us))?;
+        let max_us = max_start.scale_to_us(max, max_unit_us)?;
         if min_us > max_us {
             return Err(start.error(ParseErrorKind::ReversedRange));
         }
@@ -197,7 +201,7 @@ impl Line<'_> {
         } else if number == 0 && self.peek().is_empty() {
             Ok(0)
         } else {
-            Err(self.no_unit(&start, &["%"]))
+            Err(self.missing_unit_error(&start, &["%"]))
         }
     }
 

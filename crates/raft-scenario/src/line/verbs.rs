@@ -80,7 +80,7 @@ impl Line<'_> {
     pub(crate) fn accept_no(&mut self) -> bool {
         let mut ahead = *self;
         if !ahead.accept("has") {
-            ahead = ahead.aside();
+            ahead = ahead.quiet_copy();
             ahead.skip(ahead.peek().len());
         }
         let start = ahead.at;

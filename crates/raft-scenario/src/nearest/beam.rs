@@ -43,7 +43,7 @@ impl Grammar<'_> {
                 }
 
                 let fits = || self.accepts(&line) || !after.is_empty() && self.accepts(&format!("{line}{after}"));
-                if draft.is_faithful(words) && best.is_none_or(|best| draft.rivals(best)) && fits() {
+                if draft.is_faithful(words) && best.is_none_or(|best| draft.scores_close_to(best)) && fits() {
                     valid.push(draft);
                 }
                 if continued == BEAM_WIDTH {

@@ -14,9 +14,9 @@ use crate::line::Offer;
 use crate::spelling::{in_ascii, is_keyword, resembles};
 
 /// The score for keeping one of the author's words.
-const KEPT: i32 = 12;
+const WORD_SCORE: i32 = 12;
 /// The score for keeping one of the [`FILLERS`].
-const KEPT_FILLER: i32 = 4;
+const FILLER_SCORE: i32 = 4;
 
 /// A keyword replaces a word that only resembles it.
 const RESPELLED_PENALTY: i32 = 3;
@@ -46,7 +46,7 @@ const NEGATIONS: &[&str] = &[
     "not", "no", "never", "nobody", "nothing", "cannot", "lacks", "neither", "none", "except",
 ];
 /// What the parser reads without offering it.
-const SAMPLES: [&str; 5] = [":", "1", "x=1", "%", "|"];
+const UNOFFERED_TOKENS: [&str; 5] = [":", "1", "x=1", "%", "|"];
 
 /// The beginning of a new wording.
 #[derive(Clone, Default)]
@@ -96,7 +96,11 @@ impl Words {
         }
         let word = |text: &str| Word {
             text: text.to_owned(),
-            worth: if is_among(text, FILLERS) { KEPT_FILLER } else { KEPT },
+            worth: if is_among(text, FILLERS) {
+                FILLER_SCORE
+            } else {
+                WORD_SCORE
+            },
         };
         let words: Vec<Word> = text.trim_end_matches('.').split_whitespace().map(word).collect();
         (words.len() <= WORDS_MAX).then(|| Words {
@@ -122,9 +126,9 @@ impl Words {
                 && !draft.ends_with_addition
                 && offers.iter().all(|(phrase, _)| !is_keyword(&word.text, phrase));
             let is_value = !word.text.chars().all(char::is_alphabetic);
-            if is_value || word.worth == KEPT && (is_in_place || word.text.len() == 1) {
+            if is_value || word.is_significant() && (is_in_place || word.text.len() == 1) {
                 let mut longer = draft.followed_by(&word.text);
-                longer.keep(position, word.worth, 0);
+                longer.use_word(position, word.worth, 0);
                 drafts.push(longer);
             }
         }
@@ -136,7 +140,10 @@ impl Words {
         // A further instruction must begin with the author's own verb.
         let needs_verb = draft.ends_with_separator() && offers.iter().any(|(phrase, _)| *phrase == "expect");
         let mut drafts = Vec::new();
-        for &(phrase, offer) in offers.iter().chain(&SAMPLES.map(|sample| (sample, Offer::Preferred))) {
+        for &(phrase, offer) in offers
+            .iter()
+            .chain(&UNOFFERED_TOKENS.map(|sample| (sample, Offer::Preferred)))
+        {
             // The verb after it would need another form, and a leading "not" says the same.
             if phrase == "does not" {
                 continue;
@@ -179,7 +186,7 @@ impl Words {
         });
         let unused = matches.iter().filter(|word| !draft.has_used(word.position));
         match unused.min_by_key(|word| (word.penalty, word.position < draft.next)) {
-            Some(&Match { position, penalty }) => draft.keep(position, self.words[position].worth, penalty),
+            Some(&Match { position, penalty }) => draft.use_word(position, self.words[position].worth, penalty),
             None if FILLERS.contains(&keyword) => draft.penalize(ADDED_FILLER_PENALTY),
             None => {
                 draft.penalize(ADDED_PENALTY);
@@ -205,6 +212,11 @@ impl Words {
 }
 
 impl Word {
+    /// Whether the word is not a filler.
+    fn is_significant(&self) -> bool {
+        self.worth == WORD_SCORE
+    }
+
     /// The penalty for writing a keyword in place of this word, if they are related.
     fn distance_to(&self, keyword: &str) -> Option<i32> {
         if is_keyword(&self.text, keyword) || self.text.strip_suffix("es") == Some(keyword) {
@@ -222,21 +234,21 @@ impl Draft {
     }
 
     /// Whether it lacks at most a few fillers.
-    pub(super) fn is_close(&self, words: &Words) -> bool {
-        words.unused_worth(self) < KEPT && self.penalty <= 2 * ADDED_PENALTY
+    pub(super) fn omits_only_fillers(&self, words: &Words) -> bool {
+        words.unused_worth(self) < WORD_SCORE && self.penalty <= 2 * ADDED_PENALTY
     }
 
     /// Whether the draft probably means something else: it drops a value, or swaps a word for an unrelated one.
-    pub(super) fn is_guess(&self, words: &Words) -> bool {
+    pub(super) fn may_change_meaning(&self, words: &Words) -> bool {
         let is_missed = |word: &Word| self.has_new_word || word.text.contains(char::is_numeric);
         words
             .unused(self)
-            .any(|(_, word)| word.worth == KEPT && is_missed(word))
+            .any(|(_, word)| word.is_significant() && is_missed(word))
     }
 
     /// The author's words that the draft leaves out, apart from fillers.
     pub(super) fn omitted_words(&self, words: &Words) -> String {
-        let omitted = words.unused(self).filter(|(_, word)| word.worth == KEPT);
+        let omitted = words.unused(self).filter(|(_, word)| word.is_significant());
         omitted.map(|(_, word)| &*word.text).collect::<Vec<_>>().join(" ")
     }
 
@@ -256,7 +268,7 @@ impl Draft {
     }
 
     /// Whether the draft scores well enough to be suggested beside the best one.
-    pub(super) fn rivals(&self, best: &Draft) -> bool {
+    pub(super) fn scores_close_to(&self, best: &Draft) -> bool {
         self.score + MARGIN > best.score
     }
 
@@ -266,7 +278,7 @@ impl Draft {
         self.negations <= words.negations() && score_max + MARGIN > best.map_or(0, |best| best.score)
     }
 
-    /// Appends a phrase without scoring it. It counts as an addition until `keep` is called.
+    /// Appends a phrase without scoring it. It counts as an addition until `use_word` is called.
     fn followed_by(&self, phrase: &str) -> Draft {
         let is_attached = self.text.is_empty() || [":", ","].contains(&phrase);
         Draft {
@@ -282,7 +294,7 @@ impl Draft {
     }
 
     /// Uses up the author's word at this position, and scores it.
-    fn keep(&mut self, position: usize, worth: i32, penalty: i32) {
+    fn use_word(&mut self, position: usize, worth: i32, penalty: i32) {
         self.score += worth;
         self.penalize(penalty);
         match position.cmp(&self.next) {

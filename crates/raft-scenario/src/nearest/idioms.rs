@@ -3,7 +3,7 @@
 use crate::spelling::in_ascii;
 
 /// Says the same in the script's language, if the clause has such a construction. The result may still be invalid.
-pub(super) fn reworded(clause: &str) -> Option<String> {
+pub(super) fn reword(clause: &str) -> Option<String> {
     let clause = in_ascii(clause);
     let words: Vec<&str> = clause.split_whitespace().collect();
     Some(match &words[..] {

@@ -5,7 +5,7 @@ use raft_sim::Zones;
 use crate::line::SourceLine;
 
 /// Other notations for a line with an error in this column, in order of preference. They may be invalid.
-pub(super) fn respelled(written: &str, column: usize, zones: Option<&Zones>) -> Vec<String> {
+pub(super) fn other_notations(written: &str, column: usize, zones: Option<&Zones>) -> Vec<String> {
     let line = written.trim();
     let mut lines = vec![
         with_server_lists(line),
@@ -28,7 +28,7 @@ fn with_server_lists(line: &str) -> String {
     };
     let mut words: Vec<String> = line
         .split(' ')
-        .map(|word| range(word).unwrap_or(word.to_owned()))
+        .map(|word| expand_server_range(word).unwrap_or(word.to_owned()))
         .collect();
     for next in 1..words.len() {
         let is_server = server_number(words[next].trim_end_matches([':', ';'])).is_some();
@@ -49,7 +49,7 @@ fn without_brackets(line: &str) -> String {
 }
 
 /// Spells out "S3-S5". In "S3-S4", the dash is as likely to be a link.
-fn range(word: &str) -> Option<String> {
+fn expand_server_range(word: &str) -> Option<String> {
     let (first, last) = word.split_once('-')?;
     let servers: Vec<String> = (server_number(first)?..=server_number(last)?)
         .map(|id| format!("S{id}"))

@@ -6,7 +6,7 @@
 
 use playground_text::{grammar, hints, mistakes};
 
-use super::prose::{ActionKind, check_no_action};
+use super::prose::{ActionLikeness, check_no_action};
 use crate::caption::{Annotation, Caption, CaptionLine, NoteOwner};
 use crate::condition::Condition;
 use crate::disks::DiskLines;
@@ -34,16 +34,16 @@ pub(super) fn add_actions(
         let start = *line;
         if let Some(caption_line) = CaptionLine::parse(line, is_sequence)? {
             match caption_line {
-                CaptionLine::Words { .. } => check_no_action(*line, ActionKind::Instruction)?,
+                CaptionLine::Words { .. } => check_no_action(*line, ActionLikeness::Instruction)?,
                 // A note is so terse that it can read like an instruction.
                 CaptionLine::Annotation(Annotation::Note(..)) | CaptionLine::Note(..) => {
-                    check_no_action(*line, ActionKind::NamesServer)?;
+                    check_no_action(*line, ActionLikeness::NamesServer)?;
                 }
                 _ => {}
             }
             return add_to_caption(caption_line, *line, start, step, is_sequence);
         }
-        let action = action(line)?;
+        let action = parse_action(line)?;
         step.actions
             .push((line.number(), line.written_since(&start).to_string(), action));
         let goes_on = line.accept_sign(";") || line.accept_sign(",") || line.accept("and");
@@ -92,7 +92,7 @@ fn add_to_caption(
             let caption = last_caption.ok_or_else(no_caption)?;
             caption.annotations.push((line.number(), text, annotation));
         }
-        CaptionLine::Look => {
+        CaptionLine::DisplaySetting => {
             let mut whole = start;
             last_caption.ok_or_else(no_caption)?.look.parse_line(&mut whole)?;
         }
@@ -130,10 +130,10 @@ fn add_to_caption(
     Ok(None)
 }
 
-pub(super) fn action(line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
+pub(super) fn parse_action(line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
     let start = *line;
     if line.accept_any(&["expect", "assert", "check", "verify"]) {
-        return expectation(&start, line);
+        return parse_expectation(&start, line);
     }
     if line.accept("begin the diagram") {
         return Ok(ScriptAction::BeginDiagram);
@@ -144,11 +144,11 @@ pub(super) fn action(line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
 }
 
 /// Parses what follows the "expect" at `start`.
-fn expectation(start: &Line<'_>, line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
+fn parse_expectation(start: &Line<'_>, line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
     let _is_optional = line.accept_sign(":") || line.accept("that");
     let conditions = Condition::parse_all(line, false)?;
     let without_deadline = line.written_since(start);
-    let Some(us) = within_us(line)? else {
+    let Some(us) = parse_within_us(line)? else {
         return Ok(ScriptAction::Expect(conditions));
     };
 
@@ -159,13 +159,13 @@ fn expectation(start: &Line<'_>, line: &mut Line<'_>) -> Result<ScriptAction, Pa
     Ok(ScriptAction::ExpectWithin(conditions, us))
 }
 
-pub(super) fn within_us(line: &mut Line<'_>) -> Result<Option<u64>, ParseError> {
+pub(super) fn parse_within_us(line: &mut Line<'_>) -> Result<Option<u64>, ParseError> {
     line.after_keyword(&["within"], Line::time_us)
 }
 
 /// The error for a header line that comes after the first step, if this is one.
 fn late_header_error(start: Line<'_>) -> Option<ParseError> {
-    let start = start.aside();
+    let start = start.quiet_copy();
     let error = || start.error(ParseErrorKind::AfterFirstStep).with_hint(hints::move_up());
     let mut end = start;
     let Ok(Some((setting, servers))) = Setting::parse(&mut end) else {
@@ -193,5 +193,5 @@ fn begins_with_heading(start: Line<'_>) -> bool {
         let mut line = start;
         line.accept(name) && line.accept_sign(":")
     });
-    is_heading || DiskLines::begin(start) || start.aside().accept_any(&["zone of", "timeouts of"])
+    is_heading || DiskLines::is_disk_line(start) || start.quiet_copy().accept_any(&["zone of", "timeouts of"])
 }

@@ -1,8 +1,12 @@
 //! Continues an author's texts, and keeps them from swallowing the script around them.
+//!
+//! A text can contain any words, so a wrongly indented "crash S1" would silently become part of a caption. Such lines
+//! are therefore also parsed as actions. Depending on its [`ActionLikeness`] and on how the text before it ends, a line
+//! is rejected, accepted with a warning, or accepted as prose.
 
 use playground_text::mistakes;
 
-use super::action::action;
+use super::action::parse_action;
 use crate::caption::{Annotation, CaptionLine};
 use crate::error::{ParseError, ParseErrorKind};
 use crate::head::{Continuation, Head};
@@ -15,7 +19,7 @@ const SENTENCE_ENDS: [char; 6] = ['.', '?', '!', '。', '？', '！'];
 
 /// How clearly some words are an action rather than prose.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum ActionKind {
+pub(super) enum ActionLikeness {
     /// "crash the leader" or "look at S1", which can also be the end of a sentence.
     Instruction,
     /// "crash S1", which is only prose if the words before it lead up to it.
@@ -24,23 +28,27 @@ pub(super) enum ActionKind {
     Unmistakable,
 }
 
-impl ActionKind {
+impl ActionLikeness {
     /// Returns `None` for prose. Words that end with a period are a sentence.
-    pub(super) fn of(line: Line<'_>) -> Option<ActionKind> {
+    pub(super) fn of(line: Line<'_>) -> Option<ActionLikeness> {
         // A sentence can wrap before these words, as in "the followers say: no".
-        let is_common_word = line.aside().accept_any(&["say", "ask", "goal", "choice"]);
-        match line.aside().optional(|line| CaptionLine::parse(line, true)).flatten() {
+        let is_common_word = line.quiet_copy().accept_any(&["say", "ask", "goal", "choice"]);
+        match line
+            .quiet_copy()
+            .optional(|line| CaptionLine::parse(line, true))
+            .flatten()
+        {
             Some(CaptionLine::Annotation(Annotation::Highlights(_))) => {
-                (!line.rest_as_written().ends_with(SENTENCE_ENDS)).then_some(ActionKind::Instruction)
+                (!line.rest_as_written().ends_with(SENTENCE_ENDS)).then_some(ActionLikeness::Instruction)
             }
-            Some(_) if is_common_word => Some(ActionKind::Instruction),
-            Some(_) => Some(ActionKind::Unmistakable),
+            Some(_) if is_common_word => Some(ActionLikeness::Instruction),
+            Some(_) => Some(ActionLikeness::Unmistakable),
             None => {
-                let mut ahead = line.aside();
-                let kind = match ahead.optional(action)? {
-                    ScriptAction::Do(_) if names_server(line, ahead) => ActionKind::NamesServer,
-                    ScriptAction::Do(_) => ActionKind::Instruction,
-                    _ => ActionKind::Unmistakable,
+                let mut ahead = line.quiet_copy();
+                let kind = match ahead.optional(parse_action)? {
+                    ScriptAction::Do(_) if names_server(line, ahead) => ActionLikeness::NamesServer,
+                    ScriptAction::Do(_) => ActionLikeness::Instruction,
+                    _ => ActionLikeness::Unmistakable,
                 };
                 let goes_on = ahead.accept_sign(";") && !line.rest_as_written().ends_with(SENTENCE_ENDS);
                 (goes_on || ahead.is_at_end()).then_some(kind)
@@ -50,17 +58,17 @@ impl ActionKind {
 
     fn cannot_continue(self, text: &str) -> bool {
         match self {
-            ActionKind::Instruction => text.ends_with(SENTENCE_ENDS),
-            ActionKind::NamesServer => !leads_up_to_verb(text),
-            ActionKind::Unmistakable => true,
+            ActionLikeness::Instruction => text.ends_with(SENTENCE_ENDS),
+            ActionLikeness::NamesServer => !leads_up_to_verb(text),
+            ActionLikeness::Unmistakable => true,
         }
     }
 }
 
 fn names_server(start: Line<'_>, end: Line<'_>) -> bool {
-    let mut line = start.aside();
+    let mut line = start.quiet_copy();
     while line.token().is_some() && line.column() < end.column() {
-        if line.is_at_name('s') {
+        if line.is_at_server() {
             return true;
         }
     }
@@ -79,8 +87,8 @@ fn leads_up_to_verb(text: &str) -> bool {
 /// Refuses a line that would continue a text although it is an action. If it could be either, this only warns.
 /// `is_clearly_indented` is false if the line is only deeper than the text with some tab widths.
 pub(super) fn check_continuation(text: &str, line: Line<'_>, is_clearly_indented: bool) -> Result<(), ParseError> {
-    let may_be_action = match ActionKind::of(line) {
-        Some(kind) if kind.cannot_continue(text) => return Err(swallowed(line)),
+    let may_be_action = match ActionLikeness::of(line) {
+        Some(kind) if kind.cannot_continue(text) => return Err(swallowed_action_error(line)),
         Some(_) => true,
         // An action with a mistake in it does not parse.
         None => line.peek().eq_ignore_ascii_case("expect") || !is_clearly_indented && begins_like_action(line),
@@ -94,23 +102,23 @@ pub(super) fn check_continuation(text: &str, line: Line<'_>, is_clearly_indented
 
 /// Whether the parser understands the first word, or the second word is a server, as in "crsh S1".
 fn begins_like_action(line: Line<'_>) -> bool {
-    let mut rest = line.aside();
+    let mut rest = line.quiet_copy();
     rest.token();
-    let error = action(&mut line.aside()).err();
-    error.is_none_or(|error| error.column > line.column()) || rest.is_at_name('s')
+    let error = parse_action(&mut line.quiet_copy()).err();
+    error.is_none_or(|error| error.column > line.column()) || rest.is_at_server()
 }
 
 /// Refuses a text that has an action after a semicolon, as in "say: S1 leads; crash S1". An action that is less clear
 /// than `weakest` only gets a warning.
-pub(super) fn check_no_action(mut text: Line<'_>, weakest: ActionKind) -> Result<(), ParseError> {
+pub(super) fn check_no_action(mut text: Line<'_>, weakest: ActionLikeness) -> Result<(), ParseError> {
     /// Keeps the time for a very long line linear.
     const SEMICOLONS_MAX: usize = 10;
     for _ in 0..SEMICOLONS_MAX {
         if !text.skip_past_semicolon() {
             break;
         }
-        match ActionKind::of(text) {
-            Some(kind) if kind >= weakest => return Err(swallowed(text)),
+        match ActionLikeness::of(text) {
+            Some(kind) if kind >= weakest => return Err(swallowed_action_error(text)),
             Some(_) => warn_of_action(text),
             None => {}
         }
@@ -125,7 +133,7 @@ fn warn_of_action(action: Line<'_>) {
     }
 }
 
-fn swallowed(action: Line<'_>) -> ParseError {
+fn swallowed_action_error(action: Line<'_>) -> ParseError {
     action.error(ParseErrorKind::Invalid(mistakes::swallowed_action(
         action.rest_as_written(),
     )))
@@ -133,17 +141,21 @@ fn swallowed(action: Line<'_>) -> ParseError {
 
 /// Whether an indented line is a complete header line or step, so that it cannot be meant to continue a header's text.
 pub(super) fn is_certainly_script(line: Line<'_>) -> bool {
-    let mut setting = line.aside();
+    let mut setting = line.quiet_copy();
     let is_setting = matches!(Setting::parse(&mut setting), Ok(Some(_))) && setting.is_at_end();
-    let mut title = line.aside();
+
+    let mut title = line.quiet_copy();
     let is_title = title.accept_any(&["title", "标题"]) && title.accept_sign(":");
+
     let header = line
-        .aside()
+        .quiet_copy()
         .optional(|line| Head::default().parse(line, Continuation::Nothing));
     let is_header = matches!(header, Some(Continuation::Nothing)) && !line.rest_as_written().contains(SENTENCE_ENDS);
-    let mut step = line.aside();
+
+    let mut step = line.quiet_copy();
     let is_step = matches!(When::parse(&mut step), Ok(Some(_))) && step.accept_sign(":");
-    let has_action = || step.is_at_end() || ActionKind::of(step).is_some() || action(&mut step.aside()).is_ok();
+    let has_action =
+        || step.is_at_end() || ActionLikeness::of(step).is_some() || parse_action(&mut step.quiet_copy()).is_ok();
     is_setting || is_title || is_header || is_step && has_action()
 }
 

@@ -36,7 +36,7 @@ pub(super) fn hint(above: &[&str], later: &str, names: ServerNames) -> Option<Te
     // A line like "log of S1, S1: 1" repeats itself, whatever is above it.
     parse_header(&[later], names).ok()?;
 
-    match merged(earlier, later) {
+    match merge_lists(earlier, later) {
         Some(merged) if parse_header(&[&merged], names).is_ok() => Some(hints::merge_lines(line_number, &merged)),
         _ => Some(hints::keep_one(line_number, earlier.trim(), later.trim())),
     }
@@ -53,7 +53,7 @@ fn parse_header(lines: &[&str], names: ServerNames) -> Result<(), ParseError> {
 }
 
 /// One line with the items of both, if they are lists. It may be invalid.
-fn merged(earlier: &str, later: &str) -> Option<String> {
+fn merge_lists(earlier: &str, later: &str) -> Option<String> {
     let (heading, mut items) = heading_and_items(earlier)?;
     let (_, later_items) = heading_and_items(later)?;
     for item in later_items {

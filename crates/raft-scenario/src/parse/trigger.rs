@@ -3,7 +3,7 @@
 use playground_text::grammar;
 use raft_core::Instant;
 
-use super::action::action;
+use super::action::parse_action;
 use crate::When;
 use crate::condition::Condition;
 use crate::error::{ParseError, ParseErrorKind};
@@ -40,10 +40,10 @@ pub(super) fn expect_colon_of_step(line: &mut Line<'_>) -> Result<(), ParseError
         return Ok(());
     }
     let here = *line;
-    let mut ahead = here.aside();
+    let mut ahead = here.quiet_copy();
     let _is_other_sign = [",", ";", ".", "-"].iter().any(|sign| ahead.accept_sign(sign));
     let first = ahead;
-    let is_action = match action(&mut ahead) {
+    let is_action = match parse_action(&mut ahead) {
         Ok(_) => true,
         // The first word of the action was understood.
         Err(error) => error.column > first.column(),

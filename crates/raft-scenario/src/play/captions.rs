@@ -28,7 +28,7 @@ pub(super) struct OpenQuestion {
 
 impl ScriptRunner {
     /// Adds a stop for a caption, and determines the right answer to the preceding question.
-    pub(super) fn say(&mut self, line: usize, text: &str, caption: &Caption) {
+    pub(super) fn add_caption(&mut self, line: usize, text: &str, caption: &Caption) {
         if let Some(question) = self.question.take() {
             self.answer_question(question);
         }
@@ -39,10 +39,10 @@ impl ScriptRunner {
         };
         for (line, text, annotation) in &caption.annotations {
             for who in annotation.servers() {
-                let needs_seat = |id: &NodeId| id.0 > self.named_seats && self.world.server(*id).is_none();
-                let unseated = who.ids(&self.world).into_iter().filter(needs_seat);
+                let must_be_added = |id: &NodeId| id.0 > self.named_server_count && self.world.server(*id).is_none();
+                let future_ids = who.ids(&self.world).into_iter().filter(must_be_added);
                 self.future_servers
-                    .extend(unseated.map(|id| FutureServer::new(*line, text, id)));
+                    .extend(future_ids.map(|id| FutureServer::new(*line, text, id)));
             }
             if let Err(kind) = stop.annotate(annotation, &self.world) {
                 self.fail(*line, text, kind, &[]);
@@ -74,7 +74,7 @@ impl ScriptRunner {
     }
 
     /// Adds a note that belongs to no caption to each of its lifelines in the sequence diagram.
-    pub(super) fn note(&mut self, line: usize, text: &str, owner: &NoteOwner, note: &LocalizedText) {
+    pub(super) fn add_note(&mut self, line: usize, text: &str, owner: &NoteOwner, note: &LocalizedText) {
         let lifelines = match owner {
             NoteOwner::Lifelines(lifelines) => lifelines.clone(),
             NoteOwner::Servers(ServerSelector::Server(id)) => vec![Lifeline::Server(*id)],

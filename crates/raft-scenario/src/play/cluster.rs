@@ -9,18 +9,18 @@ use super::messages::FaultRule;
 use super::runner::ScriptRunner;
 use crate::failure::FailureKind;
 use crate::instruction::{Instruction, MessageScope, ServerAction};
-use crate::refusal::refusal;
+use crate::refusal::refusal_failure;
 use raft_sim::{Command, World};
 
 impl ScriptRunner {
-    pub(super) fn carry_out(&mut self, instruction: &Instruction) -> Result<(), FailureKind> {
+    pub(super) fn run_instruction(&mut self, instruction: &Instruction) -> Result<(), FailureKind> {
         match instruction {
             Instruction::LeaveMessages => self.fault_rules.clear(),
             Instruction::AutomaticTimeouts => self.end_manual_timeouts(),
             Instruction::Messages(fault, scope, filter) if *scope != MessageScope::Now => {
                 self.fault_rules.push(FaultRule {
                     fault: *fault,
-                    filter: filter.clone().settled(&self.world)?,
+                    filter: filter.clone().resolve_roles(&self.world)?,
                     once: *scope == MessageScope::Next,
                 });
             }
@@ -42,13 +42,13 @@ impl ScriptRunner {
         };
 
         for command in commands {
-            self.endings.note(&command, lasts_us, &self.world);
+            self.endings.update(&command, lasts_us, &self.world);
             if let (Instruction::To(ServerAction::TimeOut, _), &Command::TimeOut { server }) = (instruction, &command) {
                 self.shorten_election_delay(server);
             }
             let first = self.events.len();
-            self.record(command);
-            refused = refused.or_else(|| refusal(&self.events[first..], &self.world));
+            self.issue_unprocessed(command);
+            refused = refused.or_else(|| refusal_failure(&self.events[first..], &self.world));
             self.process_events(first);
         }
 
@@ -62,7 +62,11 @@ impl ScriptRunner {
 
     /// Whether the script expects that a server refuses an instruction.
     fn is_expected(&self, instruction: &Instruction, refused: &FailureKind) -> bool {
-        let is_named = |by| self.may_refuse.iter().any(|who| who.ids(&self.world).contains(&by));
+        let is_named = |by| {
+            self.expected_refusers
+                .iter()
+                .any(|who| who.ids(&self.world).contains(&by))
+        };
         match (instruction, refused) {
             (Instruction::Request { may_be_refused, .. }, _) if *may_be_refused => true,
             (_, FailureKind::Refused { by: Some(by), .. }) => is_named(*by),
@@ -81,14 +85,14 @@ impl ScriptRunner {
     }
 
     /// Issues and records a command, and processes its events.
-    pub(super) fn command(&mut self, command: Command) {
+    pub(super) fn issue(&mut self, command: Command) {
         let first = self.events.len();
-        self.record(command);
+        self.issue_unprocessed(command);
         self.process_events(first);
     }
 
     /// Issues and records a command. The caller must pass its events to `process_events`.
-    pub(super) fn record(&mut self, command: Command) {
+    pub(super) fn issue_unprocessed(&mut self, command: Command) {
         let moment = self.world.moment();
         self.world.command(&command, &mut self.events);
         self.recording.commands.push((moment, command));
@@ -104,14 +108,14 @@ impl ScriptRunner {
             (Some(at), _) if is_due(at) => {
                 self.world.idle_until(at);
                 while let Some(command) = self.endings.pop_due(at) {
-                    self.command(command);
+                    self.issue(command);
                 }
             }
             (_, Some((at, server))) if is_due(at) => {
                 self.election_delays.retain(|wait| *wait != (at, server));
                 self.world.idle_until(at);
                 if self.world.waits_to_campaign(server) {
-                    self.command(Command::TimeOut { server });
+                    self.issue(Command::TimeOut { server });
                 }
             }
             _ => {

@@ -25,7 +25,7 @@ impl ScriptRunner {
                     self.fault_rules.remove(position);
                 }
                 let first = self.events.len();
-                self.record(fault.command(in_flight.id));
+                self.issue_unprocessed(fault.command(in_flight.id));
                 self.count_events(first);
             }
         }

@@ -1,8 +1,8 @@
 //! The state of a running script, and how it records failures and warnings.
 //!
-//! [`ScriptRunner::act`] carries out one action. The sibling modules add the methods for instructions, captions and
-//! waits. Conditions about past events read the runner's [`EventTally`], which counts events by [`Epoch`]: a numbered
-//! stretch of the history.
+//! [`ScriptRunner::perform_action`] carries out one action. The sibling modules add the methods for instructions,
+//! captions and waits. Conditions about past events read the runner's [`EventTally`], which counts events by [`Epoch`]:
+//! a numbered stretch of the history.
 
 use std::collections::BTreeMap;
 
@@ -21,7 +21,7 @@ use crate::limits::{FAILURES_MAX, Limits};
 use crate::opening::Opening;
 use crate::refusal::expected_refusers;
 use crate::server_selector::ServerSelector;
-use crate::situation::{describe_servers, situation};
+use crate::situation::{describe_servers, describe_situation};
 use crate::tally::{Epoch, EventTally};
 use crate::{LocalizedText, Scenario, ScriptAction, Warning, When, timeouts, warning};
 use raft_sim::{Event, ManualTimeout, Moment, Property, PropertyKind, Recording, World};
@@ -43,8 +43,8 @@ impl FutureServer {
 
 /// The cluster that a script acts on, and everything that the script has produced so far.
 ///
-/// Every command reaches the world through `record`, so `recording` reproduces `world`. While the script runs, new
-/// events must go through `process_events` before a condition is evaluated, or the tally misses them.
+/// Every command reaches the world through `issue_unprocessed`, so `recording` reproduces `world`. While the script
+/// runs, new events must go through `process_events` before a condition is evaluated, or the tally misses them.
 #[derive(Debug)]
 pub(super) struct ScriptRunner {
     /// The election that `leader:` asks for, until it is over.
@@ -53,8 +53,8 @@ pub(super) struct ScriptRunner {
     pub(super) story_start: Option<Instant>,
     /// The servers that have no zone but need one.
     unplaced: Vec<NodeId>,
-    /// How many servers have a name, and so a seat even if they are never added.
-    pub(super) named_seats: u64,
+    /// How many servers have a name, so that captions can refer to them even if they are never added.
+    pub(super) named_server_count: u64,
     pub(super) world: World,
     pub(super) recording: Recording,
     pub(super) events: Vec<Event>,
@@ -74,11 +74,11 @@ pub(super) struct ScriptRunner {
     pub(super) endings: Endings,
     /// The first epoch whose events count for a waiting step. Timed steps do not change it, so the next `when` also
     /// counts what happens during them.
-    pub(super) since: Epoch,
+    pub(super) last_when_ended: Epoch,
     /// The epoch in which the last `when` began to wait.
-    pub(super) since_wait: Epoch,
+    pub(super) last_when_began: Epoch,
     /// The servers that the script expects to refuse something.
-    pub(super) may_refuse: Vec<ServerSelector>,
+    pub(super) expected_refusers: Vec<ServerSelector>,
     /// Servers that got a note or had their links changed before they were added.
     pub(super) future_servers: Vec<FutureServer>,
     /// The servers whose events, messages or links the script is about, each with the first such line.
@@ -98,21 +98,21 @@ impl ScriptRunner {
             opening: scenario.opening.clone(),
             story_start: None,
             unplaced: scenario.unplaced.clone(),
-            named_seats: scenario.presentation.names.given().len() as u64,
+            named_server_count: scenario.presentation.names.given().len() as u64,
             world: World::new(scenario.config.clone(), scenario.seed),
             recording: Recording::new(scenario.config.clone(), scenario.seed),
             events: Vec::new(),
             keeps_events,
-            tally: EventTally::new(conditions(scenario)),
+            tally: EventTally::new(script_conditions(scenario)),
             limits: Limits::default(),
             steps: 0,
             messages_seen: 0,
             fault_rules: Vec::new(),
             election_delays: Vec::new(),
             endings: Endings::default(),
-            since: Epoch::FIRST,
-            since_wait: Epoch::FIRST,
-            may_refuse: expected_refusers(conditions(scenario)),
+            last_when_ended: Epoch::FIRST,
+            last_when_began: Epoch::FIRST,
+            expected_refusers: expected_refusers(script_conditions(scenario)),
             future_servers: Vec::new(),
             watched_servers: BTreeMap::new(),
             missed_line: None,
@@ -131,14 +131,14 @@ impl ScriptRunner {
         runner
     }
 
-    /// Adds a failure. `conditions` are those that were false, if any; the situation describes their subjects.
+    /// Adds a failure. `script_conditions` are those that were false, if any; the situation describes their subjects.
     pub(super) fn fail(&mut self, line: usize, text: &str, kind: FailureKind, conditions: &[Condition]) {
         if self.failures.len() >= FAILURES_MAX {
             return;
         }
         let situation = match kind {
             FailureKind::NoServer(_) => describe_servers(&self.world),
-            _ => situation(self.context(Epoch::FIRST), conditions),
+            _ => describe_situation(self.context(Epoch::FIRST), conditions),
         };
         self.failures.push(Failure {
             line,
@@ -158,7 +158,7 @@ impl ScriptRunner {
     }
 
     pub(super) fn end_manual_timeouts(&mut self) {
-        self.set_manual_timeouts(timeouts::ended(
+        self.set_manual_timeouts(timeouts::end_open_timeouts(
             &self.recording.config.manual_timeouts,
             self.world.now(),
         ));
@@ -170,7 +170,7 @@ impl ScriptRunner {
     }
 
     /// Carries out an action. `line` and `text` identify it in a failure.
-    pub(super) fn act(&mut self, line: usize, text: &str, action: &ScriptAction) {
+    pub(super) fn perform_action(&mut self, line: usize, text: &str, action: &ScriptAction) {
         for id in warning::watched_servers(action) {
             self.watched_servers.entry(id).or_insert(line);
         }
@@ -182,14 +182,14 @@ impl ScriptRunner {
                     Err(why) => self.fail(line, text, FailureKind::CannotTell(why), conditions),
                 }
             }
-            ScriptAction::Say(caption) => self.say(line, text, caption),
+            ScriptAction::Say(caption) => self.add_caption(line, text, caption),
             ScriptAction::BeginDiagram => {}
-            ScriptAction::Note(owner, note) => self.note(line, text, owner, note),
+            ScriptAction::Note(owner, note) => self.add_note(line, text, owner, note),
             ScriptAction::Do(instruction) => {
                 if let Some(id) = instruction.future_server(&self.world) {
                     self.future_servers.push(FutureServer::new(line, text, id));
                 }
-                let result = self.carry_out(instruction);
+                let result = self.run_instruction(instruction);
                 self.warn_of_unplaced(line);
                 if let Err(kind) = result {
                     self.fail(line, text, kind, &[]);
@@ -252,7 +252,7 @@ impl ScriptRunner {
 }
 
 /// The top-level conditions of a script.
-fn conditions(scenario: &Scenario) -> impl Iterator<Item = &Condition> {
+fn script_conditions(scenario: &Scenario) -> impl Iterator<Item = &Condition> {
     scenario.script.iter().flat_map(|step| {
         let awaited = match &step.when {
             When::Until(conditions) => &conditions[..],

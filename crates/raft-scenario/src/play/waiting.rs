@@ -13,7 +13,7 @@ use raft_sim::World;
 use super::messages::FaultRule;
 use super::runner::ScriptRunner;
 use crate::ending::Endings;
-use crate::tally::{Epoch, Latest};
+use crate::tally::{Epoch, LatestState};
 use crate::{Condition, FailureKind, ScriptStep, Unknown, When};
 
 /// What a step waits for.
@@ -55,7 +55,7 @@ impl Wait {
 #[derive(Debug)]
 struct Checkpoint {
     world: World,
-    latest: Latest,
+    latest: LatestState,
     command_count: usize,
     event_count: usize,
     messages_seen: u64,
@@ -67,7 +67,7 @@ struct Checkpoint {
 impl ScriptRunner {
     pub(super) fn begin_wait(&mut self, step: &ScriptStep, wait_us_max: u64) -> Wait {
         let now = self.world.now();
-        let conditions = match &step.when {
+        match &step.when {
             When::At(at) | When::AtStep(at, _) => {
                 let at = self.story_start.map_or(*at, |start| start.after_us(at.0));
                 if at < now {
@@ -77,30 +77,23 @@ impl ScriptRunner {
                 if let When::AtStep(_, steps) = step.when {
                     wait.steps_left = Some(steps);
                 }
-                return wait;
+                wait
             }
-            When::After(us) => return Wait::until(now.after_us(*us)),
-            When::Until(conditions) => conditions,
-        };
+            When::After(us) => Wait::until(now.after_us(*us)),
+            When::Until(conditions) => self.begin_wait_for_conditions(step, conditions, now.after_us(wait_us_max)),
+        }
+    }
+
+    fn begin_wait_for_conditions(&mut self, step: &ScriptStep, conditions: &[Condition], until: Instant) -> Wait {
         for id in conditions.iter().flat_map(Condition::watched_servers) {
             self.watched_servers.entry(id).or_insert(step.line);
         }
         // What happened while the last `when` waited counts too, if it does not happen again.
-        let was_met_earlier = !self.holds(conditions, self.since) && self.holds(conditions, self.since_wait);
-        let checkpoint = was_met_earlier.then(|| {
-            Box::new(Checkpoint {
-                world: self.world.clone(),
-                latest: self.tally.latest().clone(),
-                command_count: self.recording.commands.len(),
-                event_count: self.events.len(),
-                messages_seen: self.messages_seen,
-                fault_rules: self.fault_rules.clone(),
-                election_delays: self.election_delays.clone(),
-                endings: self.endings.clone(),
-            })
-        });
+        let was_met_earlier =
+            !self.holds(conditions, self.last_when_ended) && self.holds(conditions, self.last_when_began);
+        let checkpoint = was_met_earlier.then(|| self.save_checkpoint());
         Wait {
-            until: now.after_us(wait_us_max),
+            until,
             steps_left: None,
             condition: Some(WaitForCondition {
                 epoch: self.tally.begin_epoch(),
@@ -111,7 +104,7 @@ impl ScriptRunner {
 
     /// Whether the simulation must execute another step before the wait ends. Counts down `steps_left`.
     pub(super) fn keeps_waiting(&self, wait: &mut Wait, when: &When) -> bool {
-        let is_met = matches!(when, When::Until(conditions) if self.holds(conditions, self.since));
+        let is_met = matches!(when, When::Until(conditions) if self.holds(conditions, self.last_when_ended));
         let Some(next) = self.next_step_at().filter(|next| *next <= wait.until) else {
             return false;
         };
@@ -146,33 +139,53 @@ impl ScriptRunner {
             let until = next.map_or(wait.until, |next| Instant(next.0.saturating_sub(1)));
             return self.world.idle_until(until);
         };
+
         self.missed_line = None;
         // A follower that is too slow to catch up does not spoil the opening.
         let is_elected = self
             .opening
             .as_ref()
             .is_some_and(|opening| self.world.leader() == Some(opening.leader));
-        if !self.holds(conditions, self.since) && !is_elected {
+        if !self.holds(conditions, self.last_when_ended) && !is_elected {
             if let Some(checkpoint) = checkpoint {
                 self.restore(*checkpoint, epoch);
             } else {
                 self.world.idle_until(wait.until);
-                let truth = Condition::truth_of_all(conditions, self.context(Epoch::FIRST));
-                let kind = match (&self.opening, truth) {
-                    (Some(opening), _) => opening.failure(&self.world),
-                    (None, Ok(true)) => FailureKind::TrueTooEarly,
-                    (None, Ok(false) | Err(Unknown::NoLeader)) => FailureKind::TimedOut,
-                    (None, Err(why)) => FailureKind::CannotTell(why),
-                };
-                self.fail(step.line, &step.text, kind, conditions);
-                self.missed_line = Some(step.line);
+                self.report_timeout(step, conditions);
             }
         }
-        self.since_wait = epoch;
-        self.since = self.tally.begin_epoch();
+
+        self.last_when_began = epoch;
+        self.last_when_ended = self.tally.begin_epoch();
+        // The election that `leader:` asks for ends with a `when` that has no actions.
         if step.actions.is_empty() {
             self.end_opening();
         }
+    }
+
+    fn report_timeout(&mut self, step: &ScriptStep, conditions: &[Condition]) {
+        let truth = Condition::truth_of_all(conditions, self.context(Epoch::FIRST));
+        let kind = match (&self.opening, truth) {
+            (Some(opening), _) => opening.failure(&self.world),
+            (None, Ok(true)) => FailureKind::TrueTooEarly,
+            (None, Ok(false) | Err(Unknown::NoLeader)) => FailureKind::TimedOut,
+            (None, Err(why)) => FailureKind::CannotTell(why),
+        };
+        self.fail(step.line, &step.text, kind, conditions);
+        self.missed_line = Some(step.line);
+    }
+
+    fn save_checkpoint(&self) -> Box<Checkpoint> {
+        Box::new(Checkpoint {
+            world: self.world.clone(),
+            latest: self.tally.latest().clone(),
+            command_count: self.recording.commands.len(),
+            event_count: self.events.len(),
+            messages_seen: self.messages_seen,
+            fault_rules: self.fault_rules.clone(),
+            election_delays: self.election_delays.clone(),
+            endings: self.endings.clone(),
+        })
     }
 
     /// Undoes everything since the start of an epoch.

@@ -92,7 +92,7 @@ fn is_server_or_client(name: &str) -> bool {
 
 /// Whether a name is a number, a role or a reserved word. Such a name is only displayed, and instructions cannot use
 /// it.
-pub(crate) fn has_a_meaning(name: &str) -> bool {
+pub(crate) fn is_reserved_name(name: &str) -> bool {
     let source = SourceLine::new(1, name);
     let is_whole = |accept: fn(&mut Line<'_>) -> bool| {
         let mut line = source.line();
@@ -109,7 +109,7 @@ pub(crate) fn has_a_meaning(name: &str) -> bool {
 }
 
 /// Spells the names in a list as they were declared.
-pub(super) fn respelled(list: &str, names: ServerNames) -> String {
+pub(super) fn with_declared_spelling(list: &str, names: ServerNames) -> String {
     let respell = |item: &str| {
         let written = item.trim_end_matches(COMMAS).trim();
         let is_meant = |name: &&String| len_of_name(written, name) == Some(written.len());

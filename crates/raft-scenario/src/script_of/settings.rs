@@ -6,16 +6,16 @@
 use raft_core::{ElectionStyle, ReadMode, Rule, Settings};
 use raft_sim::{Config, DiskConfig, InitialDisk, InitialPut, NetworkConfig, Workload};
 
-use super::word;
+use super::quote_if_needed;
 use crate::line::SourceLine;
 use crate::quantities::{percent, time, times};
 use crate::setting::{Setting, former_leaders_line};
 use crate::timeouts;
 
 /// The header lines for the settings that differ from the default.
-pub(super) fn of_config(config: &Config) -> Vec<String> {
+pub(super) fn header_lines(config: &Config) -> Vec<String> {
     let changed = difference(cluster_lines(config), &cluster_lines(&Config::default()));
-    let disks = config.initial_disks.iter().flat_map(of_disk);
+    let disks = config.initial_disks.iter().flat_map(disk_lines);
     changed.into_iter().map(comment_out_if_invalid).chain(disks).collect()
 }
 
@@ -28,7 +28,7 @@ fn comment_out_if_invalid(setting: String) -> String {
     }
 }
 
-fn of_disk(disk: &InitialDisk) -> Vec<String> {
+fn disk_lines(disk: &InitialDisk) -> Vec<String> {
     let InitialDisk {
         server,
         log,
@@ -37,7 +37,7 @@ fn of_disk(disk: &InitialDisk) -> Vec<String> {
         commands,
     } = disk;
     let entry = |(position, term)| match commands.get(position) {
-        Some(Some(InitialPut { key, value })) => format!("{term}:{}={}", word(key), word(value)),
+        Some(Some(InitialPut { key, value })) => format!("{term}:{}={}", quote_if_needed(key), quote_if_needed(value)),
         _ => format!("{term}"),
     };
     let entries: Vec<String> = log.iter().enumerate().map(entry).collect();
@@ -51,7 +51,7 @@ fn of_disk(disk: &InitialDisk) -> Vec<String> {
 }
 
 /// The instruction that changes the settings of the nodes. It cannot switch a rule on.
-pub(super) fn change(old: &Settings, new: &Settings) -> String {
+pub(super) fn set_instruction(old: &Settings, new: &Settings) -> String {
     let mut changed = difference(node_lines(new), &node_lines(old));
     // "election: two-stage" keeps the heartbeat timeout of servers that already have one.
     if old.election_style != ElectionStyle::Standard && new.election_style == ElectionStyle::TWO_STAGE {
@@ -112,7 +112,7 @@ fn cluster_lines(config: &Config) -> Vec<String> {
         format!("disk: {}", times(write_us_min, write_us_max)),
         format!("client timeout: {}", time(*client_timeout_us)),
     ]);
-    lines.extend(workload.as_ref().map(of_workload));
+    lines.extend(workload.as_ref().map(workload_line));
     lines.extend(snapshot_every.map(|entries| format!("snapshot every: {entries} entries")));
     lines.push(former_leaders_line(*former_leaders_answer));
     lines.extend(timeouts::header_lines(manual_timeouts));
@@ -193,7 +193,7 @@ fn node_lines(settings: &Settings) -> Vec<String> {
     lines
 }
 
-fn of_workload(workload: &Workload) -> String {
+fn workload_line(workload: &Workload) -> String {
     let Workload {
         clients,
         interval_us,
@@ -213,10 +213,10 @@ fn of_workload(workload: &Workload) -> String {
             line += &format!(", {number}{unit}");
         }
     }
-    line + &read_mode(mode, ", ")
+    line + &read_mode_suffix(mode, ", ")
 }
 
-pub(super) fn read_mode(mode: ReadMode, separator: &str) -> String {
+pub(super) fn read_mode_suffix(mode: ReadMode, separator: &str) -> String {
     match mode {
         ReadMode::ReadIndex => String::new(),
         ReadMode::Lease => format!("{separator}with lease"),

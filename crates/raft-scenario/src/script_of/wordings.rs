@@ -3,8 +3,8 @@
 use raft_core::NodeId;
 use raft_sim::{Command, Links, MessageId, Operation, World, kv};
 
-use super::settings::read_mode;
-use super::{settings, word};
+use super::settings::read_mode_suffix;
+use super::{quote_if_needed, settings};
 use crate::instruction::{ServerAction, describe_request};
 use crate::message_filter::describe_message;
 use crate::play::delays_election;
@@ -14,15 +14,34 @@ use crate::server_selector::ServerSelector;
 /// Wordings for a command that is about to be issued, in order of preference. Some also cover further commands, like
 /// the other direction of a link. The last wording expresses this command alone, as closely as possible.
 pub(super) fn wordings(command: &Command, world: &World) -> Vec<String> {
-    let request = || describe_request(command).unwrap_or_default();
-    vec![match command {
-        Command::Crash { server } => format!("crash S{server}"),
+    match command {
         Command::CrashWhileWriting { server } => {
-            return vec![
+            vec![
                 format!("crash S{server} in the middle of a write"),
                 format!("crash S{server}"),
-            ];
+            ]
         }
+        Command::Cut { from, to } => [vec![format!("isolate S{from}")], link_wordings("cut", *from, *to, "")].concat(),
+        Command::Heal { from, to } => [vec![format!("rejoin S{from}")], link_wordings("heal", *from, *to, "")].concat(),
+        Command::Partition { groups } => partition_wordings(groups),
+        Command::SetLatency { on, us_min, us_max } => link_setting_wordings("latency", *on, &times(*us_min, *us_max)),
+        Command::SetLoss { on, ppm } => link_setting_wordings("loss", *on, &percent(*ppm)),
+        Command::SetDuplication { on, ppm } => link_setting_wordings("duplication", *on, &percent(*ppm)),
+        Command::SetReordering { on, ppm } => link_setting_wordings("reordering", *on, &percent(*ppm)),
+        Command::Drop { message: id } => message_wordings("drop", *id, "", world),
+        Command::Delay { message: id, by_us } => {
+            message_wordings("delay", *id, &format!(" by {}", time(*by_us)), world)
+        }
+        Command::Duplicate { message: id } => message_wordings("duplicate", *id, "", world),
+        _ => vec![only_wording(command, world)],
+    }
+}
+
+/// The wording of a command that has no alternatives.
+fn only_wording(command: &Command, world: &World) -> String {
+    let request = || describe_request(command).unwrap_or_default();
+    match command {
+        Command::Crash { server } => format!("crash S{server}"),
         Command::SetDrift { server, ppm: 0 } => format!("the clock of S{server} runs right"),
         Command::SetDrift { server, ppm } => {
             let way = if *ppm > 0 { "fast" } else { "slow" };
@@ -41,53 +60,43 @@ pub(super) fn wordings(command: &Command, world: &World) -> Vec<String> {
             }
         }
         Command::FailWrite { server } => format!("the next write of S{server} fails"),
-        Command::Cut { from, to } => return [vec![format!("isolate S{from}")], link("cut", *from, *to, "")].concat(),
-        Command::Heal { from, to } => return [vec![format!("rejoin S{from}")], link("heal", *from, *to, "")].concat(),
-        Command::Partition { groups } => return partition(groups),
         Command::StopWorkload => "stop the workload".to_string(),
         Command::HealAll => "heal everything".to_string(),
-        Command::SetLatency { on, us_min, us_max } => return links("latency", *on, &times(*us_min, *us_max)),
-        Command::SetLoss { on, ppm } => return links("loss", *on, &percent(*ppm)),
-        Command::SetDuplication { on, ppm } => return links("duplication", *on, &percent(*ppm)),
-        Command::SetReordering { on, ppm } => return links("reordering", *on, &percent(*ppm)),
-        Command::Drop { message: id } => return message("drop", *id, "", world),
-        Command::Delay { message: id, by_us } => return message("delay", *id, &format!(" by {}", time(*by_us)), world),
-        Command::Duplicate { message: id } => return message("duplicate", *id, "", world),
         Command::Ask { client, to, operation } => {
             let to = to.map(|server| format!(" to S{server}")).unwrap_or_default();
-            format!("{} by c{}{to}", call(operation), client.0)
+            format!("{} by c{}{to}", call_wording(operation), client.0)
         }
         Command::ChangeMembers { .. } | Command::TransferLeadership { .. } => request(),
         Command::ChangeMembersAt { server, .. } | Command::TransferLeadershipAt { server, .. } => {
             format!("{} at S{server}", request())
         }
         Command::SetRule { rule, on } => format!("switch {} {}", if *on { "on" } else { "off" }, rule.id()),
-        Command::SetSettings(new) => settings::change(world.settings(), new),
+        Command::SetSettings(new) => settings::set_instruction(world.settings(), new),
         Command::SetServerSettings { server, settings: new } => {
-            let change = settings::change(&world.settings_of(*server), new);
+            let change = settings::set_instruction(&world.settings_of(*server), new);
             let (name, rest) = change.split_once(':').unwrap_or_default();
             format!("{name} of S{server}:{rest}")
         }
         // The remaining commands act on one server, and take their words from the table that the parser uses.
         _ => ServerAction::instruction_for(command, world).expect("the table has a row for the command"),
-    }]
+    }
 }
 
-fn link(verb: &str, from: NodeId, to: NodeId, after: &str) -> Vec<String> {
+fn link_wordings(verb: &str, from: NodeId, to: NodeId, after: &str) -> Vec<String> {
     ["<->", "->"]
         .map(|arrow| format!("{verb} S{from} {arrow} S{to}{after}"))
         .into()
 }
 
-fn links(name: &str, on: Links, value: &str) -> Vec<String> {
+fn link_setting_wordings(name: &str, on: Links, value: &str) -> Vec<String> {
     match on {
         Links::All => vec![format!("{name} {value}")],
-        Links::One { from, to } => link(name, from, to, &format!(" {value}")),
+        Links::One { from, to } => link_wordings(name, from, to, &format!(" {value}")),
     }
 }
 
 /// An empty group can only be written as "the rest", which is exact if the other groups name all servers.
-fn partition(groups: &[Vec<NodeId>]) -> Vec<String> {
+fn partition_wordings(groups: &[Vec<NodeId>]) -> Vec<String> {
     let wording = |empty: Option<&str>| {
         let name = |group: &Vec<NodeId>| {
             if group.is_empty() {
@@ -108,7 +117,7 @@ fn partition(groups: &[Vec<NodeId>]) -> Vec<String> {
 }
 
 /// The number is only needed if several messages fit the description.
-fn message(verb: &str, id: MessageId, after: &str, world: &World) -> Vec<String> {
+fn message_wordings(verb: &str, id: MessageId, after: &str, world: &World) -> Vec<String> {
     let in_flight = world.in_flight().find(|in_flight| in_flight.id == id);
     let what = in_flight.map_or_else(
         || "message".to_string(),
@@ -120,19 +129,19 @@ fn message(verb: &str, id: MessageId, after: &str, world: &World) -> Vec<String>
     ]
 }
 
-fn call(operation: &Operation) -> String {
+fn call_wording(operation: &Operation) -> String {
     match operation {
         Operation::Write(write) => {
-            let key = word(write.key());
+            let key = quote_if_needed(write.key());
             let condition = match write {
                 kv::Write::Put { .. } => String::new(),
                 kv::Write::CompareAndSet { expected: None, .. } => format!(" if no {key}"),
                 kv::Write::CompareAndSet {
                     expected: Some(value), ..
-                } => format!(" if {key}={}", word(value)),
+                } => format!(" if {key}={}", quote_if_needed(value)),
             };
-            format!("write {key}={}{condition}", word(write.value()))
+            format!("write {key}={}{condition}", quote_if_needed(write.value()))
         }
-        Operation::Read { key, mode } => format!("read {}{}", word(key), read_mode(*mode, " ")),
+        Operation::Read { key, mode } => format!("read {}{}", quote_if_needed(key), read_mode_suffix(*mode, " ")),
     }
 }

@@ -56,19 +56,19 @@ impl Setting {
             line.accept("servers");
             Setting::Servers(servers)
         } else if name.accept(line, "zones") {
-            Setting::Zones(zones(line)?)
+            Setting::Zones(parse_zones(line)?)
         } else if name.accept(line, "election timeout") {
             refuse_manual(*line)?;
-            let (min, max) = line.times_us()?;
+            let (min, max) = line.time_range_us()?;
             Setting::ElectionTimeout(min, max)
         } else if name.accept(line, "heartbeat") {
             Setting::Heartbeat(line.time_us()?)
         } else if name.accept(line, "election") {
-            Setting::Election(election(line)?)
+            Setting::Election(parse_election(line)?)
         } else if name.accept(line, "heartbeat timeout") {
             Setting::HeartbeatTimeout(line.time_us()?)
         } else if name.accept(line, "options") {
-            options(line)?
+            parse_options(line)?
         } else if name.accept(line, "lease drift") {
             Setting::LeaseDrift(if line.accept("none") {
                 None
@@ -86,13 +86,13 @@ impl Setting {
         } else if name.accept(line, "snapshot chunk") {
             Setting::SnapshotChunk(line.bytes()?)
         } else if name.accept(line, "without") {
-            let mut rules = vec![rule(line)?];
+            let mut rules = vec![parse_rule(line)?];
             while line.accept_sign(",") {
-                rules.push(rule(line)?);
+                rules.push(parse_rule(line)?);
             }
             Setting::Without(rules)
         } else if name.accept(line, "latency") {
-            let (min, max) = line.times_us()?;
+            let (min, max) = line.time_range_us()?;
             Setting::Latency(min, max)
         } else if name.accept(line, "loss") {
             Setting::Loss(line.share_ppm()?)
@@ -101,17 +101,17 @@ impl Setting {
         } else if name.accept(line, "reordering") {
             Setting::Reordering(line.share_ppm()?)
         } else if name.accept(line, "disk") {
-            Setting::Disk(disk(line)?)
+            Setting::Disk(parse_disk_config(line)?)
         } else if name.accept(line, "client timeout") {
             Setting::ClientTimeout(line.time_us()?)
         } else if name.accept(line, "snapshot every") {
             Setting::SnapshotEvery(line.quantity("entries", grammar::number_of_entries())?)
         } else if name.accept(line, "manual snapshot reserve") {
-            Setting::ManualSnapshotReserve(reserve(line)?)
+            Setting::ManualSnapshotReserve(parse_reserve(line)?)
         } else if name.accept(line, "former leaders") {
-            Setting::FormerLeadersAnswer(former_leaders_answer(line)?)
+            Setting::FormerLeadersAnswer(parse_former_leaders(line)?)
         } else if name.accept(line, "workload") {
-            Setting::Workload(workload(line)?)
+            Setting::Workload(parse_workload(line)?)
         } else {
             return Ok(None);
         };
@@ -168,7 +168,7 @@ fn other_names(name: &str) -> &'static [&'static str] {
     }
 }
 
-fn zones(line: &mut Line<'_>) -> Result<Zones, ParseError> {
+fn parse_zones(line: &mut Line<'_>) -> Result<Zones, ParseError> {
     let start = *line;
     if line.is_at_end() {
         return Err(line.expected(grammar::zones()));
@@ -177,7 +177,7 @@ fn zones(line: &mut Line<'_>) -> Result<Zones, ParseError> {
     line.rest_before_comment().parse().map_err(error)
 }
 
-fn election(line: &mut Line<'_>) -> Result<ElectionStyle, ParseError> {
+fn parse_election(line: &mut Line<'_>) -> Result<ElectionStyle, ParseError> {
     if line.accept("standard") {
         Ok(ElectionStyle::Standard)
     } else if line.accept_any(&["two-stage", "two stages"]) {
@@ -187,19 +187,19 @@ fn election(line: &mut Line<'_>) -> Result<ElectionStyle, ParseError> {
     }
 }
 
-fn reserve(line: &mut Line<'_>) -> Result<Retention, ParseError> {
+fn parse_reserve(line: &mut Line<'_>) -> Result<Retention, ParseError> {
     let mut all = [Retention::Nothing, Retention::ForFollowers, Retention::ForNextLeader].into_iter();
     all.find(|&retention| line.accept(reserve_name(retention)))
         .ok_or_else(|| line.expected(one_of(&["none", "for followers", "for the next leader"])))
 }
 
-fn former_leaders_answer(line: &mut Line<'_>) -> Result<bool, ParseError> {
+fn parse_former_leaders(line: &mut Line<'_>) -> Result<bool, ParseError> {
     let mut all = [true, false].into_iter();
     all.find(|&answer| line.accept(former_leaders_name(answer)))
         .ok_or_else(|| line.expected(one_of(&[true, false].map(former_leaders_name))))
 }
 
-fn options(line: &mut Line<'_>) -> Result<Setting, ParseError> {
+fn parse_options(line: &mut Line<'_>) -> Result<Setting, ParseError> {
     let mut pre_vote = false;
     let mut check_quorum = false;
     let mut announce_commit = false;
@@ -226,7 +226,7 @@ fn options(line: &mut Line<'_>) -> Result<Setting, ParseError> {
 }
 
 /// Parses "3 clients every 100 ms" and the optional parts that follow, in any order.
-fn workload(line: &mut Line<'_>) -> Result<Workload, ParseError> {
+fn parse_workload(line: &mut Line<'_>) -> Result<Workload, ParseError> {
     let clients = line.quantity("clients", grammar::number_of_clients())?;
     line.expect("every")?;
     let mut workload = Workload {
@@ -259,15 +259,15 @@ fn workload(line: &mut Line<'_>) -> Result<Workload, ParseError> {
     Ok(workload)
 }
 
-pub(crate) fn disk(line: &mut Line<'_>) -> Result<DiskConfig, ParseError> {
-    let (write_us_min, write_us_max) = line.times_us()?;
+pub(crate) fn parse_disk_config(line: &mut Line<'_>) -> Result<DiskConfig, ParseError> {
+    let (write_us_min, write_us_max) = line.time_range_us()?;
     Ok(DiskConfig {
         write_us_min,
         write_us_max,
     })
 }
 
-pub(crate) fn rule(line: &mut Line<'_>) -> Result<Rule, ParseError> {
+pub(crate) fn parse_rule(line: &mut Line<'_>) -> Result<Rule, ParseError> {
     let found = Rule::ALL.iter().find(|rule| line.accept(rule.id()));
     found.copied().ok_or_else(|| line.unknown(NameKind::Rule))
 }

@@ -8,7 +8,7 @@ use raft_core::aliases::TimeoutNowReceived;
 use raft_core::session::{ClientId, Serial};
 use raft_core::{EntriesRejection, Index, NodeId, Payload, Reason, Refusal, VoteDenial};
 
-use super::{Count, CountKey, EventServers, EventTally, KeyValue, MessageCount, key_and_value};
+use super::{ClientAnswer, Count, CountKey, EventServers, EventTally, KeyValue, MessageCount, key_and_value};
 use crate::condition::{DenialReason, MessageFate, ServerEvent};
 use crate::refusal::refused_request;
 use crate::server_selector::ServerSelector;
@@ -57,7 +57,7 @@ impl EventTally {
             EventKind::Because(reason) => self.count_reason(on, *reason),
             EventKind::Applied { index, term } => {
                 self.add_event(ServerEvent::Applied(*index), on);
-                if let Some((key, value)) = self.written_at.get(&(*index, *term)).cloned() {
+                if let Some((key, value)) = self.writes_by_position.get(&(*index, *term)).cloned() {
                     self.add_event(ServerEvent::AppliedWrite(key, value), on);
                 }
             }
@@ -193,7 +193,7 @@ impl EventTally {
         if *answer == kv::Answer::NotAsExpected {
             self.add(&CountKey::NotAsExpected(client), EventServers::NONE);
         }
-        self.latest.answers.insert(client, (reported, is_stale));
+        self.latest.answers.insert(client, ClientAnswer { reported, is_stale });
     }
 
     fn count_message(&mut self, fate: MessageFate, on: Option<NodeId>, message: MessageId, world: &World) {
@@ -229,9 +229,9 @@ impl EventTally {
 
     /// Records that a server's log has changed after `last_unchanged`.
     fn record_log_change(&mut self, server: Option<NodeId>, last_unchanged: Index) {
-        for ((one, other), same_until) in self.same_until.get_mut() {
+        for ((one, other), logs_match_until) in self.logs_match_until.get_mut() {
             if server == Some(*one) || server == Some(*other) {
-                *same_until = last_unchanged.min(*same_until);
+                *logs_match_until = last_unchanged.min(*logs_match_until);
             }
         }
     }
@@ -241,7 +241,7 @@ impl EventTally {
         let Some(node) = server.and_then(Server::node) else {
             return;
         };
-        if self.written.is_empty() && self.latest.writes.is_none() {
+        if self.write_positions.is_empty() && self.latest.writes.is_none() {
             return;
         }
         for (index, entry) in node.log().iter_from(first).take_while(|(index, _)| *index <= last) {
@@ -250,10 +250,10 @@ impl EventTally {
                 writes.insert((index, entry.term));
             }
             if let Some((key, value)) = key_and_value(&entry.payload)
-                && let Some(locations) = self.written.get_mut(&(key.clone(), value.clone()))
+                && let Some(locations) = self.write_positions.get_mut(&(key.clone(), value.clone()))
             {
                 locations.insert((index, entry.term));
-                self.written_at
+                self.writes_by_position
                     .insert((index, entry.term), (key.clone(), value.clone()));
             }
         }

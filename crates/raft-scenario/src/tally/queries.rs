@@ -16,12 +16,12 @@ use raft_sim::{Server, World};
 
 impl EventTally {
     /// How many matching events there have been on a server since the start of an epoch.
-    pub(crate) fn times(&self, filter: &EventFilter, id: NodeId, since: Epoch, world: &World) -> usize {
-        self.times_with(filter, id, None, since, world)
+    pub(crate) fn event_count(&self, filter: &EventFilter, id: NodeId, since: Epoch, world: &World) -> usize {
+        self.event_count_with_peer(filter, id, None, since, world)
     }
 
-    /// Like [`EventTally::times`], but only counts the events that involve `only_peer`, if that is a server.
-    pub(crate) fn times_with(
+    /// Like [`EventTally::event_count`], but only counts the events that involve `only_peer`, if that is a server.
+    pub(crate) fn event_count_with_peer(
         &self,
         filter: &EventFilter,
         id: NodeId,
@@ -32,7 +32,7 @@ impl EventTally {
         let (event, peer) = match filter {
             EventFilter::Event(event, peer) => (event, peer),
             EventFilter::Message(fate, filter) => {
-                return self.times_of_messages(*fate, filter, id, only_peer, since, world);
+                return self.message_count(*fate, filter, id, only_peer, since, world);
             }
         };
         let counts = self.counts.get(&CountKey::Server(event.clone())).into_iter().flatten();
@@ -41,7 +41,7 @@ impl EventTally {
         self.sum(matching.map(|(_, count)| count.since(since)))
     }
 
-    fn times_of_messages(
+    fn message_count(
         &self,
         fate: MessageFate,
         filter: &MessageFilter,
@@ -63,7 +63,13 @@ impl EventTally {
     }
 
     /// How many matching events there have been at a client since the start of an epoch.
-    pub(crate) fn times_at_client(&self, client: ClientId, state: &ClientState, since: Epoch, world: &World) -> usize {
+    pub(crate) fn client_event_count(
+        &self,
+        client: ClientId,
+        state: &ClientState,
+        since: Epoch,
+        world: &World,
+    ) -> usize {
         let counts = CountKey::of_client(client, state).and_then(|count_key| self.counts.get(&count_key));
         let counts = counts.into_iter().flatten();
         let matching = counts.filter(|(servers, _)| match state {
@@ -82,7 +88,11 @@ impl EventTally {
 
     /// Where any server has logged this write, starting with the highest index.
     pub(crate) fn positions_of(&self, key: &Arc<str>, value: &Arc<str>) -> impl Iterator<Item = (Index, Term)> {
-        let positions = self.written.get(&(key.clone(), value.clone())).into_iter().flatten();
+        let positions = self
+            .write_positions
+            .get(&(key.clone(), value.clone()))
+            .into_iter()
+            .flatten();
         positions.rev().copied().inspect(|_| self.add_work(1))
     }
 
@@ -106,7 +116,7 @@ impl EventTally {
         }
 
         // Skip the entries that are known to be the same, and those that either log has compacted.
-        let mut all = self.same_until.borrow_mut();
+        let mut all = self.logs_match_until.borrow_mut();
         let until = all.entry(pair).or_default();
         *until = one.base().index.max(other.base().index).max(*until);
         let mut entries = one.iter_from(until.next()).zip(other.iter_from(until.next()));

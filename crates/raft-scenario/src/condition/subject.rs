@@ -1,0 +1,212 @@
+//! Parses conditions that consist of a subject and a predicate, like "S1 or S2 does not lead" or "c1 was told x=1".
+//!
+//! The subject is a client or some servers. The predicate is parsed once, into a function that builds the condition for
+//! each subject. `is_awaited` says whether a step waits for the condition; "twice" then means "at least twice".
+
+use playground_text::{grammar, mistakes};
+use raft_sim::{ClientId, Config};
+
+use super::cluster::parse_in_flight;
+use super::negation::Negation;
+use super::{ClientState, Condition, EventFilter, Membership, ServerState};
+use crate::error::{ParseError, ParseErrorKind};
+use crate::line::Line;
+use crate::message_filter::Endpoint;
+use crate::server_selector::ServerSelector;
+use crate::times::Times;
+
+impl Condition {
+    pub(super) fn parse_with_subject(line: &mut Line<'_>, is_awaited: bool) -> Result<Condition, ParseError> {
+        if line.accept_any(&["nobody", "no server", "no one"]) {
+            let of_anybody = Condition::parse_server_predicate(line, vec![ServerSelector::Anybody], is_awaited)?;
+            return Ok(match of_anybody {
+                Condition::Server(_, ServerState::Leads(None)) => Condition::NobodyLeads,
+                condition => Condition::Not(Box::new(condition)),
+            });
+        }
+
+        let is_no_client = line.accept("no client");
+        if is_no_client || line.accept_any(&["a client", "any client"]) {
+            let condition_for = Condition::parse_client_predicate(line, is_awaited)?;
+            let each = (1..=Config::CLIENTS_MAX).map(|client| vec![condition_for(ClientId(client))]);
+            return Ok(Condition::Either(each.collect()).negated_if(is_no_client));
+        }
+        if let Some(client) = line.optional(Line::client) {
+            let start = *line;
+            let negation = Negation::parse(line);
+            let is_minimum = is_awaited || negation == Some(Negation::Never);
+            let condition_for = Condition::parse_client_predicate(line, is_minimum)?;
+            let condition = condition_for(client);
+            if let Some(negation) = negation {
+                negation.check(&condition, start)?;
+            }
+            return Ok(condition.negated_if(negation.is_some()));
+        }
+
+        Condition::parse_with_server_subject(line, is_awaited)
+    }
+
+    /// Parses a condition that begins with servers, or with a message in flight, which can look the same at first.
+    fn parse_with_server_subject(line: &mut Line<'_>, is_awaited: bool) -> Result<Condition, ParseError> {
+        if let Some(subjects) = line.optional(Condition::parse_alternatives) {
+            return Condition::parse_server_predicate(line, subjects, is_awaited);
+        }
+        let mut start = *line;
+        let who = ServerSelector::parse_joined(line);
+        // A server can be named "A", which is also how "a vote … is in flight" begins.
+        if let Some(condition) = start.optional(parse_in_flight) {
+            *line = start;
+            return Ok(condition);
+        }
+        let who = who.map_err(|error| match error.kind {
+            ParseErrorKind::Expected { .. } => line.expected(grammar::subject()),
+            _ => error,
+        })?;
+        let mut subjects = vec![who];
+        while line.accept("or") {
+            subjects.push(ServerSelector::parse(line)?);
+        }
+        Condition::parse_server_predicate(line, subjects, is_awaited)
+    }
+
+    /// Parses what follows a client's name. Returns a function that builds the condition for any client.
+    fn parse_client_predicate(
+        line: &mut Line<'_>,
+        is_awaited: bool,
+    ) -> Result<impl Fn(ClientId) -> Condition + use<>, ParseError> {
+        // "was told no value" means that no value was reported, unless the script has a key named "value".
+        let mut ahead = *line;
+        let got_no_value =
+            ahead.accept_synonyms(&["was told no", "got no"]) && !ahead.is_at_used_key() && ahead.accept("value");
+        let state = if got_no_value {
+            *line = ahead;
+            ClientState::ToldAnyValue(None)
+        } else {
+            parse_in_any_tense(line, ClientState::parse)?
+        };
+        let times = match state {
+            _ if got_no_value => Some(Times::Exactly(0)),
+            ClientState::Waits | ClientState::Believes(_) => None,
+            _ => Times::parse(line, is_awaited)?,
+        };
+        Ok(move |client| match times {
+            Some(times) => Condition::ClientTimes(client, state.clone(), times),
+            None => Condition::Client(client, state.clone()),
+        })
+    }
+
+    /// Parses "S1, S2 or S3", where the commas also mean "or".
+    fn parse_alternatives(line: &mut Line<'_>) -> Result<Vec<ServerSelector>, ParseError> {
+        let first = match ServerSelector::parse(line)? {
+            ServerSelector::List(ids) => ids,
+            _ => return Err(line.expected(grammar::list_of_servers())),
+        };
+        line.accept_sign(",");
+        line.expect("or")?;
+        let mut subjects: Vec<ServerSelector> = first.into_iter().map(ServerSelector::Server).collect();
+        subjects.push(ServerSelector::parse(line)?);
+        Ok(subjects)
+    }
+
+    /// Parses what follows the subjects. The condition is true if it holds for at least one of them.
+    fn parse_server_predicate(
+        line: &mut Line<'_>,
+        subjects: Vec<ServerSelector>,
+        is_awaited: bool,
+    ) -> Result<Condition, ParseError> {
+        let start = *line;
+        if let [who] = &subjects[..]
+            && let Some(condition) = line.optional(|line| parse_same_log(line, who))
+        {
+            return Ok(condition);
+        }
+        // "is not a member" is a kind of membership, not a negation.
+        let mut negation = None;
+        if Membership::parse(&mut line.clone()).is_none() {
+            negation = Negation::parse(line).or_else(|| line.accept_no().then_some(Negation::No));
+        }
+        // "never crashed twice" rules out a third time too.
+        let is_minimum = is_awaited || negation == Some(Negation::Never);
+        let condition = parse_in_any_tense(line, |line| parse_predicate(line, is_minimum))?;
+
+        let mut groups = Vec::new();
+        for who in subjects {
+            let plain = condition(who.clone());
+            if plain.has_second_subject() {
+                return Err(start.error(ParseErrorKind::Unmeant(mistakes::subject_is_endpoint())));
+            }
+            groups.push(vec![match negation {
+                Some(negation) => negation.apply(&condition, who, start)?,
+                None => plain,
+            }]);
+        }
+        Ok(match groups.len() {
+            1 => groups.remove(0).remove(0),
+            _ => Condition::Either(groups),
+        })
+    }
+
+    /// Whether the condition is like "S1 sent a vote from S2".
+    fn has_second_subject(&self) -> bool {
+        let (Condition::Happened(who, event) | Condition::HappenedTimes(who, event, _)) = self else {
+            return false;
+        };
+        let EventFilter::Message(fate, filter) = event else {
+            return false;
+        };
+        let (own_end, _) = filter.own_and_other_end(*fate);
+        own_end.is_some_and(|end| *end != Endpoint::Server(who.clone()))
+    }
+}
+
+/// What follows the subject, as a function that builds the condition for any servers.
+type Predicate = Box<dyn Fn(ServerSelector) -> Condition>;
+
+fn parse_predicate(line: &mut Line<'_>, is_awaited: bool) -> Result<Predicate, ParseError> {
+    Ok(if let Some(membership) = Membership::parse(line) {
+        Box::new(move |who| Condition::Member(who, membership))
+    } else if let Some(filter) = EventFilter::parse(line)? {
+        match Times::parse(line, is_awaited)? {
+            Some(times) => Box::new(move |who| Condition::HappenedTimes(who, filter.clone(), times)),
+            None => Box::new(move |who| Condition::Happened(who, filter.clone())),
+        }
+    } else {
+        let state = ServerState::parse(line)?;
+        Box::new(move |who| match (who, &state) {
+            (ServerSelector::Zone(name), ServerState::Leads(_)) => {
+                Condition::Server(ServerSelector::AnyInZone(name), state.clone())
+            }
+            (who, _) => Condition::Server(who, state.clone()),
+        })
+    })
+}
+
+/// Parses a phrase as it is, or else in another tense.
+fn parse_in_any_tense<'a, T>(
+    line: &mut Line<'a>,
+    parse: impl Fn(&mut Line<'a>) -> Result<T, ParseError>,
+) -> Result<T, ParseError> {
+    let mut inflected = *line;
+    parse(line).or_else(|error| {
+        inflected.ignore_tense();
+        // Only a verb that has been typed is tried, so that the editor does not offer "has is down".
+        if inflected.peek().is_empty() || inflected.is_after_no() {
+            return Err(error);
+        }
+        *line = inflected;
+        parse(line).map_err(|other| if other.column > error.column { other } else { error })
+    })
+}
+
+/// Parses "have the same log" after several servers, which are compared with each other.
+fn parse_same_log(line: &mut Line<'_>, who: &ServerSelector) -> Result<Condition, ParseError> {
+    if !who.is_group() && !matches!(who, ServerSelector::List(_) | ServerSelector::Zone(_)) {
+        return Err(line.expected(grammar::list_of_servers()));
+    }
+    let is_negated = line.accept_adverb("not");
+    line.expect("has the same log")?;
+    if line.accept("as") {
+        return Err(line.expected(grammar::end_of_condition()));
+    }
+    Ok(Condition::Server(who.clone(), ServerState::SameLog(who.clone())).negated_if(is_negated))
+}

@@ -1,0 +1,57 @@
+//! The moves that the search for puzzle solutions can choose from. A move is the commands of one click.
+
+use raft_core::{Change, NodeId, ReadMode};
+use raft_sim::{ClientId, Command, World};
+
+use super::Move;
+
+/// The moves that the page's buttons and server menus offer.
+pub(super) fn offered_moves(world: &World) -> Vec<Move> {
+    let ids: Vec<NodeId> = world.servers().iter().map(raft_sim::Server::id).collect();
+    let is_free = |id: &ClientId| world.client(*id).is_none_or(|client| client.call().is_none());
+    let client = (1..=3).map(ClientId).find(is_free).unwrap_or(ClientId(1));
+    let members = |change| Command::ChangeMembers { change };
+    let mut single = vec![
+        Command::HealAll,
+        members(Change::AddVoter(NodeId(ids.len() as u64 + 1))),
+    ];
+    let mut moves = Vec::new();
+    for &server in &ids {
+        let others = || ids.iter().copied().filter(move |&other| other != server);
+        single.extend([
+            Command::Crash { server },
+            Command::Restart { server },
+            Command::Pause { server },
+            Command::TimeOut { server },
+            Command::StallDisk { server },
+            Command::TakeSnapshot { server },
+            Command::EraseDisk { server },
+            Command::TransferLeadership { to: server },
+            Command::put(client, "x", world.steps().to_string()).to(server),
+            members(Change::Remove(server)),
+            members(Change::AddLearner(server)),
+            Command::Partition {
+                groups: vec![vec![server], others().collect()],
+            },
+        ]);
+        // Half speed and double speed.
+        single.extend([-500_000, 1_000_000].map(|ppm| Command::SetDrift { server, ppm }));
+        let modes = [ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Local];
+        single.extend(modes.map(|mode| Command::read(client, "x", mode).to(server)));
+        for other in others().filter(|&other| other > server) {
+            let rest = others().filter(|&third| third != other).collect();
+            let groups = vec![vec![server, other], rest];
+            single.push(Command::Partition { groups });
+            let toggle = |(from, to)| {
+                if world.network().is_cut(server, other) {
+                    Command::Heal { from, to }
+                } else {
+                    Command::Cut { from, to }
+                }
+            };
+            moves.push([(server, other), (other, server)].map(toggle).to_vec());
+        }
+    }
+    moves.extend(single.into_iter().map(|command| vec![command]));
+    moves
+}
