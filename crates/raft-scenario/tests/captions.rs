@@ -48,7 +48,7 @@ fn is_server(word: &str) -> bool {
 }
 
 /// The condition, if the words begin with the phrase. A `_` matches only a server, a number or a write.
-fn claim(words: &[&str], phrase: &str, condition: &str) -> Option<String> {
+fn match_phrase(words: &[&str], phrase: &str, condition: &str) -> Option<String> {
     let mut words = words.iter();
     let mut placeholder = "";
     for wanted in phrase.split(' ') {
@@ -64,7 +64,7 @@ fn claim(words: &[&str], phrase: &str, condition: &str) -> Option<String> {
 }
 
 /// The conditions that the statements of a caption claim. Questions claim nothing.
-fn claims(caption: &str) -> Vec<String> {
+fn claims_of(caption: &str) -> Vec<String> {
     let mut claims = Vec::new();
     for sentence in caption
         .split_inclusive(['.', ':', '!', '?'])
@@ -77,7 +77,7 @@ fn claims(caption: &str) -> Vec<String> {
         for (index, server) in words.iter().enumerate().filter(|(_, word)| is_server(word)) {
             let rest = without_second_subject(&words[index + 1..]);
             for (phrases, condition) in PHRASES {
-                let found = phrases.iter().find_map(|phrase| claim(rest, phrase, condition));
+                let found = phrases.iter().find_map(|phrase| match_phrase(rest, phrase, condition));
                 claims.extend(found.map(|claim| match claim.strip_prefix("NOT ") {
                     Some(claim) => format!("not {server} {claim}"),
                     None => format!("{server} {claim}"),
@@ -97,7 +97,7 @@ fn without_second_subject<'a>(words: &'a [&'a str]) -> &'a [&'a str] {
 }
 
 /// Plays a script with the claims of each caption right above it. Returns their number, and the failures.
-fn check(source: &str) -> (usize, Vec<String>) {
+fn play_with_claims(source: &str) -> (usize, Vec<String>) {
     let mut stops = Scenario::parse(source).unwrap().play().stops.into_iter();
     let mut script = String::new();
     let mut count = 0;
@@ -105,7 +105,7 @@ fn check(source: &str) -> (usize, Vec<String>) {
     let mut failures = Vec::new();
     for line in source.lines() {
         if line.starts_with("    say:") || line.starts_with("    ask:") {
-            let claims = claims(&stops.next().unwrap().text.en);
+            let claims = claims_of(&stops.next().unwrap().text.en);
             count += claims.len();
             if claims.is_empty() && !is_checked {
                 failures.push(format!("nothing is expected at {line}"));
@@ -126,7 +126,7 @@ fn each_caption_is_true_at_its_moment() {
     let mut wrong = Vec::new();
     // In the tour the reader acts between the captions.
     for example in all().filter(|example| example.name != "tour") {
-        let (count, failures) = check(example.source);
+        let (count, failures) = play_with_claims(example.source);
         claims += count;
         wrong.extend(failures.iter().map(|failure| format!("{}: {failure}", example.name)));
     }
@@ -136,6 +136,10 @@ fn each_caption_is_true_at_its_moment() {
 
 #[test]
 fn a_premature_caption_is_detected() {
-    let early = "title: t\nat 50 ms:\n    time out S1\n    time out S2\n    say: S1 and S2 both ask S3 for its vote.";
-    assert_eq!(check(early).1.len(), 2);
+    let early = "title: t\n\
+        at 50 ms:\n\
+        \x20   time out S1\n\
+        \x20   time out S2\n\
+        \x20   say: S1 and S2 both ask S3 for its vote.";
+    assert_eq!(play_with_claims(early).1.len(), 2);
 }

@@ -11,7 +11,9 @@ const SLOW_DOWN: &str = "set election timeout: 8 to 16 s; set heartbeat: 2 s";
 fn a_leader_survives_shorter_timeouts() {
     for options in ["none", "check-quorum", "pre-vote, check-quorum"] {
         assert_passes(&format!(
-            "servers: 5\noptions: {options}\n{SLOW}\n\
+            "servers: 5\n\
+             options: {options}\n\
+             {SLOW}\n\
              at 0 ms: time out S1\n\
              at 2300 ms: {SPEED_UP}\n\
              +4 s: expect S1 leads term 1\n"
@@ -23,7 +25,9 @@ fn a_leader_survives_shorter_timeouts() {
 #[test]
 fn a_leader_survives_shorter_timeouts_just_before_its_heartbeat() {
     assert_passes(&format!(
-        "servers: 5\nlatency: 180 ms\n{SLOW}\n\
+        "servers: 5\n\
+         latency: 180 ms\n\
+         {SLOW}\n\
          at 0 ms: time out S1\n\
          when S1 sent heartbeat to S2\n\
          +1951 ms: {SPEED_UP}\n\
@@ -44,7 +48,9 @@ fn a_leader_sends_what_the_old_settings_held_back() {
         ),
     ] {
         assert_passes(&format!(
-            "servers: 3\nin flight: 1 message\n{SLOW}\n\
+            "servers: 3\n\
+             in flight: 1 message\n\
+             {SLOW}\n\
              at 0 ms: time out S1\n\
              when S1 has all matched: {script}\n\
              then: expect {expected} within 50 ms\n"
@@ -66,7 +72,8 @@ fn longer_timeouts_give_a_successor_more_time() {
 #[test]
 fn shorter_timeouts_end_the_wait_for_a_dead_leader() {
     assert_passes(&format!(
-        "servers: 3\n{SLOW}\n\
+        "servers: 3\n\
+         {SLOW}\n\
          at 0 ms: time out S1\n\
          when S1 has all matched: crash S1\n\
          +100 ms: {SPEED_UP}\n\
@@ -77,7 +84,8 @@ fn shorter_timeouts_end_the_wait_for_a_dead_leader() {
 #[test]
 fn a_shorter_heartbeat_interval_repeats_a_lost_vote_request() {
     assert_passes(&format!(
-        "servers: 2\n{SLOW}\n\
+        "servers: 2\n\
+         {SLOW}\n\
          at 0 ms: drop the next RequestVote from S1; time out S1\n\
          +100 ms: {SPEED_UP}\n\
          then: expect S1 leads term 1 within 100 ms\n"
@@ -87,7 +95,8 @@ fn a_shorter_heartbeat_interval_repeats_a_lost_vote_request() {
 #[test]
 fn shorter_timeouts_end_a_hopeless_transfer() {
     assert_passes(&format!(
-        "servers: 3\n{SLOW}\n\
+        "servers: 3\n\
+         {SLOW}\n\
          at 0 ms: time out S1\n\
          when S1 has all matched: crash S3; transfer leadership to S3\n\
          +100 ms: {SPEED_UP}\n\
@@ -98,7 +107,8 @@ fn shorter_timeouts_end_a_hopeless_transfer() {
 #[test]
 fn longer_timeouts_cover_a_pause_that_begins_at_once() {
     assert_passes(&format!(
-        "servers: 3\noptions: check-quorum\n\
+        "servers: 3\n\
+         options: check-quorum\n\
          at 0 ms: time out S1\n\
          at 1 s: {SLOW_DOWN}; pause S1 for 3 s\n\
          +5 s: expect S1 leads term 1\n"
@@ -123,7 +133,8 @@ fn a_read_is_answered_when_its_quorum_shrinks() {
         (4, "crash S3; crash S4", "remove S4"),
     ] {
         assert_passes(&format!(
-            "servers: {servers}\n{SLOW}\n\
+            "servers: {servers}\n\
+             {SLOW}\n\
              at 0 ms: time out S1\n\
              when S1 leads: write x=7 by c1 to S1\n\
              when c1 was told x=7: {crashes}; read x by c2 to S1\n\
@@ -137,7 +148,8 @@ fn a_read_is_answered_when_its_quorum_shrinks() {
 #[test]
 fn a_write_is_committed_when_its_quorum_shrinks() {
     assert_passes(&format!(
-        "servers: 4\n{SLOW}\n\
+        "servers: 4\n\
+         {SLOW}\n\
          at 0 ms: time out S1\n\
          when S1 has all matched: crash S3; crash S4; write x=7 by c1 to S1\n\
          +100 ms: expect c1 waits; disk 1 s; remove S4\n\

@@ -20,7 +20,7 @@ fn english_in(text: &Text) -> Option<String> {
     has_english.then_some(chinese)
 }
 
-fn english_of(failure: &Failure) -> impl Iterator<Item = String> {
+fn english_in_failure(failure: &Failure) -> impl Iterator<Item = String> {
     [english_in(&failure.describe()), english_in(&failure.situation)]
         .into_iter()
         .flatten()
@@ -29,7 +29,7 @@ fn english_of(failure: &Failure) -> impl Iterator<Item = String> {
 /// Copies of a scenario, each with one word dropped, swapped with the next one or replaced, or with one line emptied.
 ///
 /// A word is only damaged the first time it follows a given word, ignoring numbers. `tried` collects these pairs.
-fn mutants(source: &str, tried: &mut BTreeSet<String>) -> Vec<String> {
+fn damaged_copies(source: &str, tried: &mut BTreeSet<String>) -> Vec<String> {
     const REPLACEMENTS: [&str; 5] = ["\"", "“", "S9", "never", "; x"];
     let lines: Vec<&str> = source.lines().collect();
     let mut mutants = Vec::new();
@@ -77,7 +77,7 @@ fn mutated_scenarios_are_explained_in_chinese() {
     let mut failures = 0;
     let stride = std::env::var_os("QUICK_TESTS").map_or(1, |_| 6);
     for included in included::all().step_by(stride) {
-        for text in mutants(included.source, &mut tried) {
+        for text in damaged_copies(included.source, &mut tried) {
             match Scenario::parse_without_suggestions(&text, ServerNames::default()) {
                 Err(error) => {
                     errors += 1;
@@ -86,7 +86,7 @@ fn mutated_scenarios_are_explained_in_chinese() {
                 Ok(scenario) => {
                     for failure in scenario.play().failures {
                         failures += 1;
-                        english.extend(english_of(&failure));
+                        english.extend(english_in_failure(&failure));
                     }
                 }
             }
@@ -180,13 +180,16 @@ fn situations_are_described_in_chinese() {
         Scenario::parse(&text).unwrap().play().failures
     };
     let failures: Vec<_> = checks.lines().flat_map(failures_of).collect();
-    let english: BTreeSet<String> = failures.iter().flat_map(english_of).collect();
+    let english: BTreeSet<String> = failures.iter().flat_map(english_in_failure).collect();
     assert!(failures.len() > 150 && english.is_empty(), "{english:#?}");
 }
 
 #[test]
 fn servers_in_the_same_state_share_a_sentence() {
-    let script = "title: t\nservers: 3\nat 0 ms: time out S1\nwhen S1 has all matched: pause S1; crash S2\n\
+    let script = "title: t\n\
+        servers: 3\n\
+        at 0 ms: time out S1\n\
+        when S1 has all matched: pause S1; crash S2\n\
         expect S2 leads or S2 has x=1";
     let failure = Scenario::parse(script).unwrap().play().failures.remove(0);
     assert_eq!(

@@ -11,7 +11,7 @@ fn options(text: &str) -> Vec<String> {
 }
 
 #[track_caller]
-fn check(text: &str, offered: &[&str], not_offered: &[&str]) {
+fn assert_offers(text: &str, offered: &[&str], not_offered: &[&str]) {
     let options = options(text);
     let is_offered = |word: &&str| options.iter().any(|option| option == word);
     assert!(
@@ -32,14 +32,14 @@ fn the_head_and_the_script_have_their_own_words() {
         "at",
         "when",
     ];
-    check("", &head, &["crash", "expect", "description:"]);
-    check(
+    assert_offers("", &head, &["crash", "expect", "description:"]);
+    assert_offers(
         STEP,
         &["at", "when", "crash", "expect", "say:", "latency"],
         &["servers:", "servers", "title", "kill"],
     );
-    check(&format!("{STEP}    "), &["crash", "look at", "说:"], &["when", "at"]);
-    check(&format!("{STEP}at 5 ms "), &[], &["crash"]);
+    assert_offers(&format!("{STEP}    "), &["crash", "look at", "说:"], &["when", "at"]);
+    assert_offers(&format!("{STEP}at 5 ms "), &[], &["crash"]);
 }
 
 #[test]
@@ -71,21 +71,19 @@ fn a_partly_typed_word_or_phrase_is_completed() {
         assert_eq!(found.options, expected, "{typed}");
         assert_eq!(found.replaces, replaces, "{typed}");
     }
-    assert_eq!(
-        (completions("标").replaces, options("标")),
-        (1, vec!["标题:".to_string()])
-    );
+    assert_eq!(completions("标").replaces, 1);
+    assert_eq!(options("标"), vec!["标题:".to_string()]);
 }
 
 #[test]
 fn the_arguments_of_an_instruction_are_offered() {
-    check(
+    assert_offers(
         &format!("{STEP}then: crash "),
         &["S1", "S9", "the leader"],
         &["c1", "leader"],
     );
-    check(&format!("{STEP}then: cut S1 "), &["->", "<->"], &[]);
-    check("title: t\nmay: crash, ", &["restart", "cut links"], &[]);
+    assert_offers(&format!("{STEP}then: cut S1 "), &["->", "<->"], &[]);
+    assert_offers("title: t\nmay: crash, ", &["restart", "cut links"], &[]);
 }
 
 #[test]

@@ -4,12 +4,12 @@ use raft_core::{Index, Position, Term};
 use raft_scenario::{Scenario, script_of};
 use raft_sim::Code;
 
-fn scenario(head: &str, script: &str) -> String {
+fn scenario_text(head: &str, script: &str) -> String {
     format!("title: t\nservers: 3\n{head}\n{script}")
 }
 
 /// Plays a scenario, and then the script that is written from its recording.
-fn check(text: &str) {
+fn assert_passes_and_round_trips(text: &str) {
     let play = Scenario::parse(text).unwrap().play();
     assert_eq!(play.failures, []);
     let written = script_of(&play.recording, play.end, "t");
@@ -22,8 +22,12 @@ fn check(text: &str) {
 
 #[test]
 fn servers_boot_from_their_disks() {
-    check(&scenario(
-        "term of S2: 3\nlog of S1, S2: 1 1 2\nlog of S3: empty\nterm of S3: 3\nvote of S3: S2",
+    assert_passes_and_round_trips(&scenario_text(
+        "term of S2: 3\n\
+         log of S1, S2: 1 1 2\n\
+         log of S3: empty\n\
+         term of S3: 3\n\
+         vote of S3: S2",
         "at 0 ms: expect S1 has log 1 1 2 and S1 is in term 2 and S2 is in term 3 and S3 voted for S2; time out S2\n\
          when S2 has all matched: expect S3 has log 1 1 2 4",
     ));
@@ -41,7 +45,7 @@ at 0 ms: expect S4 logged y=1 and not S4 logged y=9; time out S3
 expect entry 7 is committed and x=5 is committed and entry 8 is not committed and x=4 is not committed
 when S3 has all matched: read x
 +200 ms: expect everybody has y=7 and c1 was told x=4";
-    check(text);
+    assert_passes_and_round_trips(text);
     let config = Scenario::parse(text).unwrap().config;
     let is_committed = |index| {
         config.is_committed_at_start(Position {
@@ -54,11 +58,12 @@ when S3 has all matched: read x
 
 #[test]
 fn named_commands_survive_a_link_and_count_in_its_hash() {
-    let text = scenario(
+    let text = scenario_text(
         "log of S1, S2: [1, 1:color=\"dark red\", 1]",
+        // Entries 1 and 3 name no command, so they get made-up writes.
         "at 0 ms: expect S1 has no color and S2 logged x=101 and S2 logged z=103",
     );
-    check(&text);
+    assert_passes_and_round_trips(&text);
     let play = Scenario::parse(&text).unwrap().play();
     let code = Code::new(play.recording.clone(), play.end, play.trace_hash).encode();
     assert_eq!(Code::decode(&code).unwrap().recording, play.recording);
@@ -89,8 +94,9 @@ fn missing_terms_are_the_lowest_that_pass_the_check() {
         let text = format!("title: t\nservers: {}\n{head}+2 s: expect somebody leads", terms.len());
         let scenario = Scenario::parse(&text).expect(logs);
         let found: Vec<u64> = scenario.config.initial_disks.iter().map(|disk| disk.term.0).collect();
-        assert_eq!((&*found, scenario.has_chosen_terms), (terms, is_chosen), "{logs}");
-        check(&text);
+        assert_eq!(&*found, terms, "{logs}");
+        assert_eq!(scenario.has_chosen_terms, is_chosen, "{logs}");
+        assert_passes_and_round_trips(&text);
     }
 }
 
@@ -98,9 +104,9 @@ fn missing_terms_are_the_lowest_that_pass_the_check() {
 fn a_stopped_workload_writes_no_more() {
     let text = |stop| {
         let script = format!("at 1 s: {stop}\nat 2 s: expect S1 has at most 20 entries");
-        scenario("workload: 1 client every 100 ms", &script)
+        scenario_text("workload: 1 client every 100 ms", &script)
     };
-    check(&text("stop the workload"));
+    assert_passes_and_round_trips(&text("stop the workload"));
     let play = Scenario::parse(&text("heal everything").replace("2 s", "9 s"))
         .unwrap()
         .play();
@@ -141,7 +147,7 @@ fn unreachable_disks_are_refused_at_their_line_in_both_languages() {
         ("log of S1: x", 3, "expected"),
         ("at 0 ms\nlog of S1: 1", 4, "before the first step"),
     ] {
-        let error = Scenario::parse(&scenario(head, "at 1 ms")).expect_err(head);
+        let error = Scenario::parse(&scenario_text(head, "at 1 ms")).expect_err(head);
         assert!(
             error.line == line && error.to_string().contains(reason),
             "{head}: {error}"
@@ -151,7 +157,12 @@ fn unreachable_disks_are_refused_at_their_line_in_both_languages() {
 
 #[test]
 fn a_caption_can_highlight_a_range_of_entries() {
-    let parse = |range| Scenario::parse(&scenario("", &format!("then: say: Look.\nlook at entries {range}")));
+    let parse = |range| {
+        Scenario::parse(&scenario_text(
+            "",
+            &format!("then: say: Look.\nlook at entries {range}"),
+        ))
+    };
     assert_eq!(parse("2 to 4").unwrap().play().stops[0].entries, [2, 3, 4].map(Index));
     assert!(parse("4 to 2").is_err());
     assert!(parse("1 to 999999999").is_err());

@@ -6,7 +6,7 @@ use raft_scenario::{FailureKind, Scenario};
 use crate::support::HEAD;
 
 /// The expectations that are false at the end of a script.
-fn unmet(script: &str, expectations: &[&str]) -> Vec<String> {
+fn unmet_expectations(script: &str, expectations: &[&str]) -> Vec<String> {
     let expectations: String = expectations
         .iter()
         .map(|expected| format!("\nexpect {expected}"))
@@ -34,7 +34,7 @@ fn one_of_several_can_be_expected() {
         "nobody crashed",
         "nobody leads term 2",
     ];
-    assert_eq!(unmet(script, &true_conditions), [""; 0]);
+    assert_eq!(unmet_expectations(script, &true_conditions), [""; 0]);
     let false_conditions = [
         "S2 leads or S3 leads",
         "S1 leads and S2 leads or S3 leads",
@@ -43,12 +43,15 @@ fn one_of_several_can_be_expected() {
         "somebody crashed",
         "nobody leads",
     ];
-    assert_eq!(unmet(script, &false_conditions), false_conditions);
+    assert_eq!(unmet_expectations(script, &false_conditions), false_conditions);
 }
 
 #[test]
 fn expectations_can_count_events() {
-    let script = "at 0 ms: crash S1\n+1 ms: restart S1\n+1 ms: crash S1\n+1 ms: crash S2";
+    let script = "at 0 ms: crash S1\n\
+        +1 ms: restart S1\n\
+        +1 ms: crash S1\n\
+        +1 ms: crash S2";
     let true_conditions = [
         "S1 crashed twice",
         "S1 crashed 2 times",
@@ -59,7 +62,7 @@ fn expectations_can_count_events() {
         "somebody crashed 3 times",
         "c1 asked again at most 3 times",
     ];
-    assert_eq!(unmet(script, &true_conditions), [""; 0]);
+    assert_eq!(unmet_expectations(script, &true_conditions), [""; 0]);
     let false_conditions = [
         "S1 crashed once",
         "S1 crashed 3 times",
@@ -68,26 +71,29 @@ fn expectations_can_count_events() {
         "somebody crashed twice",
         "c1 asked again once",
     ];
-    assert_eq!(unmet(script, &false_conditions), false_conditions);
+    assert_eq!(unmet_expectations(script, &false_conditions), false_conditions);
 }
 
 #[test]
 fn membership_conditions_use_the_leaders_configuration() {
-    let script = "at 0 ms: time out S1\nwhen S1 has committed 1: add learner S4\n+200 ms: remove S3\n+200 ms";
+    let script = "at 0 ms: time out S1\n\
+        when S1 has committed 1: add learner S4\n\
+        +200 ms: remove S3\n\
+        +200 ms";
     let true_conditions = [
         "the members are S1, S2, S4",
         "S1 is a voter and S4 is a learner",
         "S4 is a member and S3 is no member",
         "everybody is a member or S3 is no member",
     ];
-    assert_eq!(unmet(script, &true_conditions), [""; 0]);
+    assert_eq!(unmet_expectations(script, &true_conditions), [""; 0]);
     let false_conditions = [
         "the members are S1, S2, S3, S4",
         "S4 is a voter",
         "S2 is a learner",
         "S3 is a member",
     ];
-    assert_eq!(unmet(script, &false_conditions), false_conditions);
+    assert_eq!(unmet_expectations(script, &false_conditions), false_conditions);
 }
 
 #[test]
@@ -106,8 +112,12 @@ fn double_negation_cancels_out() {
 
 #[test]
 fn failure_reports_timing_and_cluster_state() {
-    let script = "at 10 ms: time out S1; crash S3\nwhen S1 leads: write x=1 by c1\nwhen c1 was told x=1: crash S3\n\
-        when S1 has entry 2\nwhen S1 was elected\nexpect S2 leads";
+    let script = "at 10 ms: time out S1; crash S3\n\
+        when S1 leads: write x=1 by c1\n\
+        when c1 was told x=1: crash S3\n\
+        when S1 has entry 2\n\
+        when S1 was elected\n\
+        expect S2 leads";
     let play = Scenario::parse(&format!("{HEAD}servers: 3\npatience: 1 s\n{script}"))
         .unwrap()
         .play();
@@ -126,8 +136,9 @@ fn failure_reports_timing_and_cluster_state() {
 
 #[test]
 fn a_failure_describes_the_subject_of_its_condition() {
-    let script = "at 0 ms: time out S1\nwhen S1 has committed 1: isolate S1; write x=1 by c1 to S1; \
-        read y locally by c2 to S2\n+50 ms: crash S3\n";
+    let script = "at 0 ms: time out S1\n\
+        when S1 has committed 1: isolate S1; write x=1 by c1 to S1; read y locally by c2 to S2\n\
+        +50 ms: crash S3\n";
     let situation = |expected: &str| {
         let text = format!("{HEAD}servers: 3\nlatency: 10 ms\ndisk: 2 ms\n{script}expect {expected}");
         let mut failures = Scenario::parse(&text).unwrap().play().failures;

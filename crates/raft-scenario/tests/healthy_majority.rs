@@ -1,13 +1,15 @@
 //! A healthy majority makes progress, whatever the other servers do. Each script is played with many seeds.
 
-use crate::support::assert_passes;
+use crate::support::{ELECTIONS, assert_passes, assert_passes_with};
 
 #[test]
 fn deaf_candidate_does_not_block_elections() {
     for servers in 3..=9 {
         assert_passes(&format!(
             "servers: {servers}\n\
-             at 0 ms:\n    cut everybody -> S1\n    time out S1\n\
+             at 0 ms:\n\
+                 cut everybody -> S1\n\
+                 time out S1\n\
              when the leader leads: write x=1 by c1\n\
              when c1 was told x=1: write x=2 by c1\n\
              when c1 was told x=2\n"
@@ -19,7 +21,9 @@ fn deaf_candidate_does_not_block_elections() {
 fn deaf_followers_do_not_stop_the_cluster() {
     for election in ["standard", "two-stage"] {
         assert_passes(&format!(
-            "servers: 9\nelection: {election}\npatience: 10 s\n\
+            "servers: 9\n\
+             election: {election}\n\
+             patience: 10 s\n\
              at 0 ms: time out S9\n\
              when S9 leads: cut S5, S6, S7, S8, S9 -> S1, S2, S3, S4\n\
              +3 s: write x=1 by c1\n\
@@ -33,7 +37,8 @@ fn deaf_followers_do_not_stop_the_cluster() {
 #[test]
 fn deaf_follower_deposes_nobody_with_both_options() {
     assert_passes(
-        "servers: 5\noptions: pre-vote, check-quorum\n\
+        "servers: 5\n\
+         options: pre-vote, check-quorum\n\
          at 0 ms: time out S2\n\
          when S2 leads: cut everybody -> S1\n\
          +5 s: expect S2 leads term 1\n",
@@ -67,7 +72,9 @@ fn server_removed_while_away_deposes_nobody() {
              when everybody has committed 1: {away}\n\
              +1 s: remove S5\n\
              +3 s: {back}\n\
-             +3 s:\n    expect S1 leads term 1\n    expect S5 has committed 2\n"
+             +3 s:\n\
+                 expect S1 leads term 1\n\
+                 expect S5 has committed 2\n"
         ));
     }
 }
@@ -127,5 +134,38 @@ fn slow_writes_depose_no_leader() {
              take a snapshot on S2\n    take a snapshot on S3\n\
              +3 s: expect S1 leads term 1\n"
         ));
+    }
+}
+
+/// S1 always starts an election first, and its own vote only reaches the disk after that election is over.
+#[test]
+fn a_slow_disk_does_not_block_elections() {
+    for election in ELECTIONS {
+        for write_ms in [100, 150, 180, 200, 250, 290, 310, 600] {
+            assert_passes_with(
+                &format!("servers: 5\n{election}\nelection timeout of S1: 150 to 155 ms"),
+                &format!(
+                    "at 50 ms: time out S5\n\
+                     when S5 leads\n\
+                     when S5 has all matched: the disk of S1 takes {write_ms} ms\n\
+                         crash S5\n\
+                     when somebody leads\n"
+                ),
+            );
+        }
+    }
+}
+
+#[test]
+fn a_stalled_disk_does_not_block_elections() {
+    for election in ELECTIONS {
+        assert_passes_with(
+            &format!("servers: 5\n{election}\nelection timeout of S1: 150 to 155 ms"),
+            "at 50 ms: time out S5\n\
+             when S5 leads\n\
+             when S5 has all matched: stall the disk of S1\n\
+                 crash S5\n\
+             when S2 or S3 or S4 leads\n",
+        );
     }
 }

@@ -11,7 +11,7 @@ fn puzzles() -> impl Iterator<Item = &'static str> {
     included.map(|included| included.source).chain([MY_PUZZLE])
 }
 
-fn judge(play: &Play) -> Judge {
+fn judge_for(play: &Play) -> Judge {
     Judge::new(&play.stops[0].task, &play.recording, play.stops[0].moment)
 }
 
@@ -21,14 +21,14 @@ fn homework_is_judged_like_the_original() {
         let homework = Scenario::parse(&without_solution(text).unwrap()).unwrap();
         let original = Scenario::parse(text).unwrap();
         let [moves, original_moves] = [&homework, &original].map(|scenario| scenario.puzzle.as_ref().unwrap().moves);
-        assert_eq!(
-            (moves, &homework.title, &homework.text),
-            (original_moves, &original.title, &original.text)
-        );
+        assert_eq!(moves, original_moves);
+        assert_eq!(homework.title, original.title);
+        assert_eq!(homework.text, original.text);
         let play = homework.play();
         let solved = original.play();
-        assert_eq!((&play.failures, &play.stops[0]), (&vec![], &solved.stops[0]), "{text}");
-        assert_eq!(&play.recording, judge(&solved).start(), "{text}");
+        assert_eq!(play.failures, [], "{text}");
+        assert_eq!(play.stops[0], solved.stops[0], "{text}");
+        assert_eq!(&play.recording, judge_for(&solved).start(), "{text}");
 
         let begin = play.stops[0].moment;
         let mut cheat = play.recording.clone();
@@ -42,8 +42,11 @@ fn homework_is_judged_like_the_original() {
             ..solved.end
         };
         let attempts = [&solved.recording, &play.recording, &cheat];
-        let verdicts = attempts.map(|attempt| judge(&play).verdict(attempt, until));
-        assert_eq!(verdicts, attempts.map(|attempt| judge(&solved).verdict(attempt, until)));
+        let verdicts = attempts.map(|attempt| judge_for(&play).verdict(attempt, until));
+        assert_eq!(
+            verdicts,
+            attempts.map(|attempt| judge_for(&solved).verdict(attempt, until))
+        );
         assert!(
             matches!(
                 verdicts,
@@ -98,23 +101,59 @@ fn no_word_of_a_secret_remains() {
             [puzzle.hint, puzzle.learned],
             [(); 2].map(|()| LocalizedText::default())
         );
-        assert_eq!((puzzle.line, puzzle.idea.goals.len()), (None, 0));
+        assert_eq!(puzzle.line, None);
+        assert_eq!(puzzle.idea.goals.len(), 0);
         assert_eq!(without_solution(&homework).as_ref(), Some(&homework));
     }
 }
 
 #[test]
 fn secrets_are_found_in_any_layout() {
-    let text = "\u{feff}```\n# SECRET\ntitle: Homework #3\ntext: One\n  # SECRET\n\n  latency: # two\n\
-        Hints： SECRET\n  SECRET\n\n# SECRET\n\tSECRET\n收穫: SECRET\nquestion: SECRET\nanswer: SECRET\n\
-        keywords: SECRET\nidea: S1 has SECRET=1\ngoal: S1 is down ＃ SECRET\ngoal: S2 is up | Server #2 runs\n\
-        may: crash // SECRET\nat 0 ms: write x=\"#1\" # SECRET\nthen # SECRET\n  ask: Task #1\n    hint: read on\n\
-        \x20 choice: S1 is down | SECRET\n  choice: \
-        S1 is up\n  look at S1 # SECRET\n  crash S1\n  expect S1 has no SECRET\n\
-        solution: # SECRET\n  say: SECRET\n```";
-    let expected = "title: Homework #3\ntext: One\n\n  latency: # two\n\ngoal: S1 is down\n\
+    let text = "\u{feff}```\n\
+        # SECRET\n\
+        title: Homework #3\n\
+        text: One\n\
+        \x20 # SECRET\n\
+        \n\
+        \x20 latency: # two\n\
+        Hints： SECRET\n\
+        \x20 SECRET\n\
+        \n\
+        # SECRET\n\
+        \tSECRET\n\
+        收穫: SECRET\n\
+        question: SECRET\n\
+        answer: SECRET\n\
+        keywords: SECRET\n\
+        idea: S1 has SECRET=1\n\
+        goal: S1 is down ＃ SECRET\n\
         goal: S2 is up | Server #2 runs\n\
-        may: crash\nat 0 ms: write x=\"#1\"\nthen\n  ask: Task #1\n    hint: read on\n  look at S1\n";
+        may: crash // SECRET\n\
+        at 0 ms: write x=\"#1\" # SECRET\n\
+        then # SECRET\n\
+        \x20 ask: Task #1\n\
+        \x20   hint: read on\n\
+        \x20 choice: S1 is down | SECRET\n\
+        \x20 choice: S1 is up\n\
+        \x20 look at S1 # SECRET\n\
+        \x20 crash S1\n\
+        \x20 expect S1 has no SECRET\n\
+        solution: # SECRET\n\
+        \x20 say: SECRET\n\
+        ```";
+    let expected = "title: Homework #3\n\
+        text: One\n\
+        \n\
+        \x20 latency: # two\n\
+        \n\
+        goal: S1 is down\n\
+        goal: S2 is up | Server #2 runs\n\
+        may: crash\n\
+        at 0 ms: write x=\"#1\"\n\
+        then\n\
+        \x20 ask: Task #1\n\
+        \x20   hint: read on\n\
+        \x20 look at S1\n";
     for ending in ["\n", "\r\n", "\r", "\u{2028}"] {
         assert_eq!(
             without_solution(&text.replace('\n', ending)),

@@ -8,8 +8,10 @@ use crate::support::{HEAD, parse_error, replay_problems};
 
 #[test]
 fn duplicates_are_not_duplicated() {
-    let rest =
-        "servers: 3\nat 0 ms: duplicate every message\nwhen the leader leads\n+100 ms: expect everybody has 1 entry";
+    let rest = "servers: 3\n\
+         at 0 ms: duplicate every message\n\
+         when the leader leads\n\
+         +100 ms: expect everybody has 1 entry";
     let play = Scenario::parse(&format!("{HEAD}{rest}")).unwrap().play();
     assert_eq!(play.failures, []);
     assert_eq!(replay_problems(&play), [""; 0]);
@@ -51,8 +53,11 @@ fn instructions_for_missing_servers_fail() {
     let at_once = failures_and_command_count("at 0 ms: time out S1\nwhen S1 leads: crash S4");
     assert_eq!(at_once, (vec![FailureKind::NoServer(NodeId(4))], 1));
     // A server that has been added exists from then on.
-    let later =
-        failures_and_command_count("at 0 ms: time out S1\nwhen S1 has all matched: add voter S4\nthen: crash S4");
+    let later = failures_and_command_count(
+        "at 0 ms: time out S1\n\
+         when S1 has all matched: add voter S4\n\
+         then: crash S4",
+    );
     assert_eq!(later, (vec![], 3));
 }
 
@@ -61,11 +66,12 @@ fn unknown_server_lists_the_existing_ones() {
     let text = format!("{HEAD}servers: 3\noptions of S9: pre-vote\nat 0 ms: crash S1");
     let failure = Scenario::parse(&text).unwrap().play().failures.remove(0);
     assert_eq!(
-        (failure.to_string(), failure.situation.text(Lang::En)),
-        (
-            "line 6, at 0 ms: there is no S9: options of S9: pre-vote".to_string(),
-            "the servers are S1, S2, S3".to_string()
-        )
+        failure.to_string(),
+        "line 6, at 0 ms: there is no S9: options of S9: pre-vote".to_string()
+    );
+    assert_eq!(
+        failure.situation.text(Lang::En),
+        "the servers are S1, S2, S3".to_string()
     );
 }
 
@@ -97,43 +103,79 @@ fn invalid_settings_are_not_applied() {
 
 #[test]
 fn redundant_crashes_and_restarts_are_harmless() {
-    let script = "at 0 ms: restart S1; resume S1; crash S2\n+1 ms: crash S2\nexpect S1 is up and S2 is down";
+    let script = "at 0 ms: restart S1; resume S1; crash S2\n\
+        +1 ms: crash S2\n\
+        expect S1 is up and S2 is down";
     assert_eq!(failures_and_command_count(script), (vec![], 4));
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct ServerSettings {
+    pre_vote: bool,
+    heartbeat_ms: u64,
+}
+
+const DEFAULT: ServerSettings = ServerSettings {
+    pre_vote: false,
+    heartbeat_ms: 75,
+};
+const PRE_VOTE: ServerSettings = ServerSettings {
+    pre_vote: true,
+    ..DEFAULT
+};
+
+/// Plays a script that must pass, and returns the settings of S1, S2 and S3.
+fn settings_after(script: &str) -> Vec<ServerSettings> {
+    let text = format!("{HEAD}servers: 3\n{script}");
+    let play = Scenario::parse(&text).expect(&text).play();
+    assert_eq!(play.failures, [], "{script}");
+    assert_eq!(replay_problems(&play), [""; 0], "{script}");
+
+    let mut all = Vec::new();
+    for server in play.world.servers() {
+        let settings = server.node().unwrap().settings();
+        all.push(ServerSettings {
+            pre_vote: settings.pre_vote,
+            heartbeat_ms: settings.heartbeat_interval_us / 1_000,
+        });
+    }
+    all
 }
 
 /// For example, a cluster that enables an option one server at a time, or that has one slow server.
 #[test]
 fn servers_can_differ_in_their_settings() {
-    let settings = |script: &str| {
-        let text = format!("{HEAD}servers: 3\n{script}");
-        let play = Scenario::parse(&text)
-            .unwrap_or_else(|error| panic!("{text}\n{error}"))
-            .play();
-        assert_eq!(play.failures, [], "{script}");
-        assert_eq!(replay_problems(&play), [""; 0], "{script}");
-        let nodes = play
-            .world
-            .servers()
-            .iter()
-            .map(|server| server.node().unwrap().settings().clone());
-        let settings = nodes.map(|settings| (settings.pre_vote, settings.heartbeat_interval_us / 1_000));
-        settings.collect::<Vec<_>>()
+    let script = "options of S2: pre-vote\n\
+        heartbeat of S1 and S2: 50 ms\n\
+        at 0 ms: expect nobody leads";
+    let fast = ServerSettings {
+        heartbeat_ms: 50,
+        ..DEFAULT
     };
-    let usual = (false, 75);
-    let head = "options of S2: pre-vote\nheartbeat of S1 and S2: 50 ms\nat 0 ms: expect nobody leads";
-    assert_eq!(settings(head), [(false, 50), (true, 50), usual]);
-    // Servers keep their own settings after a crash and after a change of the rules. New settings for all servers
-    // replace them.
-    let later = "options of S2: pre-vote\nat 0 ms: crash S2; switch off majority\n+1 ms: restart S2";
-    assert_eq!(settings(later), [usual, (true, 75), usual]);
-    assert_eq!(
-        settings(&format!("{later}\n+1 ms: set options of S3: pre-vote")),
-        [usual, (true, 75), (true, 75)]
-    );
-    assert_eq!(
-        settings(&format!("{later}\n+1 ms: set heartbeat: 60 ms")),
-        [(false, 60); 3]
-    );
+    let fast_pre_vote = ServerSettings { pre_vote: true, ..fast };
+    assert_eq!(settings_after(script), [fast, fast_pre_vote, DEFAULT]);
+}
+
+#[test]
+fn a_server_keeps_its_settings_until_all_get_new_ones() {
+    let script = "options of S2: pre-vote\n\
+        at 0 ms: crash S2; switch off majority\n\
+        +1 ms: restart S2";
+    assert_eq!(settings_after(script), [DEFAULT, PRE_VOTE, DEFAULT]);
+
+    let set_one = format!("{script}\n+1 ms: set options of S3: pre-vote");
+    assert_eq!(settings_after(&set_one), [DEFAULT, PRE_VOTE, PRE_VOTE]);
+
+    let set_all = format!("{script}\n+1 ms: set heartbeat: 60 ms");
+    let replaced = ServerSettings {
+        heartbeat_ms: 60,
+        ..DEFAULT
+    };
+    assert_eq!(settings_after(&set_all), [replaced; 3]);
+}
+
+#[test]
+fn rules_cannot_differ_between_servers() {
     assert_eq!(
         parse_error("without of S2: majority"),
         "line 5, column 1: this setting applies to all servers; write it without \"of\""

@@ -10,7 +10,7 @@ fn parse(rest: &str) -> Scenario {
 }
 
 /// Plays a script and returns the work that it took.
-fn work(rest: &str) -> u64 {
+fn measure_work(rest: &str) -> u64 {
     let mut playing = parse(rest).begin();
     let mut slices = 0..10_000_000;
     while playing.advance() {
@@ -19,10 +19,14 @@ fn work(rest: &str) -> u64 {
     playing.work()
 }
 
-const BUSY: &str = "servers: 3\nworkload: 4 clients every 20 ms, 4 keys\npatience: 3600 s\n\nat 0 ms: time out S1\n";
+const BUSY: &str = "servers: 3\n\
+    workload: 4 clients every 20 ms, 4 keys\n\
+    patience: 3600 s\n\
+    \n\
+    at 0 ms: time out S1\n";
 
 /// Lines that differ in one number.
-fn lines(count: u64, line: impl Fn(u64) -> String) -> String {
+fn numbered_lines(count: u64, line: impl Fn(u64) -> String) -> String {
     (0..count).fold(String::new(), |mut lines, nth| {
         let _ = writeln!(lines, "{}", line(nth));
         lines
@@ -38,7 +42,9 @@ fn work_grows_linearly_with_script_size() {
     let scripts: &[(&str, ScriptOf)] = &[
         ("a value that never comes", |size| {
             format!(
-                "patience: {size} s\nworkload: 4 clients every 20 ms, 4 keys\nat 0 ms: time out S1\n\
+                "patience: {size} s\n\
+                 workload: 4 clients every 20 ms, 4 keys\n\
+                 at 0 ms: time out S1\n\
                  when c1 was told x=1"
             )
         }),
@@ -59,10 +65,10 @@ fn work_grows_linearly_with_script_size() {
         }),
         ("many steps that look back", |size| {
             let line = |_| "when S1 sent heartbeat to S2: write x=1 by c5\nwhen c5 was told x=1".to_string();
-            BUSY.to_string() + &lines(size, line)
+            BUSY.to_string() + &numbered_lines(size, line)
         }),
         ("many expectations after a long history", |size| {
-            let expected = lines(size * 10, |nth| {
+            let expected = numbered_lines(size * 10, |nth| {
                 format!("expect not c1 was told x={nth} and S1 applied {}", nth + 2)
             });
             format!("{BUSY}at {size} s\n{expected}")
@@ -73,15 +79,16 @@ fn work_grows_linearly_with_script_size() {
         }),
     ];
     for (name, script) in scripts {
-        let [once, twice] = [20, 40].map(|size| work(&script(size)));
+        let [once, twice] = [20, 40].map(|size| measure_work(&script(size)));
 
         assert!(once > 1_000, "{name}: nothing happens: {once}");
+        // Linear growth doubles the work. Allow a factor of 2.25.
         assert!(twice < once * 9 / 4, "{name}: {once}, then {twice}");
     }
 }
 
-/// The failures of a script that has to be stopped.
-fn stopped(rest: &str) -> Play {
+/// Plays a script, and asserts that a limit has stopped it.
+fn play_until_stopped(rest: &str) -> Play {
     let play = parse(rest).play();
     let first = play.failures.first().map(|failure| &failure.kind);
     assert_eq!(first, Some(&FailureKind::TooManySteps), "{:?}", play.failures);
@@ -90,13 +97,18 @@ fn stopped(rest: &str) -> Play {
 
 #[test]
 fn endless_script_stops_with_a_reason() {
-    let flood = "servers: 9\nlatency: 3600 s\nelection timeout: 2 to 4 ms\nheartbeat: 1 ms\nat 10 s: crash S1\n\
+    let flood = "servers: 9\n\
+        latency: 3600 s\n\
+        election timeout: 2 to 4 ms\n\
+        heartbeat: 1 ms\n\
+        at 10 s: crash S1\n\
         at 11 s: crash S2";
-    let play = stopped(flood);
+    let play = play_until_stopped(flood);
     let [failure] = &play.failures[..] else {
         panic!("expected exactly one failure: {:?}", play.failures);
     };
-    assert_eq!((failure.line, &*failure.text), (6, "at 10 s: crash S1"));
+    assert_eq!(failure.line, 6);
+    assert_eq!(&*failure.text, "at 10 s: crash S1");
     let why = failure.situation.text(Lang::En);
     assert!(
         why.contains("messages are in flight, most of them") && why.contains("lower the latency"),
@@ -107,7 +119,7 @@ fn endless_script_stops_with_a_reason() {
 #[test]
 fn multiplying_messages_hit_the_limit() {
     let double = "  duplicate the message\n".repeat(40);
-    let play = stopped(&format!("latency: 1 s\nat 0 ms: time out S1\n+1 ms:\n{double}"));
+    let play = play_until_stopped(&format!("latency: 1 s\nat 0 ms: time out S1\n+1 ms:\n{double}"));
     let line = play.failures[0].line;
     assert!((10..30).contains(&line), "stopped in line {line}");
 }
@@ -117,12 +129,19 @@ fn timed_out_waits_count_towards_the_limit_even_if_undone() {
     // The last step of each group waits for an event that has just happened and does not happen again.
     let again = |nth| {
         format!(
-            "+1 ms: write x={nth} by c1\nwhen c1 was told x={nth}\nwhen S1 applied {}",
+            "+1 ms: write x={nth} by c1\n\
+             when c1 was told x={nth}\n\
+             when S1 applied {}",
             nth + 2
         )
     };
-    let script = "servers: 3\nheartbeat: 1 ms\npatience: 3600 s\nat 0 ms: time out S1\nwhen S1 leads\n".to_string();
-    let play = stopped(&(script + &lines(4, again)));
+    let script = "servers: 3\n\
+        heartbeat: 1 ms\n\
+        patience: 3600 s\n\
+        at 0 ms: time out S1\n\
+        when S1 leads\n"
+        .to_string();
+    let play = play_until_stopped(&(script + &numbered_lines(4, again)));
     assert!(play.end.step < 10_000, "the waits are undone: {:?}", play.end);
     let why = play.failures[0].situation.text(Lang::En);
     assert!(why.contains("steps without success"), "{why}");
@@ -131,7 +150,7 @@ fn timed_out_waits_count_towards_the_limit_even_if_undone() {
 #[test]
 fn conditions_that_take_too_long_are_named() {
     let wide = vec!["c1 was told x=1"; 2_000].join(" or ");
-    let play = stopped(&format!("{BUSY}when {wide}"));
+    let play = play_until_stopped(&format!("{BUSY}when {wide}"));
     let why = play.failures[0].situation.text(Lang::En);
     assert!(why.contains("conditions"), "{why}");
 }

@@ -4,7 +4,7 @@ use playground_text::Lang;
 use raft_scenario::{Attempts, Scenario};
 
 /// The first error or failure of a script in a cluster of three that S1 leads.
-fn problem(script: &str) -> Option<String> {
+fn first_problem(script: &str) -> Option<String> {
     match Scenario::parse(&format!("version: 2\ntitle: t\nservers: 3\nleader: S1\n{script}")) {
         Ok(scenario) => scenario
             .play()
@@ -24,11 +24,16 @@ fn these_mean_what_they_say() {
         "disk of S3: 30 s\nthen: expect S1 leads",
         "names: a1, a2, a3, a4\nthen: say: Look.\n  look at S4",
         "timeouts: automatic\nthen: crash S1\nwhen somebody leads",
-        "timeouts: manual\ntimeouts of S3: automatic\nthen: crash S1\nwhen S3 leads",
+        "timeouts: manual\n\
+         timeouts of S3: automatic\n\
+         then: crash S1\n\
+         when S3 leads",
         "then: expect S2 has no leader; write leader=me\nwhen S2 has leader=me: expect not S2 has no leader",
         "then: expect S1 has no color and S1 has no \"quorum\" and S1 has no k2; read color",
         "then: try to promote S4\n+100 ms: expect S4 is no member",
-        "then: demote S3\n+100 ms: expect S3 is a learner; promote S3\n+100 ms: expect S3 is a voter",
+        "then: demote S3\n\
+         +100 ms: expect S3 is a learner; promote S3\n\
+         +100 ms: expect S3 is a voter",
         "then: write x=1 if no x\nwhen S2 logged x=1",
         "log of S1, S2, S3: 1\nthen: expect S2 logged x=101",
         "then: write x='a b'; write y=‘c d’\nwhen S1 has x=\"a b\" and S1 has y=\"c d\"",
@@ -44,7 +49,7 @@ fn these_mean_what_they_say() {
         "then\nsay: Look.\n  note on S2: commit; write x=1",
         "then\n  say: Look.\ncrash S2\n    crash S3\nthen: expect S3 is down",
     ] {
-        assert_eq!(problem(script), None, "{script}");
+        assert_eq!(first_problem(script), None, "{script}");
     }
 }
 
@@ -59,18 +64,27 @@ fn these_are_reported() {
         ("then: say: It must get votes.\nexpect S1 has no votes", "is not a key"),
         ("then: expect nextIndex of S7 is not 3", "there is no S7"),
         (
-            "compaction keeps: 0 entries\nmanual snapshot reserve: none\nthen: write x=1\n\
-             +100 ms: take a snapshot on S1\n+100 ms: expect not S1 logged x=1",
+            "compaction keeps: 0 entries\n\
+             manual snapshot reserve: none\n\
+             then: write x=1\n\
+             +100 ms: take a snapshot on S1\n\
+             +100 ms: expect not S1 logged x=1",
             "S1 has compacted",
         ),
         (
-            "compaction keeps: 0 entries\nmanual snapshot reserve: none\nthen: write x=1\n\
-             +100 ms: take a snapshot on S1\n+100 ms: expect S1 has log 1 1",
+            "compaction keeps: 0 entries\n\
+             manual snapshot reserve: none\n\
+             then: write x=1\n\
+             +100 ms: take a snapshot on S1\n\
+             +100 ms: expect S1 has log 1 1",
             "S1 has compacted the log up to entry 2",
         ),
         (
-            "compaction keeps: 0 entries\nmanual snapshot reserve: none\nthen: write x=1\n\
-             +100 ms: take a snapshot on S1; write x=2\n+100 ms: expect S1 has log 1 1 2",
+            "compaction keeps: 0 entries\n\
+             manual snapshot reserve: none\n\
+             then: write x=1\n\
+             +100 ms: take a snapshot on S1; write x=2\n\
+             +100 ms: expect S1 has log 1 1 2",
             "S1 has compacted the log up to entry 2; S1 has log … 1",
         ),
         ("then: time out S2\nwhen S1 steps down", "met a higher term"),
@@ -107,7 +121,7 @@ fn these_are_reported() {
         ("text: Why.\n  seed: 7\nthen", "indented"),
         ("names: \u{e9}, e\u{301}\nthen", "two servers are named"),
     ] {
-        let problem = problem(script).unwrap_or_default();
+        let problem = first_problem(script).unwrap_or_default();
         assert!(problem.contains(expected), "{script}\n{problem}");
     }
 }
@@ -166,7 +180,8 @@ fn tabs_and_spaces_can_be_mixed() {
     ] {
         let text = format!("title: t\nthen:\n{first}say: One\n{first}  two.\n{second}note on S2: three");
         let stops = Scenario::parse(&text).expect(&text).play().stops;
-        assert_eq!((&*stops[0].text.en, stops[0].notes.len()), ("One two.", 1), "{text}");
+        assert_eq!(&*stops[0].text.en, "One two.", "{text}");
+        assert_eq!(stops[0].notes.len(), 1, "{text}");
     }
 }
 

@@ -7,8 +7,13 @@ fn an_erased_follower_catches_up_under_the_same_leader() {
     for settings in [
         "servers: 2",
         "servers: 3\nduplication: 30 %",
-        "servers: 5\noptions: pre-vote, check-quorum\nworkload: 4 clients every 20 ms",
-        "servers: 3\nworkload: 4 clients every 20 ms\nsnapshot every: 5 entries\ncompaction keeps: 0 entries",
+        "servers: 5\n\
+         options: pre-vote, check-quorum\n\
+         workload: 4 clients every 20 ms",
+        "servers: 3\n\
+         workload: 4 clients every 20 ms\n\
+         snapshot every: 5 entries\n\
+         compaction keeps: 0 entries",
         "servers: 3\nelection: two-stage",
     ] {
         assert_passes(&format!(
@@ -45,12 +50,19 @@ fn a_former_leader_answers_its_writers() {
         ),
         (
             "none",
-            format!("isolate S1; {write}\nwhen S2 leads or S3 leads: rejoin S1\nwhen S1 is a follower"),
+            format!(
+                "isolate S1; {write}\n\
+                 when S2 leads or S3 leads: rejoin S1\n\
+                 when S1 is a follower"
+            ),
         ),
         ("none", format!("remove S1; {write}\nwhen S1 is a follower")),
     ] {
         assert_passes(&format!(
-            "servers: 3\noptions: {options}\nclient timeout: 4 s\nlatency: 10 ms\n\
+            "servers: 3\n\
+             options: {options}\n\
+             client timeout: 4 s\n\
+             latency: 10 ms\n\
              at 0 ms: time out S1\n\
              when S1 has all matched: {script}\n\
              +20 ms: expect c1 was refused by S1\n"
@@ -62,7 +74,8 @@ fn a_former_leader_answers_its_writers() {
 #[test]
 fn a_write_with_an_unknown_outcome_can_still_commit() {
     assert_passes(
-        "servers: 3\noptions: pre-vote, check-quorum\n\
+        "servers: 3\n\
+         options: pre-vote, check-quorum\n\
          at 0 ms: time out S1\n\
          when S1 has all matched: cut S2, S3 -> S1; write x=1 if no x by c1 to S1\n\
          when c1 was refused by S1\n\
@@ -76,7 +89,9 @@ fn small_writes_do_not_starve_a_large_one() {
     for letters in [52, 200] {
         let value = "z".repeat(letters);
         assert_passes(&format!(
-            "servers: 3\nuncommitted: 60 bytes\nworkload: 12 clients every 60 ms\n\
+            "servers: 3\n\
+             uncommitted: 60 bytes\n\
+             workload: 12 clients every 60 ms\n\
              at 0 ms: time out S1\n\
              when S1 has committed 50: write x={value} by c16 to S1\n\
              when c16 was told x={value}\n"
@@ -94,8 +109,12 @@ fn a_new_leader_sends_no_snapshot_to_a_distant_follower() {
             (3, "the disk of S3 takes 100 ms"),
         ] {
             assert_passes(&format!(
-                "servers: {servers}\nsnapshot every: 10 entries\nclient timeout: 40 ms\nlatency: 1 ms\n\
-                 options: pre-vote\nworkload: 8 clients every 10 ms\n\
+                "servers: {servers}\n\
+                 snapshot every: 10 entries\n\
+                 client timeout: 40 ms\n\
+                 latency: 1 ms\n\
+                 options: pre-vote\n\
+                 workload: 8 clients every 10 ms\n\
                  at 0 ms: time out S1\n\
                  at 300 ms: {distance}\n\
                  at 800 ms: {change}\n\
@@ -109,7 +128,8 @@ fn a_new_leader_sends_no_snapshot_to_a_distant_follower() {
 fn a_learner_asks_for_no_votes() {
     for options in ["none", "pre-vote, check-quorum"] {
         assert_passes(&format!(
-            "servers: 3\noptions: {options}\n\
+            "servers: 3\n\
+             options: {options}\n\
              at 0 ms: time out S1\n\
              when S1 has all matched: add learner S4\n\
              when S4 believes S4 is a learner\n\
@@ -135,10 +155,12 @@ fn a_learner_that_was_away_learns_of_its_removal() {
 #[test]
 fn a_leader_with_a_stalled_disk_stays_until_it_is_stopped() {
     assert_passes(
-        "servers: 3\noptions: pre-vote, check-quorum\n\
+        "servers: 3\n\
+         options: pre-vote, check-quorum\n\
          at 0 ms: time out S1\n\
          when S1 has all matched: stall the disk of S1; cut S1 <-> S3; write x=1 by c1 to S1\n\
-         +3 s: expect S1 leads term 1 and not c1 was told x=1\n    crash S1\n\
+         +3 s: expect S1 leads term 1 and not c1 was told x=1\n\
+             crash S1\n\
          when c1 was told x=1\n",
     );
 }

@@ -139,8 +139,15 @@ fn assert_opposite_in_history(row: &[String], seed: u64) -> Vec<Truth> {
 fn random_script(conditions: &[String], seed: u64) -> (String, Vec<usize>) {
     let mut random = Random::new(seed);
     let mut text = format!(
-        "version: 2\ntitle: t\nseed: {seed}\nzones: 2 + 1\noptions: check-quorum\nlease drift: 5%\n\
-         compaction keeps: 0 entries\nmanual snapshot reserve: none\nthen: write x=1; time out S1\n"
+        "version: 2\n\
+         title: t\n\
+         seed: {seed}\n\
+         zones: 2 + 1\n\
+         options: check-quorum\n\
+         lease drift: 5%\n\
+         compaction keeps: 0 entries\n\
+         manual snapshot reserve: none\n\
+         then: write x=1; time out S1\n"
     );
     let mut first_lines = Vec::new();
     for _ in 0..MOMENTS_PER_HISTORY {
@@ -155,11 +162,18 @@ fn random_script(conditions: &[String], seed: u64) -> (String, Vec<usize>) {
 }
 
 /// Checks conditions after all three servers have applied x=1 and y=1, and these instructions have followed.
-fn check(instructions: &str, expected: &[(&str, Result<bool, Unknown>)]) {
+fn assert_truths(instructions: &str, expected: &[(&str, Result<bool, Unknown>)]) {
     for (condition, truth) in expected {
         let text = format!(
-            "version: 2\ntitle: t\nservers: 3\nleader: S1\ncompaction keeps: 0 entries\nmanual snapshot reserve: none\n\
-             then: write x=1; write y=1\nwhen everybody has y=1: {instructions}\n+20 ms: expect {condition}"
+            "version: 2\n\
+             title: t\n\
+             servers: 3\n\
+             leader: S1\n\
+             compaction keeps: 0 entries\n\
+             manual snapshot reserve: none\n\
+             then: write x=1; write y=1\n\
+             when everybody has y=1: {instructions}\n\
+             +20 ms: expect {condition}"
         );
         let failures = Scenario::parse(&text).expect(condition).play().failures;
         let failure = match truth {
@@ -177,9 +191,9 @@ fn check(instructions: &str, expected: &[(&str, Result<bool, Unknown>)]) {
 
 #[test]
 fn a_crashed_server_keeps_its_disk_and_links() {
-    check("crash S2, S3", &[("S1 can reach a majority", Ok(true))]);
+    assert_truths("crash S2, S3", &[("S1 can reach a majority", Ok(true))]);
     let lost = Err(Unknown::Down(NodeId(1)));
-    check(
+    assert_truths(
         "isolate S1; crash S1",
         &[
             ("S1 logged y=1 and S1 has log 1 1 1 and S2 has the log of S1", Ok(true)),
@@ -215,7 +229,7 @@ fn a_crashed_server_keeps_its_disk_and_links() {
 #[test]
 fn a_snapshot_hides_what_its_entries_were() {
     let compacted = Err(Unknown::Compacted(NodeId(2)));
-    check(
+    assert_truths(
         "take a snapshot on S2",
         &[
             ("S2 has entry 2 and S2 has entry 3 of term 1", Ok(true)),

@@ -3,12 +3,12 @@
 use raft_scenario::{FailureKind, Play, Scenario, script_of};
 use raft_sim::{Code, NodeId, Timeline};
 
-fn scenario(script: &str) -> Scenario {
+fn parse_script(script: &str) -> Scenario {
     Scenario::parse(&format!("version: 2\ntitle: t\n{script}")).unwrap_or_else(|error| panic!("{script}\n{error}"))
 }
 
 fn failures(script: &str) -> Vec<FailureKind> {
-    scenario(script)
+    parse_script(script)
         .play()
         .failures
         .into_iter()
@@ -17,8 +17,8 @@ fn failures(script: &str) -> Vec<FailureKind> {
 }
 
 /// Plays a script that must pass. Its link and its rewritten script must give the same history.
-fn play(script: &str) -> Play {
-    let play = scenario(script).play();
+fn play_and_round_trip(script: &str) -> Play {
+    let play = parse_script(script).play();
     assert_eq!(play.failures, [], "{script}");
     let code = Code::new(play.recording.clone(), play.end, play.trace_hash).encode();
     let mut timeline = Timeline::replay(Code::decode(&code).unwrap().recording);
@@ -26,7 +26,8 @@ fn play(script: &str) -> Play {
     assert_eq!(timeline.world().trace_hash(), play.trace_hash, "{script}");
     let text = script_of(&play.recording, play.end, "t");
     let again = Scenario::parse(&text).expect(&text).play();
-    assert_eq!((again.failures, again.trace_hash), (vec![], play.trace_hash), "{text}");
+    assert_eq!(again.failures, [], "{text}");
+    assert_eq!(again.trace_hash, play.trace_hash, "{text}");
     play
 }
 
@@ -52,8 +53,12 @@ fn the_given_leader_is_really_elected() {
         "timeouts: manual\noptions: pre-vote\nterm of S1, S3, S4: 5",
     ] {
         for seed in 1..=5 {
-            play(&format!(
-                "{setting}\nseed: {seed}\nleader: S2\nat 0 ms: expect S2 leads and S2 was elected\n+1 s"
+            play_and_round_trip(&format!(
+                "{setting}\n\
+                 seed: {seed}\n\
+                 leader: S2\n\
+                 at 0 ms: expect S2 leads and S2 was elected\n\
+                 +1 s"
             ));
         }
     }
@@ -61,15 +66,15 @@ fn the_given_leader_is_really_elected() {
 
 #[test]
 fn times_count_from_the_election() {
-    let given = play("leader: S1\nat 30 ms: add learner S6");
-    let scripted = play("at 0 ms: time out S1\nwhen S1 has all matched\n+30 ms: add learner S6");
+    let given = play_and_round_trip("leader: S1\nat 30 ms: add learner S6");
+    let scripted = play_and_round_trip("at 0 ms: time out S1\nwhen S1 has all matched\n+30 ms: add learner S6");
     assert_eq!(given.recording, scripted.recording);
 }
 
 #[test]
 fn given_logs_are_not_repaired_before_the_story() {
     let logs = "servers: 3\nlog of S1, S2: 1 1\nlog of S3: 1";
-    play(&format!("{logs}\nleader: S1\nthen: expect S1 leads and S3 has log 1"));
+    play_and_round_trip(&format!("{logs}\nleader: S1\nthen: expect S1 leads and S3 has log 1"));
     assert_eq!(
         failures(&format!("{logs}\nleader: S3")),
         [FailureKind::NotElected(NodeId(3))]
@@ -83,19 +88,28 @@ fn manual_timeouts_wait_for_the_script() {
         "options: pre-vote, check-quorum",
         "election: two-stage",
     ] {
-        let start =
-            format!("{setting}\nleader: S1\ntimeouts: manual\nthen: crash S1\n+20 s: expect nobody is past term 1");
-        play(&format!("{start}; time out S4\nwhen S4 leads term 2 within 250 ms"));
-        play(&format!("{start}; set timeouts: automatic\nwhen somebody leads"));
-        let mut world = play(&start).world;
+        let start = format!(
+            "{setting}\n\
+             leader: S1\n\
+             timeouts: manual\n\
+             then: crash S1\n\
+             +20 s: expect nobody is past term 1"
+        );
+        play_and_round_trip(&format!("{start}; time out S4\nwhen S4 leads term 2 within 250 ms"));
+        play_and_round_trip(&format!("{start}; set timeouts: automatic\nwhen somebody leads"));
+        let mut world = play_and_round_trip(&start).world;
         world.advance_to(world.now().after_us(3_000_000), &mut ());
         assert!(
             world.leader().is_some(),
             "the cluster is an ordinary one after the script"
         );
     }
-    play("timeouts: manual\nthen: isolate S1; time out S1\n+2 s: expect S1 is a candidate in term 1");
-    play("timeouts of S1, S2, S3, S5: manual\nwhen S4 leads term 1");
+    play_and_round_trip(
+        "timeouts: manual\n\
+         then: isolate S1; time out S1\n\
+         +2 s: expect S1 is a candidate in term 1",
+    );
+    play_and_round_trip("timeouts of S1, S2, S3, S5: manual\nwhen S4 leads term 1");
 }
 
 #[test]
@@ -105,8 +119,10 @@ fn a_newcomer_joins_its_zone() {
         "then: add learner S4 in zone south",
         "zone of S4: south\nthen: replace S2 by S4",
     ] {
-        let world = play(&format!(
-            "{start}\n{addition}\n+300 ms: crash zone south; expect S3, S4 are down"
+        let world = play_and_round_trip(&format!(
+            "{start}\n\
+             {addition}\n\
+             +300 ms: crash zone south; expect S3, S4 are down"
         ))
         .world;
         let latency_us = |to| world.network().link(NodeId(4), NodeId(to)).latency_us_max;
@@ -118,7 +134,11 @@ fn a_newcomer_joins_its_zone() {
         ("then: add voter S4; crash zone south", 1),
         ("then: replace members by S1, S4, S5", 2),
     ] {
-        assert_eq!(play(&format!("{start}\n{script}")).warnings.len(), warnings, "{script}");
+        assert_eq!(
+            play_and_round_trip(&format!("{start}\n{script}")).warnings.len(),
+            warnings,
+            "{script}"
+        );
     }
     let moved = Scenario::parse(&format!("title: t\n{start}\nthen: add voter S3 in zone north"));
     assert!(moved.unwrap_err().to_string().contains("cannot move"));
@@ -131,7 +151,7 @@ fn an_empty_seat_can_have_a_note() {
         format!("names: a, b, c\n{script}"),
         format!("{script}\nthen: add voter S3"),
     ] {
-        assert_eq!(play(&seated).stops[0].notes[0].0, NodeId(3));
+        assert_eq!(play_and_round_trip(&seated).stops[0].notes[0].0, NodeId(3));
     }
     assert_eq!(failures(script), [FailureKind::NoServer(NodeId(3))]);
 }

@@ -159,7 +159,8 @@ fn invalid_config_names_the_line() {
         ("lease drift: 5 %\noptions: pre-vote\nservers: 3", 5, unchecked),
     ] {
         let error = Scenario::parse(&format!("{HEAD}{settings}\nat 0 ms: crash S1")).unwrap_err();
-        assert_eq!((error.line, error.kind), (line, kind), "{settings}");
+        assert_eq!(error.line, line, "{settings}");
+        assert_eq!(error.kind, kind, "{settings}");
     }
 }
 

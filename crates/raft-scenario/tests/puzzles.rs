@@ -1,14 +1,14 @@
-//! Puzzles and predictions: what counts as solved, and whether the included puzzles work as described.
+//! Puzzles: what counts as solved, and whether the included puzzles work as described.
 
 use raft_scenario::included::{all, named};
-use raft_scenario::{FailureKind, Judge, Limit, Scenario, Tool, Verdict};
+use raft_scenario::{Judge, Limit, Objection, Scenario, Tool, Verdict};
 use raft_sim::{Command, Instant, Moment, NodeId, Recording};
 
 /// How many attempts the search makes at each puzzle. `PUZZLE_ATTEMPTS` asks for more.
 const ATTEMPTS: u64 = 600;
 
 /// The start of an included puzzle, then these steps, and five seconds more.
-fn attempt(name: &str, steps: &str) -> (Judge, Recording, Moment) {
+fn play_attempt(name: &str, steps: &str) -> (Judge, Recording, Moment) {
     let included = named(name).unwrap_or_else(|| panic!("there is no puzzle {name}"));
     let (start, _) = included.source.split_once("solution:").unwrap();
     let play = Scenario::parse(&format!("{start}solution:\n{steps}\n+5 s"))
@@ -18,8 +18,8 @@ fn attempt(name: &str, steps: &str) -> (Judge, Recording, Moment) {
     (judge, play.recording, play.end)
 }
 
-fn verdict(name: &str, steps: &str) -> Verdict {
-    let (mut judge, recording, end) = attempt(name, steps);
+fn judge_attempt(name: &str, steps: &str) -> Verdict {
+    let (mut judge, recording, end) = play_attempt(name, steps);
     judge.verdict(&recording, end)
 }
 
@@ -44,7 +44,7 @@ fn puzzles_need_their_solutions() {
             Verdict::Solved { at, moves },
             "{name}"
         );
-        assert_eq!(verdict(name, "+20 s"), Verdict::Open { moves: 0 }, "{name}");
+        assert_eq!(judge_attempt(name, "+20 s"), Verdict::Open { moves: 0 }, "{name}");
         let goals = task.task.goals.iter().map(|goal| &goal.words);
         let mut texts = goals
             .chain([&puzzle.hint])
@@ -76,8 +76,14 @@ fn search_finds_no_shortcut() {
 
 #[test]
 fn the_search_finds_the_flaws_of_a_careless_puzzle() {
-    let careless = "title: t\ngoal: not S1 leads\nmay: crash, cut links\nmoves: 2\nidea: S1 met a higher term\n\
-        at 0 ms: time out S1\nwhen S1 has all matched: say: Depose S1.\nsolution: cut S1 <-> S2; cut S1 <-> S3";
+    let careless = "title: t\n\
+        goal: not S1 leads\n\
+        may: crash, cut links\n\
+        moves: 2\n\
+        idea: S1 met a higher term\n\
+        at 0 ms: time out S1\n\
+        when S1 has all matched: say: Depose S1.\n\
+        solution: cut S1 <-> S2; cut S1 <-> S3";
     let findings = Scenario::parse(careless).unwrap().search(100).unwrap();
     assert_eq!(findings.shorter.map(|found| found.moves), Some(1));
     let crash = Command::Crash { server: NodeId(1) };
@@ -110,8 +116,10 @@ fn unusual_solutions_are_accepted() {
         ("two-leaders", "then: partition S1, S2 | the rest", 1),
         (
             "gone-without-a-trace",
-            "then: write a=7 by c5\nwhen c5 was told a=7: partition S1, S2 | the rest; write b=8 by c6 to S1\n\
-            when the leader is past term 1\n+50 ms: heal everything",
+            "then: write a=7 by c5\n\
+             when c5 was told a=7: partition S1, S2 | the rest; write b=8 by c6 to S1\n\
+             when the leader is past term 1\n\
+             +50 ms: heal everything",
             4,
         ),
         (
@@ -126,12 +134,14 @@ fn unusual_solutions_are_accepted() {
         ),
         (
             "going-it-alone",
-            "then: add learner S3\nwhen S1 has committed 2: crash S2; add learner S2\n+200 ms: write x=1 by c1 to S1",
+            "then: add learner S3\n\
+             when S1 has committed 2: crash S2; add learner S2\n\
+             +200 ms: write x=1 by c1 to S1",
             4,
         ),
         ("majority-yet-gone", "then: cut S1 <-> S2; heal S2 <-> S3", 2),
     ] {
-        let verdict = verdict(name, steps);
+        let verdict = judge_attempt(name, steps);
         assert!(
             matches!(verdict, Verdict::Solved { moves, .. } if moves == move_count),
             "{name}: {verdict:?}"
@@ -145,7 +155,10 @@ fn near_misses_are_not_solutions() {
         // Nobody leads for a while, but the votes are not split.
         (
             "a-tie",
-            "then: time out S1\n+20 ms: time out S2\n+20 ms: time out S3\n+20 ms: time out S4",
+            "then: time out S1\n\
+             +20 ms: time out S2\n\
+             +20 ms: time out S3\n\
+             +20 ms: time out S4",
         ),
         ("two-links", "then: heal S1 <-> S2; heal S3 <-> S4"),
         // A crashed leader does not count as a leader.
@@ -166,7 +179,7 @@ fn near_misses_are_not_solutions() {
         ("the-hub", "then: cut S1 <-> S2; cut S2 <-> S3; write x=1 by c1 to S1"),
         ("majority-yet-gone", "+200 ms: crash S1; heal S2 <-> S3"),
     ] {
-        let verdict = verdict(name, steps);
+        let verdict = judge_attempt(name, steps);
         assert!(matches!(verdict, Verdict::Open { .. }), "{name}: {verdict:?}");
     }
 }
@@ -174,30 +187,62 @@ fn near_misses_are_not_solutions() {
 #[test]
 fn moves_that_are_not_allowed_are_named() {
     for (name, steps, expected) in [
-        ("next-in-line", "then: crash S2; time out S3", (2, Tool::TimeOut, None)),
-        ("two-links", "then: heal everything", (1, Tool::Partition, None)),
+        (
+            "next-in-line",
+            "then: crash S2; time out S3",
+            Objection {
+                nth: 2,
+                tool: Tool::TimeOut,
+                limit: None,
+            },
+        ),
+        (
+            "two-links",
+            "then: heal everything",
+            Objection {
+                nth: 1,
+                tool: Tool::Partition,
+                limit: None,
+            },
+        ),
         (
             "one-cable",
             "then: isolate S1",
-            (2, Tool::CutLinks, Some(Limit::Times(1))),
+            Objection {
+                nth: 2,
+                tool: Tool::CutLinks,
+                limit: Some(Limit::Times(1)),
+            },
         ),
         (
             "the-hub",
             "then: cut S4 -> S1",
-            (1, Tool::CutLinks, Some(Limit::Server(NodeId(4)))),
+            Objection {
+                nth: 1,
+                tool: Tool::CutLinks,
+                limit: Some(Limit::Server(NodeId(4))),
+            },
         ),
-        ("two-leaders", "then: switch off majority", (1, Tool::Rules, None)),
+        (
+            "two-leaders",
+            "then: switch off majority",
+            Objection {
+                nth: 1,
+                tool: Tool::Rules,
+                limit: None,
+            },
+        ),
     ] {
-        let Verdict::NotAllowed(objection) = verdict(name, steps) else {
+        let Verdict::NotAllowed(objection) = judge_attempt(name, steps) else {
             panic!("{name} allows: {steps}");
         };
-        assert_eq!((objection.nth, objection.tool, objection.limit), expected, "{name}");
+        assert_eq!(objection, expected, "{name}");
     }
 }
 
 #[test]
 fn any_move_is_allowed_after_the_goal_is_met() {
-    let after = verdict("next-in-line", "then: crash S1\nwhen S3 leads: time out S2");
+    let after = judge_attempt("next-in-line", "then: crash S1\nwhen S3 leads: time out S2");
     assert!(matches!(after, Verdict::Solved { moves: 1, .. }), "{after:?}");
 }
 
@@ -208,12 +253,13 @@ fn tampered_recording_is_rejected() {
         (|recording| recording.seed += 1, Verdict::OtherStart),
         (|recording| recording.config.servers = 3, Verdict::OtherStart),
         (|recording| drop(recording.commands.remove(0)), Verdict::OtherStart),
+        // Command 1 is the reader's move. Here it comes before the task.
         (|recording| recording.commands[1].0.at = Instant(0), Verdict::OtherStart),
         // The cluster would stand still for a second, and then all timers would be due.
         (|recording| recording.commands[1].0.at.0 += 1_000_000, Verdict::Forged),
     ];
     for (tamper, expected) in cheats {
-        let (mut judge, mut recording, end) = attempt("two-leaders", "then: pause S1");
+        let (mut judge, mut recording, end) = play_attempt("two-leaders", "then: pause S1");
         assert!(matches!(judge.verdict(&recording, end), Verdict::Solved { .. }));
         tamper(&mut recording);
         assert_eq!(judge.verdict(&recording, end), expected);
@@ -223,7 +269,7 @@ fn tampered_recording_is_rejected() {
 #[test]
 fn verdict_is_independent_of_seek_order() {
     let steps = "then: write x=1 by c1 to S1\nwhen S1 sent entries with 2 to S5: crash S1";
-    let (mut judge, recording, _) = attempt("nobody-was-told", steps);
+    let (mut judge, recording, _) = play_attempt("nobody-was-told", steps);
     let fresh = judge.clone();
     let mut seen = Vec::new();
     // One judge moves forward and then jumps around. At each time, it must agree with a new judge.
@@ -240,6 +286,8 @@ fn verdict_is_independent_of_seek_order() {
         assert_eq!(judge.percents(until), fresh.percents(until), "at {ms} ms");
         seen.push(judge.percents(until));
     }
+
+    // The times cover both goals unmet, both met, and the second one partly met.
     assert!(seen.contains(&vec![0, 0]) && seen.contains(&vec![100, 100]), "{seen:?}");
     assert!(seen.iter().any(|percents| (1..100).contains(&percents[1])), "{seen:?}");
 }
@@ -248,7 +296,11 @@ fn verdict_is_independent_of_seek_order() {
 fn goals_must_last_and_follow_in_order() {
     // S1 is down from 10 to 60 ms, and again from 70 ms on.
     let solved_ms = |goals: &str| {
-        let script = "at 10 ms: say: Go.\nsolution: crash S1\nat 60 ms: restart S1\nat 70 ms: crash S1\nat 900 ms";
+        let script = "at 10 ms: say: Go.\n\
+            solution: crash S1\n\
+            at 60 ms: restart S1\n\
+            at 70 ms: crash S1\n\
+            at 900 ms";
         let text = format!("title: t\n{goals}\nmay: everything\nmoves: 3\n{script}");
         let play = Scenario::parse(&text).unwrap().play();
         let mut judge = Judge::new(&play.stops[0].task, &play.recording, play.stops[0].moment);
@@ -317,52 +369,4 @@ fn puzzle_errors_name_the_mistake() {
         };
         assert!(message.starts_with("line ") && message.contains(expected), "{message}");
     }
-}
-
-#[test]
-fn questions_have_choices_in_both_languages() {
-    let stops = all().flat_map(|included| included.scenario().play().stops);
-    let questions: Vec<_> = stops.filter(|stop| stop.is_question).collect();
-    assert!(questions.len() > 50);
-    for question in questions {
-        assert!(question.right_choice.is_some(), "{}", question.text.en);
-        let mut choices = question.choices.iter();
-        assert!(
-            choices.all(|choice| choice.en != choice.zh || choice.en.len() == 2),
-            "{}",
-            question.text.en
-        );
-    }
-}
-
-#[test]
-fn exactly_one_choice_must_come_true() {
-    let play = |choices: &str| {
-        let text = format!("title: t\nat 0 ms: crash S2; time out S1\nask: Who?\n{choices}\nwhen S1 leads: say: S1.");
-        Scenario::parse(&text).map(|scenario| scenario.play())
-    };
-    let failures = |choices| {
-        play(choices)
-            .unwrap()
-            .failures
-            .into_iter()
-            .map(|failure| failure.kind)
-            .collect::<Vec<_>>()
-    };
-    // What happened before the question does not count.
-    let right = play("choice: S2 crashed | Gone\nchoice: S1 was elected").unwrap();
-    assert_eq!(
-        (right.stops[0].right_choice, &*right.stops[0].choices[1].zh),
-        (Some(1), "S1 was elected")
-    );
-    assert_eq!(
-        failures("choice: S1 leads\nchoice: somebody leads"),
-        [FailureKind::TrueChoices(2)]
-    );
-    assert_eq!(
-        failures("choice: S3 leads\nchoice: S4 leads"),
-        [FailureKind::TrueChoices(0)]
-    );
-    let error = play("choice: S1 leads").unwrap_err().to_string();
-    assert_eq!(error, "line 3, column 1: a question needs two to four choices");
 }

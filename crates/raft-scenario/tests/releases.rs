@@ -24,8 +24,14 @@ fn scenarios_of(release: &str) -> Vec<(String, Option<Code>, String)> {
     all.split("\n==> ").skip(1).map(scenario).collect()
 }
 
-/// Plays the scenarios of a release, and returns how many there are and the names of those with another history.
-fn play_release(release: &str) -> (usize, Vec<String>) {
+struct PlayedRelease {
+    scenario_count: usize,
+    /// The scenarios whose history differs from the released code.
+    changed: Vec<String>,
+}
+
+/// Plays the scenarios of a release, all of which must pass.
+fn play_release(release: &str) -> PlayedRelease {
     let mut count = 0;
     let mut changed = Vec::new();
     for (name, code, text) in scenarios_of(release) {
@@ -37,28 +43,37 @@ fn play_release(release: &str) -> (usize, Vec<String>) {
         }
         count += 1;
     }
-    (count, changed)
+    PlayedRelease {
+        scenario_count: count,
+        changed,
+    }
 }
 
 #[test]
 fn scenarios_of_early_releases_hold() {
-    let counts = ["be85307", "48a382b", "4597d0d5"].map(|release| play_release(release).0);
+    let counts = ["be85307", "48a382b", "4597d0d5"].map(|release| play_release(release).scenario_count);
     assert_eq!(counts, [62, 77, 98]);
 }
 
 #[test]
 fn scenarios_of_dc2a0e0c_keep_their_histories() {
-    assert_eq!(play_release("dc2a0e0c"), (109, Vec::new()));
+    let played = play_release("dc2a0e0c");
+    assert_eq!(played.scenario_count, 109);
+    assert_eq!(played.changed, [""; 0]);
 }
 
 #[test]
 fn scenarios_of_129c5561_keep_their_histories() {
-    assert_eq!(play_release("129c5561"), (109, Vec::new()));
+    let played = play_release("129c5561");
+    assert_eq!(played.scenario_count, 109);
+    assert_eq!(played.changed, [""; 0]);
 }
 
 #[test]
 fn scenarios_of_f6458532_keep_their_histories() {
-    assert_eq!(play_release("f6458532"), (109, Vec::new()));
+    let played = play_release("f6458532");
+    assert_eq!(played.scenario_count, 109);
+    assert_eq!(played.changed, [""; 0]);
 }
 
 #[test]
@@ -71,8 +86,8 @@ fn released_solutions_solve_the_current_puzzles() {
             continue;
         }
         let solved = released.play();
-        let now = included::named(name).expect(name).scenario().play();
-        let mut judge = Judge::new(&now.stops[0].task, &now.recording, now.stops[0].moment);
+        let current = included::named(name).expect(name).scenario().play();
+        let mut judge = Judge::new(&current.stops[0].task, &current.recording, current.stops[0].moment);
         let until = Moment {
             step: u64::MAX,
             at: solved.end.at.after_us(1_000_000),
@@ -81,15 +96,22 @@ fn released_solutions_solve_the_current_puzzles() {
         assert!(matches!(verdict, Verdict::Solved { .. }), "{name}: {verdict:?}");
         count += 1;
     }
-    assert_eq!(count, 2 * 16);
+    assert_eq!(count, 2 * 16, "16 puzzles in each release");
 }
 
 #[test]
 fn an_older_puzzle_gets_its_snapshot_sent_and_so_does_its_homework() {
-    let text = "title: t\ngoal: S3 installed a snapshot\nmay: write, crash, restart, take snapshots\n\
-        servers: 3\ncompaction keeps: 0 entries\n\
-        at 100 ms: time out S1\nwhen S1 has all matched:\n    say: Make S1 send a snapshot.\n\
-        solution:\n+10 ms: crash S3; write x=1 by c1 to S1\nwhen c1 was told x=1: take a snapshot on S1; restart S3";
+    let text = "title: t\n\
+        goal: S3 installed a snapshot\n\
+        may: write, crash, restart, take snapshots\n\
+        servers: 3\n\
+        compaction keeps: 0 entries\n\
+        at 100 ms: time out S1\n\
+        when S1 has all matched:\n\
+        \x20   say: Make S1 send a snapshot.\n\
+        solution:\n\
+        +10 ms: crash S3; write x=1 by c1 to S1\n\
+        when c1 was told x=1: take a snapshot on S1; restart S3";
     let scenario = Scenario::parse(text).unwrap();
     assert_ne!(scenario.play().failures, []);
     let solved = scenario.play_as_written();

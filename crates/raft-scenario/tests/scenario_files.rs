@@ -57,7 +57,11 @@ fn typographic_signs_are_accepted() {
     check_same(&[
         (
             "latency: 10–15 ms\nat 0 ms: cut S1 → S2; cut S1 ↔ S3; cut S2 –> S3",
-            "latency: 10 to 15 ms\nat 0 ms:\n  cut S1 -> S2\n  cut S1 <-> S3\n  cut S2 -> S3",
+            "latency: 10 to 15 ms\n\
+             at 0 ms:\n\
+             \x20 cut S1 -> S2\n\
+             \x20 cut S1 <-> S3\n\
+             \x20 cut S2 -> S3",
         ),
         ("at 0 ms: write x=“1” by c1", "at 0 ms: write x=1 by c1"),
     ]);
@@ -251,7 +255,14 @@ fn an_error_names_the_line_to_change() {
         (format!("title: t\n{step}\n-- a note"), 3, "a comment begins with \"#\""),
         (format!("My crash\n\n{step}"), 1, "write \"title: My crash\""),
         (
-            format!("title: t\nquestion: Why?\nquestion: How?\nanswer: So.\nservers: 3\n{step}"),
+            format!(
+                "title: t\n\
+                 question: Why?\n\
+                 question: How?\n\
+                 answer: So.\n\
+                 servers: 3\n\
+                 {step}"
+            ),
             3,
             "each question needs an answer in the same languages",
         ),
@@ -262,11 +273,8 @@ fn an_error_names_the_line_to_change() {
         ),
     ] {
         let error = Scenario::parse(&written).unwrap_err();
-        assert_eq!(
-            (error.line, hint_of(&error).as_deref()),
-            (line, Some(hint)),
-            "{written}: {error}"
-        );
+        assert_eq!(error.line, line, "{written}: {error}");
+        assert_eq!(hint_of(&error).as_deref(), Some(hint), "{written}: {error}");
     }
 }
 

@@ -36,7 +36,11 @@ fn links_can_have_their_own_latency_and_loss() {
     assert_passes(
         "loss S1 -> S2, S3 100 %; write x=1 by c1\n+50 ms: expect S2 missed entries from S1 and S3 lacks entry 2",
     );
-    let head = "title: t\nservers: 3\nloss S2, S3 <-> S1: 100 %\nat 10 ms: time out S1\n+200 ms: expect not S1 leads";
+    let head = "title: t\n\
+        servers: 3\n\
+        loss S2, S3 <-> S1: 100 %\n\
+        at 10 ms: time out S1\n\
+        +200 ms: expect not S1 leads";
     assert_eq!(Scenario::parse(head).unwrap().play().failures, []);
     assert!(error("latency of S1: 5 ms").ends_with("or specify links, like \"latency S1 <-> S2: 10 ms\""));
     assert!(error("at 0 ms: latency S1 5 ms").contains("expected \"->\" or \"<->\", found \"5\""));
@@ -44,8 +48,11 @@ fn links_can_have_their_own_latency_and_loss() {
 
 #[test]
 fn links_can_be_changed_before_their_server_is_added() {
-    let add_and_heal = "add learner S4\n+100 ms: expect S4 has no x and S4 lacks entry 1\nheal everything; loss 0 %\n\
-        +200 ms: expect S4 has entry 1\nwhen S4 is up: loss 0 %";
+    let add_and_heal = "add learner S4\n\
+        +100 ms: expect S4 has no x and S4 lacks entry 1\n\
+        heal everything; loss 0 %\n\
+        +200 ms: expect S4 has entry 1\n\
+        when S4 is up: loss 0 %";
     for cut in [
         "cut S1 <-> S4",
         "isolate S4",
@@ -65,8 +72,10 @@ fn changing_a_link_fails_if_its_server_is_never_added() {
 #[test]
 fn members_can_be_replaced_by_voters_and_learners() {
     assert_passes(
-        "replace members by S1, S2 and learner S4\nexpect S1 is in joint consensus\n\
-         when the members are S1, S2 and learner S4\nexpect S4 is a learner and S3 is no member",
+        "replace members by S1, S2 and learner S4\n\
+         expect S1 is in joint consensus\n\
+         when the members are S1, S2 and learner S4\n\
+         expect S4 is a learner and S3 is no member",
     );
     assert_passes(
         "replace the members by S1, S4, learners S2, S3\n+200 ms: expect the members are S1, S4 and learners S2, S3",
@@ -85,12 +94,15 @@ fn members_can_be_replaced_by_voters_and_learners() {
 #[test]
 fn conditions_can_check_what_a_server_believes() {
     assert_passes(
-        "cut S1, S2 <-> S3\nremove S3\n+100 ms:\n\
+        "cut S1, S2 <-> S3\n\
+         remove S3\n\
+         +100 ms:\n\
          expect the members are S1, S2 and S3 believes the members are S1, S2, S3\n\
          expect S1 believes S3 is no member and S3 believes that S3 is a voter\n\
          expect S2 believes S1 leads and S1 believes S1 leads\n\
          expect S1 believes S2 has entry 2 and not S1 believes S2 has entry 3\n\
-         write x=1 by c1 to S2\n+200 ms: expect c1 believes S1 leads",
+         write x=1 by c1 to S2\n\
+         +200 ms: expect c1 believes S1 leads",
     );
 }
 
@@ -158,7 +170,11 @@ fn a_request_can_wait_until_the_leader_can_do_it() {
     let committed = "has committed an entry of its term: remove S3\nwhen S3 is no member";
     assert_passes(&format!("crash S1\nwhen the leader {committed}"));
     assert_passes(&format!("time out S2\nwhen S2 {committed}"));
-    assert_passes("add learner S4\nwhen S1 has committed 2: remove S3\nwhen S3 is no member");
+    assert_passes(
+        "add learner S4\n\
+         when S1 has committed 2: remove S3\n\
+         when S3 is no member",
+    );
 }
 
 #[test]
@@ -184,12 +200,17 @@ fn a_refused_request_can_be_expected() {
 #[test]
 fn disks_can_fail() {
     assert_passes(
-        "the next write of S2 fails; write x=1 by c1\nwhen S2 failed to write\nexpect S2 is down and S2 crashed\n\
-         restart S2\nwhen S2 restarted\n+200 ms: expect S2 has x=1",
+        "the next write of S2 fails; write x=1 by c1\n\
+         when S2 failed to write\n\
+         expect S2 is down and S2 crashed\n\
+         restart S2\n\
+         when S2 restarted\n\
+         +200 ms: expect S2 has x=1",
     );
     assert_passes("the disk of S2 fails; write x=1 by c1\n+50 ms: expect S2 is down and S3 is up");
     assert_passes(
-        "write x=1 by c1 to S1\nwhen S2 is writing: crash S2 in the middle of a write\n\
+        "write x=1 by c1 to S1\n\
+         when S2 is writing: crash S2 in the middle of a write\n\
          expect S2 is down and S2 lacks entry 2",
     );
     assert_eq!(
@@ -232,7 +253,12 @@ fn a_message_must_be_in_flight_to_be_dropped() {
 
 #[test]
 fn conditions_cover_pauses_and_snapshots() {
-    assert_passes("pause S2\nexpect S2 is paused and S2 was paused\nresume S2\nexpect S2 resumed and not S2 is paused");
+    assert_passes(
+        "pause S2\n\
+         expect S2 is paused and S2 was paused\n\
+         resume S2\n\
+         expect S2 resumed and not S2 is paused",
+    );
     assert_passes(
         "take a snapshot on S1\nexpect S1 has a snapshot up to 1 and S1 took a snapshot and not S2 has a snapshot",
     );
@@ -251,33 +277,56 @@ fn conditions_cover_links() {
 fn conditions_cover_elections_and_leadership() {
     assert_passes("isolate S2; time out S2\n+10 ms: expect S2 has 1 vote");
     assert_passes(
-        "isolate S3; transfer leadership to S3\nexpect S1 began to transfer leadership to S3\n\
+        "isolate S3; transfer leadership to S3\n\
+         expect S1 began to transfer leadership to S3\n\
          +500 ms: expect S1 gave up the transfer to S3",
     );
     assert_passes("remove S1\nwhen S1 stepped down");
-    assert_passes("time out S2\n+1 ms: expect not S2 has its vote on disk\n+5 ms: expect S2 has its vote on disk");
-    let leases = "set options: check-quorum\n+100 ms: set lease drift: 1 %\n+200 ms: expect S1 has a lease";
+    assert_passes(
+        "time out S2\n\
+         +1 ms: expect not S2 has its vote on disk\n\
+         +5 ms: expect S2 has its vote on disk",
+    );
+    let leases = "set options: check-quorum\n\
+        +100 ms: set lease drift: 1 %\n\
+        +200 ms: expect S1 has a lease";
     assert_passes(&format!(
         "{leases}\nisolate S1\n+140 ms: expect S1 leads and not S1 has a lease"
     ));
     assert_passes(
-        "set options: pre-vote; crash S1\nwhen S2 or S3 asks for pre-votes\n\
+        "set options: pre-vote; crash S1\n\
+         when S2 or S3 asks for pre-votes\n\
          when S2 would vote for S3 or S3 would vote for S2",
     );
 }
 
 #[test]
 fn a_play_tells_when_each_line_ran() {
-    let text = "title: t\nat 10 ms: crash S2\n\nwhen S2 is down\n    crash S3\n    say: Two.\n+5 ms";
+    let text = "title: t\n\
+        at 10 ms: crash S2\n\
+        \n\
+        when S2 is down\n\
+        \x20   crash S3\n\
+        \x20   say: Two.\n\
+        +5 ms";
     let play = Scenario::parse(text).unwrap().play();
     let lines: Vec<_> = play
         .lines
         .iter()
-        .map(|(line, at)| (*line, at.step, at.at.0 / 1_000))
+        .map(|(line, moment)| format!("line {line}: step {}, {} ms", moment.step, moment.at.0 / 1_000))
         .collect();
+
+    // Line 2 has both a trigger and an action. Each crash takes one step.
     assert_eq!(
         lines,
-        [(2, 0, 10), (2, 1, 10), (4, 1, 10), (5, 2, 10), (6, 2, 10), (7, 2, 15)]
+        [
+            "line 2: step 0, 10 ms",
+            "line 2: step 1, 10 ms",
+            "line 4: step 1, 10 ms",
+            "line 5: step 2, 10 ms",
+            "line 6: step 2, 10 ms",
+            "line 7: step 2, 15 ms"
+        ]
     );
     assert_eq!(play.stops[0].moment, play.lines[4].1);
 }

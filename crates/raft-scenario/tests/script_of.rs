@@ -1,14 +1,14 @@
 //! A recording that is written as a scenario plays the same history.
 
-use std::collections::HashSet;
-use std::sync::Arc;
+mod dice;
 
-use raft_core::{Change, Configuration, ElectionStyle, Random, ReadMode, Rule, Rules, Settings};
+use std::collections::HashSet;
+
+use raft_core::Random;
 use raft_scenario::{Scenario, included, script_of};
-use raft_sim::{
-    ClientId, Command, Config, DiskConfig, Instant, Links, Moment, NodeId, Operation, Recording, Timeline, Workload,
-    World, kv,
-};
+use raft_sim::{ClientId, Command, Config, Instant, Moment, NodeId, Recording, Timeline};
+
+use dice::Dice;
 
 /// Writes a recording as a script, checks that the script plays the same history up to `end`, and returns it.
 fn assert_reproduced(recording: &Recording, end: Moment) -> String {
@@ -31,11 +31,8 @@ fn assert_reproduced(recording: &Recording, end: Moment) -> String {
         "{text}differs at {:?}",
         play.recording.diverges_at(&expected)
     );
-    assert_eq!(
-        (play.end, play.trace_hash),
-        (end, timeline.world().trace_hash()),
-        "{text}"
-    );
+    assert_eq!(play.end, end, "{text}");
+    assert_eq!(play.trace_hash, timeline.world().trace_hash(), "{text}");
     assert_eq!(play.failures, [], "{text}");
     text
 }
@@ -51,10 +48,19 @@ fn included_scenarios_are_reproduced() {
 
 #[test]
 fn a_script_uses_the_ordinary_words() {
-    let text = "version: 2\ntitle: t\nseed: 7\nservers: 3\nlatency: 10 ms\n\n\
+    let text = "version: 2\n\
+        title: t\n\
+        seed: 7\n\
+        servers: 3\n\
+        latency: 10 ms\n\
+        \n\
         at 10 ms: time out S1\n\
         at 15.5 ms: delay the RequestVote from S1 to S3 by 2 ms\n\
-        at 100 ms:\n    isolate S3\n    cut S1 <-> S2\n    write x=1 by c1 to S1\n    try to remove S3 at S2\n\
+        at 100 ms:\n\
+        \x20   isolate S3\n\
+        \x20   cut S1 <-> S2\n\
+        \x20   write x=1 by c1 to S1\n\
+        \x20   try to remove S3 at S2\n\
         at 2 s\n";
     let play = Scenario::parse(text).unwrap().play();
     assert_eq!(assert_reproduced(&play.recording, play.end), text);
@@ -66,18 +72,20 @@ fn random_recordings_are_reproduced() {
     let mut texts = String::new();
     for seed in 0..150 {
         let mut dice = Dice(Random::new(seed));
+        // The factor makes the seeds wider than 32 bits.
         let mut timeline = Timeline::new(dice.config(), seed * 0x100_0000_0001);
         for _ in 0..40 {
+            // A command comes after a pause, at once, or after a few steps.
             match dice.below(4) {
                 0 => timeline.advance_to(timeline.world().now().after_us(dice.below(150_000))),
                 1 => {}
-                _ => dice.step(&mut timeline),
+                _ => dice.take_some_steps(&mut timeline),
             }
             let command = dice.command(timeline.world());
             kinds.extend(command.as_ref().map(std::mem::discriminant));
             command.into_iter().for_each(|command| timeline.record(command));
         }
-        dice.step(&mut timeline);
+        dice.take_some_steps(&mut timeline);
         texts += &assert_reproduced(timeline.recording(), timeline.moment());
         // The end can also be in the past.
         timeline.seek(Moment {
@@ -100,8 +108,12 @@ fn random_recordings_are_reproduced() {
 
 #[test]
 fn a_manual_snapshot_is_sent_in_the_script_too() {
-    let text = "title: t\nservers: 3\ncompaction keeps: 0 entries\nat 0 ms: crash S3; time out S1\n\
-        +400 ms: take a snapshot on S1; restart S3\nwhen S3 installed a snapshot";
+    let text = "title: t\n\
+        servers: 3\n\
+        compaction keeps: 0 entries\n\
+        at 0 ms: crash S3; time out S1\n\
+        +400 ms: take a snapshot on S1; restart S3\n\
+        when S3 installed a snapshot";
     let play = Scenario::parse(text).unwrap().play_as_written();
     assert_eq!(
         play.recording.config.manual_retention,
@@ -127,9 +139,12 @@ fn what_cannot_be_written_gets_a_comment() {
     timeline.record(Command::put(ClientId(1), "x", "a\"\nb"));
     timeline.advance_to(Instant(1_000));
     let text = script_of(timeline.recording(), timeline.moment(), " \n");
+
+    // The timeout and all three commands get a comment. Only the crash of S9 is left out.
     assert_eq!(text.matches('#').count(), 4, "{text}");
     let play = Scenario::parse(&text).unwrap().play();
-    assert_eq!((play.failures, play.recording.commands.len()), (vec![], 2), "{text}");
+    assert_eq!(play.failures, [], "{text}");
+    assert_eq!(play.recording.commands.len(), 2, "{text}");
 }
 
 #[test]
@@ -137,179 +152,6 @@ fn a_step_can_leave_out_everything_that_is_due() {
     let play = Scenario::parse("title: t\nelection timeout: 200 ms\nat 200 ms after 0 steps")
         .unwrap()
         .play();
-    assert_eq!((play.end.step, play.failures), (0, vec![]));
-}
-
-/// Makes random configurations and commands. Odd values like 100,001 µs show that a script loses no precision.
-struct Dice(Random);
-
-impl Dice {
-    fn below(&mut self, bound: u64) -> u64 {
-        self.0.between(0, bound - 1)
-    }
-
-    fn pick<T: Clone>(&mut self, all: &[T]) -> T {
-        all[self.below(all.len() as u64) as usize].clone()
-    }
-
-    fn step(&mut self, timeline: &mut Timeline) {
-        for _ in 0..self.below(6) {
-            timeline.step_forward();
-        }
-    }
-
-    fn settings(&mut self, rules: Rules) -> Settings {
-        let other_style = ElectionStyle::TwoStage {
-            heartbeat_timeout_us: 123_456,
-        };
-        let election_style = self.pick(&[ElectionStyle::Standard, ElectionStyle::TWO_STAGE, other_style]);
-        let lease_drift_ppm_max = self.pick(&[None, Some(12_345)]);
-        Settings {
-            election_timeout_us_min: self.pick(&[150_000, 100_001]),
-            election_timeout_us_max: self.pick(&[300_000, 1_000_000]),
-            heartbeat_interval_us: self.pick(&[75_000, 20_500]),
-            election_style,
-            pre_vote: election_style == ElectionStyle::Standard && self.below(2) == 0,
-            check_quorum: lease_drift_ppm_max.is_some(),
-            lease_drift_ppm_max,
-            batch_bytes_max: self.pick(&[65_536, 10]),
-            in_flight_max: self.pick(&[16, 1]),
-            uncommitted_bytes_max: self.pick(&[64 << 20, 1_000]),
-            compaction_keeps: self.pick(&[16, 0]),
-            snapshot_chunk_bytes: self.pick(&[65_536, 50]),
-            announce_commit: self.below(2) == 0,
-            rules,
-        }
-    }
-
-    fn config(&mut self) -> Config {
-        let rules = self.pick(&[
-            Rules::ALL,
-            Rules::ALL.without(Rule::NoOpPerTerm).without(Rule::LeaseMargin),
-        ]);
-        let workload = Workload {
-            clients: 3,
-            keys: 2,
-            reads_percent: 30,
-            compare_and_sets_percent: 20,
-            read_mode: ReadMode::Local,
-            ..Workload::puts(30_000)
-        };
-        let mut config = Config {
-            servers: self.pick(&[3, 5]),
-            raft: self.settings(rules),
-            disk: self.disk(),
-            client_timeout_us: self.pick(&[500_000, 90_000]),
-            workload: self.pick(&[None, Some(workload)]),
-            snapshot_every: self.pick(&[None, Some(3)]),
-            ..Config::default()
-        };
-        // With a fixed latency, many steps share a microsecond.
-        let network = &mut config.network;
-        network.latency_us_max = self.pick(&[10_000, 15_000]);
-        [network.loss_ppm, network.duplication_ppm, network.reordering_ppm] =
-            [(); 3].map(|()| self.pick(&[0, 100_001]));
-        config
-    }
-
-    fn disk(&mut self) -> DiskConfig {
-        DiskConfig {
-            write_us_min: self.pick(&[0, 2_000]),
-            write_us_max: self.pick(&[2_000, 7_777]),
-        }
-    }
-
-    /// A command that the page could give now.
-    fn command(&mut self, world: &World) -> Option<Command> {
-        let servers = world.servers().len() as u64;
-        let server = NodeId(1 + self.below(servers));
-        let from = server;
-        let to = NodeId(server.0 % servers + 1);
-        let on = self.pick(&[Links::All, Links::One { from, to }]);
-        let ppm = self.below(200_000);
-        let messages: Vec<_> = world.in_flight().map(|in_flight| in_flight.id).collect();
-        let message = (!messages.is_empty()).then(|| self.pick(&messages));
-        let next = Configuration::new([from, to]).with_learners([NodeId(3), NodeId(1)]);
-        let change = self.pick(&[
-            Change::AddVoter(NodeId(6)),
-            Change::AddLearner(to),
-            Change::Remove(to),
-            Change::Replace(next),
-        ]);
-        let [key, value]: [Arc<str>; 2] = [(); 2].map(|()| self.pick(&["x", "no", "a b", "-1.5", "值，", ""]).into());
-        let is_active = world.server(server)?.is_active();
-        Some(match self.below(36) {
-            0 => Command::Crash { server },
-            1 if world.server(server)?.disk().pending() > 0 => Command::CrashWhileWriting { server },
-            2 => Command::Pause { server },
-            3 => Command::Resume { server },
-            4 => Command::SetDrift {
-                server,
-                ppm: self.pick(&[0, -333_333, 50_000]),
-            },
-            5 => Command::SetClock {
-                server,
-                by_us: self.pick(&[0, -1_001, 1_000_000]),
-            },
-            6 | 7 => Command::TimeOut { server },
-            8 => Command::SetDisk {
-                server: self.pick(&[None, Some(server)]),
-                disk: self.disk(),
-            },
-            9 => Command::StallDisk { server },
-            10 => Command::UnstallDisk { server },
-            11 => Command::FailWrite { server },
-            12 => Command::EraseDisk { server },
-            13 => Command::TakeSnapshot { server },
-            14 => Command::Cut { from, to },
-            15 => Command::Heal { from, to },
-            16 => Command::Partition {
-                groups: vec![vec![to, from], vec![NodeId(to.0 % servers + 1)]],
-            },
-            17 => Command::HealAll,
-            18 => Command::SetLatency {
-                on,
-                us_min: 5_000,
-                us_max: self.pick(&[5_000, 20_001]),
-            },
-            19 => Command::SetLoss { on, ppm },
-            20 => Command::SetDuplication { on, ppm },
-            21 => Command::SetReordering { on, ppm },
-            22 => Command::Drop { message: message? },
-            23 => Command::Delay {
-                message: message?,
-                by_us: ppm,
-            },
-            24 => Command::Duplicate { message: message? },
-            25 => Command::put(ClientId(16), key, value).to(server),
-            26 => Command::read(
-                ClientId(2),
-                key,
-                self.pick(&[ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Local]),
-            ),
-            27 => {
-                let expected = self.pick(&[None, Some(value.clone())]);
-                let operation = Operation::Write(kv::Write::CompareAndSet { key, expected, value });
-                Command::Ask {
-                    client: ClientId(1),
-                    to: None,
-                    operation,
-                }
-            }
-            28 => Command::ChangeMembers { change },
-            29 if is_active => Command::ChangeMembersAt { server, change },
-            30 => Command::TransferLeadership { to },
-            31 if is_active => Command::TransferLeadershipAt { server, to },
-            32 => Command::SetRule {
-                rule: self.pick(Rule::ALL),
-                on: self.below(2) == 0,
-            },
-            33 => Command::SetSettings(Arc::new(self.settings(world.rules()))),
-            34 => Command::SetServerSettings {
-                server,
-                settings: Arc::new(self.settings(world.rules())),
-            },
-            _ => Command::Restart { server },
-        })
-    }
+    assert_eq!(play.end.step, 0);
+    assert_eq!(play.failures, []);
 }

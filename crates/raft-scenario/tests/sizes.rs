@@ -4,7 +4,7 @@ use playground_text::Lang;
 use raft_scenario::{ParseErrorKind, Scenario, SizeLimit};
 
 /// The limit that a script exceeds, and the line.
-fn exceeded(script: &str) -> Option<(SizeLimit, usize)> {
+fn exceeded_limit(script: &str) -> Option<(SizeLimit, usize)> {
     let error = Scenario::parse(&format!("title: t\n{script}")).err()?;
     match error.kind {
         ParseErrorKind::ExceedsLimit(limit) => Some((limit, error.line)),
@@ -24,20 +24,20 @@ fn a_value_has_a_limit_wherever_it_appears() {
         "when c1 was told x=_",
         "then: drop the request with x=_",
     ] {
-        assert_eq!(exceeded(&script.replace('_', &longest)), None, "{script}");
+        assert_eq!(exceeded_limit(&script.replace('_', &longest)), None, "{script}");
         let too_long = script.replace('_', &format!("{longest}v"));
-        assert_eq!(exceeded(&too_long), Some((SizeLimit::Value, 2)), "{script}");
+        assert_eq!(exceeded_limit(&too_long), Some((SizeLimit::Value, 2)), "{script}");
     }
 }
 
 #[test]
 fn a_line_and_a_scenario_have_limits() {
     let longest = "#".repeat(SizeLimit::Line.bytes_max());
-    assert_eq!(exceeded(&format!("then\n{longest}")), None);
-    assert_eq!(exceeded(&format!("then\n{longest}#")), Some((SizeLimit::Line, 3)));
+    assert_eq!(exceeded_limit(&format!("then\n{longest}")), None);
+    assert_eq!(exceeded_limit(&format!("then\n{longest}#")), Some((SizeLimit::Line, 3)));
 
     let too_large = format!("then\n{longest}\n{longest}");
-    assert_eq!(exceeded(&too_large), Some((SizeLimit::Scenario, 1)));
+    assert_eq!(exceeded_limit(&too_large), Some((SizeLimit::Scenario, 1)));
     let error = raft_scenario::decode(too_large.as_bytes(), &|_, _| None, "").unwrap_err();
     assert_eq!(error.text(Lang::En), "a scenario can have at most 2 MB");
 }
@@ -83,5 +83,6 @@ fn a_failure_describes_only_the_start_of_a_wide_condition() {
 fn only_the_first_failures_are_reported() {
     let text = format!("title: t\n{}", "then: expect S2 leads\n".repeat(5_000));
     let failures = Scenario::parse(&text).unwrap().play().failures;
-    assert_eq!((failures.len(), failures[0].line), (100, 2));
+    assert_eq!(failures.len(), 100);
+    assert_eq!(failures[0].line, 2);
 }

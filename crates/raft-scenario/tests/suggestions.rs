@@ -3,7 +3,7 @@
 use raft_scenario::Scenario;
 
 /// The suggestions for a line that follows these lines. Each of them must be valid there, and be in the message.
-fn nearest(above: &str, line: &str) -> Vec<String> {
+fn checked_suggestions(above: &str, line: &str) -> Vec<String> {
     let parse = |line: &str| Scenario::parse(&format!("title: t\n{above}\n{line}\nthen"));
     let Err(error) = parse(line) else {
         panic!("{line} is valid")
@@ -47,7 +47,11 @@ fn the_first_suggestion_is_what_was_meant() {
         (step, "expect log-matching is violated", "expect violated log-matching"),
         (step, "expect S3 never leads", "expect S3 was never elected"),
     ] {
-        assert_eq!(nearest(above, line).first().map(String::as_str), Some(meant), "{line}");
+        assert_eq!(
+            checked_suggestions(above, line).first().map(String::as_str),
+            Some(meant),
+            "{line}"
+        );
     }
 }
 
@@ -59,7 +63,7 @@ fn a_stray_word_is_left_out_wherever_it_is() {
     ] {
         for (at, _) in line.match_indices(' ') {
             let damaged = format!("{} kindly{}", &line[..at], &line[at..]);
-            let found = nearest("then", &damaged);
+            let found = checked_suggestions("then", &damaged);
             assert!(found.iter().any(|other| other == line), "{damaged}: {found:?}");
         }
     }
@@ -73,7 +77,7 @@ fn odd_characters_do_not_disturb_the_search() {
         "then: crsh S1 \u{301}İ",
         "then:crsh S1 \0",
     ] {
-        assert!(nearest("", line)[0].contains("crash S1"), "{line}");
+        assert!(checked_suggestions("", line)[0].contains("crash S1"), "{line}");
     }
 }
 
@@ -109,7 +113,7 @@ fn suggestions_keep_the_meaning() {
         ("run for 2 s", "+2 s:"),
         ("expect S1 leads for 1 s", "+1 s: expect S1 leads"),
     ] {
-        assert_eq!(nearest("then", line).concat(), meant, "{line}");
+        assert_eq!(checked_suggestions("then", line).concat(), meant, "{line}");
     }
 }
 
@@ -125,7 +129,7 @@ fn a_line_with_any_word_replaced_gets_a_suggestion() {
     ] {
         for word in line.split(' ') {
             let damaged = line.replacen(word, "qqq", 1);
-            assert!(!nearest(above, &damaged).is_empty(), "{damaged}");
+            assert!(!checked_suggestions(above, &damaged).is_empty(), "{damaged}");
         }
     }
 }
@@ -138,13 +142,13 @@ fn a_new_leader_is_not_the_first_one() {
         "somebody else leads",
         "the leader changes",
     ] {
-        let found = nearest("servers: 3\nleader: S2", &format!("when {condition} within 1 s: heal"));
+        let found = checked_suggestions("servers: 3\nleader: S2", &format!("when {condition} within 1 s: heal"));
         assert_eq!(found, ["when S1 or S3 leads within 1 s: heal"], "{condition}");
     }
 }
 
 /// The error for these lines, which begin at line 2.
-fn message(lines: &str) -> String {
+fn error_message(lines: &str) -> String {
     Scenario::parse(&format!("title: t\n{lines}\nthen"))
         .expect_err(lines)
         .to_string()
@@ -157,14 +161,18 @@ fn a_suggestion_names_the_words_that_it_leaves_out() {
         ("then: crash two followers", "two"),
         ("then: drop the second vote", "second"),
     ] {
-        let message = message(line);
+        let message = error_message(line);
         assert!(message.contains(&format!("valid without \"{word}\"")), "{message}");
     }
 }
 
 #[test]
 fn an_excluded_server_is_not_suggested() {
-    assert!(!nearest("then", "crash everybody but S1").concat().contains("S1"));
+    assert!(
+        !checked_suggestions("then", "crash everybody but S1")
+            .concat()
+            .contains("S1")
+    );
 }
 
 #[test]
@@ -183,14 +191,14 @@ fn a_repeated_setting_is_shown_with_its_first_line() {
         ("hide: S1\nhide: S1, S2", r#"change line 2 to "hide: S1, S2""#),
         ("log of S1, S1: 1", "appears twice; remove"),
     ] {
-        let message = message(lines);
+        let message = error_message(lines);
         assert!(message.contains(fix), "{message}");
     }
 }
 
 #[test]
 fn an_overlong_note_is_shortened() {
-    let found = nearest(
+    let found = checked_suggestions(
         "then: say: Look.",
         "note on S1: has not heard from the leader for a while | 收不到心跳",
     );
@@ -204,7 +212,7 @@ fn invalid_names_are_corrected() {
         ("names: a|b,, c", "names: a-b, c"),
         ("names: the first of all servers, b", "names: the first of all, b"),
     ] {
-        assert_eq!(nearest("", line), [corrected]);
+        assert_eq!(checked_suggestions("", line), [corrected]);
     }
 }
 
@@ -215,7 +223,7 @@ fn a_setting_that_needs_another_names_it() {
         ("heartbeat timeout: 40 ms", "heartbeat: 20 ms"),
         ("lease drift: 5%", "options: check-quorum"),
     ] {
-        assert!(message(setting).contains(needed), "{setting}");
+        assert!(error_message(setting).contains(needed), "{setting}");
         Scenario::parse(&format!("title: t\n{setting}\n{needed}\nthen")).expect(setting);
     }
 }

@@ -39,3 +39,16 @@ pub(crate) fn assert_passes(script: &str) {
         assert!(failures.is_empty(), "{scenario}\n{}", failures.join("\n"));
     }
 }
+
+/// Plays a script with these settings, once for each seed.
+#[track_caller]
+pub(crate) fn assert_passes_with(settings: &str, script: &str) {
+    assert_passes(&format!("{settings}\n{script}"));
+}
+
+/// A setting for each way of holding elections.
+pub(crate) const ELECTIONS: [&str; 3] = [
+    "options: none",
+    "options: pre-vote, check-quorum",
+    "election: two-stage",
+];

@@ -8,11 +8,16 @@ const SENT: &str = "S3 installed a snapshot";
 const NOT_SENT: &str = "S3 never installed a snapshot";
 
 /// S3 misses a write, and returns right after the leader has taken a snapshot by hand.
-fn snapshot(header: &str, expected: &str) -> String {
+fn snapshot_script(header: &str, expected: &str) -> String {
     format!(
-        "{header}\ntitle: t\nservers: 3\ncompaction keeps: 0 entries\n\
-         at 0 ms: crash S3; time out S1\nwhen S1 leads: write x=1 by c1 to S1\n\
-         +400 ms: take a snapshot on S1; restart S3\n+1 s: expect {expected}"
+        "{header}\n\
+         title: t\n\
+         servers: 3\n\
+         compaction keeps: 0 entries\n\
+         at 0 ms: crash S3; time out S1\n\
+         when S1 leads: write x=1 by c1 to S1\n\
+         +400 ms: take a snapshot on S1; restart S3\n\
+         +1 s: expect {expected}"
     )
 }
 
@@ -20,14 +25,19 @@ const ANSWERED: &str = "c1 was refused by S1";
 const NOT_ANSWERED: &str = "c1 was never refused by S1";
 
 /// S1 steps down while a write waits.
-fn step_down(header: &str, expected: &str) -> String {
+fn step_down_script(header: &str, expected: &str) -> String {
     format!(
-        "{header}\ntitle: t\noptions: check-quorum\nat 0 ms: time out S1\n\
-         when S1 has all matched: isolate S1; write x=1 by c1 to S1\nwhen S1 lost its quorum\n+20 ms: expect {expected}"
+        "{header}\n\
+         title: t\n\
+         options: check-quorum\n\
+         at 0 ms: time out S1\n\
+         when S1 has all matched: isolate S1; write x=1 by c1 to S1\n\
+         when S1 lost its quorum\n\
+         +20 ms: expect {expected}"
     )
 }
 
-fn play(text: &str) -> (Play, Option<String>) {
+fn play_with_note(text: &str) -> (Play, Option<String>) {
     let mut attempts = Attempts::new(Scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}")));
     (attempts.play(), attempts.note().map(|note| note.text(Lang::En)))
 }
@@ -36,28 +46,39 @@ fn play(text: &str) -> (Play, Option<String>) {
 fn a_version_or_a_setting_decides_between_opposites() {
     type Script = fn(&str, &str) -> String;
     let cases: [(Script, _, _, _); 8] = [
-        (snapshot, "version: 2", SENT, NOT_SENT),
-        (snapshot, "manual snapshot reserve: for followers", SENT, NOT_SENT),
-        (snapshot, "manual snapshot reserve: for the next leader", NOT_SENT, SENT),
+        (snapshot_script, "version: 2", SENT, NOT_SENT),
         (
-            snapshot,
+            snapshot_script,
+            "manual snapshot reserve: for followers",
+            SENT,
+            NOT_SENT,
+        ),
+        (
+            snapshot_script,
+            "manual snapshot reserve: for the next leader",
+            NOT_SENT,
+            SENT,
+        ),
+        (
+            snapshot_script,
             "version: 2\nmanual snapshot reserve: for the next leader",
             NOT_SENT,
             SENT,
         ),
-        (step_down, "version: 2", ANSWERED, NOT_ANSWERED),
-        (step_down, "former leaders: answer", ANSWERED, NOT_ANSWERED),
-        (step_down, "former leaders: stay silent", NOT_ANSWERED, ANSWERED),
+        (step_down_script, "version: 2", ANSWERED, NOT_ANSWERED),
+        (step_down_script, "former leaders: answer", ANSWERED, NOT_ANSWERED),
+        (step_down_script, "former leaders: stay silent", NOT_ANSWERED, ANSWERED),
         (
-            step_down,
+            step_down_script,
             "version: 2\nformer leaders: stay silent",
             NOT_ANSWERED,
             ANSWERED,
         ),
     ];
     for (script, header, holds, fails) in cases {
-        let [(passed, note), (failed, _)] = [holds, fails].map(|expected| play(&script(header, expected)));
-        assert_eq!((passed.failures, note), (vec![], None), "{header}");
+        let [(passed, note), (failed, _)] = [holds, fails].map(|expected| play_with_note(&script(header, expected)));
+        assert_eq!(passed.failures, [], "{header}");
+        assert_eq!(note, None, "{header}");
         assert_eq!(failed.failures.len(), 1, "{header}");
         assert_eq!(failed.trace_hash, passed.trace_hash, "{header}");
     }
@@ -65,14 +86,19 @@ fn a_version_or_a_setting_decides_between_opposites() {
 
 #[test]
 fn a_script_that_owes_its_success_to_a_behavior_is_told_how_to_keep_it() {
-    for text in [snapshot("", SENT), snapshot("", NOT_SENT), step_down("", NOT_ANSWERED)] {
-        let (first, note) = play(&text);
+    for text in [
+        snapshot_script("", SENT),
+        snapshot_script("", NOT_SENT),
+        step_down_script("", NOT_ANSWERED),
+    ] {
+        let (first, note) = play_with_note(&text);
         assert_eq!(first.failures, [], "{text}");
         let note = note.expect(&text);
         let header: Vec<&str> = note.split('"').skip(1).step_by(2).collect();
         assert_eq!(header[0], "version: 2");
-        let (fixed, note) = play(&(header.join("\n") + &text));
-        assert_eq!((fixed.failures, note), (vec![], None), "{header:?}");
+        let (fixed, note) = play_with_note(&(header.join("\n") + &text));
+        assert_eq!(fixed.failures, [], "{header:?}");
+        assert_eq!(note, None, "{header:?}");
         assert_eq!(fixed.trace_hash, first.trace_hash, "{header:?}");
     }
 }
@@ -80,26 +106,31 @@ fn a_script_that_owes_its_success_to_a_behavior_is_told_how_to_keep_it() {
 #[test]
 fn a_script_that_passes_or_fails_anyway_gets_no_note() {
     for text in [
-        snapshot("", "S3 has x=1"),
-        snapshot("", "S3 leads"),
-        step_down("", ANSWERED),
+        snapshot_script("", "S3 has x=1"),
+        snapshot_script("", "S3 leads"),
+        step_down_script("", ANSWERED),
     ] {
-        assert_eq!(play(&text).1, None, "{text}");
+        assert_eq!(play_with_note(&text).1, None, "{text}");
     }
 }
 
 #[test]
 fn a_failing_script_says_if_another_behavior_is_shown() {
-    let (failed, note) = play(&snapshot("", &format!("{SENT}\nexpect S3 leads")));
+    let (failed, note) = play_with_note(&snapshot_script("", &format!("{SENT}\nexpect S3 leads")));
     assert_eq!(failed.failures.len(), 1);
     assert!(note.is_some_and(|note| note.contains("fails with all")));
 }
 
 #[test]
 fn version_2_has_the_defaults_of_the_page_in_puzzles_and_homework_too() {
-    let puzzle = "version: 2\ntitle: t\ngoal: S1 is down\nmay: crash\nthen: say: Stop S1.\nsolution: crash S1";
+    let puzzle = "version: 2\n\
+        title: t\n\
+        goal: S1 is down\n\
+        may: crash\n\
+        then: say: Stop S1.\n\
+        solution: crash S1";
     for text in ["version: 2\ntitle: t\nthen", puzzle, &without_solution(puzzle).unwrap()] {
-        assert_eq!(play(text).0.recording.config, Config::default(), "{text}");
+        assert_eq!(play_with_note(text).0.recording.config, Config::default(), "{text}");
     }
 }
 

@@ -5,7 +5,7 @@ use raft_scenario::{FailureKind, Scenario};
 use crate::support::HEAD;
 
 /// The time of the last step in milliseconds, and the failures before it.
-fn end_ms(script: &str) -> (u64, Vec<FailureKind>) {
+fn end_ms_and_failures(script: &str) -> (u64, Vec<FailureKind>) {
     let text = format!("{HEAD}servers: 3\nlatency: 10 ms\ndisk: 2 ms\n{script}");
     let play = Scenario::parse(&text).unwrap().play();
     let failures = play.failures.into_iter().map(|failure| failure.kind);
@@ -15,16 +15,16 @@ fn end_ms(script: &str) -> (u64, Vec<FailureKind>) {
 #[test]
 fn when_counts_events_during_the_steps_before_it() {
     let write = "at 10 ms: time out S1\nwhen S1 leads: write x=1 by c1";
-    let (answered_ms, _) = end_ms(&format!("{write}\nwhen c1 was told x=1"));
+    let (answered_ms, _) = end_ms_and_failures(&format!("{write}\nwhen c1 was told x=1"));
     for wait in [
         "+200 ms",
         "+100 ms\n+100 ms: crash S3",
         "at 300 ms",
         "+200 ms\nthen: crash S3",
     ] {
-        let (waited_ms, _) = end_ms(&format!("{write}\n{wait}"));
+        let (waited_ms, _) = end_ms_and_failures(&format!("{write}\n{wait}"));
         assert!(answered_ms < waited_ms, "{wait} is long enough");
-        let end = end_ms(&format!("{write}\n{wait}\nwhen c1 was told x=1"));
+        let end = end_ms_and_failures(&format!("{write}\n{wait}\nwhen c1 was told x=1"));
         assert_eq!(end, (waited_ms, vec![]), "{wait}");
     }
 }
@@ -32,9 +32,11 @@ fn when_counts_events_during_the_steps_before_it() {
 /// A script can wait for two clients in any order.
 #[test]
 fn when_counts_events_during_the_last_when() {
-    let write = "at 10 ms: time out S1\nwhen S1 leads: write x=1 by c1\n+5 ms: write y=1 by c2";
-    let (last, _) = end_ms(&format!("{write}\nwhen c1 was told x=1\nwhen c2 was told y=1"));
-    let other_way_round = end_ms(&format!("{write}\nwhen c2 was told y=1\nwhen c1 was told x=1"));
+    let write = "at 10 ms: time out S1\n\
+        when S1 leads: write x=1 by c1\n\
+        +5 ms: write y=1 by c2";
+    let (last, _) = end_ms_and_failures(&format!("{write}\nwhen c1 was told x=1\nwhen c2 was told y=1"));
+    let other_way_round = end_ms_and_failures(&format!("{write}\nwhen c2 was told y=1\nwhen c1 was told x=1"));
     assert_eq!(other_way_round, (last, vec![]));
 }
 
@@ -43,7 +45,7 @@ fn when_counts_events_during_the_last_when() {
 fn when_does_not_count_the_events_of_the_last_when() {
     let beat = "when S2 got heartbeat from S1";
     let end = |script: &str| {
-        end_ms(&format!(
+        end_ms_and_failures(&format!(
             "heartbeat: 50 ms\nat 10 ms: time out S1\nwhen S1 leads\n{script}"
         ))
     };
@@ -55,7 +57,7 @@ fn when_does_not_count_the_events_of_the_last_when() {
 #[test]
 fn when_can_wait_for_the_nth_event() {
     let end = |script: &str| {
-        end_ms(&format!(
+        end_ms_and_failures(&format!(
             "heartbeat: 50 ms\nat 10 ms: time out S1\nwhen S1 leads\n{script}"
         ))
     };
@@ -65,7 +67,12 @@ fn when_can_wait_for_the_nth_event() {
 
 #[test]
 fn timed_out_step_still_runs() {
-    let text = format!("{HEAD}servers: 3\npatience: 10 ms\nwhen S1 leads and S2 leads: crash S1\nexpect S1 is down");
+    let text = format!(
+        "{HEAD}servers: 3\n\
+         patience: 10 ms\n\
+         when S1 leads and S2 leads: crash S1\n\
+         expect S1 is down"
+    );
     let failures = Scenario::parse(&text).unwrap().play().failures;
     let failures: Vec<String> = failures.iter().map(ToString::to_string).collect();
     assert_eq!(
