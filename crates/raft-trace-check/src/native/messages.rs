@@ -27,6 +27,7 @@ pub(super) fn read_message(
     let mut id = None;
     let mut list = None;
     let fields = json::fields(text, |key, value| {
+        let is_null = value == JsonValue::Null;
         // Each arm stores the value if it has the right type, and says whether it did.
         let is_read = match &*lower_case(key) {
             "type" => value.as_name().map(|name| message.kind = message_kind(name)).is_some(),
@@ -51,10 +52,13 @@ pub(super) fn read_message(
                 }
                 other => other.as_u64().map(|count| message.entries = count as u32).is_some(),
             },
-            _ => false,
+            _ => {
+                problems.push(Problem::UnknownField(shortened(key)));
+                return;
+            }
         };
-        if !is_read {
-            problems.push(Problem::UnknownField(shortened(key)));
+        if !is_read && !is_null {
+            problems.push(wrong_value(&lower_case(key)));
         }
     });
     if fields.is_err() {
@@ -98,9 +102,21 @@ fn message_kind(name: &str) -> MessageKind {
     };
     if replies_to.is_some() { reply } else { request }
 }
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_wrong_value_is_not_an_unknown_field() {
+        let line = br#"{"t":1,"server":0,"send":{"Term":"high","color":"red","commit":null}}"#;
+        let mut problems = Vec::new();
+        crate::native::read(line, None, 1, &mut Statements::default(), &mut problems).unwrap();
+        assert_eq!(
+            problems,
+            [wrong_value("term"), Problem::UnknownField("color".to_string())]
+        );
+    }
 
     #[test]
     fn message_kinds_have_aliases() {
