@@ -25,15 +25,15 @@ playground_text::texts! {
     wrong_make(at) =
         "The course's tester cannot call this Make{at}. Make must take peers, me, persister and applyCh, and return only the Raft.",
         "课程的测试程序无法调用这个 Make{at}。Make 的参数必须是 peers、me、persister 和 applyCh，并且只返回 Raft 实例。";
-    replaced_field(field, at, ours) =
-        "The solution uses the field {field}{at}, but raft-trace replaces that type with its own, which lacks the field. Keep the value in your Raft struct instead, and move the code that uses it into your Raft package. {ours}",
-        "代码用到了字段 {field}{at}，但 raft-trace 会把这个类型换成自己的实现，其中没有该字段。请把这个值改存到 Raft 结构体里，并把用到它的代码移到 Raft 包中。{ours}";
-    changed_function(function, at, ours) =
-        "The solution calls its own version of {function}{at}, but raft-trace replaces that function with one that has the course's signature. Give your version a new name, and it will be kept. {ours}",
-        "代码调用了改过签名的 {function}{at}，但 raft-trace 会按课程原有的签名替换这个函数。给你的版本换个名字，它就会被保留。{ours}";
-    needs_tester(at) =
-        "A helper in one of the course's packages uses a nil value{at}. raft-trace does not run the course's tester, so whatever the tester sets up is missing. Set the value up in an `init` function, or move the helper into your Raft package.",
-        "课程自带的包里有个辅助函数用到了 nil 值{at}。raft-trace 不运行课程的测试程序，由它初始化的变量都还是空的。请在 `init` 函数里初始化这个值，或者把辅助函数移到 Raft 包中。";
+    stand_in_advice =
+        "\nIf `go build` accepts your code, this is a limit of raft-trace, which replaces the types and functions in tester1, labrpc and labgob with its own. On these lines, use the course's code only by calling its exported functions with their original signatures. Move fields that you have added into your Raft struct, and give a function that you have changed a new name.",
+        "\n如果 `go build` 能通过，那就是 raft-trace 的局限：它会把 tester1、labrpc 和 labgob 里原有的类型和函数换成自己的实现。上面几行用到课程代码时，请只按原有签名直接调用导出的函数。新增的字段请移到 Raft 结构体里，改过的函数请换个名字。";
+    needs_tester(line, message) =
+        "The solution panics at {line} with \"{message}\". That line depends on code in your copy of the course's packages. raft-trace does not run the course's tester or `go test`, so whatever they set up is missing, and your Raft may not be at fault. Move the helper or variable into your Raft package, and initialize what it needs there.",
+        "代码在 {line} 处 panic（{message}）。这一行依赖你那份课程包里的代码。raft-trace 不运行课程的测试程序，也不经过 `go test`，它们负责的初始化都没有执行，所以未必是你的 Raft 有错。请把这个辅助函数或变量移到 Raft 包中，并在那里完成初始化。";
+    replaced_packages(packages, example) =
+        "This run used raft-trace's own packages in place of yours: {packages}. If you have changed one of the course's functions there, such as {example}, your version did not run.",
+        "本次运行用 raft-trace 自己的实现替换了你的这些包：{packages}。如果你改过其中课程原有的函数（例如 {example}），这些修改没有生效。";
     rewriting_failed(ours, problems) =
         "The solution is valid Go, but our rewritten copy does not build. {ours}{problems}",
         "你的代码本身能通过类型检查，但改写后的副本无法编译。{ours}{problems}";

@@ -26,7 +26,6 @@ use crate::finding::{Finding, Judged, Judgement, read};
 use crate::recovery::stuck_headline;
 use crate::server::Error;
 use crate::solution::deadlock::Deadlock;
-use crate::solution::harm::Harm;
 use crate::solution::protocol::LabRun;
 use crate::world::{Halt, PlayedRun};
 
@@ -37,7 +36,7 @@ pub(crate) fn judge(played: &PlayedRun, run: &LabRun) -> Result<Judged, Error> {
     if let Some(Halt::Unusable(error)) = &played.halt {
         return Err(error.clone());
     }
-    if let Some(error) = run.harm.as_ref().and_then(Harm::as_error) {
+    if let Some(error) = run.harm.as_ref().and_then(|harm| harm.as_error(&run.outline)) {
         return Err(error);
     }
 

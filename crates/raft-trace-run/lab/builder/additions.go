@@ -12,6 +12,7 @@ import (
 	"io/fs"
 	"maps"
 	"path"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -24,22 +25,7 @@ const addedFilePrefix = "added_"
 var missingPattern = regexp.MustCompile(
 	`(?:undefined: (?:[\pL\w]+\.)?|has no field or method |missing method )([\pL\w]+)`)
 
-// member is a package-level declaration or a method.
-type member struct {
-	name *ast.Ident
-	// definition is a function's signature or a type's definition, and nil for a variable or a constant.
-	definition ast.Expr
-}
-
-// difference is a field or a signature that the student's copy of a package has, and our stand-in does not.
-type difference struct {
-	// symptom matches the type error that the difference causes.
-	symptom *regexp.Regexp
-	// kind and name describe the difference in a limit.
-	kind, name string
-}
-
-// checkWithAdditions checks the solution, and loads it again for as long as the errors name new missing declarations.
+// checkWithAdditions checks the solution, and loads it again for as long as it misses new declarations.
 func (s *solution) checkWithAdditions() error {
 	for {
 		if err := s.writeModule(); err != nil {
@@ -49,7 +35,7 @@ func (s *solution) checkWithAdditions() error {
 			return err
 		}
 		problems, err := s.checkTypes()
-		if err != nil || len(problems) == 0 {
+		if err != nil {
 			return err
 		}
 
@@ -59,37 +45,88 @@ func (s *solution) checkWithAdditions() error {
 				s.missing[found[1]] = true
 			}
 		}
-		if s.loadsAdditions && len(s.missing) == known {
+		s.noteAssertedMethods()
+		if len(s.missing) == known {
 			return s.explain(problems)
 		}
-		s.loadsAdditions = true
 		if _, err := s.loadAll(); err != nil {
 			return err
 		}
 	}
 }
 
-// explain turns type errors into the builder's error. If a stand-in has caused one of them, the student's compiler
-// accepts that line, so it is reported as a limit of ours and not as the student's mistake.
-func (s *solution) explain(problems []types.Error) error {
-	const shownMax = 10
-	var all []error
-	for _, problem := range problems {
-		for _, d := range s.differences {
-			if d.symptom.MatchString(problem.Msg) {
-				return &limit{Kind: d.kind, Text: d.name, At: s.lineOf(problem.Pos)}
+// noteAssertedMethods counts the methods that type assertions and type switches ask for as missing, because the type
+// checker does not complain if a stand-in lacks them.
+func (s *solution) noteAssertedMethods() {
+	var asserted []ast.Expr
+	s.inspect(func(node ast.Node) {
+		switch node := node.(type) {
+		case *ast.TypeAssertExpr:
+			asserted = append(asserted, node.Type)
+		case *ast.CaseClause:
+			asserted = append(asserted, node.List...)
+		}
+	})
+	for _, expression := range asserted {
+		if target := s.info.Types[expression]; target.IsType() && types.IsInterface(target.Type) {
+			methods := types.NewMethodSet(target.Type)
+			for i := 0; i < methods.Len(); i++ {
+				s.missing[methods.At(i).Obj().Name()] = true
 			}
 		}
-		all = append(all, problem)
 	}
-	return errors.Join(all[:min(len(all), shownMax)]...)
+}
+
+// explain turns type errors, if there are any, into the builder's error. Once one of the student's packages is
+// replaced, any error can be due to the stand-in, even on a line that does not mention it.
+func (s *solution) explain(problems []types.Error) error {
+	const shownMax = 10
+	var shown []error
+	for _, problem := range problems[:min(len(problems), shownMax)] {
+		shown = append(shown, problem)
+	}
+	err := errors.Join(shown...)
+	if err != nil && len(s.replacedFolders) > 0 {
+		return &limit{Kind: "stand_ins", Text: err.Error()}
+	}
+	return err
+}
+
+// linesUsingAdditions returns the lines that use an added variable, or call an added function that has a result. Such
+// a value can be unset, because the course's tester does not run.
+func (s *solution) linesUsingAdditions() (lines []string) {
+	s.inspect(func(node ast.Node) {
+		if name, isName := node.(*ast.Ident); isName && s.isAddedValue(s.info.Uses[name]) {
+			lines = append(lines, s.lineOf(name.Pos()))
+		}
+	})
+	return slices.Compact(lines)
+}
+
+func (s *solution) isAddedValue(object types.Object) bool {
+	_, hasValue := object.(*types.Var)
+	if function, isFunction := object.(*types.Func); isFunction {
+		hasValue = function.Type().(*types.Signature).Results().Len() > 0
+	}
+	return hasValue && slices.Contains(s.replacedFolders, path.Dir(s.lineOf(object.Pos())))
+}
+
+// replace notes that a stand-in takes the place of a folder, if the project has that folder.
+func (s *solution) replace(folder, standIn string) error {
+	if !isFolder(folder) {
+		return nil
+	}
+	if name := filepath.Base(folder); !slices.Contains(s.replacedFolders, name) {
+		s.replacedFolders = append(s.replacedFolders, name)
+	}
+	if len(s.missing) == 0 || s.byFolder[folder] != nil {
+		return nil
+	}
+	return s.loadAdditions(folder, standIn)
 }
 
 // loadAdditions reads the student's copy of a replaced package. standIn is the replacement's folder in this module.
 func (s *solution) loadAdditions(folder, standIn string) error {
-	if s.byFolder[folder] != nil || !isFolder(folder) {
-		return nil
-	}
 	p := &pkg{folder: folder, path: s.kit(standIn)}
 	s.byFolder[folder] = p
 	if err := s.readStandIn(p, standIn); err != nil {
@@ -114,7 +151,7 @@ func (s *solution) readStandIn(p *pkg, folder string) error {
 	if err != nil {
 		return err
 	}
-	p.replaced = map[string]member{}
+	p.replaced = map[string]*ast.Ident{}
 	for _, entry := range entries {
 		name := path.Join(folder, entry.Name())
 		if strings.HasSuffix(name, "_test.go") {
@@ -138,43 +175,19 @@ func (s *solution) readStandIn(p *pkg, folder string) error {
 // this also works for one constant in a group.
 func (s *solution) hideReplaced(p *pkg, f *file) error {
 	text := []byte(f.text)
-	for key, theirs := range membersOf(f.syntax) {
-		if ours, isReplaced := p.replaced[key]; isReplaced {
-			s.noteDifferences(f.syntax.Name.Name+"."+key, theirs, ours)
-			blank := "_" + strings.Repeat(" ", len(theirs.name.Name)-1)
-			copy(text[s.offset(theirs.name.Pos()):], blank)
+	for key, name := range membersOf(f.syntax) {
+		if _, isReplaced := p.replaced[key]; isReplaced {
+			blank := "_" + strings.Repeat(" ", len(name.Name)-1)
+			copy(text[s.offset(name.Pos()):], blank)
 		}
 	}
 	return s.setText(f, string(text))
 }
 
-// noteDifferences compares the student's declaration with our stand-in's, so that explain can recognize the errors that
-// come from replacing it.
-func (s *solution) noteDifferences(fullName string, theirs, ours member) {
-	note := func(kind, name, symptom string) {
-		s.differences = append(s.differences, difference{regexp.MustCompile(symptom), kind, name})
-	}
-	switch definition := theirs.definition.(type) {
-	case *ast.FuncType:
-		original, isFunction := ours.definition.(*ast.FuncType)
-		if isFunction && !isSameSignature(definition, original) {
-			note("changed_function", fullName, `\b`+theirs.name.Name+`\b`)
-		}
-	case *ast.StructType:
-		// A field that the stand-in has too never causes these errors.
-		for _, group := range definition.Fields.List {
-			for _, field := range group.Names {
-				symptom := `(` + theirs.name.Name + ` has no field or method|unknown field) ` + field.Name + `\b`
-				note("replaced_field", fullName+"."+field.Name, symptom)
-			}
-		}
-	}
-}
-
 func (s *solution) declaresMissing(p *pkg) bool {
 	for _, f := range p.files {
 		for _, declared := range membersOf(f.syntax) {
-			if s.missing[declared.name.Name] {
+			if s.missing[declared.Name] {
 				return true
 			}
 		}
@@ -182,9 +195,9 @@ func (s *solution) declaresMissing(p *pkg) bool {
 	return false
 }
 
-// membersOf returns a file's declarations by their names. A method's key is Type.Method.
-func membersOf(file *ast.File) map[string]member {
-	members := map[string]member{}
+// membersOf returns the names of a file's package-level declarations and methods. A method's key is Type.Method.
+func membersOf(file *ast.File) map[string]*ast.Ident {
+	members := map[string]*ast.Ident{}
 	ast.Inspect(file, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.File, *ast.GenDecl:
@@ -194,12 +207,12 @@ func membersOf(file *ast.File) map[string]member {
 			if node.Recv != nil {
 				key = receiverType(node) + "." + key
 			}
-			members[key] = member{node.Name, node.Type}
+			members[key] = node.Name
 		case *ast.TypeSpec:
-			members[node.Name.Name] = member{node.Name, node.Type}
+			members[node.Name.Name] = node.Name
 		case *ast.ValueSpec:
 			for _, name := range node.Names {
-				members[name.Name] = member{name: name}
+				members[name.Name] = name
 			}
 		}
 		return false
@@ -209,23 +222,4 @@ func membersOf(file *ast.File) map[string]member {
 
 func receiverType(method *ast.FuncDecl) string {
 	return strings.TrimPrefix(types.ExprString(method.Recv.List[0].Type), "*")
-}
-
-func isSameSignature(a, b *ast.FuncType) bool {
-	return slices.Equal(typeNames(a.Params), typeNames(b.Params)) &&
-		slices.Equal(typeNames(a.Results), typeNames(b.Results))
-}
-
-// typeNames returns the type of each parameter or result.
-func typeNames(list *ast.FieldList) (names []string) {
-	if list == nil {
-		return nil
-	}
-	for _, group := range list.List {
-		name := strings.ReplaceAll(types.ExprString(group.Type), "interface{}", "any")
-		for i := 0; i < max(len(group.Names), 1); i++ {
-			names = append(names, name)
-		}
-	}
-	return names
 }

@@ -48,11 +48,10 @@ type solution struct {
 	positions *token.FileSet
 	info      *types.Info
 
-	// loadsAdditions is set once the stand-ins alone have proved not to be enough; see additions.go.
-	loadsAdditions bool
-	// missing holds the names that the type checker has not found.
-	missing     map[string]bool
-	differences []difference
+	// replacedFolders names the project's packages that stand-ins replace, such as labrpc.
+	replacedFolders []string
+	// missing holds the names to look for in those packages; see additions.go.
+	missing map[string]bool
 }
 
 type pkg struct {
@@ -64,7 +63,7 @@ type pkg struct {
 	types *types.Package
 	// If the files are additions to a stand-in, standIn holds our own files, and replaced holds what those declare.
 	standIn  []*ast.File
-	replaced map[string]member
+	replaced map[string]*ast.Ident
 }
 
 type file struct {
@@ -95,7 +94,7 @@ func newSolution(home, folder string, debug bool) *solution {
 // loadAll loads the packages, and starts over whenever one needs a declaration that was pruned from an earlier one.
 func (s *solution) loadAll() (*pkg, error) {
 	for {
-		s.packages, s.external, s.differences = nil, nil, nil
+		s.packages, s.external = nil, nil
 		s.byFolder = map[string]*pkg{}
 		s.hasDependencies = false
 
@@ -227,10 +226,8 @@ func (s *solution) redirectImports(p *pkg, f *file) error {
 func (s *solution) resolve(importer *pkg, imported string) (string, error) {
 	if found := standInPattern.FindStringSubmatch(imported); found != nil {
 		standIn := "standins/" + strings.Join(found[1:], "")
-		if s.loadsAdditions {
-			if err := s.loadAdditions(s.folderOf(importer, imported), standIn); err != nil {
-				return "", err
-			}
+		if err := s.replace(s.folderOf(importer, imported), standIn); err != nil {
+			return "", err
 		}
 		imported = s.kit(standIn)
 	} else if !isFolder(filepath.Join(goRoot(), "src", imported)) || build.IsLocalImport(imported) {

@@ -28,10 +28,10 @@ type description struct {
 	Limit *limit `json:"limit"`
 }
 
-// limit is a reason why we cannot run a solution although it is valid Go. It is reported in the description, not as a
+// limit is a reason why we cannot run a solution that may be valid Go. It is reported in the description, not as a
 // failure of the builder. It mirrors Limit in src/solution/limit.rs.
 type limit struct {
-	// Kind is version, unsupported, signature, replaced_field, changed_function or rewriting.
+	// Kind is version, unsupported, signature, stand_ins or rewriting.
 	Kind string `json:"kind"`
 	Text string `json:"text"`
 	At   string `json:"at"`

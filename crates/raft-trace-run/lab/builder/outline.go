@@ -18,6 +18,9 @@ type outline struct {
 	Declarations []declaration     `json:"declarations,omitempty"`
 	// Fields maps each Struct.field to the position of its declaration.
 	Fields map[string]string `json:"fields,omitempty"`
+	// These tell a report where our stand-ins can have made a difference; see additions.go.
+	ReplacedFolders     []string `json:"replaced_folders,omitempty"`
+	LinesUsingAdditions []string `json:"lines_using_additions,omitempty"`
 }
 
 // declaration is a top-level declaration. Function is empty unless it declares a function or a method.
@@ -39,7 +42,10 @@ type codeLine struct {
 
 // outline describes the loaded packages. They must have been type-checked.
 func (s *solution) outline() outline {
-	result := outline{Paths: map[string]string{}, Fields: map[string]string{}}
+	result := outline{
+		Paths: map[string]string{}, Fields: map[string]string{},
+		ReplacedFolders: s.replacedFolders, LinesUsingAdditions: s.linesUsingAdditions(),
+	}
 	for _, p := range s.packages {
 		for _, f := range p.files {
 			result.Paths[f.name] = filepath.Join(p.folder, path.Base(f.name))

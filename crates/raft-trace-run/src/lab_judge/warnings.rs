@@ -4,7 +4,7 @@
 //! harness, which leaves a `Note` about suspicious behavior. In a passing run they become warnings. In a failing run
 //! they become asides, which get one line each above the failure.
 
-use command_text::lab_verdict as texts;
+use command_text::{lab_setup, lab_verdict as texts};
 use raft_trace_check::{Fact, Guarantee, Mistake, Violation};
 
 use super::explanation::Explanation;
@@ -40,10 +40,10 @@ pub(super) fn all(inquiry: Inquiry<'_>, played: &PlayedRun, broken: &[Violation]
     warnings
 }
 
-/// Lists the other mistakes in a failing run, as newline-terminated lines.
+/// Lists the replaced packages and the other mistakes in a failing run, as newline-terminated lines.
 pub(super) fn asides(inquiry: Inquiry<'_>, failure: &Explanation) -> String {
     let run = inquiry.run;
-    let mut text = String::new();
+    let mut text = replacement_remark(&run.outline.replaced_folders);
     if run.withholds_hints || !run.has_journal {
         return text;
     }
@@ -58,6 +58,17 @@ pub(super) fn asides(inquiry: Inquiry<'_>, failure: &Explanation) -> String {
         text += texts::guess_was_wrong();
     }
     text
+}
+
+/// We have no copy of the course's originals to compare with, so the remark also appears if nothing was changed.
+fn replacement_remark(folders: &[String]) -> String {
+    if folders.is_empty() {
+        return String::new();
+    }
+    // Until 2024, the Persister was in the Raft package, where it is not replaced.
+    let has_tester = folders.iter().any(|folder| folder == "tester1");
+    let example = if has_tester { "Persister.Save" } else { "ClientEnd.Call" };
+    lab_setup::replaced_packages(folders.join(", "), example) + "\n"
 }
 
 /// Whether a mistake has a proven cause other than the failure's, which usually shows many times in a run.

@@ -7,12 +7,10 @@ use raft_trace_check::describe::plain;
 use serde::Deserialize;
 
 use super::place::{Focus, Place};
+use super::source::Outline;
 use crate::finding::timed;
 use crate::protocol::short;
 use crate::server::{Error, name};
-
-/// The course's packages that `lab/standins` replaces. Only a student's additions to them are run.
-const REPLACED_FOLDERS: [&str; 3] = ["tester1/", "labrpc/", "labgob/"];
 
 /// Mirrors `Harm` in `lab/host/protocol.go`.
 #[derive(Default, Deserialize)]
@@ -94,7 +92,7 @@ pub(crate) enum DeliveryKind {
 
 impl Harm {
     /// Why the solution cannot be tested, if the harm is a panic that need not be the solution's fault.
-    pub(crate) fn as_error(&self) -> Option<Error> {
+    pub(crate) fn as_error(&self, outline: &Outline) -> Option<Error> {
         if self.kind != HarmKind::Panic {
             return None;
         }
@@ -103,10 +101,9 @@ impl Harm {
             return Some(Error(texts::wrong_signature(short(message))));
         };
 
-        let is_in_addition = REPLACED_FOLDERS.iter().any(|folder| position.starts_with(folder));
-        let is_uninitialized = message.contains("nil pointer") || message.contains("nil map");
-        (is_in_addition && is_uninitialized)
-            .then(|| Error(lab_setup::needs_tester(lab_setup::position(plain(position)))))
+        outline
+            .depends_on_addition(position)
+            .then(|| Error(lab_setup::needs_tester(plain(position), short(message))))
     }
 
     pub(crate) fn detail(&self, slot: usize) -> &str {

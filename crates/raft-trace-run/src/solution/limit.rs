@@ -1,4 +1,4 @@
-//! Describes why a solution cannot be tested even though it is valid Go. A limit is never a finding.
+//! Describes why a solution cannot be tested even though it may be valid Go. A limit is never a finding.
 
 use command_text::lab_setup as texts;
 use raft_trace_check::describe::plain;
@@ -22,10 +22,8 @@ enum Kind {
     Unsupported,
     /// `Make` does not have the course's signature.
     Signature,
-    /// The solution uses a field that our stand-in for one of the course's types lacks.
-    ReplacedField,
-    /// The solution has changed the signature of a function that a stand-in replaces.
-    ChangedFunction,
+    /// The solution has type errors, which may come from replacing its copies of the course's packages.
+    StandIns,
     /// The rewritten copy does not compile.
     Rewriting,
     /// A goroutine is blocked in the real runtime.
@@ -62,8 +60,7 @@ impl Limit {
             Kind::Version => texts::newer_go(&text),
             Kind::Unsupported => texts::unsupported(&text, &at, ours),
             Kind::Signature => texts::wrong_make(&at),
-            Kind::ReplacedField => texts::replaced_field(&text, &at, ours),
-            Kind::ChangedFunction => texts::changed_function(&text, &at, ours),
+            Kind::StandIns => texts::does_not_build(indented(&self.text), texts::stand_in_advice()),
             Kind::Rewriting => texts::rewriting_failed(ours, indented(&self.text)),
             Kind::Hang => texts::scheduler_hangs(&at, ours),
             Kind::Initializer => texts::initializer_waits(&at, ours),

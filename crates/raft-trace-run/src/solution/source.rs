@@ -28,6 +28,9 @@ pub(crate) struct Outline {
     declarations: Vec<Declaration>,
     /// The position of each `Struct.field`.
     fields: BTreeMap<String, String>,
+    /// The student's packages that `lab/standins` replaces, such as `labrpc`. Only additions to them are run.
+    pub(crate) replaced_folders: Vec<String>,
+    lines_using_additions: Vec<String>,
 }
 
 #[derive(Deserialize)]
@@ -56,6 +59,13 @@ pub(crate) struct Frame<'a> {
 }
 
 impl Outline {
+    /// Whether the line is in a student's addition to a replaced package, or takes a value from one.
+    pub(crate) fn depends_on_addition(&self, position: &str) -> bool {
+        let (folder, _) = position.split_once('/').unwrap_or_default();
+        self.replaced_folders.iter().any(|replaced| replaced == folder)
+            || self.lines_using_additions.iter().any(|line| line == position)
+    }
+
     /// Resolves a stack, innermost position first. The course's files are left out unless nothing else would remain.
     pub(crate) fn frames(&self, stack: &[String]) -> Vec<Frame<'_>> {
         let mut frames: Vec<Frame<'_>> = stack.iter().filter_map(|position| self.frame(position)).collect();

@@ -1,4 +1,4 @@
-//! What students add to the course's packages is kept, or refused by name.
+//! What students add to the course's packages is kept, or refused with advice.
 
 use super::projects::{Project, Style};
 use crate::exit;
@@ -32,37 +32,59 @@ fn added_helpers_are_kept_in_a_lab() {
 
 #[test]
 #[ignore = "needs Go 1.21"]
-fn a_field_of_a_replaced_type_is_refused_by_name_in_a_lab() {
-    let project = campaigning_with("added-field", "tester.Note(rf.persister.Saves)");
-    let line = project.position("persister.Saves");
-    project.expect(
-        "",
-        exit::ERROR,
-        &format!("uses the field tester.Persister.Saves ({line})"),
-    );
-
-    project.edit("raft.go", "rf.persister.Saves", "rf.peers[0].Name()");
-    project.expect(
-        "",
-        exit::ERROR,
-        "uses the field labrpc.ClientEnd.endname (labrpc/labrpc.go:",
-    );
+fn a_failure_says_that_our_save_was_used_in_a_lab() {
+    let project = campaigning_with("changed-body", "tester.Note(1)");
+    project.edit("raft.go", SAVE, "rf.persister.Save(saved.Bytes(), nil)");
+    for flags in ["--seeds 100", "--replay"] {
+        project.expect(flags, exit::FINDING, "Persister.Save, your version did not run");
+    }
 }
 
 #[test]
 #[ignore = "needs Go 1.21"]
-fn a_changed_signature_is_refused_by_name_in_a_lab() {
+fn a_method_behind_a_type_assertion_is_kept_in_a_lab() {
+    let statement = "any(tester.MakePersister()).(interface{ SaveBoth(a, b []byte) }).SaveBoth(nil, nil)";
+    campaigning_with("asserted", statement).expect("--seeds 1", exit::SUCCESS, "Nothing found");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn what_a_stand_in_lacks_is_refused_with_advice_in_a_lab() {
+    for (statement, problem) in [
+        ("tester.Note(rf.persister.Saves)", "no field or method Saves"),
+        ("tester.Note(rf.peers[0].Name())", "labrpc/labrpc.go:"),
+        ("var _ func(a, b, c string) = tester.Annotate", "tester.Annotate"),
+    ] {
+        let text = campaigning_with("lacking", statement).expect("", exit::ERROR, problem);
+        assert!(text.contains("If `go build` accepts your code"), "{text}");
+    }
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_changed_signature_is_refused_with_advice_in_a_lab() {
     let project = campaigning_with("changed-save", "tester.Note(1)");
     project.edit(PERSISTER, ") Save(", ") Save(me int, ");
     project.edit("raft.go", ".Save(", ".Save(rf.me, ");
-    project.expect("", exit::ERROR, "its own version of tester.Persister.Save (raft.go:");
+    project.expect("", exit::ERROR, "give a function that you have changed a new name");
 }
 
 #[test]
 #[ignore = "needs Go 1.21"]
-fn a_helper_that_needs_the_tester_is_no_finding_in_a_lab() {
-    let project = campaigning_with("needs-tester", "tester.CountElection()");
-    project.expect("--seeds 1", exit::ERROR, "uses a nil value (tester1/notes.go:");
+fn an_addition_that_needs_the_tester_is_no_finding_in_a_lab() {
+    for (statement, expected) in [
+        ("tester.CountElection(rf.me)", "panics at tester1/notes.go:"),
+        ("tester.Elections[rf.me]++", "panics at raft.go:"),
+    ] {
+        campaigning_with("needs-tester", statement).expect("--seeds 1", exit::ERROR, expected);
+    }
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_panic_in_a_helpers_argument_is_a_finding_in_a_lab() {
+    let project = campaigning_with("own-panic", "tester.Note(rf.peers[99])");
+    project.expect("--seeds 1", exit::FINDING, "index out of range [99]");
 }
 
 #[test]

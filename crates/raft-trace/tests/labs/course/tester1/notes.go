@@ -18,7 +18,7 @@ var timeline = checker.NewTimeline()
 var (
 	notedAt map[any]time.Time
 	// Only a test sets this.
-	statistics *struct{ elections int }
+	Elections []int
 )
 
 func init() { notedAt = map[any]time.Time{} }
@@ -30,4 +30,4 @@ func Note(what any) {
 	Annotate("note", fmt.Sprint(what), COLOR_USER)
 }
 
-func CountElection() { statistics.elections++ }
+func CountElection(server int) { Elections[server]++ }
