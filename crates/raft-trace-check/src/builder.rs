@@ -82,10 +82,10 @@ impl Builder {
 
         // If the logs cannot be reconstructed reliably, the checker must not blame a server for them.
         let has_placeholder = first_entry::is_placeholder(statements, &order);
-        let logs_in_doubt = if order
+        let has_unplaced_log = order
             .iter()
-            .any(|&(record, _)| lacks_log_start(statements, record as usize))
-        {
+            .any(|&(record, _)| lacks_log_start(statements, record as usize));
+        let logs_in_doubt = if has_unplaced_log {
             Some(Doubt::LogStart)
         } else if has_placeholder.is_none() {
             Some(Doubt::FirstEntry)
@@ -150,7 +150,7 @@ impl Builder {
     }
 
     /// How many events have been added.
-    pub(crate) fn done(&self) -> usize {
+    pub(crate) fn events_added(&self) -> usize {
         self.events_added
     }
 
@@ -164,7 +164,7 @@ impl Builder {
     /// Turns one record into an event, by applying its facts in order.
     fn add_event(&mut self, statements: &Statements, record: usize, at_us: u64) {
         let line = statements.records[record].line;
-        let server = self.server(statements.records[record].server);
+        let server = self.translate_server(statements.records[record].server);
         let facts = statements.facts_of(record);
         let reported = statements.reported(record);
         let before = self.state.server(server);
@@ -205,7 +205,7 @@ impl Builder {
                 Claim::Lost(id) => self.end_flight(statements, server, id, Delivery::Lost, &reported),
                 Claim::Noted(note) => {
                     let slot = self.intern_note(statements, note);
-                    self.change(server, Change::Noted(slot));
+                    self.apply_change(server, Change::Noted(slot));
                 }
                 Claim::Source(note) => {
                     let source = (self.history.events.len() as u32, self.intern_note(statements, note));
@@ -217,7 +217,7 @@ impl Builder {
     }
 
     /// Adds a change to the current event, and applies it to the state.
-    fn change(&mut self, server: ServerId, change: Change) {
+    fn apply_change(&mut self, server: ServerId, change: Change) {
         self.history.changes.push(change);
         self.state.apply(server, change, &self.history);
     }
@@ -226,24 +226,24 @@ impl Builder {
         self.started_at[usize::from(server.0)] = self.history.events.len() as u32;
         self.history.restates_votes |= reported.vote.is_some();
         self.infer_from_start(server, reported);
-        self.change(server, Change::Started);
+        self.apply_change(server, Change::Started);
     }
 
     fn set_role(&mut self, server: ServerId, role: Role) {
         if self.state.server(server).role != role {
-            self.change(server, Change::Role(role));
+            self.apply_change(server, Change::Role(role));
         }
     }
 
     fn set_vote(&mut self, server: ServerId, vote: Option<ServerId>) {
         if self.state.server(server).vote != vote.map_or(Vote::None, Vote::For) {
-            self.change(server, Change::Vote(vote));
+            self.apply_change(server, Change::Vote(vote));
         }
     }
 
     fn set_commit(&mut self, server: ServerId, index: u64) {
         if self.state.server(server).commit != Some(index) {
-            self.change(server, Change::Commit(index));
+            self.apply_change(server, Change::Commit(index));
         }
     }
 
@@ -253,38 +253,38 @@ impl Builder {
         if self.has_placeholder && first_entry::has_term_0(statements, log) {
             entries = &entries[1..];
         }
-        let entries: Vec<EntryId> = entries.iter().map(|&id| self.entry(statements, id)).collect();
+        let entries: Vec<EntryId> = entries.iter().map(|&id| self.intern_entry(statements, id)).collect();
         self.replace_log(server, log.after, &entries);
     }
 
     fn set_snapshot(&mut self, server: ServerId, index: u64, reported: &ReportedState) {
         let before = self.state.server(server).snapshot;
         if before != index {
-            self.change(server, Change::Snapshot(index));
+            self.apply_change(server, Change::Snapshot(index));
         }
         // A start sets the commit index to the last known snapshot. If the server restarts with an older one, the newer
         // one was never saved, so the commit index must be corrected.
         if reported.starts && index < before {
-            self.change(server, Change::Commit(index));
+            self.apply_change(server, Change::Commit(index));
         }
     }
 
     fn set_members(&mut self, statements: &Statements, server: ServerId, slot: u32) {
         let members = self.intern_members(statements, slot);
         if self.state.server(server).members != Some(members) {
-            self.change(server, Change::Members(members));
+            self.apply_change(server, Change::Members(members));
         }
     }
 
     /// Sets the servers that this server's messages cannot reach.
     fn set_cut(&mut self, server: ServerId, others: &[ServerId]) {
-        let mut others: Vec<ServerId> = others.iter().map(|&id| self.server(id)).collect();
+        let mut others: Vec<ServerId> = others.iter().map(|&id| self.translate_server(id)).collect();
         others.retain(|&other| other != server);
         others.sort_unstable();
         let before = self.state.server(server).cut;
         if before.map_or(&[][..], |slot| self.history.cut(slot)) != others {
             self.history.cuts.push(others);
-            self.change(server, Change::Cut(self.history.cuts.len() as u32 - 1));
+            self.apply_change(server, Change::Cut(self.history.cuts.len() as u32 - 1));
         }
     }
 
@@ -294,7 +294,7 @@ impl Builder {
         if before == Some(term) {
             return;
         }
-        self.change(server, Change::Term(term));
+        self.apply_change(server, Change::Term(term));
         if reported.role.is_none() && before.is_some() && self.state.server(server).role == Role::Leader {
             self.set_role(server, Role::Follower);
         }
@@ -304,12 +304,12 @@ impl Builder {
     }
 
     /// Translates a server's ID from the file's to the run's.
-    fn server(&self, id: ServerId) -> ServerId {
+    fn translate_server(&self, id: ServerId) -> ServerId {
         self.servers[usize::from(id.0)].expect("the servers of all lines, messages and configurations have a number")
     }
 
     /// Translates an entry's ID from the file's to the run's. Copies the entry into the history on first use.
-    fn entry(&mut self, statements: &Statements, id: EntryId) -> EntryId {
+    fn intern_entry(&mut self, statements: &Statements, id: EntryId) -> EntryId {
         let slot = id.0 as usize;
         if self.entries[slot] == NOT_MAPPED {
             self.entries[slot] = self.new_entry(statements.entries[slot].clone()).0;
@@ -329,7 +329,7 @@ impl Builder {
             return known;
         }
         let translate = |servers: &[ServerId]| {
-            let mut servers: Vec<ServerId> = servers.iter().map(|&id| self.server(id)).collect();
+            let mut servers: Vec<ServerId> = servers.iter().map(|&id| self.translate_server(id)).collect();
             servers.sort_unstable();
             servers
         };

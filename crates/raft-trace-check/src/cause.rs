@@ -12,9 +12,9 @@ mod lost_entries;
 
 use raft_core::Rule;
 
-use self::commits::committed_differently;
-use self::elections::{two_leaders_of_a_term, voted_twice};
-use self::lost_entries::{lost_entry, overwritten_by_another, removed_committed};
+use self::commits::explain_different_commits;
+use self::elections::{explain_double_vote, explain_two_leaders};
+use self::lost_entries::{explain_lost_entry, rule_broken_by_overwrite, rule_broken_by_removal};
 use crate::history::{Change, History, Role, Server, ServerId};
 use crate::log::EntryId;
 use crate::violation::{Fact, Guarantee, Step, Violation};
@@ -56,7 +56,7 @@ pub(crate) fn explain(history: &History, violations: &mut [Violation]) {
     for slot in 0..violations.len() {
         let (earlier, rest) = violations.split_at_mut(slot);
         let violation = &mut rest[0];
-        let CauseChain { mut steps, rule } = cause(history, violation, earlier, logs_differ);
+        let CauseChain { mut steps, rule } = find_cause(history, violation, earlier, logs_differ);
         steps.sort_by_key(|step| step.event);
         steps.dedup();
         steps.retain(|step| !violation.contradiction.contains(step));
@@ -69,18 +69,25 @@ pub(crate) fn explain(history: &History, violations: &mut [Violation]) {
         }
     }
 
-    // The checker only sees when the logs begin to differ, so date the first step to when its entry was written.
-    let matching = violations
-        .iter_mut()
-        .find(|violation| violation.guarantee == Guarantee::LogMatching);
-    if let Some([first, _]) = matching.map(|violation| &mut violation.contradiction[..]) {
-        first.event = written_at(history, first).unwrap_or(first.event);
+    for violation in violations {
+        if violation.guarantee == Guarantee::LogMatching {
+            backdate_first_step(history, violation);
+        }
+    }
+}
+
+/// The checker only sees when two logs begin to differ. This dates the first log's step to when its entry was written.
+fn backdate_first_step(history: &History, mismatch: &mut Violation) {
+    if let [first, _] = &mut mismatch.contradiction[..]
+        && let Some(event) = written_at(history, first)
+    {
+        first.event = event;
     }
 }
 
 /// Explains one violation, given the `earlier` ones. `logs_differ` says whether Log Matching is broken too, perhaps
 /// later.
-fn cause(history: &History, violation: &Violation, earlier: &[Violation], logs_differ: bool) -> CauseChain {
+fn find_cause(history: &History, violation: &Violation, earlier: &[Violation], logs_differ: bool) -> CauseChain {
     let last = violation.contradiction.last().copied();
     let inherited = |guarantee: Guarantee| -> Option<CauseChain> {
         let cause = earlier.iter().find(|violation| violation.guarantee == guarantee)?;
@@ -93,18 +100,18 @@ fn cause(history: &History, violation: &Violation, earlier: &[Violation], logs_d
     let two_leaders = || inherited(Guarantee::ElectionSafety);
 
     match (violation.guarantee, &violation.contradiction[..]) {
-        (Guarantee::ElectionSafety, [first, second]) => two_leaders_of_a_term(history, first, second),
-        (Guarantee::OneVotePerTerm, [first, second]) => voted_twice(history, first, second),
-        (Guarantee::LeaderCompleteness, [committed, lacks]) => lost_entry(history, committed, lacks),
+        (Guarantee::ElectionSafety, [first, second]) => explain_two_leaders(history, first, second),
+        (Guarantee::OneVotePerTerm, [first, second]) => explain_double_vote(history, first, second),
+        (Guarantee::LeaderCompleteness, [committed, lacks]) => explain_lost_entry(history, committed, lacks),
         (Guarantee::StateMachineSafety, [first, second]) => inherited(Guarantee::LeaderCompleteness)
             .or_else(two_leaders)
             .or_else(|| inherited(Guarantee::LeaderAppendOnly))
-            .unwrap_or_else(|| committed_differently(history, first, second, logs_differ)),
+            .unwrap_or_else(|| explain_different_commits(history, first, second, logs_differ)),
         (Guarantee::LogMatching, _) => two_leaders()
             .or_else(|| inherited(Guarantee::LeaderAppendOnly))
             .unwrap_or(CauseChain::without_steps(Some(Rule::CheckPreviousEntry))),
         (Guarantee::LeaderAppendOnly, [removed]) => {
-            two_leaders().unwrap_or_else(|| CauseChain::without_steps(overwritten_by_another(history, removed)))
+            two_leaders().unwrap_or_else(|| CauseChain::without_steps(rule_broken_by_overwrite(history, removed)))
         }
         (Guarantee::TermsNeverFall, _) => {
             let restart = last.and_then(|last| last_restart(history, last.server, 0, last.event));
@@ -114,7 +121,7 @@ fn cause(history: &History, violation: &Violation, earlier: &[Violation], logs_d
                 None => CauseChain::without_steps(Some(Rule::RefuseLowerTerm)),
             }
         }
-        (Guarantee::CommitsNeverFall, [fell]) => CauseChain::without_steps(removed_committed(history, fell)),
+        (Guarantee::CommitsNeverFall, [fell]) => CauseChain::without_steps(rule_broken_by_removal(history, fell)),
         _ => CauseChain::default(),
     }
 }
@@ -130,11 +137,13 @@ fn leads_to(first: &Violation, later: &Violation) -> bool {
     first.rule.is_some() && first.rule == later.rule || spoils_logs && needs_logs
 }
 
-/// The event in which the server wrote the entry that the step `has` refers to.
-fn written_at(history: &History, has: &Step) -> Option<u32> {
-    let Fact::Has { index, .. } = has.fact else { return None };
+/// The event in which the server wrote the entry that the step `holding` refers to.
+fn written_at(history: &History, holding: &Step) -> Option<u32> {
+    let Fact::Has { index, .. } = holding.fact else {
+        return None;
+    };
     let writes = |change: &Change| matches!(*change, Change::Log(slot) if history.log_change(slot).0.keeps < index);
-    (0..=has.event).rfind(|&event| history.changes_on(has.server, event).iter().any(writes))
+    (0..=holding.event).rfind(|&event| history.changes_on(holding.server, event).iter().any(writes))
 }
 
 /// The last restart of a server between two events.

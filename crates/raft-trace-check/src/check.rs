@@ -214,7 +214,7 @@ impl Checker {
                 self.raise_doubt(Doubt::Restart, event);
             } else {
                 let fact = Fact::CommitFell { from, to };
-                self.report(Guarantee::CommitsNeverFall, event, vec![step(event, id, fact)]);
+                self.report_violation(Guarantee::CommitsNeverFall, event, vec![step(event, id, fact)]);
             }
         }
     }
@@ -241,7 +241,7 @@ impl Checker {
     }
 
     /// Records a violation, unless the guarantee is already broken. `verdict` fills in the cause.
-    fn report(&mut self, guarantee: Guarantee, event: u32, contradiction: Vec<Step>) {
+    fn report_violation(&mut self, guarantee: Guarantee, event: u32, contradiction: Vec<Step>) {
         if self.violations.iter().all(|violation| violation.guarantee != guarantee) {
             self.violations.push(Violation {
                 guarantee,

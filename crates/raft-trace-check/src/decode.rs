@@ -35,7 +35,7 @@ type TextSink<'a> = &'a mut dyn FnMut(&[u8]) -> Result<(), TooLarge>;
 pub(crate) struct Decoder {
     format: Format,
     /// Bytes that cannot be decoded until more arrive.
-    rest: Vec<u8>,
+    undecoded: Vec<u8>,
     /// How many layers of gzip enclose this decoder's input.
     layer: u8,
     /// How many bytes have been pushed.
@@ -49,8 +49,16 @@ enum Format {
     Utf8,
     /// PowerShell writes UTF-16 when it redirects a program's output.
     Utf16(fn([u8; 2]) -> u16),
-    Gzip(Box<(MultiGzDecoder<Vec<u8>>, Decoder)>),
+    Gzip(Box<GzipLayer>),
     Unreadable(Problem),
+}
+
+#[derive(Debug)]
+struct GzipLayer {
+    /// Collects the unpacked bytes in its vector.
+    gzip: MultiGzDecoder<Vec<u8>>,
+    /// Decodes the unpacked bytes.
+    content: Decoder,
 }
 
 impl Decoder {
@@ -58,7 +66,7 @@ impl Decoder {
     pub(crate) fn new(bytes_max: usize) -> Decoder {
         Decoder {
             format: Format::Unknown,
-            rest: Vec::new(),
+            undecoded: Vec::new(),
             layer: 0,
             bytes: 0,
             bytes_max,
@@ -78,22 +86,28 @@ impl Decoder {
     fn decode(&mut self, bytes: &[u8], out: TextSink<'_>) -> Result<(), TooLarge> {
         match &mut self.format {
             Format::Unknown => {
-                self.rest.extend_from_slice(bytes);
-                if self.rest.len() >= START_LEN {
+                self.undecoded.extend_from_slice(bytes);
+                if self.undecoded.len() >= START_LEN {
                     self.detect_format(out)?;
                 }
             }
             Format::Utf8 => out(bytes)?,
-            Format::Utf16(unit) => {
-                self.rest.extend_from_slice(bytes);
-                let mut units: Vec<u16> = self.rest.as_chunks().0.iter().map(|&pair| unit(pair)).collect();
+            Format::Utf16(read_unit) => {
+                self.undecoded.extend_from_slice(bytes);
+                let mut units: Vec<u16> = self
+                    .undecoded
+                    .as_chunks()
+                    .0
+                    .iter()
+                    .map(|&pair| read_unit(pair))
+                    .collect();
                 // The first half of a surrogate pair waits for the second.
                 units.pop_if(|last| (0xd800..0xdc00).contains(last));
-                self.rest.drain(..2 * units.len());
+                self.undecoded.drain(..2 * units.len());
                 out(String::from_utf16_lossy(&units).as_bytes())?;
             }
-            Format::Gzip(both) => {
-                let (gzip, content) = &mut **both;
+            Format::Gzip(layer) => {
+                let GzipLayer { gzip, content } = &mut **layer;
                 for piece in bytes.chunks(PACKED_PIECE_LEN) {
                     let written = gzip.write_all(piece).and(gzip.flush());
                     content.push(&mem::take(gzip.get_mut()), out)?;
@@ -114,9 +128,11 @@ impl Decoder {
             self.detect_format(out)?;
         }
         Ok(match self.format {
-            Format::Gzip(both) => {
-                let (gzip, content) = *both;
-                content.finish(out)?.or(gzip.finish().err().map(|_| Problem::Damaged))
+            Format::Gzip(layer) => {
+                let GzipLayer { gzip, content } = *layer;
+                let content_problem = content.finish(out)?;
+                let is_damaged = gzip.finish().is_err();
+                content_problem.or(is_damaged.then_some(Problem::Damaged))
             }
             Format::Unreadable(problem) => Some(problem),
             _ => None,
@@ -124,14 +140,15 @@ impl Decoder {
     }
 
     fn detect_format(&mut self, out: TextSink<'_>) -> Result<(), TooLarge> {
-        let start = mem::take(&mut self.rest);
+        let start = mem::take(&mut self.undecoded);
         self.format = match start[..] {
             [0x1f, 0x8b, ..] if self.layer < LAYERS_MAX => {
                 let content = Decoder {
                     layer: self.layer + 1,
                     ..Decoder::new(self.bytes_max)
                 };
-                Format::Gzip(Box::new((MultiGzDecoder::new(Vec::new()), content)))
+                let gzip = MultiGzDecoder::new(Vec::new());
+                Format::Gzip(Box::new(GzipLayer { gzip, content }))
             }
 
             // The byte order marks of UTF-32.

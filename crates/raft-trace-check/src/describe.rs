@@ -44,7 +44,10 @@ pub fn headline(names: &[Rc<str>], violation: &Violation) -> Text {
         Some(Fact::Has { index, .. }) => words::logs_differ(index),
         Some(Fact::Lacks { index }) => words::leader_lacks(server, index),
         Some(Fact::Committed { index, .. }) => words::committed_differently(index),
-        _ => guarantee(violation.guarantee)[0].clone(),
+        _ => {
+            let [name, _meaning] = guarantee(violation.guarantee);
+            name
+        }
     }
 }
 

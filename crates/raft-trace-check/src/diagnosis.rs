@@ -4,15 +4,17 @@
 //! and whose [`Reach`] (the term or the entries that it can affect) includes the violation. Without one, the causes are
 //! inferred from the violation itself, and the bugs that would leave the same trace are listed.
 
+mod inferred;
+
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use playground_text::{Text, trace as words};
-use raft_core::Rule;
 
+use self::inferred::inferred_causes;
 use crate::bug::Cause;
 use crate::describe::sentence;
-use crate::history::{Change, History, MessageKind, Role, ServerId};
+use crate::history::{Change, History, Role, ServerId};
 use crate::mistake::{self, Mistake, Reach, Scope};
 use crate::test_notes::withholds_hints;
 use crate::{Fact, Guarantee, Step, Violation};
@@ -45,15 +47,15 @@ pub fn diagnose(history: &History, names: &[Rc<str>], violation: &Violation, all
     }
 
     // If this violation is a consequence of another, look for the mistake behind that one.
-    let first = all.iter().find(|other| Some(other.guarantee) == violation.follows_from);
-    let first = first.unwrap_or(violation);
-    let scope = match first.guarantee {
+    let root = all.iter().find(|other| Some(other.guarantee) == violation.follows_from);
+    let root = root.unwrap_or(violation);
+    let scope = match root.guarantee {
         Guarantee::TermsNeverFall => None,
         Guarantee::ElectionSafety | Guarantee::OneVotePerTerm => Some(Scope::Elections),
         _ => Some(Scope::Logs),
     };
-    let is_cause = |mistake: &Mistake| explains(history, mistake, first);
-    let mistake = scope.and_then(|scope| mistake::find(history, names, first.event, scope, &is_cause));
+    let is_cause = |mistake: &Mistake| is_within_reach(history, mistake, root);
+    let mistake = scope.and_then(|scope| mistake::find(history, names, root.event, scope, &is_cause));
 
     let mut steps = violation.steps();
     if let Some(mistake) = &mistake {
@@ -72,7 +74,7 @@ pub fn diagnose(history: &History, names: &[Rc<str>], violation: &Violation, all
             steps.insert(slot, (mistake.event, mistake.what));
             mistake.causes
         }
-        None => inferred_causes(history, if first.rule.is_some() { first } else { violation }),
+        None => inferred_causes(history, if root.rule.is_some() { root } else { violation }),
     };
     Diagnosis {
         steps,
@@ -83,7 +85,7 @@ pub fn diagnose(history: &History, names: &[Rc<str>], violation: &Violation, all
 }
 
 /// Whether the violation is within the mistake's reach. A program can have several bugs, and some do no harm in a run.
-fn explains(history: &History, mistake: &Mistake, violation: &Violation) -> bool {
+fn is_within_reach(history: &History, mistake: &Mistake, violation: &Violation) -> bool {
     let contested_term = violation.contradiction.iter().find_map(|step| match step.fact {
         Fact::Elected { term } | Fact::Voted { term, .. } => Some(term),
         _ => None,
@@ -150,123 +152,4 @@ impl Diagnosis {
             _ => words::possible_causes(text),
         })
     }
-}
-
-/// The rule that the violation points to, and the other bugs that leave the same evidence.
-fn inferred_causes(history: &History, violation: &Violation) -> Vec<Cause> {
-    let Some(rule) = violation.rule else {
-        return lowered_commit(history, violation).into_iter().collect();
-    };
-    let counted = violation.led_to.iter().find_map(|step| match step.fact {
-        Fact::Counted { had, voters } => Some((step, had as usize, voters as usize)),
-        _ => None,
-    });
-    let is_election = |step: &Step| {
-        history
-            .changes(step.event as usize)
-            .contains(&Change::Role(Role::Leader))
-    };
-    match (rule, counted) {
-        (_, Some((step, votes, voters))) if is_election(step) => miscounted_votes(history, step, votes, voters),
-        (Rule::Majority, Some((_, holders, voters))) => {
-            vec![
-                Cause::too_few(holders, voters),
-                Cause::new(words::blame_match_too_high()),
-            ]
-        }
-        (Rule::CheckPreviousEntry, _) => vec![Cause::of(rule), Cause::new(words::blame_kept_conflict())],
-        (Rule::LogUpToDate, _) if violation.led_to.is_empty() => {
-            vec![Cause::of(rule), Cause::new(words::blame_too_few())]
-        }
-        _ => vec![Cause::of(rule)],
-    }
-}
-
-/// The bugs that can explain why a candidate won with too few `votes`.
-fn miscounted_votes(history: &History, elected: &Step, votes: usize, voters: usize) -> Vec<Cause> {
-    let term = history.state_after(elected.event).server(elected.server).term;
-    let VoteReplies {
-        stale,
-        granted,
-        refused,
-    } = VoteReplies::count(history, elected, term);
-
-    // List each miscount that would have given the candidate a majority. If the trace shows no replies, the common ones
-    // all remain possible.
-    let is_unknown = stale + granted + refused == 0;
-    let is_majority = |votes: usize| votes * 2 > voters;
-    let mut causes = Vec::new();
-    if is_unknown || is_majority(votes + stale) {
-        causes.push(Cause::of(Rule::MatchVoteTerm));
-    }
-    if is_unknown || is_majority(1 + granted) {
-        causes.push(Cause::of(Rule::DistinctVotes));
-    }
-    if is_majority(votes + refused) {
-        causes.push(Cause::new(words::blame_counted_refusal()));
-    }
-    if votes == voters / 2 || is_unknown || causes.is_empty() {
-        causes.push(Cause::too_few(votes, voters));
-    }
-
-    // If stale or repeated replies do not explain the win, the candidate may have kept an earlier election's votes.
-    let had_votes_before = history.messages().iter().any(|flight| {
-        let reply = &flight.message;
-        (reply.kind, reply.accepts, reply.to) == (MessageKind::RequestVoteReply, Some(true), Some(elected.server))
-            && flight.arrived
-            && flight.ended < elected.event
-            && reply.term < term
-    });
-    if (had_votes_before || votes < voters / 2) && !is_majority(votes + stale) && !is_majority(1 + granted) {
-        causes.push(Cause::new(words::blame_kept_votes()));
-    }
-    causes
-}
-
-/// The vote replies that a candidate received during one candidacy, including duplicates.
-#[derive(Default)]
-struct VoteReplies {
-    /// Votes that were granted in an earlier term.
-    stale: usize,
-    granted: usize,
-    refused: usize,
-}
-
-impl VoteReplies {
-    /// Counts backward from the election to the event in which the candidate entered `term`.
-    fn count(history: &History, elected: &Step, term: Option<u64>) -> VoteReplies {
-        let mut replies = VoteReplies::default();
-        for event in (0..=elected.event).rev() {
-            let changes = history.changes_on(elected.server, event);
-            if changes.iter().any(|change| matches!(change, Change::Term(_))) {
-                break;
-            }
-            for change in changes {
-                let Change::Received(id) = *change else { continue };
-                let reply = history.message(id);
-                if reply.kind != MessageKind::RequestVoteReply {
-                    continue;
-                }
-                if reply.accepts == Some(false) {
-                    replies.refused += 1;
-                } else if reply.term.is_some() && reply.term < term {
-                    replies.stale += 1;
-                } else {
-                    replies.granted += 1;
-                }
-            }
-        }
-        replies
-    }
-}
-
-/// Read literally, figure 2 lets a delayed request with fewer entries lower a follower's commit index.
-fn lowered_commit(history: &History, violation: &Violation) -> Option<Cause> {
-    let is_request = |change: &Change| match *change {
-        Change::Received(id) => history.message(id).kind == MessageKind::AppendEntries,
-        _ => false,
-    };
-    let is_caused_by_request = history.changes(violation.event as usize).iter().any(is_request);
-    (violation.guarantee == Guarantee::CommitsNeverFall && is_caused_by_request)
-        .then(|| Cause::new(words::blame_lowered_commit()))
 }

@@ -130,7 +130,7 @@ fn add_changes(
         statements.facts.push(Claim::Commit(current.commit));
     }
     if current.members != Members::default() && last.is_none_or(|last| last.members != current.members) {
-        let members = statements.members(current.members.clone());
+        let members = statements.intern_members(current.members.clone());
         statements.facts.push(Claim::Members(members));
     }
     Ok(())

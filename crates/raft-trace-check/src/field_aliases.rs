@@ -1,5 +1,7 @@
 //! Other programs' names for a trace's fields. They are only suggested, never read, because their meaning may differ.
 
+use std::collections::HashMap;
+
 use playground_text::shortened;
 
 use crate::json::{self, JsonValue};
@@ -31,28 +33,34 @@ pub(crate) fn resolve(name: &str) -> Option<&'static str> {
 /// Suggests renames for an object's fields, as in `msg.node → server, msg.view → term`. Returns `None` if no field
 /// names a server.
 pub(crate) fn find(object: &[u8]) -> Option<String> {
-    let mut found = Vec::new();
-    collect(object, "", DEPTH_MAX, &mut found);
-    let first = |field: &str| {
-        Some(format!(
-            "{} → {field}",
-            found.iter().find(|(name, _)| *name == field)?.1
-        ))
-    };
-    first("server")?;
-    let renames: Vec<String> = ALIASES.iter().filter_map(|(field, _)| first(field)).collect();
+    let mut paths = HashMap::new();
+    collect_aliases(object, "", DEPTH_MAX, &mut paths);
+    if !paths.contains_key("server") {
+        return None;
+    }
+
+    let mut renames = Vec::new();
+    for (field, _) in ALIASES {
+        if let Some(path) = paths.get(field) {
+            renames.push(format!("{path} → {field}"));
+        }
+    }
     Some(renames.join(", "))
 }
 
-fn collect(object: &[u8], path: &str, depth: u8, found: &mut Vec<(&'static str, String)>) {
+/// Records the path of each field's first alias. `prefix` is the path to `object`, and `depth` is how many more levels
+/// are searched.
+fn collect_aliases(object: &[u8], prefix: &str, depth: u8, paths: &mut HashMap<&'static str, String>) {
     // The fields before a syntax error are still worth a suggestion.
-    let _ = json::fields(object, |key, value| match value {
-        JsonValue::Object(inner) if depth > 0 => {
-            collect(inner, &format!("{path}{}.", shortened(key)), depth - 1, found);
-        }
-        _ => {
-            let new = resolve(key).filter(|field| found.iter().all(|(known, _)| known != field));
-            found.extend(new.map(|field| (field, format!("{path}{}", shortened(key)))));
+    let _ = json::fields(object, |key, value| {
+        if let JsonValue::Object(inner) = value
+            && depth > 0
+        {
+            collect_aliases(inner, &format!("{prefix}{}.", shortened(key)), depth - 1, paths);
+        } else if let Some(field) = resolve(key) {
+            paths
+                .entry(field)
+                .or_insert_with(|| format!("{prefix}{}", shortened(key)));
         }
     });
 }

@@ -19,18 +19,18 @@ pub(crate) fn is_placeholder(statements: &Statements, order: &Order) -> Option<b
     // Both scores go up for a placeholder and down for entry 1. The program may have bugs, so no single line decides.
     let mut proofs = 0_i64;
     let mut hints = 0_i64;
-    let weigh = |placeholder_fits: bool, entry_fits: bool| i64::from(placeholder_fits) - i64::from(entry_fits);
     let mut has_commits = false;
 
     let mut servers = vec![ReportedState::default(); statements.servers.len()];
     for record in order.iter().map(|&(record, _)| record as usize) {
-        let new = statements.reported(record);
+        let reported = statements.reported(record);
+        // Merge the line into what is known about its server.
         let known = &mut servers[usize::from(statements.records[record].server.0)];
-        let committed = new.commit.filter(|&index| index > known.commit.unwrap_or(0));
-        known.role = new.role.or(known.role);
-        known.term = new.term.or(known.term);
-        known.commit = new.commit.or(known.commit);
-        known.log = new.log.or(known.log);
+        let new_commit = reported.commit.filter(|&index| index > known.commit.unwrap_or(0));
+        known.role = reported.role.or(known.role);
+        known.term = reported.term.or(known.term);
+        known.commit = reported.commit.or(known.commit);
+        known.log = reported.log.or(known.log);
 
         let Some(log) = known.log.filter(|&log| has_term_0(statements, log)) else {
             continue;
@@ -39,14 +39,13 @@ pub(crate) fn is_placeholder(statements: &Statements, order: &Order) -> Option<b
             return Some(index == 0);
         }
 
-        let ends_at = |index: u64| weigh(index + 1 == u64::from(log.len), index == u64::from(log.len));
-        if let Some(index) = committed {
+        if let Some(index) = new_commit {
             has_commits = true;
-            hints += ends_at(index);
+            hints += score_last_index(log, index);
             // A leader commits up to an entry of its own term. In term 0, there is no other entry to commit.
             if known.role == Some(Role::Leader) || known.term == Some(0) {
-                let is_own = |offset| known.term.is_some() && statements.term_in(log, offset) == known.term;
-                proofs += weigh(is_own(index), is_own(index - 1));
+                let has_own_term = |offset| known.term.is_some() && statements.term_in(log, offset) == known.term;
+                proofs += score(has_own_term(index), has_own_term(index - 1));
             }
         }
         for fact in statements.facts_of(record) {
@@ -54,15 +53,30 @@ pub(crate) fn is_placeholder(statements: &Statements, order: &Order) -> Option<b
                 && let message = statements.messages[id as usize].message
                 && message.kind == MessageKind::RequestVote
             {
-                proofs += message.index.map_or(0, ends_at);
+                proofs += message.index.map_or(0, |index| score_last_index(log, index));
             }
         }
     }
 
-    match (proofs, hints) {
-        (0, 0) if has_commits => None,
-        (0, 0) => Some(true),
-        (0, _) => Some(hints > 0),
-        _ => Some(proofs > 0),
+    if proofs != 0 {
+        Some(proofs > 0)
+    } else if hints != 0 {
+        Some(hints > 0)
+    } else if has_commits {
+        None
+    } else {
+        // No commit depends on the numbering, so assume the more common one.
+        Some(true)
     }
+}
+
+/// Scores an index that should be the log's last. With a placeholder, that is one less than the log's length.
+fn score_last_index(log: StatedEntries, index: u64) -> i64 {
+    let len = u64::from(log.len);
+    score(index + 1 == len, index == len)
+}
+
+/// 1 if only a placeholder fits, -1 if only entry 1 does, and otherwise 0.
+fn score(placeholder_fits: bool, entry_fits: bool) -> i64 {
+    i64::from(placeholder_fits) - i64::from(entry_fits)
 }

@@ -7,6 +7,8 @@
 //! of events, so event `n` leads from position `n` to `n + 1`. To get the [`State`] at a position, the history copies
 //! the preceding *keyframe*, which is a saved state, and replays the events since.
 
+mod writing;
+
 use crate::doubt::Doubt;
 use crate::log::{EntryId, Log};
 
@@ -236,7 +238,6 @@ pub struct History {
     pub(crate) logs_in_doubt: Option<Doubt>,
 }
 
-/// Reading.
 impl History {
     /// The names of the servers, in natural order: S2 comes before S10.
     #[must_use]
@@ -374,76 +375,6 @@ impl History {
             + size_of_val(&*self.written)
             + size_of_val(&*self.messages)
             + self.owned_bytes
-    }
-}
-
-/// Writing. For each event, call `begin_event`, add and apply its changes, and call `end_event`. Call
-/// `complete_keyframes` last, when the end of every message is known.
-impl History {
-    /// Begins an event, before any of its changes.
-    pub(crate) fn begin_event(&mut self, state: &mut State) {
-        if self.events.len().is_multiple_of(EVENTS_PER_KEYFRAME) {
-            let copy_bytes = |server: &Server| size_of::<Server>() + server.log.copy_bytes();
-            self.owned_bytes += state.servers.iter().map(copy_bytes).sum::<usize>();
-            self.keyframes.push(state.clone());
-            state.sent.clear();
-        }
-    }
-
-    /// Ends an event after its changes have been added and applied.
-    pub(crate) fn end_event(&mut self, at_us: u64, line: u32, server: ServerId, state: &mut State) {
-        self.events.push(Event {
-            at_us,
-            line,
-            server,
-            changes_end: u32::try_from(self.changes.len()).unwrap_or(u32::MAX),
-        });
-        state.position += 1;
-    }
-
-    /// Stores a log's new entries and returns the change that refers to them.
-    pub(crate) fn add_log_change(&mut self, old: &Log, keeps: u64, entries: &[EntryId]) -> Change {
-        // Find the first old entry that is dropped or replaced by a different one.
-        let mut replaced = old.iter_from(keeps + 1);
-        let removes_from = replaced.find_map(|(index, old)| {
-            let offset = usize::try_from(index - keeps - 1).ok();
-            let new = offset.and_then(|offset| entries.get(offset));
-            new.is_none_or(|&new| !self.are_same(old, new)).then_some(index)
-        });
-
-        let start = self.written.len() as u32;
-        self.written.extend_from_slice(entries);
-        let len = entries.len() as u32;
-        self.log_changes.push(LogChange {
-            keeps,
-            removes_from,
-            start,
-            len,
-        });
-        Change::Log(self.log_changes.len() as u32 - 1)
-    }
-
-    /// Adds to each keyframe the messages that were in flight then. Stops once the history is larger than `bytes_max`.
-    pub(crate) fn complete_keyframes(&mut self, bytes_max: usize) {
-        let mut in_flight: Vec<MessageId> = Vec::new();
-        let mut next = 0;
-        for slot in 0..self.keyframes.len() {
-            // Add the messages that were sent since the previous keyframe, and drop those that have ended.
-            let position = self.keyframes[slot].position as u32;
-            while let Some(flight) = self.messages.get(next)
-                && flight.sent.unwrap_or(flight.ended) < position
-            {
-                in_flight.push(MessageId(next as u32));
-                next += 1;
-            }
-            in_flight.retain(|id| self.messages[id.0 as usize].ended >= position);
-
-            self.keyframes[slot].sent.clone_from(&in_flight);
-            self.owned_bytes += size_of_val(&*in_flight);
-            if self.memory_bytes() > bytes_max {
-                return;
-            }
-        }
     }
 }
 

@@ -2,6 +2,9 @@
 //!
 //! The 6.5840 tests cannot stop a server. They disconnect it and start another instance with the same name. The old
 //! instance can still time out, and then reports itself as a candidate with its old log and commit index.
+//!
+//! So each candidacy after a restart is tested twice. It is attributed to a killed instance only if it conflicts with
+//! the running instance's state, and also matches the last state of a killed one.
 
 use crate::history::{Role, ServerId};
 use crate::statement::{ReportedState, Statements};
@@ -30,17 +33,17 @@ fn mark_records(statements: &Statements, server: ServerId, records: &[usize], is
     let mut running = ReportedState::default();
     let mut killed: Vec<ReportedState> = Vec::new();
     for (position, &record) in records.iter().enumerate() {
-        let line = statements.reported(record);
-        if line.starts {
+        let reported = statements.reported(record);
+        if reported.starts {
             killed.truncate(KILLED_MAX - 1);
             killed.insert(0, std::mem::take(&mut running));
         }
-        running.stops |= line.stops;
-        if !has_full_state(&line) {
+        running.stops |= reported.stops;
+        if !has_full_state(&reported) {
             continue;
         }
 
-        if line.role == Some(Role::Candidate) && !line.starts && !killed.is_empty() {
+        if reported.role == Some(Role::Candidate) && !reported.starts && !killed.is_empty() {
             let later: Vec<ReportedState> = records[position + 1..]
                 .iter()
                 .take(LOOKAHEAD_MAX)
@@ -48,16 +51,20 @@ fn mark_records(statements: &Statements, server: ServerId, records: &[usize], is
                 .take_while(|next| !next.starts)
                 .filter(has_full_state)
                 .collect();
-            let conflict = conflict(statements, server, &running, &line, &later);
-            is_from_killed[record] = killed.iter().any(|old| match conflict {
+            let conflict = rate_conflict(statements, server, &running, &reported, &later);
+            is_from_killed[record] = killed.iter().any(|killed_state| match conflict {
                 Conflict::None => false,
                 // A bug could also explain this line, so it is not attributed to an instance that has stopped.
-                Conflict::Suspicious => continues(statements, old, &line) && !old.stops && is_next_term(old, &line),
-                Conflict::Impossible => continues(statements, old, &line),
+                Conflict::Suspicious => {
+                    could_have_written(statements, killed_state, &reported)
+                        && !killed_state.stops
+                        && is_next_term(killed_state, &reported)
+                }
+                Conflict::Impossible => could_have_written(statements, killed_state, &reported),
             });
         }
         if !is_from_killed[record] {
-            running = line;
+            running = reported;
         }
     }
 }
@@ -72,24 +79,24 @@ enum Conflict {
     Impossible,
 }
 
-/// Compares a candidacy's `line` with the running instance's last line, and with the server's `later` lines.
-fn conflict(
+/// Compares a candidacy's state with the running instance's last line, and with the server's `later` lines.
+fn rate_conflict(
     statements: &Statements,
     server: ServerId,
     running: &ReportedState,
-    line: &ReportedState,
+    reported: &ReportedState,
     later: &[ReportedState],
 ) -> Conflict {
     let next = later
         .iter()
-        .find(|next| next.role != line.role || goes_back(line, next));
-    let has_other_log = has_full_state(running) && !have_same_log(statements, running, line);
-    if has_other_log || goes_back(running, line) || next.is_some_and(|next| goes_back(line, next)) {
+        .find(|next| next.role != reported.role || goes_back(reported, next));
+    let has_other_log = has_full_state(running) && !have_same_log(statements, running, reported);
+    if has_other_log || goes_back(running, reported) || next.is_some_and(|next| goes_back(reported, next)) {
         return Conflict::Impossible;
     }
 
     let votes_twice = later.iter().chain([running]).any(|other| {
-        let is_follower = other.term == line.term && other.role == Some(Role::Follower);
+        let is_follower = other.term == reported.term && other.role == Some(Role::Follower);
         is_follower && other.vote.flatten().is_some_and(|vote| vote != server)
     });
     if votes_twice || running.role == Some(Role::Leader) {
@@ -100,17 +107,19 @@ fn conflict(
 }
 
 /// Whether a disconnected instance could write the line. Only its term can change.
-fn continues(statements: &Statements, old: &ReportedState, line: &ReportedState) -> bool {
-    old.commit == line.commit && old.term <= line.term && have_same_log(statements, old, line)
+fn could_have_written(statements: &Statements, killed_state: &ReportedState, reported: &ReportedState) -> bool {
+    killed_state.commit == reported.commit
+        && killed_state.term <= reported.term
+        && have_same_log(statements, killed_state, reported)
 }
 
-fn is_next_term(old: &ReportedState, line: &ReportedState) -> bool {
-    old.term.map(|term| term + 1) == line.term
+fn is_next_term(killed_state: &ReportedState, reported: &ReportedState) -> bool {
+    killed_state.term.map(|term| term + 1) == reported.term
 }
 
 /// Only a line with the full state can distinguish two instances.
-fn has_full_state(line: &ReportedState) -> bool {
-    line.term.is_some() && line.commit.is_some() && line.log.is_some()
+fn has_full_state(reported: &ReportedState) -> bool {
+    reported.term.is_some() && reported.commit.is_some() && reported.log.is_some()
 }
 
 fn goes_back(earlier: &ReportedState, later: &ReportedState) -> bool {
@@ -118,6 +127,6 @@ fn goes_back(earlier: &ReportedState, later: &ReportedState) -> bool {
 }
 
 fn have_same_log(statements: &Statements, one: &ReportedState, other: &ReportedState) -> bool {
-    let log = |line: &ReportedState| line.log.map(|log| (log.after, statements.items_of(log)));
+    let log = |reported: &ReportedState| reported.log.map(|log| (log.after, statements.items_of(log)));
     log(one) == log(other)
 }

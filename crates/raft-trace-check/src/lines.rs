@@ -20,7 +20,7 @@ pub(crate) struct Lines {
     /// The number of complete lines so far.
     pub(crate) count: u32,
     /// The beginning of a line whose end has not been read yet.
-    rest: Vec<u8>,
+    partial_line: Vec<u8>,
     /// In a file with line feeds, editors do not count a carriage return as the end of a line.
     has_line_feeds: bool,
     /// Whether the last line ended in a carriage return, so that a line feed right after it ends no further line.
@@ -53,37 +53,41 @@ impl Lines {
             self.check_len(end)?;
             let is_feed = bytes[end] == b'\n';
             let follows_return = mem::replace(&mut self.follows_return, !is_feed);
+            let completes_crlf = is_feed && follows_return && end == 0;
             self.has_line_feeds |= is_feed;
 
-            if !self.rest.is_empty() {
-                let mut whole = mem::take(&mut self.rest);
+            if !self.partial_line.is_empty() {
+                let mut whole = mem::take(&mut self.partial_line);
                 whole.extend_from_slice(&bytes[..end]);
                 self.end_line(&whole, out)?;
-            } else if !(is_feed && follows_return && end == 0) {
+            } else if !completes_crlf {
                 self.end_line(&bytes[..end], out)?;
             }
             bytes = &bytes[end + 1..];
         }
         self.check_len(bytes.len())?;
-        self.rest.extend_from_slice(bytes);
+        self.partial_line.extend_from_slice(bytes);
         Ok(())
     }
 
     /// Checks that the current line, together with the object that it may continue, can take `more` bytes.
     fn check_len(&self, more: usize) -> Result<(), TooLarge> {
-        let open = self.open.as_ref();
-        let (line, len) = open.map_or((self.count.saturating_add(1), 0), |open| (open.line, open.text.len()));
+        let line = self
+            .open
+            .as_ref()
+            .map_or(self.count.saturating_add(1), |open| open.line);
+        let open_len = self.open.as_ref().map_or(0, |open| open.text.len());
         let bytes_max = self.limits.line_bytes;
-        if len + self.rest.len() + more > bytes_max {
+        if open_len + self.partial_line.len() + more > bytes_max {
             return Err(TooLarge::Line { line, bytes_max });
         }
         Ok(())
     }
 
     pub(crate) fn finish(&mut self, out: LineSink<'_>) -> Result<(), TooLarge> {
-        let rest = mem::take(&mut self.rest);
-        if !rest.is_empty() {
-            self.end_line(&rest, out)?;
+        let partial_line = mem::take(&mut self.partial_line);
+        if !partial_line.is_empty() {
+            self.end_line(&partial_line, out)?;
         }
         self.open.take().map_or(Ok(()), |open| out(&open.text, open.line))
     }

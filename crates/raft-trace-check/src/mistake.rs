@@ -9,6 +9,7 @@
 
 mod commits;
 mod logs;
+mod votes;
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -17,7 +18,6 @@ use playground_text::{Text, trace as words};
 use raft_core::Rule;
 
 use crate::bug::Cause;
-use crate::check::is_completed_at_once;
 use crate::describe;
 use crate::history::{Change, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
 use crate::log::EntryId;
@@ -86,16 +86,18 @@ pub fn find(
     let checks_logs = scope != Scope::Elections && history.logs_in_doubt.is_none();
     for (event, happened) in (0..=until).zip(history.events()) {
         let before = scan.advance(event, happened.server);
-        let mut found = scan.cleared_vote(&before).or_else(|| scan.kept_role(&before));
+        let mut found = scan
+            .detect_cleared_vote(&before)
+            .or_else(|| scan.detect_kept_role(&before));
         if scope != Scope::Logs {
-            found = found.or_else(|| scan.carried_vote(&before));
+            found = found.or_else(|| scan.detect_carried_vote(&before));
         }
         if checks_logs {
             found = found
-                .or_else(|| scan.needless_removal(&before))
-                .or_else(|| scan.mishandled_log(&before))
-                .or_else(|| scan.wrong_acceptance())
-                .or_else(|| scan.early_commit(&before));
+                .or_else(|| scan.detect_needless_removal(&before))
+                .or_else(|| scan.detect_log_mistake(&before))
+                .or_else(|| scan.detect_wrong_acceptance())
+                .or_else(|| scan.detect_early_commit(&before));
         }
         if found.as_ref().is_some_and(is_wanted) {
             return found;
@@ -123,11 +125,18 @@ struct Record {
     started: Option<u32>,
     /// Whether its last event was a start. The state that it has restored may follow in the next line.
     is_starting: bool,
-    /// The event that cleared its vote in its current term, and the candidate that had the vote.
-    cleared: Option<(u32, ServerId)>,
+    /// Set if the server has cleared its vote in its current term.
+    cleared: Option<ClearedVote>,
     /// The last replication request that the server received. `unanswered` counts those without a reply.
     request: Option<Message>,
     unanswered: u32,
+}
+
+#[derive(Clone, Copy)]
+struct ClearedVote {
+    event: u32,
+    /// The candidate that had the vote.
+    candidate: ServerId,
 }
 
 /// A server's state before the event.
@@ -164,7 +173,7 @@ impl<'a> Scan<'a> {
 
         self.state.advance(self.history);
 
-        let received = self.received();
+        let received = self.received_message();
         let has_log = self.changes().iter().any(|change| matches!(change, Change::Log(_)));
         let record = self.record_mut();
         record.has_log |= has_log;
@@ -182,74 +191,10 @@ impl<'a> Scan<'a> {
         before
     }
 
-    /// A server clears its vote within a term, and then votes for another candidate.
-    ///
-    /// Reported only once the server votes again, because a line can show a vote cleared just before the term changes.
-    fn cleared_vote(&mut self, before: &Before) -> Option<Mistake> {
-        let Server { term, vote, .. } = *self.server();
-        let cannot_be_restart = self.received().is_some() || self.record_mut().started.is_some();
-        match (before.vote, vote) {
-            _ if !before.is_running || term != before.term => self.record_mut().cleared = None,
-            (Vote::For(candidate), Vote::None) if cannot_be_restart => {
-                self.record_mut().cleared = Some((self.event, candidate));
-            }
-            (Vote::None, Vote::For(second)) => {
-                let (event, first) = self.record_mut().cleared.filter(|&(_, first)| first != second)?;
-                let what = words::cleared_vote(self.name(self.id), self.name(first), term?);
-                let mistake = self.mistake(what, Cause::new(words::blame_cleared_vote()), Reach::SecondVote(term?));
-                return Some(Mistake { event, ..mistake });
-            }
-            _ => (),
-        }
-        None
-    }
-
-    /// A leader or a candidate adopts a higher term without becoming a follower.
-    fn kept_role(&self, before: &Before) -> Option<Mistake> {
-        let current = self.server();
-        let term = self.new_term(before)?;
-
-        // The server may instead have campaigned in a step that the trace skips. Two things rule that out: it has
-        // learned the term from another server's message, or it has not voted for itself.
-        let learned_from_message = self.received().is_some_and(|message| {
-            message.term == Some(term) && message.accepts != Some(true) && message.kind != MessageKind::PreVote
-        });
-        let has_other_vote = current.vote != Vote::Unknown && current.vote != Vote::For(self.id);
-        let what = match current.role {
-            _ if current.role != before.role => return None,
-            Role::Leader if learned_from_message || has_other_vote => words::stayed_leader(self.name(self.id), term),
-            Role::Candidate if learned_from_message && has_other_vote => {
-                words::stayed_candidate(self.name(self.id), term)
-            }
-            _ => return None,
-        };
-        Some(self.mistake(what, Cause::new(words::blame_kept_role()), Reach::Leadership(term)))
-    }
-
-    /// A follower takes its old vote into a new term.
-    fn carried_vote(&self, before: &Before) -> Option<Mistake> {
-        let current = self.server();
-        let term = self.new_term(before)?;
-        let request = self.received()?;
-        let Vote::For(candidate) = current.vote else {
-            return None;
-        };
-
-        // The vote is left over if another candidate started this term and the old candidate cannot have asked again.
-        let is_asked_by_another =
-            (request.kind, request.term) == (MessageKind::RequestVote, Some(term)) && request.from? != candidate;
-        let may_have_asked = candidate != self.id && self.state.server(candidate).term? >= term;
-        if current.vote == before.vote && current.role == Role::Follower && is_asked_by_another && !may_have_asked {
-            let what = words::carried_vote(self.name(self.id), self.name(candidate), term);
-            return Some(self.mistake(what, Cause::new(words::blame_carried_vote()), Reach::Refusals));
-        }
-        None
-    }
-
     /// A follower removes entries from the current term, which cannot conflict with a request from that term's leader.
-    fn needless_removal(&self, before: &Before) -> Option<Mistake> {
+    fn detect_needless_removal(&self, before: &Before) -> Option<Mistake> {
         let current = self.server();
-        let request = self.received()?;
+        let request = self.received_message()?;
         let rule = match request.kind {
             MessageKind::AppendEntries => Rule::TruncateOnlyOnConflict,
             MessageKind::InstallSnapshot => Rule::KeepMatchingSuffix,
@@ -259,19 +204,19 @@ impl<'a> Scan<'a> {
         let last = current.log.last_index();
         if before.is_running && last < before.last_index && before.last_term == term && request.term == term {
             let what = describe::removed(self.name(self.id), last + 1, before.last_index);
-            return Some(self.mistake(what, Cause::of(rule), Reach::Entries(last + 1..=before.last_index)));
+            return Some(self.new_mistake(what, Cause::of(rule), Reach::Entries(last + 1..=before.last_index)));
         }
         None
     }
 
     /// A follower accepts a request, but its log does not match the leader's.
-    fn wrong_acceptance(&mut self) -> Option<Mistake> {
-        let reply = self.sent()?;
+    fn detect_wrong_acceptance(&mut self) -> Option<Mistake> {
+        let reply = self.sent_message()?;
         if !is_replication_reply(reply) {
             return None;
         }
 
-        let request = self.answered_request()?;
+        let request = self.take_answered_request()?;
         let current = self.server();
         let leader = self.state.server(request.from?);
         let previous = request.index?;
@@ -298,7 +243,7 @@ impl<'a> Scan<'a> {
         // The follower skipped the consistency check on the entry before the new ones.
         if lacks(previous) {
             let what = words::accepted_without(name, previous);
-            return Some(self.mistake(what, Cause::of(Rule::CheckPreviousEntry), Reach::Entries(1..=last)));
+            return Some(self.new_mistake(what, Cause::of(Rule::CheckPreviousEntry), Reach::Entries(1..=last)));
         }
 
         // The follower has a different entry where the request's last entry belongs.
@@ -311,13 +256,13 @@ impl<'a> Scan<'a> {
             } else {
                 words::blame_kept_conflict()
             };
-            return Some(self.mistake(what, Cause::new(cause), Reach::Entries(previous..=last)));
+            return Some(self.new_mistake(what, Cause::new(cause), Reach::Entries(previous..=last)));
         }
         None
     }
 
     /// Counts one request as answered, and returns it if it can be identified and checked against the server's log.
-    fn answered_request(&mut self) -> Option<Message> {
+    fn take_answered_request(&mut self) -> Option<Message> {
         let record = self.record_mut();
         let unanswered = record.unanswered;
         record.unanswered = unanswered.saturating_sub(1);
@@ -326,12 +271,6 @@ impl<'a> Scan<'a> {
             return None;
         }
         record.request
-    }
-
-    /// The higher term that the server has adopted in this event, unless its next line completes the change.
-    fn new_term(&self, before: &Before) -> Option<u64> {
-        let term = self.server().term?;
-        (before.is_running && before.term? < term && !is_completed_at_once(self.history, self.event)).then_some(term)
     }
 
     /// Whether the server has this entry at `index`. An entry that a snapshot covers counts as present.
@@ -344,14 +283,14 @@ impl<'a> Scan<'a> {
         self.history.entry(server.log.get(index)?).term
     }
 
-    fn received(&self) -> Option<&'a Message> {
+    fn received_message(&self) -> Option<&'a Message> {
         self.changes().iter().find_map(|change| match *change {
             Change::Received(id) => Some(self.history.message(id)),
             _ => None,
         })
     }
 
-    fn sent(&self) -> Option<&'a Message> {
+    fn sent_message(&self) -> Option<&'a Message> {
         self.changes().iter().find_map(|change| match *change {
             Change::Sent(id) => Some(self.history.message(id)),
             _ => None,
@@ -374,7 +313,7 @@ impl<'a> Scan<'a> {
         self.names.get(usize::from(id.0)).map_or("?", |name| name)
     }
 
-    fn mistake(&self, what: Text, cause: Cause, reach: Reach) -> Mistake {
+    fn new_mistake(&self, what: Text, cause: Cause, reach: Reach) -> Mistake {
         Mistake {
             event: self.event,
             what,

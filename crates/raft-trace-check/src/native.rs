@@ -183,18 +183,18 @@ impl<'a> NativeFields<'a> {
     }
 
     /// Adds the line's facts in the order in which they happened.
-    fn add_facts(self, server: ServerId, statements: &mut Statements, problems: &mut Vec<Problem>) {
+    fn add_facts(&self, server: ServerId, statements: &mut Statements, problems: &mut Vec<Problem>) {
         match self.event.as_deref().map(str::to_ascii_lowercase).as_deref() {
             Some("start" | "restart") => statements.facts.push(Claim::Started),
             Some("crash" | "stop") => statements.facts.push(Claim::Stopped),
             Some(_) => {
-                let note = statements.note(self.event.as_deref().unwrap_or_default());
+                let note = statements.intern_note(self.event.as_deref().unwrap_or_default());
                 statements.facts.push(Claim::Noted(note));
             }
             None => (),
         }
-        if let Some(source) = self.source {
-            let note = statements.note(&source);
+        if let Some(source) = &self.source {
+            let note = statements.intern_note(source);
             statements.facts.push(Claim::Source(note));
         }
 
@@ -207,17 +207,30 @@ impl<'a> NativeFields<'a> {
             statements.facts.push(Claim::Lost(message));
         }
 
+        self.add_role_term_and_vote(statements, problems);
+        self.add_log_and_commit(statements, problems);
+        self.add_members_and_cut(statements);
+
+        if let Some(text) = self.send {
+            let message = read_message(text, server, Direction::Outgoing, statements, problems);
+            statements.facts.push(Claim::Sent(message));
+        }
+    }
+
+    fn add_role_term_and_vote(&self, statements: &mut Statements, problems: &mut Vec<Problem>) {
         statements.facts.extend(self.role.map(Claim::Role));
         statements.facts.extend(self.term.map(Claim::Term));
-        match self.vote {
-            Some(vote) if is_nobody(&vote) => statements.facts.push(Claim::Vote(None)),
+        match &self.vote {
+            Some(vote) if is_nobody(vote) => statements.facts.push(Claim::Vote(None)),
             Some(vote) => match vote.as_name().and_then(|name| statements.server(without_some(name))) {
                 Some(vote) => statements.facts.push(Claim::Vote(Some(vote))),
                 None => problems.push(wrong_value("vote")),
             },
             None => (),
         }
+    }
 
+    fn add_log_and_commit(&self, statements: &mut Statements, problems: &mut Vec<Problem>) {
         statements.facts.extend(self.snapshot.map(Claim::Snapshot));
         if let Some(JsonValue::List(text)) = self.log {
             let mut log = read_entries(text, self.after.unwrap_or(0), statements, problems);
@@ -233,26 +246,24 @@ impl<'a> NativeFields<'a> {
             statements.facts.push(Claim::LastIndex(self.after.unwrap_or(0) + len));
         }
         statements.facts.extend(self.commit.map(Claim::Commit));
+    }
 
-        if let Some(members) = self.members {
+    fn add_members_and_cut(&self, statements: &mut Statements) {
+        if let Some(members) = &self.members {
             let members = Members {
-                voters: read_servers(&members, statements),
+                voters: read_servers(members, statements),
                 old_voters: self
                     .old_members
-                    .map_or_else(Vec::new, |old| read_servers(&old, statements)),
+                    .as_ref()
+                    .map_or_else(Vec::new, |old| read_servers(old, statements)),
             };
-            let members = statements.members(members);
+            let members = statements.intern_members(members);
             statements.facts.push(Claim::Members(members));
         }
-        if let Some(cut) = self.cut {
-            let servers = read_servers(&cut, statements);
-            let cut = statements.cut(servers);
+        if let Some(cut) = &self.cut {
+            let servers = read_servers(cut, statements);
+            let cut = statements.add_cut(servers);
             statements.facts.push(Claim::Cut(cut));
-        }
-
-        if let Some(text) = self.send {
-            let message = read_message(text, server, Direction::Outgoing, statements, problems);
-            statements.facts.push(Claim::Sent(message));
         }
     }
 }
@@ -321,7 +332,7 @@ fn read_entries(text: &[u8], after: u64, statements: &mut Statements, problems: 
         let mut index = None;
         let entry = match &item {
             JsonValue::Object(text) => read_entry(text, &mut index, statements),
-            term => entry_term(term).map(|term| statements.entry(term, "")),
+            term => entry_term(term).map(|term| statements.intern_entry(term, "")),
         };
         let is_first = statements.items.len() == start;
         if is_first {
@@ -369,7 +380,7 @@ fn read_entry(text: &[u8], index: &mut Option<u64>, statements: &mut Statements)
         _ => (),
     })
     .ok()?;
-    Some(statements.entry(term?, &content))
+    Some(statements.intern_entry(term?, &content))
 }
 
 #[cfg(test)]

@@ -5,28 +5,23 @@
 //! whose fields contain events. Wrappers are searched recursively. Unreadable text is skipped; only a limit stops the
 //! reading.
 
+mod boundaries;
+
 use std::mem;
 
+use self::boundaries::{broken_len, find, is_long_event, line_feeds, object_start};
 use crate::etcd::EtcdReader;
 use crate::json::{self, JsonValue, Malformed};
 use crate::limits::{Limits, TooLarge};
 use crate::native::{self, ParsedLine};
 use crate::other_logs::{self, OtherLog};
-use crate::problem::{Problem, Skipped};
+use crate::problem::{self, Problem, Skipped};
 use crate::runs::RunMarkers;
 use crate::statement::Statements;
 use crate::{field_aliases, time};
 
-/// How many lines are listed for each kind of problem.
-const LISTED_LINES_MAX: usize = 5;
-/// How many kinds of problems are distinguished. A file in another format can have any number of unknown fields.
-const PROBLEMS_MAX: usize = 50;
 /// How deeply events may be nested in other objects.
 const WRAPPERS_MAX: u8 = 3;
-/// An event's first field name ends within this many bytes.
-const FIELD_LEN_MAX: usize = 32;
-/// An object that only wraps events has fewer fields than this.
-const WRAPPER_FIELDS_MAX: usize = 1_000;
 
 /// A wrapper's field is searched only if it contains one of these signs of an event, a run marker or a Go test.
 const TRACE_MARKERS: [&str; 5] = ["\"server\"", "\"nid\"", "{\"run\"", "{\"end\"", "=== "];
@@ -42,10 +37,22 @@ pub(crate) struct Objects {
     /// One per run, because tests can interleave their output.
     etcd: Vec<EtcdReader>,
     /// The current object's unreadable fields.
-    unread: Vec<Problem>,
+    field_problems: Vec<Problem>,
     limits: Limits,
-    /// Once a limit is exceeded, no more objects are read.
-    too_large: Option<TooLarge>,
+}
+
+/// Why an object was not read.
+enum ObjectError {
+    /// The object is skipped, and reading continues.
+    Malformed(Malformed),
+    /// An event inside the object exceeds a limit, so the whole file is refused.
+    TooLarge(TooLarge),
+}
+
+impl From<Malformed> for ObjectError {
+    fn from(error: Malformed) -> ObjectError {
+        ObjectError::Malformed(error)
+    }
 }
 
 /// Where a text is in the file.
@@ -66,55 +73,48 @@ impl Objects {
         }
     }
 
-    /// Reads the next line. Fails once the file has exceeded a limit.
+    /// Reads the next line. After an error, no more lines may be pushed.
     pub(crate) fn push(&mut self, text: &[u8], line: u32) -> Result<(), TooLarge> {
-        self.read_line(text, line);
-        self.too_large.or_else(|| self.exceeded_total(line)).map_or(Ok(()), Err)
+        self.read_line(text, line)?;
+        self.check_totals(line)
     }
 
-    /// The limit that everything up to this line exceeds, if any.
-    fn exceeded_total(&self, line: u32) -> Option<TooLarge> {
-        let Limits {
-            events,
-            runs,
-            memory_bytes,
-            ..
-        } = self.limits;
-        if self.statements.records.len() > events {
-            Some(TooLarge::Events { max: events })
-        } else if self.marks.count() > runs {
-            Some(TooLarge::Runs { max: runs })
-        } else if self.statements.memory_bytes() + self.marks.memory_bytes() > memory_bytes {
-            Some(TooLarge::Memory {
-                line,
-                bytes_max: memory_bytes,
-            })
-        } else {
-            None
+    /// Checks the limits on everything that has been read up to this line.
+    fn check_totals(&self, line: u32) -> Result<(), TooLarge> {
+        let limits = &self.limits;
+        if self.statements.records.len() > limits.events {
+            return Err(TooLarge::Events { max: limits.events });
         }
+        if self.marks.count() > limits.runs {
+            return Err(TooLarge::Runs { max: limits.runs });
+        }
+        let bytes_max = limits.memory_bytes;
+        if self.statements.memory_bytes() + self.marks.memory_bytes() > bytes_max {
+            return Err(TooLarge::Memory { line, bytes_max });
+        }
+        Ok(())
     }
 
-    /// Checks the limits before the object at the start of a text is read, because one line can hold millions.
-    /// Returns whether reading can continue.
-    fn check_limits(&mut self, text: &[u8], line: u32) -> bool {
+    /// Checks the length of the event at the start of a text.
+    fn check_event_len(&self, text: &[u8], line: u32) -> Result<(), TooLarge> {
         let bytes_max = self.limits.event_bytes;
-        let long_event = || is_long_event(text, bytes_max).then_some(TooLarge::Event { line, bytes_max });
-        self.too_large = self.too_large.or_else(|| self.exceeded_total(line)).or_else(long_event);
-        self.too_large.is_none()
-    }
-
-    /// Checks the servers' names, except for the first `known`.
-    fn check_names(&mut self, known: usize, line: u32) {
-        let bytes_max = self.limits.name_bytes;
-        if self.statements.servers[known..]
-            .iter()
-            .any(|name| name.len() > bytes_max)
-        {
-            self.too_large.get_or_insert(TooLarge::Name { line, bytes_max });
+        if is_long_event(text, bytes_max) {
+            return Err(TooLarge::Event { line, bytes_max });
         }
+        Ok(())
     }
 
-    fn read_line(&mut self, text: &[u8], line: u32) {
+    /// Checks the lengths of the servers' names, except for the first `known`.
+    fn check_names(&self, known: usize, line: u32) -> Result<(), TooLarge> {
+        let bytes_max = self.limits.name_bytes;
+        let new_names = &self.statements.servers[known..];
+        if new_names.iter().any(|name| name.len() > bytes_max) {
+            return Err(TooLarge::Name { line, bytes_max });
+        }
+        Ok(())
+    }
+
+    fn read_line(&mut self, text: &[u8], line: u32) -> Result<(), TooLarge> {
         if self.other_log.is_none() && self.statements.records.is_empty() && line <= other_logs::LINES_MAX {
             self.other_log = OtherLog::of(&String::from_utf8_lossy(text));
         }
@@ -122,16 +122,16 @@ impl Objects {
             line,
             ..Origin::default()
         };
-        self.read_text(text, origin);
+        self.read_text(text, origin)
     }
 
     /// Reads every object in a text, which can span several lines.
-    fn read_text(&mut self, text: &[u8], mut origin: Origin) {
+    fn read_text(&mut self, text: &[u8], mut origin: Origin) -> Result<(), TooLarge> {
         if object_start(text).is_none() {
-            if !self.read_quoted(text, origin) {
+            if !self.read_quoted(text, origin)? {
                 self.read_other_output(&String::from_utf8_lossy(text), origin.line);
             }
-            return;
+            return Ok(());
         }
         if str::from_utf8(text).is_err_and(|error| error.error_len().is_some()) {
             self.skip(Problem::NotUtf8, origin.line);
@@ -144,39 +144,53 @@ impl Objects {
             origin.at_ns = time::logged(&text[at..start]).or(origin.at_ns);
             origin.line = origin.line.saturating_add(line_feeds(&text[lines_counted_to..start]));
             lines_counted_to = start;
-            if !self.check_limits(&text[start..], origin.line) {
-                return;
-            }
 
-            let facts_before = self.statements.facts.len();
-            let servers_before = self.statements.servers.len();
-            let len = match self.read_object(&text[start..], origin) {
-                Ok(len) => Some(len),
-                Err(error) => {
-                    // Discard the facts that were read before the syntax error.
-                    self.statements.facts.truncate(facts_before);
-                    match error {
-                        Malformed::CutOff => self.skip(Problem::CutOff, origin.line),
-                        Malformed::At(_) => self.skip(Problem::Malformed, origin.line),
-                    }
-                    broken_len(&text[start..], &mut has_tried_torn)
-                }
-            };
-            self.check_names(servers_before, origin.line);
-
+            let len = self.read_or_skip_object(&text[start..], origin, &mut has_tried_torn)?;
             let Some(len) = len else {
                 // The object has no recognizable end, but the lines after it may be intact.
                 if origin.wrappers == 0 {
-                    self.read_following_lines(&text[start..], origin);
+                    self.read_following_lines(&text[start..], origin)?;
                 }
-                return;
+                return Ok(());
             };
             at = start + len;
         }
+        Ok(())
+    }
+
+    /// Reads the object at the start of a text, or skips it if it has a syntax error. Returns its length, or `None` if
+    /// its end cannot be found. `has_tried_torn` is the state of [`broken_len`].
+    fn read_or_skip_object(
+        &mut self,
+        text: &[u8],
+        origin: Origin,
+        has_tried_torn: &mut bool,
+    ) -> Result<Option<usize>, TooLarge> {
+        // One line can hold millions of objects, so the totals are checked before each.
+        self.check_totals(origin.line)?;
+        self.check_event_len(text, origin.line)?;
+
+        let facts_before = self.statements.facts.len();
+        let servers_before = self.statements.servers.len();
+        let len = match self.read_object(text, origin) {
+            Ok(len) => Some(len),
+            Err(ObjectError::TooLarge(limit)) => return Err(limit),
+            Err(ObjectError::Malformed(error)) => {
+                // Discard the facts that were read before the syntax error.
+                self.statements.facts.truncate(facts_before);
+                match error {
+                    Malformed::CutOff => self.skip(Problem::CutOff, origin.line),
+                    Malformed::At(_) => self.skip(Problem::Malformed, origin.line),
+                }
+                broken_len(text, has_tried_torn)
+            }
+        };
+        self.check_names(servers_before, origin.line)?;
+        Ok(len)
     }
 
     /// Reads events that a logger has put in quotation marks, as in `msg="{\"t\":…}"`. Returns whether there are any.
-    fn read_quoted(&mut self, mut text: &[u8], mut origin: Origin) -> bool {
+    fn read_quoted(&mut self, mut text: &[u8], mut origin: Origin) -> Result<bool, TooLarge> {
         let mut has_events = false;
         origin.wrappers += 1;
         while origin.wrappers <= WRAPPERS_MAX
@@ -188,24 +202,25 @@ impl Objects {
                 break;
             };
             origin.at_ns = time::logged(&text[..start]).or(origin.at_ns);
-            self.read_text(inner.as_bytes().trim_ascii(), origin);
+            self.read_text(inner.as_bytes().trim_ascii(), origin)?;
             text = &text[start + len..];
         }
-        has_events
+        Ok(has_events)
     }
 
     /// Skips the text's first line, and reads each of the others separately.
-    fn read_following_lines(&mut self, text: &[u8], origin: Origin) {
+    fn read_following_lines(&mut self, text: &[u8], origin: Origin) -> Result<(), TooLarge> {
         for (text, line) in text.split(|&byte| byte == b'\n').zip(origin.line..=u32::MAX).skip(1) {
-            self.read_line(text, line);
+            self.read_line(text, line)?;
         }
+        Ok(())
     }
 
     /// Reads the object at the start of a text, and returns its length.
-    fn read_object(&mut self, text: &[u8], origin: Origin) -> Result<usize, Malformed> {
+    fn read_object(&mut self, text: &[u8], origin: Origin) -> Result<usize, ObjectError> {
         let records_before = self.statements.records.len();
         let facts_before = self.statements.facts.len();
-        self.unread.clear();
+        self.field_problems.clear();
 
         // Once the file is known to be etcd's, try that format first.
         let etcd_len = if self.statements.is_etcd {
@@ -213,12 +228,18 @@ impl Objects {
         } else {
             None
         };
-        let (line, len) = match etcd_len {
+        let (parsed, len) = match etcd_len {
             Some(len) => (ParsedLine::Statement(None), len),
-            None => native::read(text, origin.at_ns, origin.line, &mut self.statements, &mut self.unread)?,
+            None => native::read(
+                text,
+                origin.at_ns,
+                origin.line,
+                &mut self.statements,
+                &mut self.field_problems,
+            )?,
         };
 
-        match line {
+        match parsed {
             ParsedLine::Statement(run) => {
                 if let Some(name) = run {
                     self.marks.resume(records_before, &name);
@@ -228,7 +249,7 @@ impl Objects {
                     self.statements.facts.truncate(facts_before);
                     self.skip(Problem::AfterEnd, origin.line);
                 }
-                for problem in mem::take(&mut self.unread) {
+                for problem in mem::take(&mut self.field_problems) {
                     self.skip(problem, origin.line);
                 }
             }
@@ -236,9 +257,9 @@ impl Objects {
                 self.marks.begin(records_before, &name);
 
                 // Other fields beside the run's name may hold its events.
-                let unread = mem::take(&mut self.unread);
-                if !unread.is_empty() && !self.read_wrapped(text, origin)? {
-                    for problem in unread {
+                let field_problems = mem::take(&mut self.field_problems);
+                if !field_problems.is_empty() && !self.read_wrapped(text, origin)? {
+                    for problem in field_problems {
                         self.skip(problem, origin.line);
                     }
                 }
@@ -278,7 +299,8 @@ impl Objects {
 
     /// Reads events inside another object: `{"events":[…]}`, Docker's log files, `go test -json`. Returns whether it
     /// has any.
-    fn read_wrapped(&mut self, text: &[u8], origin: Origin) -> Result<bool, Malformed> {
+    fn read_wrapped(&mut self, text: &[u8], origin: Origin) -> Result<bool, ObjectError> {
+        let mut within_limits = Ok(());
         let mut has_events = false;
         json::fields(text, |_, value| {
             // `offset` is where a list or an object starts in `text`, which gives its line number.
@@ -292,14 +314,15 @@ impl Objects {
             let has_marker = TRACE_MARKERS
                 .iter()
                 .any(|marker| find(inner, marker.as_bytes()).is_some());
-            if has_marker && origin.wrappers < WRAPPERS_MAX {
+            if has_marker && origin.wrappers < WRAPPERS_MAX && within_limits.is_ok() {
                 has_events = true;
                 let line = origin.line.saturating_add(line_feeds(&text[..offset]));
                 let wrappers = origin.wrappers + 1;
                 let at_ns = origin.at_ns;
-                self.read_text(inner.trim_ascii(), Origin { line, wrappers, at_ns });
+                within_limits = self.read_text(inner.trim_ascii(), Origin { line, wrappers, at_ns });
             }
         })?;
+        within_limits.map_err(ObjectError::TooLarge)?;
         Ok(has_events)
     }
 
@@ -322,78 +345,7 @@ impl Objects {
         }
     }
 
-    /// Records a problem in a line. Beyond [`PROBLEMS_MAX`] kinds, new problems with field names are merged.
     pub(crate) fn skip(&mut self, problem: Problem, line: u32) {
-        let is_new = self.skipped.iter().all(|skipped| skipped.problem != problem);
-        let problem = match problem {
-            _ if !is_new || self.skipped.len() < PROBLEMS_MAX => problem,
-            Problem::UnknownField(_) => Problem::UnknownField("…".to_string()),
-            Problem::OtherNames(_) => Problem::Lacks("server"),
-            _ => problem,
-        };
-        match self.skipped.iter_mut().find(|skipped| skipped.problem == problem) {
-            Some(skipped) if skipped.lines.last() == Some(&line) => (),
-            Some(skipped) => {
-                skipped.count += 1;
-                if skipped.lines.len() < LISTED_LINES_MAX {
-                    skipped.lines.push(line);
-                }
-            }
-            None => self.skipped.push(Skipped {
-                problem,
-                count: 1,
-                lines: vec![line],
-            }),
-        }
+        problem::record(&mut self.skipped, problem, line);
     }
-}
-
-/// Finds where the JSON starts, skipping a logger's own braces, as in `node{id=1}:`.
-fn object_start(text: &[u8]) -> Option<usize> {
-    (0..text.len()).find(|&at| text[at] == b'{' && text[at + 1..].trim_ascii_start().starts_with(b"\""))
-}
-
-/// Whether a text starts with an event that is longer than `bytes_max`. An object that wraps events can be longer.
-fn is_long_event(text: &[u8], bytes_max: usize) -> bool {
-    if text.len() <= bytes_max {
-        return false;
-    }
-    let mut fields = 0;
-    let mut is_event = false;
-    let len = json::fields(text, |key, _| {
-        fields += 1;
-        is_event |= ["server", "event", "nid"]
-            .iter()
-            .any(|name| key.eq_ignore_ascii_case(name));
-    });
-    fields > WRAPPER_FIELDS_MAX || is_event && len.is_ok_and(|len| len > bytes_max)
-}
-
-/// How many bytes to skip for an object with a syntax error: up to its closing brace, or else to where it was torn off.
-/// The second is tried only once per text, because each attempt may scan to the end of the line.
-fn broken_len(text: &[u8], has_tried_torn: &mut bool) -> Option<usize> {
-    if let Ok(len) = json::len(text) {
-        return Some(len);
-    }
-    if *has_tried_torn {
-        return None;
-    }
-    *has_tried_torn = true;
-    torn_len(text)
-}
-
-/// The length of a half-written object. When a program is killed mid-line, its next event continues on that line and
-/// starts with the same field.
-fn torn_len(text: &[u8]) -> Option<usize> {
-    let line = text.split(|&byte| byte == b'\n').next()?;
-    let colon = line.iter().take(FIELD_LEN_MAX).position(|&byte| byte == b':')?;
-    Some(1 + find(&line[1..], &line[..=colon])?)
-}
-
-fn find(text: &[u8], part: &[u8]) -> Option<usize> {
-    text.windows(part.len()).position(|window| window == part)
-}
-
-fn line_feeds(text: &[u8]) -> u32 {
-    text.iter().filter(|&&byte| byte == b'\n').count() as u32
 }

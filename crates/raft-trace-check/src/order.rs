@@ -7,8 +7,11 @@
 //! a shared file, the estimate comes from neighboring lines. Otherwise it comes from the messages. A *position* is the
 //! index of a record, which is one parsed line.
 
+mod reversed;
+
 use std::collections::HashMap;
 
+pub(crate) use self::reversed::first_reversed_line;
 use crate::history::ServerId;
 use crate::statement::{Claim, Record, Statements};
 
@@ -17,9 +20,6 @@ pub(crate) type Order = Vec<(u32, u64)>;
 
 /// How much later than its timestamp a line may be written.
 const LATE_NS: i64 = 100_000_000;
-
-/// This many backward steps show that one server's lines are reversed, whatever the order of the others.
-const BACKWARDS_MIN: u64 = 8;
 
 /// A record's time after its server's offset has been subtracted.
 struct TimedRecord {
@@ -34,9 +34,9 @@ pub(crate) fn order(statements: &Statements, positions: &[u32]) -> Order {
         .map(|&position| statements.records[position as usize])
         .collect();
     let offsets = offsets_by_neighbours(&records, statements.servers.len());
-    let mut times = on_one_clock(&records, positions, &offsets);
+    let mut times = subtract_offsets(&records, positions, &offsets);
     if !is_in_file_order(&times) {
-        times = on_one_clock(&records, positions, &offsets_by_messages(statements, positions));
+        times = subtract_offsets(&records, positions, &offsets_by_messages(statements, positions));
         times.sort_by_key(|record| record.at_ns);
     }
 
@@ -63,7 +63,7 @@ fn is_in_file_order(times: &[TimedRecord]) -> bool {
 }
 
 /// Subtracts the offsets. Keeps each server's clock monotonic, so that its own events stay in order.
-fn on_one_clock(records: &[Record], positions: &[u32], offsets: &[i64]) -> Vec<TimedRecord> {
+fn subtract_offsets(records: &[Record], positions: &[u32], offsets: &[i64]) -> Vec<TimedRecord> {
     let mut last_ns = vec![i64::MIN; offsets.len()];
     let mut times = Vec::with_capacity(records.len());
     for (record, &position) in records.iter().zip(positions) {
@@ -198,39 +198,4 @@ fn shortest_delays(statements: &Statements, positions: &[u32]) -> HashMap<(Serve
         }
     }
     shortest
-}
-
-/// If the file is in reverse order, returns the first line that is older than its predecessor. A clock that is set back
-/// or reset by a restart still moves forward most of the time.
-pub(crate) fn runs_backwards(statements: &Statements) -> Option<u32> {
-    #[derive(Clone, Default)]
-    struct Clock {
-        at_ns: Option<i64>,
-        rises: u64,
-        falls: u64,
-        first_fall: Option<u32>,
-    }
-
-    let mut clocks = vec![Clock::default(); statements.servers.len()];
-    for (position, record) in statements.records.iter().enumerate() {
-        let clock = &mut clocks[usize::from(record.server.0)];
-        let before = clock.at_ns.replace(record.at_ns).unwrap_or(record.at_ns);
-        clock.rises += u64::from(record.at_ns > before);
-        if record.at_ns < before && !statements.reported(position).starts {
-            clock.falls += 1;
-            clock.first_fall.get_or_insert(record.line);
-        }
-    }
-
-    // One backward step means little, unless the term falls too.
-    let term = |position: usize| statements.reported(position).term;
-    let term_falls =
-        || matches!((term(0), term(statements.records.len() - 1)), (Some(first), Some(last)) if last < first);
-    let falls: u64 = clocks.iter().map(|clock| clock.falls).sum();
-    let is_whole_file =
-        (falls > 1 || falls == 1 && term_falls()) && clocks.iter().all(|clock| clock.falls >= clock.rises);
-
-    // Keep the clocks that fall more than twice as often as they rise.
-    clocks.retain(|clock| clock.falls > 2 * clock.rises && (is_whole_file || clock.falls >= BACKWARDS_MIN));
-    clocks.iter().filter_map(|clock| clock.first_fall).min()
 }

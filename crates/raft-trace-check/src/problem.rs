@@ -1,5 +1,10 @@
 //! What could not be read in a file.
 
+/// How many lines are listed for each kind of problem.
+const LISTED_LINES_MAX: usize = 5;
+/// How many kinds of problems are distinguished. A file in another format can have any number of unknown fields.
+const PROBLEMS_MAX: usize = 50;
+
 /// Why a line, or a part of it, was not read.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Problem {
@@ -56,5 +61,30 @@ impl Skipped {
             self.problem,
             Problem::UnknownField(_) | Problem::WrongValue(_) | Problem::OtherUnit(_) | Problem::NotUtf8
         )
+    }
+}
+
+/// Records a problem in a line. Beyond [`PROBLEMS_MAX`] kinds, new problems with field names are merged.
+pub(crate) fn record(known: &mut Vec<Skipped>, problem: Problem, line: u32) {
+    let is_new = known.iter().all(|skipped| skipped.problem != problem);
+    let problem = match problem {
+        _ if !is_new || known.len() < PROBLEMS_MAX => problem,
+        Problem::UnknownField(_) => Problem::UnknownField("…".to_string()),
+        Problem::OtherNames(_) => Problem::Lacks("server"),
+        _ => problem,
+    };
+    match known.iter_mut().find(|skipped| skipped.problem == problem) {
+        Some(skipped) if skipped.lines.last() == Some(&line) => (),
+        Some(skipped) => {
+            skipped.count += 1;
+            if skipped.lines.len() < LISTED_LINES_MAX {
+                skipped.lines.push(line);
+            }
+        }
+        None => known.push(Skipped {
+            problem,
+            count: 1,
+            lines: vec![line],
+        }),
     }
 }

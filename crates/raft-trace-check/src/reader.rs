@@ -114,7 +114,9 @@ impl Reader {
     }
 
     fn try_load(mut self) -> Result<Loading, TooLarge> {
-        self.too_large.map_or(Ok(()), Err)?;
+        if let Some(limit) = self.too_large {
+            return Err(limit);
+        }
 
         // Flush the decoder and the last line.
         let mut read = |text: &[u8], line| self.objects.push(text, line);
@@ -124,7 +126,7 @@ impl Reader {
             self.objects.skip(problem, self.lines.count.max(1));
         }
 
-        if let Some(line) = order::runs_backwards(&self.objects.statements) {
+        if let Some(line) = order::first_reversed_line(&self.objects.statements) {
             // Reversing the records would not help: run markers and etcd's lines were interpreted using the lines
             // before them.
             self.objects.skip(Problem::NewestFirst, line);
@@ -144,14 +146,14 @@ impl Reader {
             skipped.retain(|lines| lines.problem == Problem::NotJson);
         }
 
-        let mut parts = runs::split(&statements, self.objects.marks);
-        if parts.len() > self.limits.runs {
+        let mut unbuilt_runs = runs::split(&statements, self.objects.marks);
+        if unbuilt_runs.len() > self.limits.runs {
             return Err(TooLarge::Runs { max: self.limits.runs });
         }
-        parts.reverse();
+        unbuilt_runs.reverse();
         Ok(Loading {
             statements,
-            parts,
+            unbuilt_runs,
             other_log,
             trace: Trace {
                 runs: Vec::new(),
@@ -169,11 +171,11 @@ impl Reader {
 pub struct Loading {
     statements: Statements,
     /// The runs that remain to be built, in reverse order.
-    parts: Vec<RunLines>,
+    unbuilt_runs: Vec<RunLines>,
     /// The run that is being built.
     current: Option<(Run, Builder)>,
     /// How many events have been built, in all runs.
-    done: usize,
+    events_built: usize,
     other_log: Option<OtherLog>,
     trace: Trace,
     limits: Limits,
@@ -186,9 +188,9 @@ impl Loading {
     fn empty() -> Loading {
         Loading {
             statements: Statements::default(),
-            parts: Vec::new(),
+            unbuilt_runs: Vec::new(),
             current: None,
-            done: 0,
+            events_built: 0,
             other_log: None,
             trace: Trace::default(),
             limits: Limits::default(),
@@ -207,7 +209,7 @@ impl Loading {
     /// Builds the next events, up to `events` of them. Returns whether there are more.
     pub fn advance(&mut self, events: usize) -> bool {
         if let Some((_, builder)) = &mut self.current {
-            let before = builder.done();
+            let before = builder.events_added();
             let bytes_max = self.limits.memory_bytes;
             let has_more = match builder.advance(&self.statements, events, bytes_max - self.built_bytes) {
                 Ok(has_more) => has_more,
@@ -216,28 +218,28 @@ impl Loading {
                     return false;
                 }
             };
-            self.done += builder.done() - before;
+            self.events_built += builder.events_added() - before;
             if !has_more && let Some((run, builder)) = self.current.take() {
                 let history = builder.finish();
                 self.built_bytes += history.memory_bytes();
                 self.trace.runs.push(Run { history, ..run });
             }
-        } else if let Some(part) = self.parts.pop() {
-            let order = order::order(&self.statements, &part.records);
+        } else if let Some(lines) = self.unbuilt_runs.pop() {
+            let order = order::order(&self.statements, &lines.records);
             let run = Run {
-                name: part.name,
-                guessed_at: part.guessed_at,
+                name: lines.name,
+                guessed_at: lines.guessed_at,
                 history: History::default(),
             };
-            self.current = Some((run, Builder::new(&self.statements, order, part.killed_instance_line)));
+            self.current = Some((run, Builder::new(&self.statements, order, lines.killed_instance_line)));
         }
-        self.current.is_some() || !self.parts.is_empty()
+        self.current.is_some() || !self.unbuilt_runs.is_empty()
     }
 
     /// How many events are done, and how many there are.
     #[must_use]
     pub fn progress(&self) -> (usize, usize) {
-        (self.done, self.statements.records.len())
+        (self.events_built, self.statements.records.len())
     }
 
     /// If the file has no events because it is another well-known kind of log: a sentence that says what to do instead.

@@ -69,7 +69,7 @@ impl RunMarkers {
 
     /// Continues the last run of this name, or begins it.
     pub(crate) fn resume(&mut self, record: usize, name: &str) {
-        match self.named(name) {
+        match self.find_by_name(name) {
             run @ Some(_) if run == self.current() => (),
             Some(run) => self.switches.push(RunSwitch { record, run }),
             None => self.begin(record, name),
@@ -77,7 +77,7 @@ impl RunMarkers {
     }
 
     pub(crate) fn end(&mut self, name: &str) {
-        if let Some(run) = self.named(name) {
+        if let Some(run) = self.find_by_name(name) {
             self.runs[run].has_ended = true;
         }
     }
@@ -90,7 +90,7 @@ impl RunMarkers {
         self.current().is_some_and(|run| self.runs[run].has_ended)
     }
 
-    fn named(&self, name: &str) -> Option<usize> {
+    fn find_by_name(&self, name: &str) -> Option<usize> {
         self.runs.iter().rposition(|run| run.name == name)
     }
 }
@@ -124,13 +124,23 @@ pub(crate) fn split(statements: &Statements, RunMarkers { runs, mut switches, ..
         }
     }
 
+    assign_records(statements, switches, &is_from_killed, &mut parts);
+
+    // A test without events is not a run, and a 6.5840 test is announced twice: by Go, and by itself.
+    parts.retain(|part| !part.records.is_empty());
+    parts
+}
+
+/// Adds each record to the part that is current at its position, unless a killed server wrote it. Run `n` is part
+/// `n + 1`, because part 0 holds the records before the first switch.
+fn assign_records(statements: &Statements, switches: Vec<RunSwitch>, is_from_killed: &[bool], parts: &mut [RunLines]) {
     let mut switches = switches.into_iter().peekable();
     let mut part = 0;
     // The part in which each server last started. It advances when the server does anything but campaign in a later
     // part.
     let mut started_in = vec![None; statements.servers.len()];
     let mut is_new_cluster = vec![false; parts.len()];
-    for (position, record) in records.iter().enumerate() {
+    for (position, record) in statements.records.iter().enumerate() {
         while let Some(RunSwitch { run, .. }) = switches.next_if(|switch| switch.record <= position) {
             part = run + 1;
         }
@@ -150,8 +160,4 @@ pub(crate) fn split(statements: &Statements, RunMarkers { runs, mut switches, ..
             parts[part].records.push(position as u32);
         }
     }
-
-    // A test without events is not a run, and a 6.5840 test is announced twice: by Go, and by itself.
-    parts.retain(|part| !part.records.is_empty());
-    parts
 }

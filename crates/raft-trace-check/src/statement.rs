@@ -1,8 +1,8 @@
 //! What a trace's lines state, before any inference. Both the native format and etcd's are read into these types.
 //!
 //! A reader pushes a line's [`Claim`]s onto `facts`, and then calls `end_record`, which closes them into a [`Record`].
-//! A claim refers to larger data by its index in a table. The methods `server`, `entry`, `members` and `note` add a
-//! value to its table unless it is already there, and return its index; `cut` and `message` always add one.
+//! A claim refers to larger data by its index in a table. `server` and the `intern_` methods add a value to its table
+//! unless it is already there, and return its index. `add_cut` and `message` always add one.
 
 use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -202,7 +202,7 @@ impl Statements {
         Some(id)
     }
 
-    pub(crate) fn entry(&mut self, term: u64, value: &str) -> EntryId {
+    pub(crate) fn intern_entry(&mut self, term: u64, value: &str) -> EntryId {
         if value.is_empty()
             && let Some(&(_, id)) = self.recent_entries.iter().find(|(known, _)| *known == term)
         {
@@ -225,7 +225,7 @@ impl Statements {
         id
     }
 
-    pub(crate) fn members(&mut self, members: Members) -> u32 {
+    pub(crate) fn intern_members(&mut self, members: Members) -> u32 {
         let next = self.members.len() as u32;
         let id = *self.member_ids.entry(members.clone()).or_insert(next);
         if id == next {
@@ -235,13 +235,13 @@ impl Statements {
         id
     }
 
-    pub(crate) fn cut(&mut self, servers: Vec<ServerId>) -> u32 {
+    pub(crate) fn add_cut(&mut self, servers: Vec<ServerId>) -> u32 {
         self.owned_bytes += size_of_val(&*servers);
         self.cuts.push(servers);
         self.cuts.len() as u32 - 1
     }
 
-    pub(crate) fn note(&mut self, text: &str) -> u32 {
+    pub(crate) fn intern_note(&mut self, text: &str) -> u32 {
         if let Some(&id) = self.note_ids.get(text) {
             return id;
         }

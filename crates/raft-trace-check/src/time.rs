@@ -9,8 +9,8 @@ const NS_PER_S: i64 = 1_000_000_000;
 /// Reads a time as nanoseconds. A plain number is in units of `unit_ns`.
 pub(crate) fn read(value: &JsonValue<'_>, unit_ns: i64) -> Option<i64> {
     match value {
-        JsonValue::Number(digits) => decimal(digits, unit_ns),
-        JsonValue::Text(text) => decimal(text, unit_ns).or_else(|| date(text)),
+        JsonValue::Number(digits) => parse_decimal(digits, unit_ns),
+        JsonValue::Text(text) => parse_decimal(text, unit_ns).or_else(|| parse_date(text)),
         _ => None,
     }
 }
@@ -26,8 +26,8 @@ pub(crate) fn in_any_unit(value: &JsonValue<'_>) -> Option<(i64, &'static str)> 
 
 /// The date, or else the time of day, that a logger has written anywhere before the JSON.
 pub(crate) fn logged(before: &[u8]) -> Option<i64> {
-    let full_date = possible_starts(before, "yyyy-mm-dd hh".len()).find_map(date);
-    full_date.or_else(|| possible_starts(before, "hh".len()).find_map(time_of_day))
+    let full_date = possible_starts(before, "yyyy-mm-dd hh".len()).find_map(parse_date);
+    full_date.or_else(|| possible_starts(before, "hh".len()).find_map(parse_time_of_day))
 }
 
 /// The rest of the text from each place that is `colon_offset` bytes before a colon, where a time could start.
@@ -40,13 +40,13 @@ fn possible_starts(text: &[u8], colon_offset: usize) -> impl Iterator<Item = &st
 }
 
 /// Reads a time such as `12:35:27.125` as nanoseconds since midnight.
-fn time_of_day(text: &str) -> Option<i64> {
+fn parse_time_of_day(text: &str) -> Option<i64> {
     let end = text.floor_char_boundary("hh:mm:ss.123456789".len());
-    date(&format!("1970-01-01 {}", &text[..end]))
+    parse_date(&format!("1970-01-01 {}", &text[..end]))
 }
 
 /// A decimal number of units, perhaps with an exponent. A double would round nanoseconds since 1970.
-fn decimal(digits: &str, unit_ns: i64) -> Option<i64> {
+fn parse_decimal(digits: &str, unit_ns: i64) -> Option<i64> {
     let (sign, unsigned) = digits.strip_prefix('-').map_or((1, digits), |rest| (-1, rest));
     let (whole, rest) = leading_digits(unsigned);
     let (fraction, rest) = rest.strip_prefix('.').map_or(("", rest), leading_digits);
@@ -76,7 +76,7 @@ pub(crate) fn leading_digits(text: &str) -> (&str, &str) {
 /// A date such as `2026-12-21T12:35:27.125Z` or `2026-12-21 12:35:27,125+08:00`.
 ///
 /// Loggers differ in their separators, so the fields are found by position. Any text can follow the date.
-fn date(text: &str) -> Option<i64> {
+fn parse_date(text: &str) -> Option<i64> {
     let number = |from: usize, to: usize| u32::try_from(text.get(from..to)?.parse::<i32>().ok()?).ok();
     let year = number(0, 4)?;
     let month = number(5, 7)?;
@@ -94,7 +94,7 @@ fn date(text: &str) -> Option<i64> {
 
     let rest = text.get("yyyy-mm-dd hh:mm:ss".len()..)?;
     let (fraction, zone) = rest.strip_prefix(['.', ',']).map_or(("", rest), leading_digits);
-    let fraction_ns = decimal(&format!("0.{fraction}"), NS_PER_S)?;
+    let fraction_ns = parse_decimal(&format!("0.{fraction}"), NS_PER_S)?;
     let seconds = local.and_utc().timestamp() - zone_offset_s(zone)?;
     seconds.checked_mul(NS_PER_S)?.checked_add(fraction_ns)
 }
@@ -140,7 +140,7 @@ mod tests {
             ("2023-02-30T00:00:00Z", "2023-03-02T00:00:00Z"),
             ("2024-03-01T00:00:00+08", "2024/02/29 16:00:00 and more"),
         ] {
-            assert_eq!(date(text), Some(date(same).expect("a date")), "{text}");
+            assert_eq!(parse_date(text), Some(parse_date(same).expect("a date")), "{text}");
         }
     }
 

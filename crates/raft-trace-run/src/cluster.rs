@@ -1,6 +1,7 @@
 //! The servers under test. A [`Server`] is created on its first call and reused across seeds, but a course's solution
 //! gets a new process for each run.
 
+use std::any::Any;
 use std::panic::{self, AssertUnwindSafe};
 
 use command_text::servers as texts;
@@ -31,7 +32,7 @@ pub(crate) struct RunningCluster<'a> {
     /// Whether a solution records which line changes which field. That is slow, so only the run for a report does it.
     pub(crate) keeps_journal: bool,
     /// The number of calls so far, which limits the shrinking of a solution's script.
-    pub(crate) work: u64,
+    pub(crate) call_count: u64,
     /// Records every call while it is `Some`.
     pub(crate) calls: Option<Vec<ServerCall>>,
 }
@@ -50,7 +51,7 @@ impl<'a> RunningCluster<'a> {
             servers: Vec::new(),
             lab: None,
             keeps_journal: false,
-            work: 0,
+            call_count: 0,
             calls: None,
         }
     }
@@ -78,8 +79,9 @@ impl<'a> RunningCluster<'a> {
         self.lab.take().map(|lab| lab.end(now_us))
     }
 
+    /// Passes one input to a server, and returns its answer with the messages sorted by receiver.
     pub(crate) fn call(&mut self, server: usize, now_us: u64, input: &Input) -> Result<Answer, Failure> {
-        self.work += 1;
+        self.call_count += 1;
         let mut answer = match (self.subject, &mut self.lab) {
             (Subject::Servers(make), _) => self.call_server(make, server, now_us, input),
             (Subject::Lab(_), Some(lab)) => lab.call(server, now_us, input),
@@ -91,6 +93,7 @@ impl<'a> RunningCluster<'a> {
                 texts::use_virtual_time(),
             )));
         }
+
         // Only the order of the messages to each server matters, so a program can iterate over a hash map of its peers.
         for messages in [&mut answer.send, &mut answer.send_early] {
             messages.sort_by(|a, b| a["to"].as_str().cmp(&b["to"].as_str()));
@@ -117,14 +120,20 @@ impl<'a> RunningCluster<'a> {
             self.servers.resize_with(server + 1, || None);
         }
         // A server that fails is dropped, so its state after a panic is never seen.
-        let mut called = self.servers[server].take().unwrap_or_else(make);
-        let answer = panic::catch_unwind(AssertUnwindSafe(|| called.call(now_us, input))).unwrap_or_else(|panic| {
-            let text = panic.downcast_ref::<String>().map(String::as_str);
-            let text = text.or(panic.downcast_ref::<&str>().copied()).unwrap_or_default();
-            Err(Failure::Stopped(format!("panic: {}", short(text))))
-        })?;
-        self.servers[server] = Some(called);
+        let mut instance = self.servers[server].take().unwrap_or_else(make);
+        let answer = match panic::catch_unwind(AssertUnwindSafe(|| instance.call(now_us, input))) {
+            Ok(answer) => answer?,
+            Err(payload) => return Err(Failure::Stopped(format!("panic: {}", short(panic_message(&*payload))))),
+        };
+        self.servers[server] = Some(instance);
         Ok(answer)
+    }
+}
+
+fn panic_message(payload: &(dyn Any + Send)) -> &str {
+    match payload.downcast_ref::<String>() {
+        Some(message) => message,
+        None => payload.downcast_ref::<&str>().copied().unwrap_or_default(),
     }
 }
 

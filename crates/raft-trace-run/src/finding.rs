@@ -19,6 +19,7 @@ pub enum Finding {
     Flood,
 }
 
+/// The result of judging one run. The run passes if it has no `failure`.
 pub(crate) struct Judged {
     pub(crate) failure: Option<Judgement>,
     pub(crate) warnings: Vec<Warning>,
@@ -31,6 +32,7 @@ pub(crate) struct Warning {
     pub(crate) text: String,
 }
 
+/// A run's failure, with the text of its report.
 pub(crate) struct Judgement {
     pub(crate) finding: Finding,
     /// Distinguishes a solution's failures that share a [`Finding`].
@@ -56,7 +58,7 @@ pub(crate) fn read(trace: &str) -> Trace {
     reader.finish()
 }
 
-/// One line for each fact, laid out as in the report of a trace.
+/// Formats pairs of a time in microseconds and a sentence, one per line, as in `1.250 s  S1 crashes`.
 pub(crate) fn timed(facts: &[(u64, String)]) -> String {
     let line =
         |(at_us, what): &(u64, String)| format!("{:>6}.{:03} s  {what}\n", at_us / 1_000_000, at_us / 1_000 % 1_000);

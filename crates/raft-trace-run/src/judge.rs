@@ -26,67 +26,76 @@ fn first_problem(played: &PlayedRun) -> Result<Option<Judgement>, Error> {
     let trace = read(&played.trace);
     let empty = History::default();
     let history = trace.runs.first().map_or(&empty, |run| &run.history);
-    if let Some(first) = check(history).first() {
-        return Ok(Some(Judgement {
-            finding: Finding::Broken(first.guarantee),
-            kind: String::new(),
-            at_us: history.events()[first.event as usize].at_us,
-            text: describe_run(history, |violation| blame::violation(played, violation)),
-            asides: String::new(),
-            noted_at: None,
-        }));
+    if let Some(judgement) = judge_guarantees(played, history) {
+        return Ok(Some(judgement));
     }
-    if let Some(wrong) = played.clients.contradiction() {
-        let text = command_text::clients::not_linearizable(
-            &wrong.headline,
-            timed(&wrong.facts),
-            blame::wrong_reply(played, history, &wrong),
-        );
-        return Ok(Some(Judgement {
-            finding: Finding::NotLinearizable,
-            kind: String::new(),
-            at_us: wrong.at_us,
-            text,
-            asides: String::new(),
-            noted_at: Some(wrong.server),
-        }));
+    if let Some(judgement) = judge_replies(played, history) {
+        return Ok(Some(judgement));
     }
+    judge_halt(played, history)
+}
 
-    let (finding, server, text) = match &played.halt {
+fn judge_guarantees(played: &PlayedRun, history: &History) -> Option<Judgement> {
+    let violations = check(history);
+    let first = violations.first()?;
+    let at_us = history.events()[first.event as usize].at_us;
+    let text = describe_run(history, |violation| blame::explain_violation(played, violation));
+    Some(Judgement::new(Finding::Broken(first.guarantee), at_us, text))
+}
+
+/// Checks that the replies to clients are linearizable.
+fn judge_replies(played: &PlayedRun, history: &History) -> Option<Judgement> {
+    let wrong = played.clients.contradiction()?;
+    let cause = blame::explain_wrong_reply(played, history, &wrong);
+    let text = command_text::clients::not_linearizable(&wrong.headline, timed(&wrong.facts), cause);
+    Some(Judgement::new(Finding::NotLinearizable, wrong.at_us, text).with_note_on(wrong.server))
+}
+
+/// Describes why the run was halted, if it was.
+fn judge_halt(played: &PlayedRun, history: &History) -> Result<Option<Judgement>, Error> {
+    let end_us = played.end_us;
+    let judgement = match &played.halt {
         None | Some(Halt::Harm) => return Ok(None),
         Some(Halt::Unusable(error)) => return Err(error.clone()),
-        Some(Halt::Stopped { server, text }) => (Finding::Stopped, *server, text.clone()),
-        Some(Halt::Flood {
-            server,
-            text,
-            cause: None,
-        }) => (Finding::Flood, *server, text.clone()),
-        Some(Halt::Flood {
-            server,
-            text,
-            cause: Some(cause),
-        }) => (
-            Finding::Flood,
-            *server,
-            format!("{text}\n{}", blame::shown_causes(&[cause])),
-        ),
-        Some(Halt::Stuck(stuck)) => (
-            stuck.finding(),
-            0,
-            stuck_headline(stuck) + &blame::stuck(played, history, stuck),
-        ),
+        Some(Halt::Stopped { server, text }) => {
+            Judgement::new(Finding::Stopped, end_us, text.clone()).with_note_on(*server)
+        }
+        Some(Halt::Flood { server, text, cause }) => {
+            let text = match cause {
+                Some(cause) => format!("{text}\n{}", blame::format_proven_causes(&[cause])),
+                None => text.clone(),
+            };
+            Judgement::new(Finding::Flood, end_us, text).with_note_on(*server)
+        }
+        Some(Halt::Stuck(stuck)) => {
+            let text = stuck_headline(stuck) + &blame::explain_stuck_cluster(played, history, stuck);
+            // A failure of the whole cluster is noted on S1.
+            Judgement::new(stuck.finding(), end_us, text).with_note_on(0)
+        }
     };
-    Ok(Some(Judgement {
-        finding,
-        kind: String::new(),
-        at_us: played.end_us,
-        text,
-        asides: String::new(),
-        noted_at: Some(server),
-    }))
+    Ok(Some(judgement))
 }
 
 impl Judgement {
+    fn new(finding: Finding, at_us: u64, text: String) -> Judgement {
+        Judgement {
+            finding,
+            kind: String::new(),
+            at_us,
+            text,
+            asides: String::new(),
+            noted_at: None,
+        }
+    }
+
+    /// Makes the trace record the failure as an event on this server.
+    fn with_note_on(self, server: usize) -> Judgement {
+        Judgement {
+            noted_at: Some(server),
+            ..self
+        }
+    }
+
     /// The trace of the run, with this verdict in it.
     pub(crate) fn trace(&self, played: &PlayedRun) -> String {
         let mut trace = played.trace.clone();

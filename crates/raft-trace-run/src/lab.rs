@@ -4,6 +4,7 @@
 //! and where it keeps its state, and the usual search plays the seeds. The crate's `solution` module runs the solution,
 //! and `lab_judge` judges each run.
 
+mod introduction;
 mod package;
 mod replay;
 mod survey;
@@ -43,7 +44,7 @@ impl Lab {
     /// Says which parts are tested and which fields were guessed.
     #[must_use]
     pub fn introduction(&self) -> String {
-        survey::describe(self)
+        introduction::describe(self)
     }
 
     /// The faults that do not apply to this solution.

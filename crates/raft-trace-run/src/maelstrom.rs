@@ -128,7 +128,7 @@ impl Maelstrom {
     }
 
     /// Passes a call to the shim. After a failure, the process is not used again.
-    fn exchange(&mut self, call: &Value) -> Result<Value, Failure> {
+    fn call_shim(&mut self, call: &Value) -> Result<Value, Failure> {
         let process = self.process.take();
         let mut process = process.ok_or_else(|| Failure::Unusable(texts::not_started().to_owned()))?;
         let output = process.call(&call.to_string())?;
@@ -146,8 +146,8 @@ impl Maelstrom {
         let dest = line["dest"].as_str().unwrap_or_default();
         let body = &line["body"];
         if let Some(server) = self.names.server(dest) {
-            let mut message = translate(body);
-            self.infer(&message, answer);
+            let mut message = to_trace_message(body);
+            self.infer_state(&message, answer);
             message["to"] = server.into();
             message["line"] = line;
             answer.send.push(message);
@@ -165,7 +165,7 @@ impl Maelstrom {
     }
 
     /// Infers the sender's role, term and commit index from a message.
-    fn infer(&mut self, message: &Value, answer: &mut Answer) {
+    fn infer_state(&mut self, message: &Value, answer: &mut Answer) {
         let role = match message["type"].as_str() {
             Some("RequestVote") => Some(Role::Candidate),
             Some("AppendEntries") => Some(Role::Leader),
@@ -204,7 +204,7 @@ impl Server for Maelstrom {
             call["line"] = Value::Object(line).to_string().into();
         }
 
-        let output = self.exchange(&call)?;
+        let output = self.call_shim(&call)?;
         let mut answer = Answer {
             wake_us: output["wake"].as_u64(),
             ..Answer::default()
@@ -219,7 +219,7 @@ impl Server for Maelstrom {
 }
 
 /// Converts a message's body to a trace's fields. Returns an empty object unless the message is one of Raft's two RPCs.
-fn translate(body: &Value) -> Value {
+fn to_trace_message(body: &Value) -> Value {
     let kind = letters(body["type"].as_str().unwrap_or_default());
     let mut message = Map::new();
     for (key, value) in body.as_object().into_iter().flatten() {

@@ -36,12 +36,12 @@ pub(crate) fn timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, Error>
     let mut times = Vec::new();
     let mut retries = Vec::new();
     for seed in 1..=SAMPLES {
-        match first_election(cluster, seed)? {
+        match await_first_election(cluster, seed)? {
             FirstElection::Held { at_us, answer } => {
                 times.push(at_us);
-                retries.extend(retry_us(cluster, at_us, &answer));
+                retries.extend(measure_retry_us(cluster, at_us, &answer));
             }
-            FirstElection::Missing { problem } => return Err(real_clock(cluster).unwrap_or(Error(problem))),
+            FirstElection::Missing { problem } => return Err(detect_real_clock(cluster).unwrap_or(Error(problem))),
         }
     }
 
@@ -49,17 +49,20 @@ pub(crate) fn timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, Error>
     retries.sort_unstable();
     let first = times[times.len() / 2];
     // Some servers hurry their first election, so that a cluster starts quickly.
-    let retry = retries.get(retries.len() / 2).filter(|&&retry| retry > 2 * first);
-    match *retry.unwrap_or(&first) {
-        us @ ..TIMEOUT_US_MIN => Err(Error(texts::early_election(us, texts::use_virtual_time()))),
-        us => Ok(us),
+    let timeout_us = match retries.get(retries.len() / 2) {
+        Some(&retry) if retry > 2 * first => retry,
+        _ => first,
+    };
+    if timeout_us < TIMEOUT_US_MIN {
+        return Err(Error(texts::early_election(timeout_us, texts::use_virtual_time())));
     }
+    Ok(timeout_us)
 }
 
 /// Starts S1 alone, and wakes it whenever it asks until it campaigns.
-fn first_election(cluster: &mut RunningCluster<'_>, seed: u64) -> Result<FirstElection, Error> {
+fn await_first_election(cluster: &mut RunningCluster<'_>, seed: u64) -> Result<FirstElection, Error> {
     let mut now_us = 0;
-    let mut wake_us = call(cluster, 0, &start(seed))?.wake_us;
+    let mut wake_us = call_s1(cluster, 0, &start_input(seed))?.wake_us;
     for _ in 0..ALARMS_MAX {
         let Some(at_us) = wake_us else {
             return Ok(FirstElection::Missing {
@@ -70,8 +73,8 @@ fn first_election(cluster: &mut RunningCluster<'_>, seed: u64) -> Result<FirstEl
         if now_us > TIMEOUT_US_MAX {
             break;
         }
-        let answer = call(cluster, now_us, &Input::Time)?;
-        if campaigns(&answer) {
+        let answer = call_s1(cluster, now_us, &Input::Time)?;
+        if is_campaigning(&answer) {
             return Ok(FirstElection::Held {
                 at_us: now_us,
                 answer: Box::new(answer),
@@ -85,12 +88,12 @@ fn first_election(cluster: &mut RunningCluster<'_>, seed: u64) -> Result<FirstEl
 }
 
 /// How long a candidate that hears nothing waits before it tries again in a higher term.
-fn retry_us(cluster: &mut RunningCluster<'_>, since_us: u64, first: &Answer) -> Option<u64> {
+fn measure_retry_us(cluster: &mut RunningCluster<'_>, since_us: u64, first: &Answer) -> Option<u64> {
     let mut now_us = since_us;
     let mut wake_us = first.wake_us;
     for _ in 0..RETRY_ALARMS_MAX {
         now_us = wake_us?.max(now_us + 1);
-        let answer = call(cluster, now_us, &Input::Time).ok()?;
+        let answer = call_s1(cluster, now_us, &Input::Time).ok()?;
         if answer.term > first.term {
             return Some(now_us - since_us).filter(|&us| us <= TIMEOUT_US_MAX);
         }
@@ -99,11 +102,11 @@ fn retry_us(cluster: &mut RunningCluster<'_>, since_us: u64, first: &Answer) -> 
     None
 }
 
-fn campaigns(answer: &Answer) -> bool {
+fn is_campaigning(answer: &Answer) -> bool {
     !answer.send.is_empty() || !answer.send_early.is_empty() || answer.role.is_some_and(|role| role != Role::Follower)
 }
 
-fn start(seed: u64) -> Input {
+fn start_input(seed: u64) -> Input {
     Input::Start {
         server: name(0),
         servers: (0..3).map(name).collect(),
@@ -112,7 +115,7 @@ fn start(seed: u64) -> Input {
     }
 }
 
-fn call(cluster: &mut RunningCluster<'_>, now_us: u64, input: &Input) -> Result<Answer, Error> {
+fn call_s1(cluster: &mut RunningCluster<'_>, now_us: u64, input: &Input) -> Result<Answer, Error> {
     cluster.call(0, now_us, input).map_err(|failure| match failure {
         Failure::Stopped(words) => error(0, now_us, input, &texts::stopped(&words)),
         Failure::Unusable(problem) => error(0, now_us, input, &problem),
@@ -123,9 +126,13 @@ fn call(cluster: &mut RunningCluster<'_>, now_us: u64, input: &Input) -> Result<
 pub(crate) fn check_determinism(script: &FaultScript, used: &mut RunningCluster<'_>) -> Result<(), Error> {
     let first = record_calls(script, used)?;
     let second = record_calls(script, &mut used.fresh())?;
-    match first.iter().zip(&second).find_map(|(one, other)| mismatch(one, other)) {
+    match first
+        .iter()
+        .zip(&second)
+        .find_map(|(one, other)| compare_answers(one, other))
+    {
         Some(_) if script.lab.is_some() => Err(unrepeatable_solution(script.seed)),
-        Some(error) => Err(real_clock(used).unwrap_or(in_seed(script.seed, &error))),
+        Some(error) => Err(detect_real_clock(used).unwrap_or(in_seed(script.seed, &error))),
         None => Ok(()),
     }
 }
@@ -140,7 +147,7 @@ fn record_calls(script: &FaultScript, cluster: &mut RunningCluster<'_>) -> Resul
     }
 }
 
-fn mismatch(first: &ServerCall, second: &ServerCall) -> Option<Error> {
+fn compare_answers(first: &ServerCall, second: &ServerCall) -> Option<Error> {
     if first.answer == second.answer {
         return None;
     }
@@ -159,7 +166,7 @@ pub(crate) fn in_seed(seed: u64, error: &Error) -> Error {
 
 /// Sleeps while virtual time is frozen, and reports if the server notices. This takes seconds, so it only runs to
 /// explain a problem that has already appeared.
-fn real_clock(cluster: &mut RunningCluster<'_>) -> Option<Error> {
+fn detect_real_clock(cluster: &mut RunningCluster<'_>) -> Option<Error> {
     // An alarm can move by chance, so it has to do so twice.
     let alarm_moves = alarm_follows_sleep(cluster)? && alarm_follows_sleep(cluster)?;
     // Rule out a server that counts its alarms: it would campaign even without the sleeps.
@@ -171,9 +178,9 @@ fn real_clock(cluster: &mut RunningCluster<'_>) -> Option<Error> {
 /// take 10%.
 fn alarm_follows_sleep(cluster: &mut RunningCluster<'_>) -> Option<bool> {
     let began = Instant::now();
-    let before = call(cluster, 0, &start(1)).ok()?.wake_us;
+    let before = call_s1(cluster, 0, &start_input(1)).ok()?.wake_us;
     thread::sleep(SLEEP);
-    let later = call(cluster, 0, &start(1)).ok()?.wake_us;
+    let later = call_s1(cluster, 0, &start_input(1)).ok()?.wake_us;
 
     let shift = Duration::from_micros(later.unwrap_or(0).saturating_sub(before.unwrap_or(0)));
     Some((SLEEP * 9 / 10..began.elapsed() * 11 / 10).contains(&shift))
@@ -181,13 +188,13 @@ fn alarm_follows_sleep(cluster: &mut RunningCluster<'_>) -> Option<bool> {
 
 /// Whether a server campaigns within four virtual microseconds, if each of them takes `sleep` of real time.
 fn campaigns_after(cluster: &mut RunningCluster<'_>, sleep: Duration) -> Option<bool> {
-    call(cluster, 0, &start(1)).ok()?;
+    call_s1(cluster, 0, &start_input(1)).ok()?;
     for now_us in 1..=4 {
         thread::sleep(sleep);
-        let Ok(answer) = call(cluster, now_us, &Input::Time) else {
+        let Ok(answer) = call_s1(cluster, now_us, &Input::Time) else {
             break;
         };
-        if campaigns(&answer) {
+        if is_campaigning(&answer) {
             return Some(true);
         }
     }

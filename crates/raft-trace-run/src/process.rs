@@ -77,10 +77,10 @@ impl Process {
 
         let output = RecentOutput::default();
         let mut stderr = BufReader::new(stderr);
-        let kept = output.clone();
+        let stderr_output = output.clone();
         let stderr_reader = thread::Builder::new().spawn(move || {
             while let Ok(line) = read_line(&mut stderr) {
-                kept.keep(&line);
+                stderr_output.push_line(&line);
             }
         })?;
         Ok(Process {
@@ -124,7 +124,7 @@ impl Process {
         for _ in 0..OTHER_LINES_MAX {
             let line = read_line(&mut self.pipes)?;
             if line.len() as u64 == LINE_BYTES_MAX {
-                self.output.keep(&line);
+                self.output.push_line(&line);
                 return Err(NoAnswer::LongLine);
             }
             if line.trim_ascii_start().starts_with(b"{") {
@@ -134,7 +134,7 @@ impl Process {
                     Ok(line)
                 };
             }
-            self.output.keep(&line);
+            self.output.push_line(&line);
             if Instant::now() > self.pipes.get_ref().deadline {
                 return Err(NoAnswer::Late);
             }
@@ -164,7 +164,7 @@ fn read_line(from: &mut impl BufRead) -> Result<Vec<u8>, NoAnswer> {
 }
 
 impl RecentOutput {
-    fn keep(&self, line: &[u8]) {
+    fn push_line(&self, line: &[u8]) {
         let line = short(String::from_utf8_lossy(line).replace('\t', "    ").trim_end());
         let mut lines = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if lines.len() == LAST_LINES {

@@ -54,27 +54,27 @@ impl Recorder {
     }
 
     /// Writes one line. Each field in `fields` must start with a comma.
-    pub(crate) fn line(&mut self, at_us: u64, server: usize, fields: impl fmt::Display) {
+    pub(crate) fn write_line(&mut self, at_us: u64, server: usize, fields: impl fmt::Display) {
         let _ = writeln!(self.text, r#"{{"us":{at_us},"server":"S{}"{fields}}}"#, server + 1);
     }
 
-    pub(crate) fn note(&mut self, at_us: u64, server: usize, note: &str) {
-        self.line(at_us, server, format_args!(r#","event":{}"#, json!(note)));
+    pub(crate) fn write_note(&mut self, at_us: u64, server: usize, note: &str) {
+        self.write_line(at_us, server, format_args!(r#","event":{}"#, json!(note)));
     }
 
     /// Records a crash. Only the server's log is remembered until it restarts.
-    pub(crate) fn crash(&mut self, at_us: u64, server: usize) {
+    pub(crate) fn write_crash(&mut self, at_us: u64, server: usize) {
         let log = self.servers[server].log.take();
         self.servers[server] = TracedState {
             role: Role::Down,
             log,
             ..TracedState::default()
         };
-        self.note(at_us, server, "crash");
+        self.write_note(at_us, server, "crash");
     }
 
     /// Writes an answer's state after the fields that give its cause. Returns the triggers that the server has fired.
-    pub(crate) fn state(&mut self, at_us: u64, server: usize, cause: String, answer: &Answer) -> Vec<Trigger> {
+    pub(crate) fn write_state(&mut self, at_us: u64, server: usize, cause: String, answer: &Answer) -> Vec<Trigger> {
         let traced = &mut self.servers[server];
         let starts = traced.role == Role::Down;
         if starts {
@@ -92,43 +92,49 @@ impl Recorder {
         traced.update_commit(answer, &mut changes);
 
         if !changes.fields.is_empty() {
-            self.line(at_us, server, changes.fields);
+            self.write_line(at_us, server, changes.fields);
         }
         // A server that starts only restores its state, which triggers nothing.
         if starts { Vec::new() } else { changes.triggers }
     }
 
     /// Writes a message, keeping only the fields that the trace format defines.
-    pub(crate) fn send(&mut self, at_us: u64, from: usize, to: usize, id: u64, message: &Value) {
+    pub(crate) fn write_message(&mut self, at_us: u64, from: usize, to: usize, id: u64, message: &Value) {
         let mut line = format!(r#","send":{{"to":"S{}","id":{id}"#, to + 1);
-        let mut add = |key: &str, value: &Value| _ = write!(line, r#","{key}":{value}"#);
         for key in ["type", "term", "ok", "index", "index_term", "commit", "entries"] {
-            match (key, &message[key]) {
-                ("type", value @ Value::String(_)) | ("ok", value @ Value::Bool(_)) => add(key, value),
-                ("type" | "ok", _) => (),
-                // Without logs, the reader works them out from these entries.
-                ("entries", Value::Array(entries)) => {
-                    let is_needed = self.servers[from].log.is_none();
-                    if is_needed && let Some(entries) = entries.iter().map(read_entry).collect::<Option<Vec<_>>>() {
-                        add(key, &write_entries(&entries));
-                    } else {
-                        add(key, &json!(entries.len()));
-                    }
-                }
-                (_, value) if value.is_u64() => add(key, value),
-                _ => (),
+            let value = &message[key];
+            let has_right_type = match key {
+                "type" => value.is_string(),
+                "ok" => value.is_boolean(),
+                _ => value.is_u64(),
+            };
+            if has_right_type {
+                let _ = write!(line, r#","{key}":{value}"#);
             }
+        }
+        if let Value::Array(entries) = &message["entries"] {
+            let _ = write!(line, r#","entries":{}"#, self.entries_or_count(from, entries));
         }
         line.push('}');
         if let source @ Value::String(_) = &message["sent_at"] {
             let _ = write!(line, r#","source":{source}"#);
         }
-        self.line(at_us, from, line);
+        self.write_line(at_us, from, line);
+    }
+
+    /// A message's entries are listed only if the sender does not report its log, so that a reader can infer the log.
+    fn entries_or_count(&self, sender: usize, entries: &[Value]) -> Value {
+        if self.servers[sender].log.is_none()
+            && let Some(entries) = entries.iter().map(read_entry).collect::<Option<Vec<_>>>()
+        {
+            return write_entries(&entries);
+        }
+        json!(entries.len())
     }
 }
 
 /// The field that says that a message has arrived (`receive`) or is lost (`lose`).
-pub(crate) fn arrival(key: &str, from: usize, id: u64) -> String {
+pub(crate) fn arrival_field(key: &str, from: usize, id: u64) -> String {
     format!(r#","{key}":{{"from":"S{}","id":{id}}}"#, from + 1)
 }
 

@@ -121,6 +121,7 @@ impl Recovery {
         }
     }
 
+    /// Examines the cluster, and says what the world should do until the next check.
     pub(crate) fn check(
         &mut self,
         servers: &[TracedState],
@@ -135,28 +136,13 @@ impl Recovery {
         self.observe(servers, &present);
 
         let leader = self.leader.map(|leader| leader.server);
-        let has_steady_leader = self.has_steady_leader(lab);
         let lag = match (leader, lab) {
             (Some(leader), Some(goal)) => self.lag_in_lab(goal, servers, &present, leader, clients),
             _ => self.lag_in_log(servers, &present),
         };
         let lagging = lag.as_ref().map(|lag| lag.server);
 
-        // A program that never reports its role is judged by its replies.
-        let has_replies = clients.replies() > 0;
-        let reports_roles = habits.shows_roles() && (servers.iter().any(has_campaigned) || !has_replies);
-        let needs_write_reply = has_replies && (leader.is_none() || lab.is_none());
-        let headline = if leader.is_none() && reports_roles {
-            texts::no_single_leader().to_owned()
-        } else if leader.is_none() && !has_replies {
-            texts::no_replies().to_owned()
-        } else if leader.is_some() && !has_steady_leader {
-            texts::leader_changes().to_owned()
-        } else if let Some(lag) = lag {
-            lag.headline
-        } else if needs_write_reply && !clients.has_written_since(self.healed_us) {
-            texts::no_write_replies().to_owned()
-        } else {
+        let Some(headline) = self.describe_problem(servers, clients, habits, lab, lag) else {
             return RecoveryStep::Done;
         };
 
@@ -168,7 +154,7 @@ impl Recovery {
             return self.keep_trying(&present);
         }
         RecoveryStep::Stuck(Stuck {
-            has_leader: has_steady_leader,
+            has_leader: self.has_steady_leader(lab),
             headline,
             at_us: self.healed_us + self.checks * self.timeout_us,
             timeouts: self.checks,
@@ -182,6 +168,35 @@ impl Recovery {
                 vec![texts::roles_unknown().to_owned()]
             },
         })
+    }
+
+    /// The first reason why the cluster has not recovered yet, or `None` if it has.
+    fn describe_problem(
+        &self,
+        servers: &[TracedState],
+        clients: &Clients,
+        habits: Habits,
+        lab: Option<LabGoal<'_>>,
+        lag: Option<Lag>,
+    ) -> Option<String> {
+        // A program that never reports its role is judged by its replies.
+        let has_replies = clients.replies() > 0;
+        let reports_roles = habits.shows_roles() && (servers.iter().any(has_campaigned) || !has_replies);
+        let needs_write_reply = has_replies && (self.leader.is_none() || lab.is_none());
+        let headline = if self.leader.is_none() && reports_roles {
+            texts::no_single_leader().to_owned()
+        } else if self.leader.is_none() && !has_replies {
+            texts::no_replies().to_owned()
+        } else if self.leader.is_some() && !self.has_steady_leader(lab) {
+            texts::leader_changes().to_owned()
+        } else if let Some(lag) = lag {
+            lag.headline
+        } else if needs_write_reply && !clients.has_written_since(self.healed_us) {
+            texts::no_write_replies().to_owned()
+        } else {
+            return None;
+        };
+        Some(headline)
     }
 
     /// Updates the leader, the goal and the record of who has campaigned.

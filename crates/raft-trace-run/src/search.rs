@@ -244,7 +244,7 @@ impl<'a> Search<'a> {
             return Ok(Outcome::Passed(results.totals));
         };
 
-        if let Err(error) = confirm(&case, &mut cluster)
+        if let Err(error) = confirm_failure(&case, &mut cluster)
             && !self.interrupt.is_set()
         {
             return Err(error);
@@ -256,7 +256,7 @@ impl<'a> Search<'a> {
         let progress = |steps| (self.progress)(Progress::Shrinking { seed, steps });
         let servers = self.options.servers.unwrap_or(SHRUNK_SERVERS);
         let case = shrink(case, servers, &mut cluster, &progress, &|| self.interrupt.is_set());
-        Ok(Outcome::Found(Found::new(&locate(case, &cluster), steps)))
+        Ok(Outcome::Found(Found::new(&replay_with_journal(case, &cluster), steps)))
     }
 
     /// Measures the election timeout, which scales every script, and checks that the servers are deterministic.
@@ -367,7 +367,7 @@ impl<'a> Search<'a> {
         for (kind, script) in &results.warnings {
             // Ignore the seeds after the failing one, so that the outcome does not depend on the number of jobs.
             if script.seed <= results.seeds.end {
-                warnings.extend(locate_warning(kind, script, cluster));
+                warnings.extend(replay_warning(kind, script, cluster));
             }
         }
         (self.warn)(&warnings, results.failed.is_some());
@@ -379,7 +379,7 @@ fn lock(shared: &Mutex<SharedState>) -> MutexGuard<'_, SharedState> {
 }
 
 /// Plays a solution's failure once more, to find the lines of code behind it.
-fn locate(case: Case, cluster: &RunningCluster<'_>) -> Case {
+fn replay_with_journal(case: Case, cluster: &RunningCluster<'_>) -> Case {
     if case.script.lab.is_none() {
         return case;
     }
@@ -396,7 +396,7 @@ fn locate(case: Case, cluster: &RunningCluster<'_>) -> Case {
 }
 
 /// Plays a script once more, to find the lines of code behind its warning of this kind.
-fn locate_warning(kind: &str, script: &FaultScript, cluster: &RunningCluster<'_>) -> Option<Warned> {
+fn replay_warning(kind: &str, script: &FaultScript, cluster: &RunningCluster<'_>) -> Option<Warned> {
     let played = play(script, &mut cluster.with_journal());
     let warning = judge(&played)
         .ok()?
@@ -413,7 +413,7 @@ fn locate_warning(kind: &str, script: &FaultScript, cluster: &RunningCluster<'_>
 }
 
 /// Checks that fresh servers fail in the same way.
-fn confirm(case: &Case, used: &mut RunningCluster<'_>) -> Result<(), Error> {
+fn confirm_failure(case: &Case, used: &mut RunningCluster<'_>) -> Result<(), Error> {
     if play(&case.script, &mut used.fresh()).trace == case.played.trace {
         return Ok(());
     }

@@ -50,7 +50,7 @@ pub(crate) fn shrink(
     is_interrupted: &dyn Fn() -> bool,
 ) -> Case {
     let limit = match case.script.lab {
-        Some(_) => Limit::Work(cluster.work + LAB_WORK_MAX),
+        Some(_) => Limit::Work(cluster.call_count + LAB_WORK_MAX),
         None => Limit::Time(Instant::now() + TIME_MAX),
     };
     let mut shrinker = Shrinker {
@@ -61,10 +61,10 @@ pub(crate) fn shrink(
         is_interrupted,
         progress,
     };
-    shrinker.cut_end();
+    shrinker.end_at_finding();
     loop {
-        let has_fewer_servers = shrinker.attempt(|script| script.servers = servers);
-        let is_simpler = shrinker.simplify();
+        let has_fewer_servers = shrinker.try_change(|script| script.servers = servers);
+        let is_simpler = shrinker.remove_conditions();
         let has_fewer_steps = shrinker.remove_steps();
         if !(has_fewer_servers || is_simpler || has_fewer_steps) {
             break;
@@ -75,7 +75,7 @@ pub(crate) fn shrink(
 
 impl Shrinker<'_, '_> {
     /// Tries to switch off each condition that lasts for the whole script. Returns whether any attempt succeeded.
-    fn simplify(&mut self) -> bool {
+    fn remove_conditions(&mut self) -> bool {
         let changes: [fn(&mut FaultScript); 9] = [
             |script| script.lab.iter_mut().for_each(|lab| lab.snapshot_interval = 0),
             |script| script.lab.iter_mut().for_each(|lab| lab.stalls = false),
@@ -89,7 +89,7 @@ impl Shrinker<'_, '_> {
         ];
         let mut is_simpler = false;
         for change in changes {
-            is_simpler |= self.attempt(change);
+            is_simpler |= self.try_change(change);
         }
         is_simpler
     }
@@ -103,7 +103,7 @@ impl Shrinker<'_, '_> {
             let mut end = self.best.script.steps.len();
             while end > 0 {
                 let start = end.saturating_sub(chunk_len);
-                self.attempt(|script| _ = script.steps.drain(start..end));
+                self.try_change(|script| _ = script.steps.drain(start..end));
                 end = start.min(self.best.script.steps.len());
             }
             chunk_len /= 2;
@@ -112,7 +112,7 @@ impl Shrinker<'_, '_> {
     }
 
     /// Returns whether the changed script has become the best one.
-    fn attempt(&mut self, change: impl FnOnce(&mut FaultScript)) -> bool {
+    fn try_change(&mut self, change: impl FnOnce(&mut FaultScript)) -> bool {
         let mut script = self.best.script.clone();
         change(&mut script);
         if script == self.best.script || self.is_exhausted() {
@@ -122,9 +122,9 @@ impl Shrinker<'_, '_> {
         if !script.heals {
             script.end_us += 2 * script.timeout_us;
         }
-        let is_better = self.adopt(script);
+        let is_better = self.keep_if_same_failure(script);
         if is_better {
-            self.cut_end();
+            self.end_at_finding();
         }
         is_better
     }
@@ -132,13 +132,13 @@ impl Shrinker<'_, '_> {
     fn is_exhausted(&self) -> bool {
         let is_over_limit = match self.limit {
             Limit::Time(deadline) => Instant::now() > deadline,
-            Limit::Work(work) => self.cluster.work > work,
+            Limit::Work(call_count) => self.cluster.call_count > call_count,
         };
         is_over_limit || self.plays >= PLAYS_MAX || (self.is_interrupted)()
     }
 
     /// Ends the script at its finding.
-    fn cut_end(&mut self) {
+    fn end_at_finding(&mut self) {
         let Case { script, verdict, .. } = &self.best;
         if verdict.at_us < script.end_us && !matches!(verdict.finding, Finding::NoLeader | Finding::NoProgress) {
             let mut script = FaultScript {
@@ -147,13 +147,13 @@ impl Shrinker<'_, '_> {
                 ..script.clone()
             };
             script.steps.retain(|step| step.at_us <= verdict.at_us);
-            self.adopt(script);
+            self.keep_if_same_failure(script);
         }
         (self.progress)(self.best.script.steps.len());
     }
 
     /// Plays a script, and keeps it if it has the same finding.
-    fn adopt(&mut self, script: FaultScript) -> bool {
+    fn keep_if_same_failure(&mut self, script: FaultScript) -> bool {
         self.plays += 1;
         let played = play(&script, self.cluster);
         let Ok(Judged {

@@ -7,12 +7,13 @@
 //! appears several times in a list of choices is that much likelier. All choices come from one generator, so adding or
 //! reordering a draw changes the script of every seed.
 
+mod sampler;
+
 use raft_core::Random;
 
+use self::sampler::{STEP_KINDS, Sampler, StepSampler};
 use crate::plots::{self, Plot, Stop};
-use crate::script::{
-    FaultScript, Group, LabConditions, NO_SERVERS, NetworkFaults, ScriptStep, StepAction, StepTarget, Trigger,
-};
+use crate::script::{FaultScript, LabConditions, NetworkFaults, ScriptStep, StepAction, StepTarget, Trigger};
 use crate::solution::Part;
 
 /// How many election timeouts the faults last.
@@ -80,47 +81,6 @@ pub(crate) struct Swarm<'a> {
     pub(crate) part: Option<Part>,
 }
 
-type StepSampler = fn(&mut Sampler) -> (StepTarget, StepAction);
-
-/// Each kind of step, and the fault that it needs.
-const STEP_KINDS: &[(Fault, StepSampler)] = &[
-    (Fault::Crashes, |rng| (StepTarget::Servers(rng.server()), rng.crash())),
-    (Fault::Crashes, |rng| (StepTarget::Leaders(NO_SERVERS), rng.crash())),
-    (Fault::Crashes, |rng| (StepTarget::Servers(rng.group()), rng.restart())),
-    (Fault::Crashes, |rng| (StepTarget::Servers(Group::MAX), rng.restart())),
-    (Fault::Crashes, |rng| (StepTarget::Next(Trigger::Voted), rng.restart())),
-    (Fault::Crashes, |rng| {
-        (StepTarget::Next(Trigger::Appended), rng.restart())
-    }),
-    (Fault::Crashes, |rng| {
-        (StepTarget::Next(Trigger::Committed), rng.crash())
-    }),
-    // Servers that resume together time out together, and compete for the same term.
-    (Fault::Pauses, |rng| (StepTarget::Servers(rng.group()), rng.pause())),
-    (Fault::Pauses, |rng| (StepTarget::Leaders(NO_SERVERS), rng.pause())),
-    (Fault::SlowDisks, |rng| {
-        (StepTarget::Servers(rng.server()), rng.slow_disk())
-    }),
-    (Fault::Partitions, |rng| {
-        (StepTarget::Servers(rng.group()), StepAction::Isolate)
-    }),
-    (Fault::Partitions, |_| {
-        (StepTarget::Leaders(NO_SERVERS), StepAction::Isolate)
-    }),
-    (Fault::Partitions, |rng| {
-        (StepTarget::Servers(rng.server()), StepAction::Cut(rng.group()))
-    }),
-    (Fault::Partitions, |_| {
-        (StepTarget::Servers(NO_SERVERS), StepAction::Heal)
-    }),
-    (Fault::Partitions, |_| {
-        (StepTarget::Next(Trigger::Elected), StepAction::IsolateWithWrite)
-    }),
-    (Fault::Partitions, |_| {
-        (StepTarget::Next(Trigger::Committed), StepAction::Isolate)
-    }),
-];
-
 impl Swarm<'_> {
     pub(crate) fn draw(&self, seed: u64) -> FaultScript {
         let mut rng = Sampler {
@@ -133,9 +93,9 @@ impl Swarm<'_> {
         rng.servers = self.servers.unwrap_or(rng.pick([3, 3, 3, rare_size, 5, 5]));
 
         let end_us = self.timeout_us * rng.random.between(TIMEOUTS_MIN, TIMEOUTS_MAX);
-        let steps = self.steps(&mut rng, end_us);
-        let network = self.network(&mut rng);
-        let disk_percent = self.amount(&mut rng, Fault::SlowDisks, [0, 0, 1, 5]);
+        let steps = self.draw_steps(&mut rng, end_us);
+        let network = self.draw_network(&mut rng);
+        let disk_percent = self.draw_amount(&mut rng, Fault::SlowDisks, [0, 0, 1, 5]);
         let script = FaultScript {
             seed,
             servers: rng.servers,
@@ -153,18 +113,18 @@ impl Swarm<'_> {
 
         let script = self.with_plot(script);
         match self.part {
-            Some(part) => for_lab(script, part, &mut rng),
+            Some(part) => adapt_to_lab(script, part, &mut rng),
             None => script,
         }
     }
 
     /// The faults and the clients' requests, sorted by time.
-    fn steps(&self, rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
+    fn draw_steps(&self, rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
         let targets_leaders = rng.pick([false, false, false, true]) && self.allows(Fault::Partitions);
         let mut steps = if targets_leaders {
-            leader_changes(rng, end_us)
+            draw_leader_changes(rng, end_us)
         } else {
-            self.faults(rng, end_us)
+            self.draw_faults(rng, end_us)
         };
 
         let gap_percent_max = if targets_leaders {
@@ -172,24 +132,24 @@ impl Swarm<'_> {
         } else {
             rng.pick([30, 60, 150, 400])
         };
-        steps.extend(requests(rng, gap_percent_max, end_us));
+        steps.extend(draw_requests(rng, gap_percent_max, end_us));
         steps.sort_by_key(|step| step.at_us);
         steps
     }
 
-    fn network(&self, rng: &mut Sampler) -> NetworkFaults {
-        let jitter_percent = self.amount(rng, Fault::Reordering, [1, 3, 10, 25]);
+    fn draw_network(&self, rng: &mut Sampler) -> NetworkFaults {
+        let jitter_percent = self.draw_amount(rng, Fault::Reordering, [1, 3, 10, 25]);
         NetworkFaults {
             latency_us: self.timeout_us / LATENCIES_PER_TIMEOUT + 1,
             jitter_us: self.timeout_us * jitter_percent / 100,
-            loss_percent: self.amount(rng, Fault::Loss, [0, 0, 5, 20]),
-            repeat_percent: self.amount(rng, Fault::Repeats, [0, 0, 5, 20]),
-            late_percent: self.amount(rng, Fault::Reordering, [0, 0, 5, 25]),
+            loss_percent: self.draw_amount(rng, Fault::Loss, [0, 0, 5, 20]),
+            repeat_percent: self.draw_amount(rng, Fault::Repeats, [0, 0, 5, 20]),
+            late_percent: self.draw_amount(rng, Fault::Reordering, [0, 0, 5, 25]),
         }
     }
 
     /// One of the choices, or 0 if the fault is left out. It draws in both cases, so later draws are not affected.
-    fn amount(&self, rng: &mut Sampler, fault: Fault, choices: [u64; 4]) -> u64 {
+    fn draw_amount(&self, rng: &mut Sampler, fault: Fault, choices: [u64; 4]) -> u64 {
         let amount = rng.pick(choices);
         if self.allows(fault) { amount } else { 0 }
     }
@@ -232,7 +192,7 @@ impl Swarm<'_> {
         !self.without.contains(&fault)
     }
 
-    fn faults(&self, rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
+    fn draw_faults(&self, rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
         let kinds = self.weighted_kinds(rng);
         let gap_percent_max = rng.pick([50, 100, 200, 400]);
         let times = rng.times(gap_percent_max, end_us);
@@ -266,7 +226,7 @@ impl Swarm<'_> {
 }
 
 /// A course's Raft has no reads, and in part A no writes either.
-fn for_lab(mut script: FaultScript, part: Part, rng: &mut Sampler) -> FaultScript {
+fn adapt_to_lab(mut script: FaultScript, part: Part, rng: &mut Sampler) -> FaultScript {
     let has_clients = part > Part::A;
     script.steps.retain_mut(|step| {
         step.action = match step.action {
@@ -288,7 +248,7 @@ fn for_lab(mut script: FaultScript, part: Part, rng: &mut Sampler) -> FaultScrip
 
 /// Cuts off each leader in turn, before it has replicated anything or just after a commit. The logs then conflict as in
 /// figures 7 and 8 of the paper.
-fn leader_changes(rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
+fn draw_leader_changes(rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
     const GAP_PERCENT_MAX: u64 = 250;
     let times = rng.times(GAP_PERCENT_MAX, end_us);
     let step = |at_us| {
@@ -309,7 +269,7 @@ fn leader_changes(rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
 
 /// Two in three requests are writes. Three in four go to the leaders, if there are any, and the rest to a random
 /// server.
-fn requests(rng: &mut Sampler, gap_percent_max: u64, end_us: u64) -> Vec<ScriptStep> {
+fn draw_requests(rng: &mut Sampler, gap_percent_max: u64, end_us: u64) -> Vec<ScriptStep> {
     let times = rng.times(gap_percent_max, end_us);
     let step = |at_us| {
         let any = rng.server();
@@ -323,62 +283,4 @@ fn requests(rng: &mut Sampler, gap_percent_max: u64, end_us: u64) -> Vec<ScriptS
         ScriptStep { at_us, target, action }
     };
     times.into_iter().map(step).collect()
-}
-
-/// Random choices. Times are in percent of the election timeout.
-struct Sampler {
-    random: Random,
-    servers: usize,
-    timeout_us: u64,
-}
-
-impl Sampler {
-    fn pick<T: Copy, const N: usize>(&mut self, items: [T; N]) -> T {
-        items[self.random.between(0, N as u64 - 1) as usize]
-    }
-
-    fn up_to_percent(&mut self, percent: u64) -> u64 {
-        self.timeout_us * self.random.between(1, percent) / 100
-    }
-
-    /// Random times before `end_us`, at most `gap_percent_max` apart.
-    fn times(&mut self, gap_percent_max: u64, end_us: u64) -> Vec<u64> {
-        let times = std::iter::successors(Some(0), |at_us| {
-            Some(at_us + self.up_to_percent(gap_percent_max).max(1))
-        });
-        times.skip(1).take_while(|&at_us| at_us < end_us).collect()
-    }
-
-    fn server(&mut self) -> Group {
-        1 << self.random.between(0, self.servers as u64 - 1)
-    }
-
-    /// Any set of servers but the empty one.
-    fn group(&mut self) -> Group {
-        self.random.between(1, (1 << self.servers) - 1)
-    }
-
-    fn crash(&mut self) -> StepAction {
-        StepAction::Crash {
-            down_us: self.up_to_percent(400),
-        }
-    }
-
-    /// A crash so short that the messages in flight reach the restarted server.
-    fn restart(&mut self) -> StepAction {
-        StepAction::Crash {
-            down_us: self.up_to_percent(2) / 4,
-        }
-    }
-
-    fn slow_disk(&mut self) -> StepAction {
-        let write_us = self.up_to_percent(50);
-        StepAction::SlowDisk { write_us }
-    }
-
-    fn pause(&mut self) -> StepAction {
-        StepAction::Pause {
-            us: self.timeout_us + self.up_to_percent(150),
-        }
-    }
 }

@@ -139,7 +139,7 @@ struct VirtualWorld<'a, 'b> {
     cut: Vec<Group>,
     in_flight: u64,
     /// The steps that wait for a server to do something, oldest first.
-    waiting: Vec<(Trigger, StepAction)>,
+    awaited_triggers: Vec<(Trigger, StepAction)>,
     recorder: Recorder,
     clients: Clients,
     story: Vec<StoryLine>,
@@ -165,7 +165,7 @@ pub(crate) fn play(script: &FaultScript, cluster: &mut RunningCluster<'_>) -> Pl
         network: script.network,
         cut: vec![NO_SERVERS; script.servers],
         in_flight: 0,
-        waiting: Vec::new(),
+        awaited_triggers: Vec::new(),
         recorder: Recorder::new(script.seed, script.servers),
         clients: Clients::default(),
         story: Vec::new(),
@@ -215,10 +215,10 @@ impl VirtualWorld<'_, '_> {
 
             match event {
                 ScheduledEvent::ScriptStep(_) | ScheduledEvent::TriggeredFault(..) if self.is_testing_commit => (),
-                ScheduledEvent::TestCommit(holders) => self.act(holders, StepAction::Isolate)?,
-                ScheduledEvent::ScriptStep(index) => self.step(self.script.steps[index])?,
-                ScheduledEvent::TriggeredFault(server, action) => self.act(1 << server, action)?,
-                ScheduledEvent::Arrive(packet) => self.arrive(packet)?,
+                ScheduledEvent::TestCommit(holders) => self.apply_action(holders, StepAction::Isolate)?,
+                ScheduledEvent::ScriptStep(index) => self.run_script_step(self.script.steps[index])?,
+                ScheduledEvent::TriggeredFault(server, action) => self.apply_action(1 << server, action)?,
+                ScheduledEvent::Arrive(packet) => self.receive_packet(packet)?,
                 ScheduledEvent::Wake(server) => self.handle_inputs(server)?,
                 ScheduledEvent::Saved { server, crashes } if crashes == self.hosts[server].crashes => {
                     self.finish_save(server)?;
@@ -257,8 +257,8 @@ impl VirtualWorld<'_, '_> {
         } else {
             RequestKind::Read
         };
-        self.request(server, first)?;
-        self.request(server, RequestKind::Write)
+        self.send_request(server, first)?;
+        self.send_request(server, RequestKind::Write)
     }
 
     fn schedule(&mut self, after_us: u64, event: ScheduledEvent) {

@@ -1,12 +1,12 @@
 //! The commands of `raft-trace`. The two that read a trace file are here, and `run` and `lab` have their own modules.
 
 mod console;
+mod finding_files;
 mod flags;
 mod html;
 mod lab;
 mod locale;
 mod page;
-mod picture;
 mod run;
 mod search;
 mod signals;
@@ -25,11 +25,14 @@ use raft_trace_check::internal::Limits;
 use self::console::{cannot_read, file_name, note, say};
 use self::html::HtmlReport;
 
+/// The exit code for a file in which there is nothing to check.
+const EXIT_NO_EVENTS: u8 = 2;
+
 /// A command's exit code, or the problem that kept it from doing its work.
-pub(crate) type Done = Result<ExitCode, String>;
+pub(crate) type CommandResult = Result<ExitCode, String>;
 
 /// Parses the command line and does what it asks for.
-pub(crate) fn execute() -> Done {
+pub(crate) fn execute() -> CommandResult {
     let mut words: Vec<_> = env::args_os().skip(1).collect();
     locale::take_language(&mut words);
     // A trace can have the name of a subcommand.
@@ -41,29 +44,30 @@ pub(crate) fn execute() -> Done {
     let flags = flags::command().get_matches();
     // Only now is it clear whether a `--lang` was meant for the user's program.
     locale::choose(flags.get_one::<String>("lang").map(String::as_str));
-    match (
-        flags.subcommand(),
-        flags.get_one::<PathBuf>("file"),
-        flags.contains_id("html"),
-    ) {
-        (Some(("run", flags)), None, false) => run::run(flags),
-        (Some(("lab", flags)), None, false) => lab::run(flags),
-        (Some(("link", flags)), None, false) => print_link(flags),
-        (None, Some(file), false) => check(file),
-        (None, Some(file), true) => check_with_report(file, &flags),
+
+    let file = flags.get_one::<PathBuf>("file");
+    let wants_html = flags.contains_id("html");
+    match (flags.subcommand(), file) {
+        (None, Some(file)) if wants_html => check_with_report(file, &flags),
+        (None, Some(file)) => check(file),
+        // A subcommand's `--html` belongs after its name.
+        _ if wants_html => Err(flags::usage()),
+        (Some(("run", flags)), None) => run::run(flags),
+        (Some(("lab", flags)), None) => lab::run(flags),
+        (Some(("link", flags)), None) => print_link(flags),
         _ => Err(flags::usage()),
     }
 }
 
 /// `raft-trace FILE`. The file can be far larger than its history, so it is read in pieces.
-fn check(file: &Path) -> Done {
+fn check(file: &Path) -> CommandResult {
     let trace = open(file).and_then(read).map_err(|error| cannot_read(file, &error))?;
     Ok(print_verdict(&trace, &raft_trace::report(&trace)))
 }
 
 /// `raft-trace FILE --html OUT`.
-fn check_with_report(file: &Path, flags: &ArgMatches) -> Done {
-    let html = HtmlReport::requested(flags, file)?;
+fn check_with_report(file: &Path, flags: &ArgMatches) -> CommandResult {
+    let html = HtmlReport::from_flags(flags, file)?;
     let (bytes, trace) = read_whole(file)?;
     let report = raft_trace::report(&trace);
     let code = print_verdict(&trace, &report);
@@ -78,14 +82,16 @@ fn check_with_report(file: &Path, flags: &ArgMatches) -> Done {
 fn print_verdict(trace: &Trace, report: &Report) -> ExitCode {
     // A closed pipe must not cause a panic.
     let _ = io::stdout().write_all(report.text.as_bytes());
-    match (trace.runs.len(), report.violations) {
-        (0, _) => ExitCode::from(2),
-        (_, 0) => ExitCode::SUCCESS,
-        _ => ExitCode::FAILURE,
+    if trace.runs.is_empty() {
+        ExitCode::from(EXIT_NO_EVENTS)
+    } else if report.violations == 0 {
+        ExitCode::SUCCESS
+    } else {
+        ExitCode::FAILURE
     }
 }
 
-fn print_link(flags: &ArgMatches) -> Done {
+fn print_link(flags: &ArgMatches) -> CommandResult {
     let file = flags.get_one::<PathBuf>("file").expect("clap requires it");
     let (bytes, trace) = read_whole(file)?;
     if trace.runs.is_empty() {

@@ -1,6 +1,7 @@
 //! Finds where a follower may have installed a snapshot, in a run that reports `after` but never `snapshot`.
 //!
-//! `after` keeps the earlier entries, but a snapshot from the leader replaces them. That only matters if they conflict
+//! A line's `after` field says that the listed entries follow that index, so the reader keeps the earlier entries. But
+//! the line may also stem from a leader's snapshot, which replaces them. The difference only matters if they conflict
 //! with committed entries. They are then marked unknown, so that the rest of the run can still be judged.
 
 use super::Builder;
@@ -13,7 +14,7 @@ pub(super) struct ImplicitSnapshots {
     /// The highest index that each server has ever committed. Without commit indexes, its highest `after`.
     settled: Vec<u64>,
     /// Whether a leader has omitted uncommitted entries. If so, `after` marks where a log changes, not where it begins.
-    writes_changes: bool,
+    reports_only_changes: bool,
 }
 
 impl ImplicitSnapshots {
@@ -21,7 +22,7 @@ impl ImplicitSnapshots {
         ImplicitSnapshots {
             has_commits,
             settled: vec![0; servers],
-            writes_changes: false,
+            reports_only_changes: false,
         }
     }
 }
@@ -36,33 +37,37 @@ impl Builder {
         let current = self.state.server(server);
         let settled = snapshots.settled[slot];
         let log = reported.log.unwrap_or_default();
-        let reached = reported.commit.or((!snapshots.has_commits).then_some(log.after));
-        snapshots.settled[slot] = settled.max(reached.unwrap_or(0));
+
+        let fallback = if snapshots.has_commits { 0 } else { log.after };
+        snapshots.settled[slot] = settled.max(reported.commit.unwrap_or(fallback));
         if reported.role.unwrap_or(current.role) == Role::Leader {
-            snapshots.writes_changes |= snapshots.settled.iter().all(|&index| index < log.after);
+            snapshots.reports_only_changes |= snapshots.settled.iter().all(|&index| index < log.after);
             return;
         }
 
         // Logs that match at an entry also match before it (§5.3), so only the last retained entry is compared.
-        let last = log.after.min(current.log.last_index());
-        let only_appends = snapshots.writes_changes && log.len > 0;
-        if last <= settled || only_appends {
+        let last_kept = log.after.min(current.log.last_index());
+        let only_appends = snapshots.reports_only_changes && log.len > 0;
+        if last_kept <= settled || only_appends {
             return;
         }
-        let Some(mine) = current.log.get(last) else {
+        let Some(kept_entry) = current.log.get(last_kept) else {
             return;
         };
+
         // If clocks disagree, a snapshot can come before the leader's commit, and there is nothing to compare with.
-        let is_ahead =
-            reported.commit == Some(log.after) && snapshots.settled.iter().filter(|&&index| index >= last).count() == 1;
+        let precedes_commit = reported.commit == Some(log.after)
+            && snapshots.settled.iter().filter(|&&index| index >= last_kept).count() == 1;
+
+        // Compare with the servers whose entry at that index can no longer change.
         let servers = self.state.servers().iter().zip(&snapshots.settled);
         let mut committed = servers
-            .filter(|&(_, &settled)| last <= settled)
-            .filter_map(|(other, _)| other.log.get(last));
-        if committed.any(|theirs| !self.history.are_same(mine, theirs)) {
+            .filter(|&(_, &settled)| last_kept <= settled)
+            .filter_map(|(other, _)| other.log.get(last_kept));
+        if committed.any(|theirs| !self.history.are_same(kept_entry, theirs)) {
             self.history.implicit_snapshot_line.get_or_insert(line);
             self.forget_after(server, settled);
-        } else if is_ahead {
+        } else if precedes_commit {
             self.forget_after(server, settled);
         }
     }

@@ -144,24 +144,24 @@ impl Builder {
             let entries: Vec<EntryId> = statements
                 .items_of(entries)
                 .iter()
-                .map(|&id| self.entry(statements, id))
+                .map(|&id| self.intern_entry(statements, id))
                 .collect();
             self.inference.store_payload(reported.key, &entries);
         }
     }
 
     /// Settles the pending requests of a server that restarts, and marks as unknown what it may not have saved.
-    pub(super) fn infer_from_start(&mut self, server: ServerId, line: &ReportedState) {
+    pub(super) fn infer_from_start(&mut self, server: ServerId, reported: &ReportedState) {
         self.accept_fitting(server, ALL_PENDING);
 
-        let mut unsaved = std::mem::take(&mut self.follower(server).unsaved);
+        let mut unsaved = std::mem::take(&mut self.follower_mut(server).unsaved);
         // Writes are saved in order, so restarting with a later term or commit index proves that an overwrite was
         // saved.
-        unsaved.retain(|write| line.term <= write.term && line.commit <= Some(write.after));
+        unsaved.retain(|write| reported.term <= write.term && reported.commit <= Some(write.after));
         if let Some(first) = unsaved.first()
             && first.snapshot != self.state.server(server).snapshot
         {
-            self.change(server, Change::Snapshot(first.snapshot));
+            self.apply_change(server, Change::Snapshot(first.snapshot));
         }
         if let Some(after) = unsaved.iter().map(|write| write.after).min() {
             self.forget_after(server, after);
@@ -170,14 +170,14 @@ impl Builder {
 
     /// Infers from a higher commit index or a reported log length that the server has accepted requests it has not
     /// answered yet.
-    pub(super) fn infer_from_state(&mut self, server: ServerId, line: &ReportedState) {
+    pub(super) fn infer_from_state(&mut self, server: ServerId, reported: &ReportedState) {
         let current = self.state.server(server);
-        let advances_commit = line.commit > current.commit;
+        let advances_commit = reported.commit > current.commit;
         let last = current.log.last_index();
-        let new_last = line.last_index.unwrap_or(last);
-        let mut pending = self.follower(server).pending.iter().map(|pending| pending.request);
+        let new_last = reported.last_index.unwrap_or(last);
+        let mut pending = self.follower_mut(server).pending.iter().map(|pending| pending.request);
         let snapshot =
-            pending.rfind(|message| message.kind == MessageKind::InstallSnapshot && message.index == line.commit);
+            pending.rfind(|message| message.kind == MessageKind::InstallSnapshot && message.index == reported.commit);
 
         // If the trace hides replication, a leader may have replaced any uncommitted entry.
         if !self.inference.has_replication {
@@ -185,68 +185,68 @@ impl Builder {
         }
 
         // etcd answers in the line that shows the change.
-        if !self.history.sends_are_queued && (advances_commit || line.last_index.is_some()) {
+        if !self.history.sends_are_queued && (advances_commit || reported.last_index.is_some()) {
             self.settle_pending(server, new_last);
         }
 
         // If the log extends past the snapshot, the server already had the snapshot's last entry and only commits it.
-        let has_more = self.inference.has_lengths && Some(new_last) > line.commit;
+        let has_more = self.inference.has_lengths && Some(new_last) > reported.commit;
         if let Some(snapshot) = snapshot
             && advances_commit
             && !has_more
         {
-            self.install(server, &snapshot);
+            self.install_snapshot(server, &snapshot);
         }
     }
 
     /// Accepts the pending requests that fit a log which ends at `new_last`. The others keep waiting for their replies.
     fn settle_pending(&mut self, server: ServerId, new_last: u64) {
-        for PendingRequest { request, key } in std::mem::take(&mut self.follower(server).pending) {
+        for PendingRequest { request, key } in std::mem::take(&mut self.follower_mut(server).pending) {
             // A request from an earlier term that does not fit was rejected. In a trace without replies, it must be
             // dropped here, or it could later be taken to explain another term's entries.
             let is_old = request.term.is_some() && request.term < self.state.server(server).term;
             let is_rejected = is_old && !self.inference.has_replies;
             if !self.accept_if_it_fits(server, &request, key, new_last) && !is_rejected {
-                self.follower(server).pending.push(PendingRequest { request, key });
+                self.follower_mut(server).pending.push(PendingRequest { request, key });
             }
         }
     }
 
     /// A request that arrives becomes pending. An acknowledgement that arrives proves that its sender saved the
     /// entries.
-    pub(super) fn infer_from_arrival(&mut self, server: ServerId, id: MessageId, key: u64, line: &ReportedState) {
+    pub(super) fn infer_from_arrival(&mut self, server: ServerId, id: MessageId, key: u64, reported: &ReportedState) {
         let flight = self.history.messages[id.0 as usize];
         let message = flight.message;
         match (message.kind, message.from) {
             (MessageKind::AppendEntries | MessageKind::InstallSnapshot, _) => {
-                self.add_pending(server, message, key, line);
+                self.add_pending(server, message, key, reported);
             }
             // An acknowledgement leaves only after its entries are saved.
             (MessageKind::AppendEntriesReply, Some(sender)) if message.accepts == Some(true) => {
                 let is_saved =
                     |write: &Overwrite| Some(write.event) <= flight.sent && Some(write.after) < message.index;
-                self.follower(sender).unsaved.retain(|write| !is_saved(write));
+                self.follower_mut(sender).unsaved.retain(|write| !is_saved(write));
             }
             _ => (),
         }
     }
 
     /// Remembers a request until the trace shows whether the follower accepted it.
-    fn add_pending(&mut self, server: ServerId, request: Message, key: u64, line: &ReportedState) {
+    fn add_pending(&mut self, server: ServerId, request: Message, key: u64, reported: &ReportedState) {
         // This line can be the first to show a term that the server has adopted earlier.
-        let term = self.state.server(server).term.max(line.term);
+        let term = self.state.server(server).term.max(reported.term);
         let is_old = request.term.is_some() && request.term < term;
 
         let answers_at_once = self.history.sends_are_queued;
         if answers_at_once {
-            self.follower(server).pending.clear();
-        } else if self.follower(server).pending.len() == PENDING_MAX {
+            self.follower_mut(server).pending.clear();
+        } else if self.follower_mut(server).pending.len() == PENDING_MAX {
             // Make room by settling the oldest request.
             self.accept_fitting(server, 1);
         }
 
         if answers_at_once || !is_old {
-            self.follower(server).pending.push(PendingRequest { request, key });
+            self.follower_mut(server).pending.push(PendingRequest { request, key });
         }
     }
 
@@ -261,7 +261,7 @@ impl Builder {
                     self.accept_fitting(server, ALL_PENDING);
                     self.set_last_index(server, last, None);
                 }
-                if self.conflicts(server, &message) {
+                if self.conflicts_with_log(server, &message) {
                     self.forget_uncommitted(server);
                 }
                 self.learn_term(server, last, message.index_term);
@@ -305,7 +305,7 @@ impl Builder {
         let rejects = reply.accepts == Some(false);
         let answers_at_once = self.history.sends_are_queued;
         let is_answered = |pending: &PendingRequest| can_answer(reply, &pending.request, answers_at_once);
-        let pending = &mut self.follower(server).pending;
+        let pending = &mut self.follower_mut(server).pending;
         let Some(slot) = pending.iter().rposition(is_answered) else {
             return;
         };
@@ -313,16 +313,16 @@ impl Builder {
         if !rejects {
             self.accept_fitting(server, slot);
             if request.kind == MessageKind::AppendEntries {
-                self.accept(server, &request, key);
+                self.accept_entries(server, &request, key);
             } else if !self.inference.has_lengths {
-                self.install(server, &request);
+                self.install_snapshot(server, &request);
             }
         }
     }
 
     /// Accepts each of the first `count` unanswered requests that fits the server's log.
     fn accept_fitting(&mut self, server: ServerId, count: usize) {
-        let pending = &mut self.follower(server).pending;
+        let pending = &mut self.follower_mut(server).pending;
         let requests: Vec<_> = pending.drain(..count.min(pending.len())).collect();
         for PendingRequest { request, key } in requests {
             self.accept_if_it_fits(server, &request, key, self.state.server(server).log.last_index());
@@ -333,8 +333,8 @@ impl Builder {
     fn accept_if_it_fits(&mut self, server: ServerId, request: &Message, key: u64, last: u64) -> bool {
         let current = self.state.server(server);
         let has_lengths = self.inference.has_lengths;
-        let matches_previous =
-            request.index.is_some_and(|after| after <= current.log.last_index()) && !self.conflicts(server, request);
+        let matches_previous = request.index.is_some_and(|after| after <= current.log.last_index())
+            && !self.conflicts_with_log(server, request);
         let is_too_long = has_lengths && end_of(request) > Some(last);
         if request.kind != MessageKind::AppendEntries
             || self.history.sends_are_queued
@@ -364,12 +364,12 @@ impl Builder {
             self.forget_after(server, after);
             return false;
         }
-        self.accept(server, request, key);
+        self.accept_entries(server, request, key);
         true
     }
 
     /// Applies an AppendEntries request to the follower's log. Entries that the trace only counts are added as unknown.
-    fn accept(&mut self, server: ServerId, request: &Message, key: u64) {
+    fn accept_entries(&mut self, server: ServerId, request: &Message, key: u64) {
         let Some(after) = request.index else { return };
         self.learn_term(server, after, request.index_term);
         let unknown = 0..u64::from(request.entries).min(UNKNOWN_MAX);
@@ -382,20 +382,20 @@ impl Builder {
     }
 
     /// Applies an InstallSnapshot request, unless the follower has already committed that far.
-    fn install(&mut self, server: ServerId, snapshot: &Message) {
+    fn install_snapshot(&mut self, server: ServerId, snapshot: &Message) {
         let committed = self.state.server(server).commit.unwrap_or(0);
         let Some(index) = snapshot.index.filter(|&index| index > committed) else {
             return;
         };
         self.note_overwrite(server, committed);
-        if self.conflicts(server, snapshot) {
-            self.write(server, index, &[]);
+        if self.conflicts_with_log(server, snapshot) {
+            self.write_log(server, index, &[]);
         }
-        self.change(server, Change::Snapshot(index));
+        self.apply_change(server, Change::Snapshot(index));
     }
 
     /// Whether the server's entry conflicts with the one that the message names.
-    fn conflicts(&self, server: ServerId, message: &Message) -> bool {
+    fn conflicts_with_log(&self, server: ServerId, message: &Message) -> bool {
         let mine = message.index.and_then(|index| self.term_at(server, index));
         mine.zip(message.index_term)
             .is_some_and(|(mine, theirs)| mine != theirs)
@@ -410,10 +410,10 @@ impl Builder {
             term: current.term,
             snapshot: current.snapshot,
         };
-        self.follower(server).unsaved.push(write);
+        self.follower_mut(server).unsaved.push(write);
     }
 
-    fn follower(&mut self, server: ServerId) -> &mut Follower {
+    fn follower_mut(&mut self, server: ServerId) -> &mut Follower {
         &mut self.inference.followers[usize::from(server.0)]
     }
 }

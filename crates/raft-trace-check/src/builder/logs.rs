@@ -22,7 +22,7 @@ impl Builder {
         let keeps = after + matching as u64;
         let is_new = !std::mem::replace(&mut self.has_log[usize::from(server.0)], true);
         if is_new || matching < entries.len() || keeps < log.last_index() {
-            self.write(server, keeps, &entries[matching..]);
+            self.write_log(server, keeps, &entries[matching..]);
         }
     }
 
@@ -41,10 +41,10 @@ impl Builder {
     pub(super) fn pad_log(&mut self, server: ServerId, index: u64, term: Option<u64>) {
         let last = self.state.server(server).log.last_index();
         if index > last.saturating_add(UNKNOWN_MAX) {
-            self.change(server, Change::Snapshot(index));
+            self.apply_change(server, Change::Snapshot(index));
         } else if index > last {
             let unknown: Vec<EntryId> = (last..index).map(|_| self.unknown_entry(term)).collect();
-            self.write(server, last, &unknown);
+            self.write_log(server, last, &unknown);
         }
     }
 
@@ -63,7 +63,7 @@ impl Builder {
         let last = log.last_index();
         if keeps < last {
             let unknown: Vec<EntryId> = (keeps..last).map(|_| self.unknown_entry(None)).collect();
-            self.write(server, keeps, &unknown);
+            self.write_log(server, keeps, &unknown);
         }
     }
 
@@ -95,12 +95,12 @@ impl Builder {
         }
 
         let overwrites = keeps < log.last_index();
-        self.write(server, keeps, &new);
+        self.write_log(server, keeps, &new);
         overwrites.then_some(keeps)
     }
 
-    /// Whether the server is known to have `entry` at `index`. Committed and compacted entries cannot be replaced, so
-    /// they count even if they cannot be compared.
+    /// Whether the server is known to have `entry` at `index`. Committed and compacted entries cannot be
+    /// replaced, so they count even if they cannot be compared.
     fn certainly_has(&self, server: ServerId, index: u64, entry: EntryId) -> bool {
         let current = self.state.server(server);
         let is_known = |entry: EntryId| self.history.entry(entry).term.is_some();
@@ -151,9 +151,9 @@ impl Builder {
     }
 
     /// Keeps the log up to the index `keeps`, and replaces the rest with `entries`.
-    pub(super) fn write(&mut self, server: ServerId, keeps: u64, entries: &[EntryId]) {
+    pub(super) fn write_log(&mut self, server: ServerId, keeps: u64, entries: &[EntryId]) {
         let log = &self.state.server(server).log;
         let change = self.history.add_log_change(log, keeps, entries);
-        self.change(server, change);
+        self.apply_change(server, change);
     }
 }

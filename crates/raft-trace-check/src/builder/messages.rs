@@ -42,7 +42,7 @@ impl Builder {
         if self.infers_logs {
             self.infer_from_send(server, sent, key);
         }
-        self.change(server, Change::Sent(sent));
+        self.apply_change(server, Change::Sent(sent));
     }
 
     /// Takes the sender's term and vote from a message, if no line of the trace reports them.
@@ -76,7 +76,7 @@ impl Builder {
         server: ServerId,
         id: u32,
         delivery: Delivery,
-        line: &ReportedState,
+        reported: &ReportedState,
     ) {
         let key = statements.messages[id as usize].key;
         let waiting = self.in_flight.get_mut(&key).and_then(VecDeque::pop_front);
@@ -90,10 +90,10 @@ impl Builder {
         flight.ended = self.history.events.len() as u32;
         flight.arrived = arrived;
         if arrived && self.infers_logs {
-            self.infer_from_arrival(server, ended, key, line);
+            self.infer_from_arrival(server, ended, key, reported);
         }
         let change = if arrived { Change::Received } else { Change::Lost };
-        self.change(server, change(ended));
+        self.apply_change(server, change(ended));
     }
 
     /// Ends the flights whose end the trace does not show. Each is assumed to be lost after a typical delay.
@@ -131,8 +131,8 @@ impl Builder {
     fn new_flight(&mut self, statements: &Statements, id: u32, sent: Option<u32>) -> MessageId {
         let reported = &statements.messages[id as usize];
         let message = Message {
-            from: reported.message.from.map(|id| self.server(id)),
-            to: reported.message.to.map(|id| self.server(id)),
+            from: reported.message.from.map(|id| self.translate_server(id)),
+            to: reported.message.to.map(|id| self.translate_server(id)),
             ..reported.message
         };
         let event = self.history.events.len() as u32;

@@ -13,18 +13,24 @@ use crate::violation::{Fact, Step};
 
 /// Explains two different committed entries when no leader is known to have lacked one: either a follower committed too
 /// much, or one of two leaders committed too early.
-pub(super) fn committed_differently(history: &History, first: &Step, second: &Step, logs_differ: bool) -> CauseChain {
+pub(super) fn explain_different_commits(
+    history: &History,
+    first: &Step,
+    second: &Step,
+    logs_differ: bool,
+) -> CauseChain {
     let is_follower = |step: &&Step| {
         let state = history.state_after(step.event);
         state.server(step.server).role != Role::Leader
     };
     if let Some(follower) = [second, first].into_iter().find(is_follower) {
-        return follower_committed_too_much(history, follower, logs_differ);
+        return explain_follower_commit(history, follower, logs_differ);
     }
 
     for leader in [second, first] {
         if let Fact::Committed { index, entry, .. } = leader.fact
-            && let Some(cause) = counted_wrongly(history, leader, &history.state_after(leader.event), index, entry)
+            && let Some(cause) =
+                explain_minority_commit(history, leader, &history.state_after(leader.event), index, entry)
         {
             return cause;
         }
@@ -35,7 +41,7 @@ pub(super) fn committed_differently(history: &History, first: &Step, second: &St
 /// Explains a follower that committed a wrong entry. If it accepted a request that begins after that entry, it skipped
 /// the consistency check. Otherwise it committed beyond the entries that it had checked. In a trace without requests, a
 /// violation of Log Matching (`logs_differ`) points to the former.
-fn follower_committed_too_much(history: &History, follower: &Step, logs_differ: bool) -> CauseChain {
+fn explain_follower_commit(history: &History, follower: &Step, logs_differ: bool) -> CauseChain {
     let Fact::Committed { index, entry, in_term } = follower.fact else {
         return CauseChain::default();
     };
@@ -52,7 +58,7 @@ fn follower_committed_too_much(history: &History, follower: &Step, logs_differ: 
         ..has_wrong_entry
     });
 
-    let rule = if accepted_after(history, follower, index, in_term).unwrap_or(logs_differ) {
+    let rule = if has_accepted_request_after(history, follower, index, in_term).unwrap_or(logs_differ) {
         Rule::CheckPreviousEntry
     } else {
         Rule::BoundCommitByMatch
@@ -62,11 +68,13 @@ fn follower_committed_too_much(history: &History, follower: &Step, logs_differ: 
 
 /// Whether the follower has accepted a request of this term that begins after the index. `None` if the trace has no
 /// requests.
-fn accepted_after(history: &History, follower: &Step, index: u64, term: Option<u64>) -> Option<bool> {
-    let is_request = |flight: &&Flight| {
+fn has_accepted_request_after(history: &History, follower: &Step, index: u64, term: Option<u64>) -> Option<bool> {
+    let is_request = |flight: &Flight| {
         flight.arrived && flight.message.kind == MessageKind::AppendEntries && flight.message.index.is_some()
     };
-    history.messages().iter().find(is_request)?;
+    if !history.messages().iter().any(is_request) {
+        return None;
+    }
 
     // Follow the follower's requests and replies up to the commit. Such a request counts as accepted if the reply is
     // not a rejection, or if it is the last request and has no reply.
@@ -98,7 +106,7 @@ fn accepted_after(history: &History, follower: &Step, index: u64, term: Option<u
 
 /// Explains an entry that was committed before a majority had it. `state` is the cluster after the commit. Returns
 /// `None` if a majority may have had the entry, counting the servers about which the trace is silent.
-pub(super) fn counted_wrongly(
+pub(super) fn explain_minority_commit(
     history: &History,
     committed: &Step,
     state: &State,
@@ -117,7 +125,7 @@ pub(super) fn counted_wrongly(
         voters: voters.len() as u32,
     };
     let counted = Step { fact, ..*committed };
-    if let Some(step) = acknowledged_without(history, committed, index, entry) {
+    if let Some(step) = find_false_acknowledgement(history, committed, index, entry) {
         return Some(CauseChain::new(vec![step, counted], Rule::AcknowledgeOnlyTheRequest));
     }
 
@@ -128,7 +136,7 @@ pub(super) fn counted_wrongly(
     });
     let rule = if has_learner {
         Rule::OnlyVotersCount
-    } else if holder_count * 2 == voters.len() || answered_by_minority(history, committed, &voters, index, entry) {
+    } else if holder_count * 2 == voters.len() || has_replies_from_minority(history, committed, &voters, index, entry) {
         Rule::Majority
     } else {
         Rule::HintIsNotMatch
@@ -138,7 +146,13 @@ pub(super) fn counted_wrongly(
 
 /// Whether fewer than a majority have replied since the leader had the entry, not counting acknowledgements of earlier
 /// entries. Without messages, the other commits decide.
-fn answered_by_minority(history: &History, committed: &Step, voters: &[ServerId], index: u64, entry: EntryId) -> bool {
+fn has_replies_from_minority(
+    history: &History,
+    committed: &Step,
+    voters: &[ServerId],
+    index: u64,
+    entry: EntryId,
+) -> bool {
     let replies = history
         .messages()
         .iter()
@@ -148,7 +162,7 @@ fn answered_by_minority(history: &History, committed: &Step, voters: &[ServerId]
     }
 
     let leader = committed.server;
-    let written_at = first_written(history, committed.event, index, entry)[usize::from(leader.0)];
+    let written_at = first_write_events(history, committed.event, index, entry)[usize::from(leader.0)];
     let waiting_events = written_at.unwrap_or(0)..=committed.event;
     let answers = replies.filter(|flight| {
         let reply = &flight.message;
@@ -192,7 +206,7 @@ fn often_commits_early(history: &History) -> bool {
 }
 
 /// Finds a server that acknowledged the entry without having it.
-fn acknowledged_without(history: &History, committed: &Step, index: u64, entry: EntryId) -> Option<Step> {
+fn find_false_acknowledgement(history: &History, committed: &Step, index: u64, entry: EntryId) -> Option<Step> {
     let until = committed.event;
     let Fact::Committed { in_term, .. } = committed.fact else {
         return None;
@@ -224,13 +238,13 @@ fn acknowledged_without(history: &History, committed: &Step, index: u64, entry: 
 pub(super) fn holders(history: &History, committed: &Step, index: u64, entry: EntryId) -> Vec<ServerId> {
     let state = history.state_after(committed.event);
     let mut holders = voters(history, state.server(committed.server));
-    let written_at = first_written(history, committed.event, index, entry);
+    let written_at = first_write_events(history, committed.event, index, entry);
     holders.retain(|&id| written_at[usize::from(id.0)].is_some() || has_entry(history, state.server(id), index, entry));
     holders
 }
 
 /// For each server, the event in which it first had the entry.
-fn first_written(history: &History, until: u32, index: u64, entry: EntryId) -> Vec<Option<u32>> {
+fn first_write_events(history: &History, until: u32, index: u64, entry: EntryId) -> Vec<Option<u32>> {
     let mut first = vec![None; history.servers().len()];
     for event in 0..=until {
         let server = usize::from(history.events()[event as usize].server.0);

@@ -11,13 +11,13 @@ use crate::violation::{Fact, Step};
 
 /// Explains two elections in one term. Two majorities overlap, so either a leader had no majority, a server voted for
 /// both, or the leaders disagree about the voters.
-pub(super) fn two_leaders_of_a_term(history: &History, first: &Step, second: &Step) -> CauseChain {
+pub(super) fn explain_two_leaders(history: &History, first: &Step, second: &Step) -> CauseChain {
     let Fact::Elected { term } = second.fact else {
         return CauseChain::default();
     };
     let election = Election::of(history, term, second.event);
     for leader in [second, first] {
-        if let Some(cause) = elected_by_minority(history, &election, term, leader) {
+        if let Some(cause) = explain_minority_election(history, &election, term, leader) {
             return cause;
         }
     }
@@ -29,7 +29,7 @@ pub(super) fn two_leaders_of_a_term(history: &History, first: &Step, second: &St
             } else {
                 (other, vote)
             };
-            return voted_twice(history, earlier, later);
+            return explain_double_vote(history, earlier, later);
         }
     }
 
@@ -53,7 +53,7 @@ pub(super) fn two_leaders_of_a_term(history: &History, first: &Step, second: &St
 }
 
 /// Explains why a server forgot or ignored its `first` vote when it cast the `second`.
-pub(super) fn voted_twice(history: &History, first: &Step, second: &Step) -> CauseChain {
+pub(super) fn explain_double_vote(history: &History, first: &Step, second: &Step) -> CauseChain {
     let Fact::Voted { term, candidate } = first.fact else {
         return CauseChain::default();
     };
@@ -81,7 +81,7 @@ pub(super) fn voted_twice(history: &History, first: &Step, second: &Step) -> Cau
 
 /// Explains how a leader was elected although it `lacks` a committed entry. `holders` are the voters that had the
 /// entry.
-pub(super) fn elected_without(history: &History, lacks: &Step, holders: &[ServerId]) -> CauseChain {
+pub(super) fn explain_incomplete_leader(history: &History, lacks: &Step, holders: &[ServerId]) -> CauseChain {
     let state = history.state_after(lacks.event);
     let Some(term) = state.server(lacks.server).term else {
         return CauseChain::default();
@@ -91,7 +91,7 @@ pub(super) fn elected_without(history: &History, lacks: &Step, holders: &[Server
         event: election_event(history, lacks, term).unwrap_or(lacks.event),
         ..*lacks
     };
-    if let Some(cause) = elected_by_minority(history, &election, term, &elected) {
+    if let Some(cause) = explain_minority_election(history, &election, term, &elected) {
         return cause;
     }
 
@@ -139,7 +139,7 @@ fn rule_broken_by_voter(history: &History, vote: &Step, term: u64, candidate_end
 }
 
 /// Explains a leader that was elected without a majority, as far as the trace reports votes.
-fn elected_by_minority(history: &History, election: &Election, term: u64, leader: &Step) -> Option<CauseChain> {
+fn explain_minority_election(history: &History, election: &Election, term: u64, leader: &Step) -> Option<CauseChain> {
     let state = history.state_after(leader.event);
     let voters = voters(history, state.server(leader.server));
     let votes_from_others = election
@@ -162,6 +162,18 @@ fn elected_by_minority(history: &History, election: &Election, term: u64, leader
     let mut steps: Vec<Step> = election.for_candidate(leader.server).copied().collect();
     steps.push(Step { fact, ..*leader });
 
+    let rule = if vote_count * 2 == voters.len() {
+        // The leader took exactly half of the votes for a majority.
+        Rule::Majority
+    } else {
+        rule_broken_by_counting(history, election, term, leader, voters.len())
+    };
+    Some(CauseChain::new(steps, rule))
+}
+
+/// Finds the miscount that would give a leader its majority: counting each reply (plus its own vote) instead of each
+/// voter, or counting replies from an earlier term.
+fn rule_broken_by_counting(history: &History, election: &Election, term: u64, leader: &Step, voters: usize) -> Rule {
     let grants = || {
         let received = history.messages().iter().filter(|flight| {
             flight.arrived && flight.ended <= leader.event && flight.message.to == Some(leader.server)
@@ -172,18 +184,13 @@ fn elected_by_minority(history: &History, election: &Election, term: u64, leader
     let candidacy = election.candidacy(leader.server);
     let is_late = |flight: &Flight| flight.message.term < Some(term) && Some(flight.ended) >= candidacy;
 
-    // Find the miscount that would give a majority: accepting exactly half, counting each reply (plus its own vote)
-    // instead of each voter, or counting replies from an earlier term.
-    let rule = if vote_count * 2 == voters.len() {
-        Rule::Majority
-    } else if (grants_in_term + 1) * 2 > voters.len() {
+    if (grants_in_term + 1) * 2 > voters {
         Rule::DistinctVotes
     } else if grants().any(is_late) {
         Rule::MatchVoteTerm
     } else {
         Rule::Majority
-    };
-    Some(CauseChain::new(steps, rule))
+    }
 }
 
 /// A log's last entry. The greater one is more up to date: terms are compared first, and then indexes (§5.4.1).

@@ -1,19 +1,19 @@
 //! Explains a committed entry that a later leader lacks, and entries that a server should not have removed.
 //!
 //! A committed entry survives because a majority stores it, keeps it, and refuses to elect a candidate without it.
-//! `lost_entry` tests these links in turn, and blames the first that broke. The *holders* are the voters that had the
-//! entry at some time until it was committed.
+//! `explain_lost_entry` tests these links in turn, and blames the first that broke. The *holders* are the voters that
+//! had the entry at some time until it was committed.
 
 use raft_core::Rule;
 
-use super::commits::{counted_wrongly, holders};
-use super::elections::elected_without;
+use super::commits::{explain_minority_commit, holders};
+use super::elections::explain_incomplete_leader;
 use super::{CauseChain, has_entry, installs_snapshot};
 use crate::history::{Change, Flight, History, Message, MessageKind, Role, ServerId, State};
 use crate::violation::{Fact, Step};
 
 /// Why a later leader lacks a committed entry.
-pub(super) fn lost_entry(history: &History, committed: &Step, lacks: &Step) -> CauseChain {
+pub(super) fn explain_lost_entry(history: &History, committed: &Step, lacks: &Step) -> CauseChain {
     let (&Fact::Committed { index, entry, in_term }, Fact::Lacks { .. }) = (&committed.fact, lacks.fact) else {
         return CauseChain::default();
     };
@@ -29,20 +29,20 @@ pub(super) fn lost_entry(history: &History, committed: &Step, lacks: &Step) -> C
     }
 
     let holders = holders(history, committed, index, entry);
-    if let Some(cause) = counted_wrongly(history, committed, &state, last, last_entry) {
+    if let Some(cause) = explain_minority_commit(history, committed, &state, last, last_entry) {
         return cause;
     }
-    if let Some(step) = accepted_late(history, committed, &holders) {
+    if let Some(step) = find_stale_acceptance(history, committed, &holders) {
         return CauseChain::new(vec![step], Rule::RefuseLowerTerm);
     }
-    if let Some(lost) = removed_by_holder(history, &holders, committed, lacks.event) {
+    if let Some(lost) = explain_removal_by_holder(history, &holders, committed, lacks.event) {
         return lost;
     }
-    elected_without(history, lacks, &holders)
+    explain_incomplete_leader(history, lacks, &holders)
 }
 
 /// Finds a server that accepted the committed entry although it knew a later term than the sending leader's.
-fn accepted_late(history: &History, committed: &Step, holders: &[ServerId]) -> Option<Step> {
+fn find_stale_acceptance(history: &History, committed: &Step, holders: &[ServerId]) -> Option<Step> {
     let Fact::Committed { index, entry, in_term } = committed.fact else {
         return None;
     };
@@ -74,7 +74,12 @@ fn accepted_late(history: &History, committed: &Step, holders: &[ServerId]) -> O
 }
 
 /// Finds a server that had the committed entry but removed it before the leader was elected.
-fn removed_by_holder(history: &History, holders: &[ServerId], committed: &Step, until: u32) -> Option<CauseChain> {
+fn explain_removal_by_holder(
+    history: &History,
+    holders: &[ServerId],
+    committed: &Step,
+    until: u32,
+) -> Option<CauseChain> {
     let Fact::Committed { index, entry, .. } = committed.fact else {
         return None;
     };
@@ -100,14 +105,9 @@ fn removed_by_holder(history: &History, holders: &[ServerId], committed: &Step, 
         let had_entry = before.log.get(index).is_some_and(|mine| history.are_same(mine, entry));
 
         state.advance(history);
-        let mut has_started = false;
         for change in history.changes(event) {
-            match change {
-                Change::Received(id) => {
-                    last_received[usize::from(server.0)] = Some(*history.message(*id));
-                }
-                Change::Started => has_started = true,
-                _ => (),
+            if let Change::Received(id) = change {
+                last_received[usize::from(server.0)] = Some(*history.message(*id));
             }
         }
 
@@ -121,6 +121,7 @@ fn removed_by_holder(history: &History, holders: &[ServerId], committed: &Step, 
         {
             continue;
         }
+        // A removal before the commit is harmless if the holder got the entry back in time.
         if event <= committed.event as usize && !lacks_at_commit(&server) {
             continue;
         }
@@ -137,6 +138,7 @@ fn removed_by_holder(history: &History, holders: &[ServerId], committed: &Step, 
 
         // The circumstances of the removal show which rule was broken.
         let request = last_received[usize::from(server.0)];
+        let has_started = history.changes(event).contains(&Change::Started);
         let rule = if has_started || current.role == Role::Down || role_before == Role::Down {
             Rule::PersistBeforeAcknowledge
         } else if request.is_some_and(|request| request.kind == MessageKind::InstallSnapshot) {
@@ -155,20 +157,19 @@ fn removed_by_holder(history: &History, holders: &[ServerId], committed: &Step, 
 }
 
 /// Why a server removed committed entries, if that is how its commit index fell.
-pub(super) fn removed_committed(history: &History, fell: &Step) -> Option<Rule> {
+pub(super) fn rule_broken_by_removal(history: &History, fell: &Step) -> Option<Rule> {
     let Fact::CommitFell { from, .. } = fell.fact else {
         return None;
     };
     let changes = history.changes(fell.event as usize);
-    let removes_committed = |change: &&Change| match **change {
-        Change::Log(slot) => history
-            .log_change(slot)
-            .0
-            .removes_from
-            .is_some_and(|first| first <= from),
-        _ => false,
+    let removes_committed = |change: &Change| {
+        let Change::Log(slot) = *change else { return false };
+        let (log_change, _) = history.log_change(slot);
+        log_change.removes_from.is_some_and(|first| first <= from)
     };
-    changes.iter().find(removes_committed)?;
+    if !changes.iter().any(removes_committed) {
+        return None;
+    }
 
     // Blame the handling of the last message that the server received.
     let is_received =
@@ -184,7 +185,7 @@ pub(super) fn removed_committed(history: &History, fell: &Step) -> Option<Rule> 
 }
 
 /// A leader only removes its own entries if it accepts those of an earlier leader, or if it writes over them itself.
-pub(super) fn overwritten_by_another(history: &History, removed: &Step) -> Option<Rule> {
+pub(super) fn rule_broken_by_overwrite(history: &History, removed: &Step) -> Option<Rule> {
     let Fact::Removed { first, .. } = removed.fact else {
         return None;
     };

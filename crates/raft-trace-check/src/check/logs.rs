@@ -17,7 +17,7 @@ impl Checker {
         let (first, first_event) = *self.leaders.entry(term).or_insert((id, event));
         if first != id {
             let contradiction = vec![elected(first_event, first), elected(event, id)];
-            self.report(Guarantee::ElectionSafety, event, contradiction);
+            self.report_violation(Guarantee::ElectionSafety, event, contradiction);
         }
         self.check_completeness(event, id, history);
     }
@@ -55,7 +55,7 @@ impl Checker {
         first.fact = Fact::Committed { index, entry, in_term };
         if in_term.is_some() && in_term < self.state.server(leader).term {
             let lacks = step(event, leader, Fact::Lacks { index });
-            self.report(Guarantee::LeaderCompleteness, event, vec![first, lacks]);
+            self.report_violation(Guarantee::LeaderCompleteness, event, vec![first, lacks]);
         }
     }
 
@@ -94,11 +94,11 @@ impl Checker {
             {
                 let last = before.last_index;
                 let removed = step(event, id, Fact::Removed { first, last });
-                self.report(Guarantee::LeaderAppendOnly, event, vec![removed]);
+                self.report_violation(Guarantee::LeaderAppendOnly, event, vec![removed]);
             }
 
             if let Some(contradiction) = self.find_mismatch(event, id, log_change.keeps + 1, history) {
-                self.report(Guarantee::LogMatching, event, contradiction);
+                self.report_violation(Guarantee::LogMatching, event, contradiction);
             }
         }
     }
@@ -175,7 +175,7 @@ impl Checker {
         if let Fact::Committed { in_term, .. } = first.fact {
             first.fact = Fact::Committed { index, entry, in_term };
         }
-        self.report(Guarantee::StateMachineSafety, second.event, vec![first, second]);
+        self.report_violation(Guarantee::StateMachineSafety, second.event, vec![first, second]);
     }
 
     /// Notes that the server's entry at `index` is the committed one, if all entries before it are known to match.

@@ -87,7 +87,7 @@ impl Checker {
                 from: from.max(term_min),
                 to,
             };
-            self.report(Guarantee::TermsNeverFall, event, vec![step(event, id, fact)]);
+            self.report_violation(Guarantee::TermsNeverFall, event, vec![step(event, id, fact)]);
         } else if to < from && !self.has_vote_messages {
             self.raise_doubt(Doubt::Unsaved, event);
         }
@@ -116,7 +116,7 @@ impl Checker {
         for change in changes {
             match *change {
                 Change::Sent(message) => {
-                    self.remember_promise(event, id, &history.messages()[message.0 as usize], history);
+                    self.record_message_promise(event, id, &history.messages()[message.0 as usize], history);
                 }
                 // Without messages, a server has promised any term in which it leads or accepts entries.
                 Change::Log(_) | Change::Role(Role::Leader) if !self.has_vote_messages => {
@@ -125,7 +125,7 @@ impl Checker {
                     if let Some(term) = current.term
                         && is_running
                     {
-                        self.promise(id, term);
+                        self.record_promise(id, term);
                     }
                 }
                 _ => (),
@@ -140,7 +140,7 @@ impl Checker {
 
     /// Records what a message promises. A rejection promises nothing; an acknowledgement promises only the acknowledged
     /// entry's term.
-    fn remember_promise(&mut self, event: u32, id: ServerId, flight: &Flight, history: &History) {
+    fn record_message_promise(&mut self, event: u32, id: ServerId, flight: &Flight, history: &History) {
         let message = &flight.message;
         let Some(term) = message.term.or(self.state.server(id).term) else {
             return;
@@ -150,14 +150,14 @@ impl Checker {
             (MessageKind::RequestVote, _) => {
                 // A candidate may request votes even though it has voted for another server.
                 if !matches!(self.state.server(id).vote, Vote::For(candidate) if candidate != id) {
-                    self.cast_vote(event, id, term, id, None);
+                    self.record_vote(event, id, term, id, None);
                 }
                 // etcd may request votes before saving its term, because it counts its own vote only after saving.
                 if history.sends_are_queued { None } else { Some(term) }
             }
             (MessageKind::RequestVoteReply, Some(candidate)) if accepts => {
                 self.record_mut(id).promises.granted = Some((term, candidate));
-                self.cast_vote(event, id, term, candidate, None);
+                self.record_vote(event, id, term, candidate, None);
                 Some(term)
             }
             (MessageKind::AppendEntries | MessageKind::InstallSnapshot, _) => Some(term),
@@ -172,12 +172,12 @@ impl Checker {
         if let Some(term) = promised
             && (flight.arrived || !history.sends_are_queued)
         {
-            self.promise(id, term);
+            self.record_promise(id, term);
         }
     }
 
     /// Records that another server relies on this server's term and on its vote in that term.
-    fn promise(&mut self, id: ServerId, term: u64) {
+    fn record_promise(&mut self, id: ServerId, term: u64) {
         let promises = &mut self.record_mut(id).promises;
         promises.term = promises.term.max(term);
         if let Some(cast) = self.votes.get_mut(&(id, term)) {
@@ -201,13 +201,13 @@ impl Checker {
         let is_carried_over = !changes.contains(&Change::Vote(Some(candidate)));
         let is_unasked = self.is_unasked_vote(id, term, candidate);
         let doubt = (is_carried_over && is_unasked).then_some(Doubt::HalfChanged);
-        self.cast_vote(event, id, term, candidate, doubt);
+        self.record_vote(event, id, term, candidate, doubt);
 
         // Without messages, a vote for another server is itself the evidence that the two have talked in this term.
         if !self.has_vote_messages && doubt.is_none() && candidate != id {
-            self.promise(id, term);
+            self.record_promise(id, term);
             if self.state.server(candidate).term >= Some(term) {
-                self.promise(candidate, term);
+                self.record_promise(candidate, term);
             }
         }
     }
@@ -226,7 +226,7 @@ impl Checker {
     }
 
     /// Records a vote. Contradicting an earlier vote is a violation, or only a doubt if that vote was in doubt.
-    fn cast_vote(&mut self, event: u32, id: ServerId, term: u64, candidate: ServerId, doubt: Option<Doubt>) {
+    fn record_vote(&mut self, event: u32, id: ServerId, term: u64, candidate: ServerId, doubt: Option<Doubt>) {
         let new = CastVote {
             candidate,
             event,
@@ -246,7 +246,7 @@ impl Checker {
             Some(doubt) => self.raise_doubt(doubt, event),
             None => {
                 let voted = |CastVote { event, candidate, .. }| step(event, id, Fact::Voted { term, candidate });
-                self.report(Guarantee::OneVotePerTerm, event, vec![voted(first), voted(new)]);
+                self.report_violation(Guarantee::OneVotePerTerm, event, vec![voted(first), voted(new)]);
             }
         }
     }

@@ -1,8 +1,8 @@
 //! Explains a leader that commits an entry which a majority has neither stored nor acknowledged.
 //!
-//! A commit is suspicious if at least half of the voters lack the entry. Their replies are then searched for `Excuse`s:
-//! reasons why the leader may have counted them. An excuse points to a bug if the followers that have it would complete
-//! a majority.
+//! A commit is suspicious if at least half of the voters lack the entry. Their replies are then searched for reasons
+//! why the leader may have counted them. A reason points to a bug if the followers that have it would complete a
+//! majority.
 
 use playground_text::trace as words;
 use raft_core::Rule;
@@ -18,7 +18,7 @@ pub(super) const CHECKS_MAX: u32 = 16;
 
 /// Why a leader may have counted a follower that lacks the entry.
 #[derive(Clone, Copy, PartialEq)]
-enum Excuse {
+enum CountReason {
     /// The follower acknowledged the entry, and lost it later. The leader is right to count it.
     Acknowledged,
     /// In this event, the follower acknowledged the index while it had another entry there.
@@ -39,7 +39,7 @@ enum Excuse {
 
 impl Scan<'_> {
     /// Checks an event in which a leader advances its commit index. Runs with membership changes are not judged.
-    pub(super) fn early_commit(&mut self, before: &Before) -> Option<Mistake> {
+    pub(super) fn detect_early_commit(&mut self, before: &Before) -> Option<Mistake> {
         let leader = self.server();
         let index = leader.commit?;
         let term = leader.term?;
@@ -54,10 +54,10 @@ impl Scan<'_> {
         lacking.retain(|&id| {
             self.records[usize::from(id.0)].has_log && !self.has_entry(self.state.server(id), index, entry)
         });
-        if lacking.len() * 2 < voter_count {
+        if lacking.len() * 2 < voter_count || self.commit_checks_left == 0 {
             return None;
         }
-        self.commit_checks_left = self.commit_checks_left.checked_sub(1)?;
+        self.commit_checks_left -= 1;
 
         // Without replies, the trace does not show what was acknowledged.
         let flights = self.history.messages();
@@ -70,32 +70,32 @@ impl Scan<'_> {
 
         // A follower that acknowledged the entry and lost it later still counts as a holder.
         let reach = Reach::Entries(before.commit.unwrap_or(0) + 1..=index);
-        let mut excuses = Vec::new();
+        let mut reasons = Vec::new();
         let mut holders = voter_count - lacking.len();
         for follower in lacking {
-            let follower_excuses = self.excuses(follower, term, index, entry);
-            if follower_excuses.contains(&Excuse::Acknowledged) {
+            let follower_reasons = self.reasons_to_count(follower, term, index, entry);
+            if follower_reasons.contains(&CountReason::Acknowledged) {
                 holders += 1;
             } else {
-                excuses.extend(follower_excuses);
+                reasons.extend(follower_reasons);
             }
-            if let Some(&Excuse::FalselyAcknowledged(event)) = excuses.last() {
+            if let Some(&CountReason::FalselyAcknowledged(event)) = reasons.last() {
                 let what = words::acknowledged_without(self.name(follower), index);
-                let mistake = self.mistake(what, Cause::of(Rule::AcknowledgeOnlyTheRequest), reach);
+                let mistake = self.new_mistake(what, Cause::of(Rule::AcknowledgeOnlyTheRequest), reach);
                 return Some(Mistake { event, ..mistake });
             }
         }
         (holders * 2 <= voter_count).then(|| Mistake {
             event: self.event,
             what: words::committed_early(self.name(self.id), index, holders as u64, voter_count as u64),
-            causes: causes(&excuses, holders, voter_count),
+            causes: fitting_causes(&reasons, holders, voter_count),
             reach,
         })
     }
 
-    /// Returns each excuse at most once. If the follower acknowledged the index in this term, truthfully or not, that
-    /// is the only excuse.
-    fn excuses(&self, follower: ServerId, term: u64, index: u64, entry: EntryId) -> Vec<Excuse> {
+    /// Returns each reason at most once. If the follower acknowledged the index in this term, truthfully or not, that
+    /// is the only reason.
+    fn reasons_to_count(&self, follower: ServerId, term: u64, index: u64, entry: EntryId) -> Vec<CountReason> {
         let history = self.history;
 
         // The events in which the leader was elected, wrote the entry and last started.
@@ -105,7 +105,7 @@ impl Scan<'_> {
         );
         let started_at = self.records[usize::from(self.id.0)].started.unwrap_or(0);
 
-        let mut excuses = Vec::new();
+        let mut reasons = Vec::new();
         for flight in self.replies_from(follower) {
             let reply = &flight.message;
             let has_arrived = flight.arrived && (started_at..=self.event).contains(&flight.ended);
@@ -116,19 +116,12 @@ impl Scan<'_> {
                 None => !is_current || flight.sent.is_none_or(|sent| sent >= written_at),
             };
             let is_ok = reply.accepts != Some(false);
-            if is_ok && is_current && covers_entry {
-                // The follower acknowledged the index. Find out whether it had the entry at that time.
-                let Some(sent) = flight.sent else {
-                    return vec![Excuse::Acknowledged];
-                };
-                let when_sent = history.state_after(sent);
-                if self.has_entry(when_sent.server(follower), index, entry) {
-                    return vec![Excuse::Acknowledged];
-                }
-                let last_index = when_sent.server(follower).log.last_index();
-                if has_arrived && reply.index.is_some_and(|last| last <= last_index) {
-                    return vec![Excuse::FalselyAcknowledged(sent)];
-                }
+            if is_ok
+                && is_current
+                && covers_entry
+                && let Some(reason) = self.judge_acknowledgement(flight, follower, index, entry, has_arrived)
+            {
+                return vec![reason];
             }
 
             // Any other reply can mislead the leader only if it has arrived.
@@ -136,28 +129,53 @@ impl Scan<'_> {
                 continue;
             }
             let is_old_acknowledgement = is_ok && !is_current && covers_entry;
-            let excuse = if is_ok && is_current && flight.ended >= written_at {
-                Excuse::ShorterReply
+            let reason = if is_ok && is_current && flight.ended >= written_at {
+                CountReason::ShorterReply
             } else if is_old_acknowledgement && flight.ended > elected_at {
-                Excuse::StaleReply
+                CountReason::StaleReply
             } else if is_old_acknowledgement && reply.index.is_some() {
-                Excuse::EarlierLeadership
+                CountReason::EarlierLeadership
             } else if is_old_acknowledgement {
-                Excuse::VagueEarlierLeadership
+                CountReason::VagueEarlierLeadership
             } else if !is_ok && is_current && covers_entry {
-                Excuse::Rejection
+                CountReason::Rejection
             } else {
                 continue;
             };
-            if !excuses.contains(&excuse) {
-                excuses.push(excuse);
+            if !reasons.contains(&reason) {
+                reasons.push(reason);
             }
         }
 
-        if excuses.contains(&Excuse::ShorterReply) && self.never_sent(follower, term, index) {
-            excuses.push(Excuse::SkippedEntry);
+        if reasons.contains(&CountReason::ShorterReply) && self.has_skipped_entry(follower, term, index) {
+            reasons.push(CountReason::SkippedEntry);
         }
-        excuses
+        reasons
+    }
+
+    /// Finds out whether a follower had the entry when it acknowledged the index. A false acknowledgement only counts
+    /// if it has arrived and names an index within the follower's log.
+    fn judge_acknowledgement(
+        &self,
+        reply: &Flight,
+        follower: ServerId,
+        index: u64,
+        entry: EntryId,
+        has_arrived: bool,
+    ) -> Option<CountReason> {
+        let Some(sent) = reply.sent else {
+            return Some(CountReason::Acknowledged);
+        };
+        let when_sent = self.history.state_after(sent);
+        let follower = when_sent.server(follower);
+        if self.has_entry(follower, index, entry) {
+            return Some(CountReason::Acknowledged);
+        }
+        let is_within_log = reply
+            .message
+            .index
+            .is_some_and(|last| last <= follower.log.last_index());
+        (has_arrived && is_within_log).then_some(CountReason::FalselyAcknowledged(sent))
     }
 
     /// The latest event so far in which the current server made such a change, or else event 0.
@@ -181,7 +199,7 @@ impl Scan<'_> {
 
     /// Whether the leader's requests to a follower jump over the entry at `index`: they first end before it, and then
     /// begin after it.
-    fn never_sent(&self, follower: ServerId, term: u64, index: u64) -> bool {
+    fn has_skipped_entry(&self, follower: ServerId, term: u64, index: u64) -> bool {
         let messages = || self.history.messages().iter().map(|flight| &flight.message);
         let mut requests = messages().filter(|message| {
             matches!(message.kind, MessageKind::AppendEntries | MessageKind::InstallSnapshot)
@@ -202,14 +220,14 @@ impl Scan<'_> {
 }
 
 /// The bugs that would turn `holders` of `voter_count` servers into a majority.
-fn causes(excuses: &[Excuse], holders: usize, voter_count: usize) -> Vec<Cause> {
+fn fitting_causes(reasons: &[CountReason], holders: usize, voter_count: usize) -> Vec<Cause> {
     let mut causes = Vec::new();
     let completes_majority =
-        |excuse: Excuse| (holders + excuses.iter().filter(|&&other| other == excuse).count()) * 2 > voter_count;
-    if completes_majority(Excuse::StaleReply) {
+        |reason: CountReason| (holders + reasons.iter().filter(|&&other| other == reason).count()) * 2 > voter_count;
+    if completes_majority(CountReason::StaleReply) {
         causes.push(Cause::new(words::blame_stale_reply()));
     }
-    if completes_majority(Excuse::EarlierLeadership) {
+    if completes_majority(CountReason::EarlierLeadership) {
         causes.push(Cause::new(words::blame_match_not_reset()));
     }
 
@@ -217,19 +235,19 @@ fn causes(excuses: &[Excuse], holders: usize, voter_count: usize) -> Vec<Cause> 
     if !causes.is_empty() {
         return causes;
     }
-    if excuses.contains(&Excuse::SkippedEntry) && completes_majority(Excuse::ShorterReply) {
+    if reasons.contains(&CountReason::SkippedEntry) && completes_majority(CountReason::ShorterReply) {
         return vec![Cause::new(words::blame_match_too_high())];
     }
-    if completes_majority(Excuse::Rejection) {
+    if completes_majority(CountReason::Rejection) {
         causes.push(Cause {
             text: words::blame_counted_rejection(),
             rule: Some(Rule::HintIsNotMatch),
         });
     }
-    if completes_majority(Excuse::ShorterReply) {
+    if completes_majority(CountReason::ShorterReply) {
         causes.push(Cause::new(words::blame_match_too_high()));
     }
-    if completes_majority(Excuse::VagueEarlierLeadership) {
+    if completes_majority(CountReason::VagueEarlierLeadership) {
         causes.push(Cause::new(words::blame_match_not_reset()));
     }
     // One short of a majority suggests a wrong threshold, especially if that is exactly half.

@@ -12,40 +12,40 @@ use crate::describe;
 use crate::history::{Change, MessageKind, Role, ServerId};
 
 impl Scan<'_> {
-    pub(super) fn mishandled_log(&self, before: &Before) -> Option<Mistake> {
+    pub(super) fn detect_log_mistake(&self, before: &Before) -> Option<Mistake> {
         if before.is_running {
-            self.truncated_when_elected(before)
-                .or_else(|| self.appended_without_leading(before))
-                .or_else(|| self.appended_twice(before))
-                .or_else(|| self.misreported_last_term())
+            self.detect_truncation_on_election(before)
+                .or_else(|| self.detect_append_by_non_leader(before))
+                .or_else(|| self.detect_double_append(before))
+                .or_else(|| self.detect_wrong_last_term())
         } else {
-            self.committed_on_start()
+            self.detect_commit_on_start()
         }
     }
 
     /// A candidate removes entries when it wins its election.
-    fn truncated_when_elected(&self, before: &Before) -> Option<Mistake> {
+    fn detect_truncation_on_election(&self, before: &Before) -> Option<Mistake> {
         let current = self.server();
         let last = current.log.last_index();
         let is_elected = (before.role, current.role) == (Role::Candidate, Role::Leader)
-            && self.received()?.kind == MessageKind::RequestVoteReply;
+            && self.received_message()?.kind == MessageKind::RequestVoteReply;
         if is_elected && last < before.last_index {
             let what = describe::removed(self.name(self.id), last + 1, before.last_index);
             let cause = Cause::new(words::blame_leader_truncates());
-            return Some(self.mistake(what, cause, Reach::Entries(last + 1..=before.last_index)));
+            return Some(self.new_mistake(what, cause, Reach::Entries(last + 1..=before.last_index)));
         }
         None
     }
 
     /// A server that is not the leader appends a client's command: it gains an entry from the current term that no
     /// other server has.
-    fn appended_without_leading(&self, before: &Before) -> Option<Mistake> {
+    fn detect_append_by_non_leader(&self, before: &Before) -> Option<Mistake> {
         let current = self.server();
         let last = current.log.last_index();
 
         // A client's request appears in a trace as a note, without a message.
         let is_client_request =
-            self.received().is_none() && self.changes().iter().any(|change| matches!(change, Change::Noted(_)));
+            self.received_message().is_none() && self.changes().iter().any(|change| matches!(change, Change::Noted(_)));
         let is_not_leading = before.role == current.role && matches!(current.role, Role::Follower | Role::Candidate);
         if !is_client_request
             || !is_not_leading
@@ -64,15 +64,15 @@ impl Scan<'_> {
         if holders.count() == 1 {
             let what = words::appended_without_leading(self.name(self.id), last);
             let cause = Cause::new(words::blame_follower_appends());
-            return Some(self.mistake(what, cause, Reach::Entries(last..=u64::MAX)));
+            return Some(self.new_mistake(what, cause, Reach::Entries(last..=u64::MAX)));
         }
         None
     }
 
     /// A follower adds a request's first entry to the end of its log, although it already has that entry.
-    fn appended_twice(&self, before: &Before) -> Option<Mistake> {
+    fn detect_double_append(&self, before: &Before) -> Option<Mistake> {
         let log = &self.server().log;
-        let request = self.received()?;
+        let request = self.received_message()?;
         let first = request.index?.checked_add(1)?;
         let appended_at = before.last_index.checked_add(1)?;
         let old = log.get(first)?;
@@ -84,15 +84,15 @@ impl Scan<'_> {
         if request.kind == MessageKind::AppendEntries && is_copy && !is_from_leader {
             let what = words::appended_twice(self.name(self.id), first, appended_at);
             let cause = Cause::new(words::blame_appends_blindly());
-            return Some(self.mistake(what, cause, Reach::Entries(appended_at..=u64::MAX)));
+            return Some(self.new_mistake(what, cause, Reach::Entries(appended_at..=u64::MAX)));
         }
         None
     }
 
     /// A candidate claims a higher term for its last entry than the entry has.
-    fn misreported_last_term(&self) -> Option<Mistake> {
+    fn detect_wrong_last_term(&self) -> Option<Mistake> {
         let current = self.server();
-        let request = self.sent()?;
+        let request = self.sent_message()?;
         let index = request.index?;
         let claimed = request.index_term?;
         // A matching index confirms that the program numbers its entries as the trace does.
@@ -102,13 +102,13 @@ impl Scan<'_> {
         let reach = Reach::Leadership(request.term.or(current.term)?);
         if request.kind == MessageKind::RequestVote && is_about_log && claimed > actual {
             let what = words::misreported_last_term(self.name(self.id), claimed);
-            return Some(self.mistake(what, Cause::new(words::blame_wrong_last_term()), reach));
+            return Some(self.new_mistake(what, Cause::new(words::blame_wrong_last_term()), reach));
         }
         None
     }
 
     /// A restarting server treats its whole log as committed, although a majority lacks the last entry.
-    fn committed_on_start(&self) -> Option<Mistake> {
+    fn detect_commit_on_start(&self) -> Option<Mistake> {
         let current = self.server();
         let index = current.commit.filter(|&commit| commit == current.log.last_index())?;
         let entry = current.log.get(index)?;
@@ -125,7 +125,7 @@ impl Scan<'_> {
         if is_new && lacking * 2 > all && self.history.members().len() <= 1 {
             let what = words::committed_early(self.name(self.id), index, (all - lacking) as u64, all as u64);
             let cause = Cause::new(words::blame_commit_on_start());
-            return Some(self.mistake(what, cause, Reach::Entries(1..=index)));
+            return Some(self.new_mistake(what, cause, Reach::Entries(1..=index)));
         }
         None
     }

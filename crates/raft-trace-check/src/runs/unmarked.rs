@@ -138,11 +138,15 @@ fn has_cluster_forgotten(spans: &[Span], next: &[Next], start: usize, records_le
     returning >= 2 && !is_end
 }
 
-/// The records at which a server restarts in a lower term. If the trace reports no starts, a clock reset or a return to
-/// term 0 counts as a restart.
+/// A server's restart, and the lowest term that the server can have afterwards if it has kept its state.
+struct Restart {
+    position: usize,
+    term_min: u64,
+}
+
+/// The positions at which a server restarts in a lower term.
 fn forgetful_starts(statements: &Statements, is_from_killed: &[bool]) -> Vec<usize> {
     let records = &statements.records;
-    let servers = statements.servers.len();
     let term_in = |position: usize| {
         if is_from_killed[position] {
             None
@@ -150,9 +154,30 @@ fn forgetful_starts(statements: &Statements, is_from_killed: &[bool]) -> Vec<usi
             statements.reported(position).term
         }
     };
+    let mut starts = find_restarts(statements, &term_in);
 
-    // Each start, with the lowest term that the server should have afterwards.
-    let mut starts: Vec<(usize, u64)> = Vec::new();
+    let mut found = Vec::new();
+    let mut next_term = vec![None; statements.servers.len()];
+    let earliest = starts.first().map_or(records.len(), |start| start.position);
+    // Walk backward, because the term may be reported a few lines after the start.
+    for position in (earliest..records.len()).rev() {
+        let server = usize::from(records[position].server.0);
+        next_term[server] = term_in(position).or(next_term[server]);
+        if let Some(start) = starts.pop_if(|start| start.position == position)
+            && next_term[server].is_some_and(|next| next < start.term_min)
+        {
+            found.push(position);
+        }
+    }
+    found.reverse();
+    found
+}
+
+/// Lists all restarts in order. Not every trace reports them, so a clock reset or a return to term 0 counts too.
+fn find_restarts(statements: &Statements, term_in: &impl Fn(usize) -> Option<u64>) -> Vec<Restart> {
+    let records = &statements.records;
+    let servers = statements.servers.len();
+    let mut starts = Vec::new();
     let mut last_at = vec![i64::MIN; servers];
     let mut term = vec![None; servers];
     for (position, record) in records.iter().enumerate() {
@@ -164,25 +189,12 @@ fn forgetful_starts(statements: &Statements, is_from_killed: &[bool]) -> Vec<usi
         if has_run && (is_reset || is_new || statements.reported(position).starts) {
             // A start in term 0 always counts as forgetful. After a clock reset, so does one in the same term.
             let term = term[server].unwrap_or(0);
-            starts.push((position, (term + u64::from(is_reset)).max(1)));
+            let term_min = (term + u64::from(is_reset)).max(1);
+            starts.push(Restart { position, term_min });
         }
         last_at[server] = record.at_ns;
         term[server] = term_in(position).or(term[server]);
     }
 
-    let mut found = Vec::new();
-    let mut next_term = vec![None; servers];
-    let earliest = starts.first().map_or(records.len(), |(position, _)| *position);
-    // Walk backward, because the term may be reported a few lines after the start.
-    for position in (earliest..records.len()).rev() {
-        let server = usize::from(records[position].server.0);
-        next_term[server] = term_in(position).or(next_term[server]);
-        if let Some((_, expected)) = starts.pop_if(|(start, _)| *start == position)
-            && next_term[server].is_some_and(|next| next < expected)
-        {
-            found.push(position);
-        }
-    }
-    found.reverse();
-    found
+    starts
 }

@@ -54,7 +54,7 @@ func Main(adapter Adapter) {
 	log.SetFlags(0)
 	c := &cluster{adapter: adapter}
 	if sim.Settings.KeepsJournal {
-		sim.OnProbe = c.probe
+		sim.OnProbe = c.handleProbe
 	}
 
 	lines := bufio.NewScanner(os.Stdin)
@@ -80,13 +80,13 @@ func (c *cluster) execute(command string, numbers []int) any {
 		index, seed, clusterSize := args[0], args[1], args[2]
 		server := newServer(index, uint64(seed), now)
 		c.servers[server.Index] = server
-		return c.step(server, now, func() { server.node = c.adapter.Start(server, clusterSize) })
+		return c.runInput(server, now, func() { server.node = c.adapter.Start(server, clusterSize) })
 	case "receive":
 		server, key := c.servers[args[0]], args[1]
-		return c.step(server, now, func() { parcels[key].Arrive(server.node) })
+		return c.runInput(server, now, func() { parcels[key].Arrive(server.node) })
 	case "write":
 		server, id := c.servers[args[0]], args[1]
-		return c.step(server, now, func() { server.node.Submit(id) })
+		return c.runInput(server, now, func() { server.node.Submit(id) })
 	case "wait":
 		untilUs, running := args[0], args[1]
 		return c.wait(now, int64(untilUs)*microsecond, running)
@@ -106,11 +106,11 @@ func (c *cluster) execute(command string, numbers []int) any {
 	return nil
 }
 
-func (c *cluster) step(server *Server, now int64, input func()) *answer {
+func (c *cluster) runInput(server *Server, now int64, input func()) *answer {
 	server.Advance(now)
 	input()
 	c.settle(server.Index, now)
-	return c.report(server, now)
+	return c.answerFor(server, now)
 }
 
 // wait fires the timers of the running servers, one bit for each, until one of them has something to report. A solution
@@ -127,8 +127,8 @@ func (c *cluster) wait(now, until int64, running int) *answer {
 			if server == nil || running>>index&1 == 0 {
 				continue
 			}
-			if server.hasNews || harm() != nil {
-				return c.report(server, now)
+			if server.hasNews || currentHarm() != nil {
+				return c.answerFor(server, now)
 			}
 			if at, exists := server.NextTimer(); exists && at < due {
 				next = server.Server
@@ -137,7 +137,7 @@ func (c *cluster) wait(now, until int64, running int) *answer {
 		}
 
 		if due > until {
-			return c.complete(&answer{Us: until / microsecond})
+			return c.addClusterFields(&answer{Us: until / microsecond})
 		}
 		// The command counts in whole microseconds.
 		now = max(now, roundUpToUs(due)*microsecond)
@@ -147,21 +147,21 @@ func (c *cluster) wait(now, until int64, running int) *answer {
 }
 
 func (c *cluster) settle(server int, now int64) {
-	changes.us = now / microsecond
+	runJournal.us = now / microsecond
 	sim.Settle()
 	if text := sim.NewOutput(); text != "" {
 		c.printed = append(c.printed, printed{Server: server, Us: now / microsecond, Text: text})
 	}
 }
 
-// report returns what has changed on a server, and what it has sent, since its last report.
-func (c *cluster) report(server *Server, now int64) *answer {
+// answerFor returns what has changed on a server, and what it has sent, since its last report.
+func (c *cluster) answerFor(server *Server, now int64) *answer {
 	reported := &answer{Server: &server.Index, Us: now / microsecond}
 	if sim.Failed == nil {
 		// Observing calls the solution, and that call must not be held up at random.
 		stalls := server.Stalls
 		server.Stalls = false
-		reported.State = server.changes(server.node.Observe())
+		reported.State = server.trimReportedLog(server.node.Observe())
 		server.Stalls = stalls
 		c.settle(server.Index, now)
 	}
@@ -169,16 +169,16 @@ func (c *cluster) report(server *Server, now int64) *answer {
 	reported.Applied = server.lastCommand
 	server.outbox = nil
 	server.hasNews = false
-	return c.complete(reported)
+	return c.addClusterFields(reported)
 }
 
-// complete adds the fields that concern the whole cluster to an answer.
-func (c *cluster) complete(reported *answer) *answer {
-	reported.Harm = harm()
+// addClusterFields adds the fields that concern the whole cluster to an answer.
+func (c *cluster) addClusterFields(reported *answer) *answer {
+	reported.Harm = currentHarm()
 	reported.Printed = c.printed
 	c.printed = nil
-	reported.Writes = changes.writes
-	changes.writes = nil
+	reported.Writes = runJournal.writes
+	runJournal.writes = nil
 
 	// NextUs is the earliest time at which a wait can have a result. News is due at once.
 	consider := func(at int64, exists bool) {
@@ -210,34 +210,4 @@ func (c *cluster) summarize(now int64) *Summary {
 	}
 	c.adapter.Summarize(summary)
 	return summary
-}
-
-var (
-	firstHarm *Harm
-	warnings  []Warning
-)
-
-// Report ends the run after this step, unless something else has already done harm.
-func Report(found Harm) {
-	if harm() == nil {
-		firstHarm = &found
-	}
-}
-
-// harm returns the first thing in this run that the course's tests would reject, or nil.
-func harm() *Harm {
-	if failed := sim.Failed; firstHarm == nil && failed != nil {
-		firstHarm = &Harm{Kind: failed.Kind, Server: max(failed.Server, 0), Details: failed.Details, At: failed.At}
-	}
-	return firstHarm
-}
-
-// Warn keeps the first warning of each kind.
-func Warn(kind string, details ...string) {
-	for _, known := range warnings {
-		if known.Kind == kind {
-			return
-		}
-	}
-	warnings = append(warnings, Warning{kind, details})
 }

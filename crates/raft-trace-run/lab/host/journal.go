@@ -6,9 +6,6 @@ package host
 
 import (
 	"reflect"
-	"regexp"
-	"slices"
-	"strings"
 
 	"rafttrace/lab/sim"
 )
@@ -37,26 +34,7 @@ type journal struct {
 	writes []Write
 }
 
-// Reply follows an RPC handler, to find the statement that decides its answer.
-type Reply struct {
-	server *Server
-	// task is the last one that has worked on the reply. A handler can leave that to another goroutine.
-	task   *sim.Task
-	method string
-	value  reflect.Value
-	watched
-	// accepted is the stack at which the verdict became true.
-	accepted []string
-	// returned is the stack of the handler's early return.
-	returned []string
-	// changed is the stack of the last other change. Setting the term counts only if nothing else has changed.
-	changed []string
-}
-
-// verdictPattern matches the lowercase name of a reply's yes-or-no field, such as VoteGranted or Success.
-var verdictPattern = regexp.MustCompile(`grant|succe|^(is)?(ok|voted?|accept(ed)?|agree)$`)
-
-var changes journal
+var runJournal journal
 
 // Watch adds the fields of a Raft, and of any other structs, to the journal.
 func (s *Server) Watch(roots ...any) {
@@ -67,7 +45,8 @@ func (s *Server) Watch(roots ...any) {
 		s.roots = append(s.roots, watchedRoot{value: reflect.ValueOf(root)})
 	}
 	s.recordChanges(func() []string { return nil })
-	changes.writes = append(changes.writes, Write{Server: s.Index, Us: changes.us, Field: "(built)", At: s.builtAt})
+	built := Write{Server: s.Index, Us: runJournal.us, Field: "(built)", At: s.builtAt}
+	runJournal.writes = append(runJournal.writes, built)
 }
 
 // WatchNumber adds a number that is not a field to the journal.
@@ -84,23 +63,24 @@ type watchedRoot struct {
 	watched
 }
 
+// recordChanges adds a Write for each watched value that has changed. lines returns the stack to attribute it to.
 func (s *Server) recordChanges(lines func() []string) {
-	found := func(write Write) {
+	addWrite := func(write Write) {
 		write.Server = s.Index
-		write.Us = changes.us
+		write.Us = runJournal.us
 		write.At = lines()
-		changes.writes = append(changes.writes, write)
+		runJournal.writes = append(runJournal.writes, write)
 	}
 	for i := range s.roots {
 		if root := &s.roots[i]; root.read != nil {
-			root.set(root.read(), found)
+			root.set(root.read(), addWrite)
 		} else {
-			root.compare(root.value, found)
+			root.compare(root.value, addWrite)
 		}
 	}
 }
 
-func (c *cluster) probe(probe sim.Probe) {
+func (c *cluster) handleProbe(probe sim.Probe) {
 	if probe.Server < 0 || c.servers[probe.Server] == nil {
 		return
 	}
@@ -110,51 +90,6 @@ func (c *cluster) probe(probe sim.Probe) {
 	}
 	server.recordChanges(probe.Lines)
 	for _, reply := range server.replies {
-		reply.probe(probe)
+		reply.handleProbe(probe)
 	}
-}
-
-// WatchReply follows a reply until the call to Source. It returns nil unless the journal is kept.
-func (s *Server) WatchReply(method string, value reflect.Value) *Reply {
-	if sim.OnProbe == nil {
-		return nil
-	}
-	reply := &Reply{server: s, task: sim.Current(), method: method, value: value}
-	// Remember the initial values without reporting them.
-	reply.compare(value, func(Write) {})
-	s.replies = append(s.replies, reply)
-	return reply
-}
-
-func (r *Reply) probe(probe sim.Probe) {
-	if probe.IsReturn && r.task == sim.Current() && probe.IsIn(r.method) {
-		r.returned = probe.Lines()
-	}
-	r.compare(r.value, func(write Write) {
-		r.task = sim.Current()
-		name := strings.ToLower(write.Field)
-		isVerdict := verdictPattern.MatchString(name)
-		switch {
-		case isVerdict && write.New == 1:
-			r.accepted = probe.Lines()
-		case isVerdict:
-			r.accepted = nil
-			r.changed = probe.Lines()
-		case r.changed == nil || name != "term":
-			r.changed = probe.Lines()
-		}
-	})
-}
-
-// Source returns the statement that has decided the reply, or else the given position of the handler.
-func (r *Reply) Source(handler string) string {
-	if r != nil {
-		r.server.replies = slices.DeleteFunc(r.server.replies, func(open *Reply) bool { return open == r })
-		for _, lines := range [][]string{r.accepted, r.returned, r.changed} {
-			if len(lines) > 0 {
-				return strings.Join(lines, " ← ")
-			}
-		}
-	}
-	return handler
 }

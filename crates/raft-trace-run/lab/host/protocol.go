@@ -6,7 +6,7 @@ import (
 	"rafttrace/lab/sim"
 )
 
-// These types mirror src/solution/protocol.rs, which documents the protocol.
+// These types mirror src/solution/protocol/wire.rs. src/solution/protocol.rs documents the protocol.
 
 // State is what the picture shows of a server.
 type State struct {

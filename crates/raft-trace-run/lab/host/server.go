@@ -6,11 +6,13 @@ import (
 	"rafttrace/lab/sim"
 )
 
-// Server is the host's side of one life of a server.
+// Server is the host's side of one life of a server, from a start to the next crash.
 type Server struct {
 	*sim.Server
-	node    Node
-	outbox  []*Message
+	node Node
+	// outbox holds the messages that have not been reported yet.
+	outbox []*Message
+	// hasNews is set if the server has something to report to the command.
 	hasNews bool
 	// reportedLog is the log as it was last reported to the command.
 	reportedLog *Log
@@ -40,26 +42,31 @@ func newServer(index int, seed uint64, now int64) *Server {
 
 // Send hands a message to the network.
 func (s *Server) Send(to int, described *Message, parcel Parcel) {
-	described.To, described.Key = "S"+strconv.Itoa(to+1), len(parcels)
-	parcels, s.outbox, s.hasNews = append(parcels, parcel), append(s.outbox, described), true
+	described.To = "S" + strconv.Itoa(to+1)
+	described.Key = len(parcels)
+	parcels = append(parcels, parcel)
+	s.outbox = append(s.outbox, described)
+	s.hasNews = true
 }
 
-// changes drops the part of the log that has been reported before.
-func (s *Server) changes(state *State) *State {
+// trimReportedLog drops the part of the log that has been reported before.
+func (s *Server) trimReportedLog(state *State) *State {
 	if state == nil || state.Log == nil {
 		return state
 	}
-	before, now := s.reportedLog, state.Log
-	s.reportedLog = now
-	if before == nil || before.After != now.After {
+	previous := s.reportedLog
+	current := state.Log
+	s.reportedLog = current
+	if previous == nil || previous.After != current.After {
 		return state
 	}
+
 	same := 0
-	for same < min(len(before.Entries), len(now.Entries)) && before.Entries[same] == now.Entries[same] {
+	for same < min(len(previous.Entries), len(current.Entries)) && previous.Entries[same] == current.Entries[same] {
 		same++
 	}
-	state.Log = &Log{Snapshot: now.Snapshot, After: now.After + same, Entries: now.Entries[same:]}
-	if same == len(before.Entries) && same == len(now.Entries) {
+	state.Log = &Log{Snapshot: current.Snapshot, After: current.After + same, Entries: current.Entries[same:]}
+	if same == len(previous.Entries) && same == len(current.Entries) {
 		state.Log = nil
 	}
 	return state

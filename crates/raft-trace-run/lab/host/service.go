@@ -67,7 +67,7 @@ func (s *Server) Restore(kind string, index int, sent sim.Sent) {
 		return
 	}
 	isOutdated := index < s.last.Index
-	s.last = s.delivery(kind, index, sent)
+	s.last = s.newDelivery(kind, index, sent)
 	s.hasNews = true
 	s.last.IsOutdated = isOutdated
 	for i := 1; i <= index; i++ {
@@ -83,7 +83,7 @@ func (s *Server) Apply(index int, command any, sent sim.Sent) {
 	if s.isAfterGap(index, sent) {
 		return
 	}
-	this := s.delivery("entry", index, sent)
+	this := s.newDelivery("entry", index, sent)
 	last := s.last
 	this.command = command
 	s.hasNews = true
@@ -94,10 +94,10 @@ func (s *Server) Apply(index int, command any, sent sim.Sent) {
 	first, isKnown := firstApplied[index]
 	switch {
 	case index > last.Index+1:
-		s.gap = misdelivery("gap", this, last)
+		s.gap = newDeliveryHarm("gap", this, last)
 		s.At(s.Clock()+gapDelay, s.reportGap)
 	case isKnown && !reflect.DeepEqual(first.command, command):
-		Report(*misdelivery("disagreement", this, first))
+		Report(*newDeliveryHarm("disagreement", this, first))
 	case index <= last.Index:
 		// Some solutions apply their placeholder entry first, which the course's tests overlook.
 		if last.Index > 0 {
@@ -131,7 +131,7 @@ func judgeRepeat(this, last Delivery) {
 	case year >= 2022 && sim.Settings.SnapshotInterval == 0:
 		Warn("repeat", fmt.Sprint(this.Index), sim.Innermost(this.At))
 	default:
-		Report(*misdelivery("repeat", this, last))
+		Report(*newDeliveryHarm("repeat", this, last))
 	}
 }
 
@@ -158,7 +158,7 @@ func (s *Server) countProgress(index int, command any) {
 	}
 }
 
-func (s *Server) delivery(kind string, index int, sent sim.Sent) Delivery {
+func (s *Server) newDelivery(kind string, index int, sent sim.Sent) Delivery {
 	return Delivery{
 		Kind:   kind,
 		Server: s.Index,
@@ -169,7 +169,7 @@ func (s *Server) delivery(kind string, index int, sent sim.Sent) Delivery {
 	}
 }
 
-func misdelivery(kind string, this, other Delivery) *Harm {
+func newDeliveryHarm(kind string, this, other Delivery) *Harm {
 	this.Shown = fmt.Sprint(this.command)
 	other.Shown = fmt.Sprint(other.command)
 	differ := this.sender != other.sender && other.sender != nil

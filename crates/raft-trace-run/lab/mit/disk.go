@@ -6,7 +6,7 @@ import "reflect"
 // It reads the Persister's two slices directly, because its methods take a lock, which is a scheduling point.
 func (n *node) watchDisk() {
 	var slices []reflect.Value
-	for disk, i := bare(reflect.ValueOf(n.disk)), 0; i < disk.NumField(); i++ {
+	for disk, i := dereference(reflect.ValueOf(n.disk)), 0; i < disk.NumField(); i++ {
 		if disk.Field(i).Type() == reflect.TypeOf([]byte{}) {
 			slices = append(slices, disk.Field(i))
 		}

@@ -1,8 +1,8 @@
 package mit
 
 // This file finds and reads fields in a student's structs through reflection, because each solution has its own types
-// and names. fieldsOf lists a struct's fields, matching and best choose among them by type and name, and a path reads
-// the chosen field from a value.
+// and names. fieldsOf lists a struct's fields, matchingFields and bestField choose among them by type and name, and a
+// path reads the chosen field from a value.
 
 import (
 	"reflect"
@@ -44,14 +44,14 @@ func parsePath(text string) *path {
 	return parsed
 }
 
-// in returns the field at the path. The value is invalid if the path leads through a nil pointer or an empty slice, or
-// does not exist.
-func (p *path) in(value reflect.Value) reflect.Value {
+// fieldIn returns the field at the path. The value is invalid if the path leads through a nil pointer or an empty
+// slice, or does not exist.
+func (p *path) fieldIn(value reflect.Value) reflect.Value {
 	if p == nil {
 		return reflect.Value{}
 	}
 	for i, name := range p.names {
-		value = bare(value)
+		value = dereference(value)
 		switch {
 		case name == "0" && value.Kind() == reflect.Slice && value.Len() > 0:
 			value = value.Index(0)
@@ -68,11 +68,11 @@ func (p *path) in(value reflect.Value) reflect.Value {
 			return reflect.Value{}
 		}
 	}
-	return bare(value)
+	return dereference(value)
 }
 
-// number treats a missing field as 0.
-func (p *path) number(value reflect.Value) int { return number(p.in(value)) + p.offset }
+// intIn reads the field as an integer and adds the offset. It treats a missing field as 0.
+func (p *path) intIn(value reflect.Value) int { return asInt(p.fieldIn(value)) + p.offset }
 
 func (p *path) String() string {
 	if p == nil {
@@ -81,30 +81,30 @@ func (p *path) String() string {
 	return p.text
 }
 
-// bare follows pointers and interfaces to the value behind them.
-func bare(value reflect.Value) reflect.Value {
+// dereference follows pointers and interfaces to the value behind them.
+func dereference(value reflect.Value) reflect.Value {
 	for value.Kind() == reflect.Pointer || value.Kind() == reflect.Interface {
 		value = value.Elem()
 	}
 	return value
 }
 
-func bareType(t reflect.Type) reflect.Type {
+func dereferenceType(t reflect.Type) reflect.Type {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
 	return t
 }
 
-// number reads any kind of integer, including an atomic one. It returns 0 for other values.
-func number(value reflect.Value) int {
+// asInt reads any kind of integer, including an atomic one. It returns 0 for other values.
+func asInt(value reflect.Value) int {
 	switch {
 	case value.CanInt():
 		return int(value.Int())
 	case value.CanUint():
 		return int(value.Uint())
 	case value.IsValid() && isAtomicInt(value.Type()):
-		return number(value.FieldByName("v"))
+		return asInt(value.FieldByName("v"))
 	}
 	return 0
 }
@@ -131,10 +131,10 @@ type field struct {
 	t    reflect.Type
 }
 
-// fieldsOf lists the outer fields first.
+// fieldsOf lists a struct's fields, and those of the solution's structs inside it. Outer fields come first.
 func fieldsOf(root reflect.Type) (fields []field) {
 	seen := map[reflect.Type]bool{}
-	for queue := []field{{t: bareType(root)}}; len(queue) > 0; queue = queue[1:] {
+	for queue := []field{{t: dereferenceType(root)}}; len(queue) > 0; queue = queue[1:] {
 		outer := queue[0]
 		if outer.t.Kind() != reflect.Struct || seen[outer.t] || !strings.Contains(outer.t.PkgPath(), "/solution/") {
 			continue
@@ -143,7 +143,7 @@ func fieldsOf(root reflect.Type) (fields []field) {
 		for i := 0; i < outer.t.NumField(); i++ {
 			inner := outer.t.Field(i)
 			name := strings.ToLower(strings.ReplaceAll(inner.Name, "_", ""))
-			found := field{strings.TrimPrefix(outer.path+"."+inner.Name, "."), name, bareType(inner.Type)}
+			found := field{strings.TrimPrefix(outer.path+"."+inner.Name, "."), name, dereferenceType(inner.Type)}
 			fields = append(fields, found)
 			queue = append(queue, found)
 		}
@@ -151,8 +151,8 @@ func fieldsOf(root reflect.Type) (fields []field) {
 	return fields
 }
 
-// matching returns the fields of a suitable type whose names match a pattern, in the order of the patterns.
-func matching(fields []field, fits func(reflect.Type) bool, patterns ...string) (found []field) {
+// matchingFields returns the fields of a suitable type whose names match a pattern, in the order of the patterns.
+func matchingFields(fields []field, fits func(reflect.Type) bool, patterns ...string) (found []field) {
 	ranks := map[string]int{}
 	for _, candidate := range fields {
 		if !fits(candidate.t) {
@@ -168,19 +168,19 @@ func matching(fields []field, fits func(reflect.Type) bool, patterns ...string) 
 	return found
 }
 
-// best returns nil if no field matches.
-func best(fields []field, fits func(reflect.Type) bool, patterns ...string) *path {
-	if found := matching(fields, fits, patterns...); len(found) > 0 {
+// bestField returns the path of the first of the matchingFields, or nil if there is none.
+func bestField(fields []field, fits func(reflect.Type) bool, patterns ...string) *path {
+	if found := matchingFields(fields, fits, patterns...); len(found) > 0 {
 		return parsePath(found[0].path)
 	}
 	return nil
 }
 
-var compiled = map[string]*regexp.Regexp{}
+var compiledPatterns = map[string]*regexp.Regexp{}
 
 func matches(pattern, name string) bool {
-	if compiled[pattern] == nil {
-		compiled[pattern] = regexp.MustCompile(pattern)
+	if compiledPatterns[pattern] == nil {
+		compiledPatterns[pattern] = regexp.MustCompile(pattern)
 	}
-	return compiled[pattern].MatchString(name)
+	return compiledPatterns[pattern].MatchString(name)
 }

@@ -65,85 +65,18 @@ func newGuesser() *guesser {
 	if g.Log != "" {
 		g.logs = []logLayout{{entries: parsePath(g.Log), offset: parsePath(g.Offset), last: parsePath(g.Last)}}
 	}
-	g.commits = paths(g.Commit)
-	g.votes = paths(g.Vote)
+	g.commits = parsePaths(g.Commit)
+	g.votes = parsePaths(g.Vote)
 	return g
 }
 
-func paths(texts ...string) (parsed []*path) {
+func parsePaths(texts ...string) (parsed []*path) {
 	for _, text := range texts {
 		if text != "" {
 			parsed = append(parsed, parsePath(text))
 		}
 	}
 	return parsed
-}
-
-// candidates puts the user's choice for a role before the given ones.
-func candidates(role string, guessed []string) []string {
-	if chosen, exists := sim.Settings.Fields[role]; exists {
-		return append([]string{chosen}, guessed...)
-	}
-	return guessed
-}
-
-// pathsOf returns each field's path with each of the endings.
-func pathsOf(fields []field, endings ...string) (texts []string) {
-	for _, found := range fields {
-		for _, ending := range endings {
-			texts = append(texts, found.path+ending)
-		}
-	}
-	return texts
-}
-
-func (g *guesser) listCandidates(raft reflect.Value) {
-	fields := fieldsOf(raft.Type())
-	for _, log := range candidates("log", pathsOf(matching(fields, isLog, `log|entr`, ``), "")) {
-		if list := parsePath(log).in(raft); list.IsValid() && isLog(list.Type()) {
-			g.logs = append(g.logs, layoutsOf(log, list.Type(), fields)...)
-		}
-	}
-	commits := matching(fields, isInt, `^(last)?commit(t?ed)?(index|idx)?$`, `commit`)
-	g.commits = paths(candidates("commit", pathsOf(commits, "", "+1"))...)
-	g.votes = paths(pathsOf(matching(fields, isInt, `^voted?(for|to)`, `^vote$`), "")...)
-}
-
-// layoutsOf lists the ways in which the slice at the path log could be read, the likeliest first.
-func layoutsOf(log string, list reflect.Type, fields []field) (layouts []logLayout) {
-	// The offset is a constant, the first entry's own index, a field, or (if empty) the index of the saved snapshot.
-	offsets := []string{"0", "1"}
-	if index := entryLayoutOf(list).index; index != nil {
-		offsets = append(offsets, log+"[0]."+index.text, log+"[0]."+index.text+"+1")
-	}
-	likely := matching(fields, isInt,
-		`offset|base|first|start`, `(snap|include|compact|trim).*(index|idx)`, `index|idx`)
-	offsets = append(offsets, pathsOf(likely, "", "+1")...)
-	offsets = append(offsets, "")
-
-	// The log ends at the index in a field, or (if empty) with the slice.
-	lasts := pathsOf(matching(fields, isInt, `^last(log)?(index|idx)$`), "")
-	lasts = append(lasts, "")
-
-	for _, offset := range candidates("offset", offsets) {
-		for _, last := range lasts {
-			layout := logLayout{entries: parsePath(log), offset: parsePath(offset), last: parsePath(last)}
-			layouts = append(layouts, layout)
-		}
-	}
-	return layouts
-}
-
-// evidence is what is known about a server without any guess.
-type evidence struct {
-	server                 int
-	raft                   reflect.Value
-	applied, savedSnapshot int
-	// started is the highest index that Start has promised in the server's current term as the leader.
-	started int
-	// sent holds the requests since the last observation, and newVote is the vote that it has cast since then, or -1.
-	sent    []sentRequest
-	newVote int
 }
 
 // read returns the log, or nil, and the commit index.
@@ -165,7 +98,7 @@ func (g *guesser) read(known evidence) (*host.Log, int) {
 		g.isContradicted = true
 	}
 	if len(g.commits) > 0 {
-		commit = max(g.commits[0].number(known.raft), 0)
+		commit = max(g.commits[0].intIn(known.raft), 0)
 	}
 	return log, commit
 }
@@ -194,7 +127,7 @@ func (g *guesser) eliminate(known evidence) {
 	}
 
 	g.votes = slices.DeleteFunc(g.votes, func(vote *path) bool {
-		return known.newVote >= 0 && vote.number(known.raft) != known.newVote
+		return known.newVote >= 0 && vote.intIn(known.raft) != known.newVote
 	})
 	if len(g.logs) == 0 || g.IsOffsetUnsure {
 		return
@@ -219,7 +152,7 @@ func (g *guesser) checkIndexes(known evidence) {
 		return problem != ""
 	})
 	for _, request := range known.sent {
-		g.HasIndexes = g.HasIndexes && request.agreesWith(lastIndexes, g.shift())
+		g.HasIndexes = g.HasIndexes && request.agreesWith(lastIndexes, g.indexShift())
 	}
 }
 
@@ -231,7 +164,7 @@ func (g *guesser) checkChoices(raft reflect.Value) {
 		if role == "log" {
 			fits = isLog
 		}
-		if field := path.in(raft); !field.IsValid() {
+		if field := path.fieldIn(raft); !field.IsValid() {
 			g.Rejected[role] = "missing"
 		} else if !fits(field.Type()) && (len(path.names) > 0 || role != "offset") {
 			g.Rejected[role] = "type"
@@ -239,55 +172,8 @@ func (g *guesser) checkChoices(raft reflect.Value) {
 	}
 }
 
-// commitProblem says why a field cannot be the commit index: ahead, behind, or an empty string if it can be.
-func (known evidence) commitProblem(field *path, lastIndex int) string {
-	// Some followers let their commit index fall or run ahead, so only a leader's has to be right.
-	if known.started <= 0 {
-		return ""
-	}
-
-	commit := field.number(known.raft)
-	hasSentMore := slices.ContainsFunc(known.sent, func(r sentRequest) bool {
-		return r.commit != nil && *r.commit-sentShift+field.offset > commit
-	})
-	switch {
-	case commit > lastIndex:
-		return "ahead"
-	case commit < known.applied || hasSentMore:
-		return "behind"
-	default:
-		return ""
-	}
-}
-
-// hasTakenSnapshot reports whether any server's service has taken a snapshot in this run.
-func hasTakenSnapshot() bool { return len(snapshotIndexes) > 0 }
-
-func (known evidence) keepsPromises(layout logLayout) bool {
-	_, fitsPromises := layout.read(known.raft, known.savedSnapshot)
-	return fitsPromises
-}
-
-// allows reports whether a layout yields a log that has what the server has started and applied.
-func (known evidence) allows(layout logLayout) bool {
-	log, fitsPromises := layout.read(known.raft, known.savedSnapshot)
-	isCovered := known.applied <= known.savedSnapshot
-	if !fitsPromises || lastIndex(log) < known.applied && !isCovered {
-		return false
-	}
-	// Later, a stale leader may replace its log with a snapshot.
-	if !hasTakenSnapshot() && (log.After > 0 || lastIndex(log) < known.started) {
-		return false
-	}
-
-	// If the last applied entry is still in the log, it must have the command that was applied.
-	slot := known.applied - log.After - 1
-	command, _ := host.CommandAt(known.applied).(int)
-	return isCovered || slot < 0 || log.Entries[slot].Command() == max(command, 0)
-}
-
-// shift is 1 for a solution that counts its entries from 0.
-func (g *guesser) shift() int {
+// indexShift is 1 for a solution that counts its entries from 0.
+func (g *guesser) indexShift() int {
 	if len(g.commits) == 0 {
 		return 0
 	}

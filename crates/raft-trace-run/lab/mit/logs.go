@@ -1,5 +1,9 @@
 package mit
 
+// This file reads a student's log through reflection. Solutions store it in a slice, but differ in which index the
+// first element has, and in whether that element is a placeholder for index 0 or for the snapshot. A reading can be
+// checked against the promises: the index and term that the solution's Start has returned for each command.
+
 import (
 	"reflect"
 
@@ -24,9 +28,9 @@ func entryLayoutOf(list reflect.Type) entryLayout {
 	if _, isKnown := entryLayouts[list]; !isKnown {
 		fields := fieldsOf(list.Elem())
 		entryLayouts[list] = entryLayout{
-			term:    best(fields, isInt, `^term$`, `^(log|entry|command|cmd)term$`, `term`),
-			command: best(fields, isKind(reflect.Interface), ``),
-			index:   best(fields, isInt, `^(log)?(index|idx)$`, `index|idx`),
+			term:    bestField(fields, isInt, `^term$`, `^(log|entry|command|cmd)term$`, `term`),
+			command: bestField(fields, isKind(reflect.Interface), ``),
+			index:   bestField(fields, isInt, `^(log)?(index|idx)$`, `index|idx`),
 		}
 	}
 	return entryLayouts[list]
@@ -45,40 +49,34 @@ func readEntries(list reflect.Value) []host.Entry {
 	entries := make([]host.Entry, list.Len())
 	for i := range entries {
 		entry := list.Index(i)
-		entries[i] = host.Entry{layout.term.number(entry), max(layout.command.number(entry), 0)}
+		entries[i] = host.Entry{layout.term.intIn(entry), max(layout.command.intIn(entry), 0)}
 	}
 	return entries
 }
 
 // read returns the log without its placeholder, and whether each command is where Start has promised it.
 func (l logLayout) read(raft reflect.Value, savedSnapshot int) (log *host.Log, fitsPromises bool) {
-	// first is the index of entries[0].
-	entries := readEntries(l.entries.in(raft))
-	first := savedSnapshot
-	switch {
-	case len(entries) == 0 && (l.offset == nil || len(l.offset.names) > 0 && !l.offset.in(raft).IsValid()):
-		first = savedSnapshot + 1
-	case l.offset != nil:
-		first = l.offset.number(raft)
-	}
-	// Some logs have a placeholder only until their first snapshot.
-	if first == 1 && len(entries) > 0 && entries[0].Term() <= 0 {
-		first = 0
+	entries := readEntries(l.entries.fieldIn(raft))
+	first := l.firstIndex(raft, entries, savedSnapshot)
+
+	// Drop the stale entries beyond the last index.
+	if l.last != nil {
+		entries = entries[:min(len(entries), max(l.last.intIn(raft)+1-first, 0))]
 	}
 
-	if l.last != nil {
-		entries = entries[:min(len(entries), max(l.last.number(raft)+1-first, 0))]
-	}
-	// A placeholder stands for the snapshot, which the disk may not have yet.
+	// Drop the placeholder. It stands for the snapshot, which the disk may not have yet.
 	if len(entries) > 0 && (first == 0 || first == savedSnapshot || first > 1 && entries[0].Command() == 0) {
 		first++
 		entries = entries[1:]
 	}
+
+	// Drop the entries that the saved snapshot covers.
 	if covered := savedSnapshot + 1 - first; covered > 0 && first > 0 {
 		first = savedSnapshot + 1
 		entries = entries[min(covered, len(entries)):]
 	}
 
+	// Check the promises. A term below 1 is a misreading too, and is reported as 1.
 	fitsPromises = first >= 1
 	for i, entry := range entries {
 		promise, isKnown := host.Promises[entry.Command()]
@@ -89,6 +87,32 @@ func (l logLayout) read(raft reflect.Value, savedSnapshot int) (log *host.Log, f
 	}
 	after := max(first-1, 0)
 	return &host.Log{Snapshot: after, After: after, Entries: entries}, fitsPromises
+}
+
+// firstIndex returns the log index of entries[0], which may be a placeholder.
+func (l logLayout) firstIndex(raft reflect.Value, entries []host.Entry, savedSnapshot int) int {
+	// An offset such as log[0].Index cannot be read from an empty log, which begins right after the snapshot.
+	if len(entries) == 0 && !l.canReadOffset(raft) {
+		return savedSnapshot + 1
+	}
+
+	first := savedSnapshot
+	if l.offset != nil {
+		first = l.offset.intIn(raft)
+	}
+	// Some logs have a placeholder only until their first snapshot.
+	if first == 1 && len(entries) > 0 && entries[0].Term() <= 0 {
+		return 0
+	}
+	return first
+}
+
+func (l logLayout) canReadOffset(raft reflect.Value) bool {
+	if l.offset == nil {
+		return false
+	}
+	isConstant := len(l.offset.names) == 0
+	return isConstant || l.offset.fieldIn(raft).IsValid()
 }
 
 func lastIndex(log *host.Log) int { return log.After + len(log.Entries) }

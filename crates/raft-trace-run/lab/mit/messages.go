@@ -26,6 +26,20 @@ type sentRequest struct {
 // sentShift keeps a solution's -1 from being raised to 0 when it is read into a sentRequest.
 const sentShift = 1
 
+// Patterns for the lowercase names that solutions give to a message's fields, the likeliest first.
+var (
+	termNames    = []string{`^term$`, `^(leader|candidate|follower|current|cur|my|reply|response)term$`}
+	verdictNames = []string{
+		`^(voted?|is)?grant(ed)?$|^succe(ss|ed|eded)$`, `^(is)?(ok|voted?|accept(ed)?|agree|success)$`,
+		`grant|succe`,
+	}
+	indexNames        = []string{`(prev?|last)(log|included?)?(index|idx)$`, `^snapshot(index|idx)$`, `^indexbefore`}
+	indexTermNames    = []string{`(prev?|last)(log|included?)?term$`, `^snapshotterm$`, `^termbefore`}
+	leaderCommitNames = []string{`commit`}
+	anyName           = []string{``}
+	preVoteNames      = []string{`^(is)?pre(vote)?$`}
+)
+
 var messageLayouts = map[reflect.Type]messageLayout{}
 
 func messageLayoutOf(t reflect.Type) messageLayout {
@@ -33,28 +47,24 @@ func messageLayoutOf(t reflect.Type) messageLayout {
 		fields := fieldsOf(t)
 		isBool := isKind(reflect.Bool)
 		messageLayouts[t] = messageLayout{
-			term: best(fields, isInt,
-				`^term$`, `^(leader|candidate|follower|current|cur|my|reply|response)term$`),
-			ok: best(fields, isBool,
-				`^(voted?|is)?grant(ed)?$|^succe(ss|ed|eded)$`, `^(is)?(ok|voted?|accept(ed)?|agree|success)$`,
-				`grant|succe`),
-			index: best(fields, isInt,
-				`(prev?|last)(log|included?)?(index|idx)$`, `^snapshot(index|idx)$`, `^indexbefore`),
-			indexTerm: best(fields, isInt, `(prev?|last)(log|included?)?term$`, `^snapshotterm$`, `^termbefore`),
-			commit:    best(fields, isInt, `commit`),
-			entries:   best(fields, isLog, ``),
-			isPreVote: best(fields, isBool, `^(is)?pre(vote)?$`),
+			term:      bestField(fields, isInt, termNames...),
+			ok:        bestField(fields, isBool, verdictNames...),
+			index:     bestField(fields, isInt, indexNames...),
+			indexTerm: bestField(fields, isInt, indexTermNames...),
+			commit:    bestField(fields, isInt, leaderCommitNames...),
+			entries:   bestField(fields, isLog, anyName...),
+			isPreVote: bestField(fields, isBool, preVoteNames...),
 		}
 	}
 	return messageLayouts[t]
 }
 
-// optional returns the field's value plus shift, but at least 0. It returns nil if the message lacks the field.
-func (p *path) optional(message reflect.Value, shift int) *int {
+// optionalInt returns the field's value plus shift, but at least 0. It returns nil if the message lacks the field.
+func (p *path) optionalInt(message reflect.Value, shift int) *int {
 	if p == nil {
 		return nil
 	}
-	value := max(p.number(message)+shift, 0)
+	value := max(p.intIn(message)+shift, 0)
 	return &value
 }
 
@@ -73,41 +83,41 @@ func kindOf(method string, isPreVote bool) string {
 	}
 }
 
-// describeRequest also remembers the request for the server's next observation.
+// describeRequest translates a request for the trace, and remembers it for the server's next observation.
 func (n *node) describeRequest(method string, args any) *host.Message {
 	value := reflect.ValueOf(args)
 	layout := messageLayoutOf(reflect.TypeOf(args))
 	described := &host.Message{
-		Type: kindOf(method, isTrue(layout.isPreVote.in(value))),
-		Term: layout.term.optional(value, 0),
+		Type: kindOf(method, isTrue(layout.isPreVote.fieldIn(value))),
+		Term: layout.term.optionalInt(value, 0),
 	}
-	if list := layout.entries.in(value); list.IsValid() {
+	if list := layout.entries.fieldIn(value); list.IsValid() {
 		count := list.Len()
 		described.Entries = &count
 	}
 	if g := n.guesser; g.HasIndexes {
-		described.Index = layout.index.optional(value, g.shift())
-		described.IndexTerm = layout.indexTerm.optional(value, 0)
-		described.Commit = layout.commit.optional(value, g.shift())
+		described.Index = layout.index.optionalInt(value, g.indexShift())
+		described.IndexTerm = layout.indexTerm.optionalInt(value, 0)
+		described.Commit = layout.commit.optionalInt(value, g.indexShift())
 	}
 
 	sent := sentRequest{described: described}
 	if n.guesser.isSurvey {
-		sent.index = layout.index.optional(value, sentShift)
-		sent.commit = layout.commit.optional(value, sentShift)
-		sent.entries = readEntries(layout.entries.in(value))
+		sent.index = layout.index.optionalInt(value, sentShift)
+		sent.commit = layout.commit.optionalInt(value, sentShift)
+		sent.entries = readEntries(layout.entries.fieldIn(value))
 	}
 	n.sent = append(n.sent, sent)
 	return described
 }
 
-// describeReply also notes a vote that the reply grants, or a leader that it accepts.
+// describeReply translates a reply for the trace, and notes a vote that it grants or a leader that it accepts.
 func (n *node) describeReply(c *call, reply reflect.Value) *host.Message {
 	request := c.request
 	layout := messageLayoutOf(reply.Type())
 	described := &host.Message{
 		Type:   request.Type + "Reply",
-		Term:   layout.term.optional(reply, 0),
+		Term:   layout.term.optionalInt(reply, 0),
 		Fields: host.FieldsOf(reply.Interface()),
 	}
 	if layout.ok == nil || request.Term == nil {
@@ -115,7 +125,7 @@ func (n *node) describeReply(c *call, reply reflect.Value) *host.Message {
 	}
 
 	// A caller ignores a reply from a later term, whatever it says.
-	ok := isTrue(layout.ok.in(reply)) && (described.Term == nil || *described.Term <= *request.Term)
+	ok := isTrue(layout.ok.fieldIn(reply)) && (described.Term == nil || *described.Term <= *request.Term)
 	described.OK = &ok
 	if !ok {
 		return described
@@ -125,7 +135,7 @@ func (n *node) describeReply(c *call, reply reflect.Value) *host.Message {
 	described.Term = request.Term
 	switch request.Type {
 	case "RequestVote":
-		n.cast(vote{*request.Term, c.caller.server.Index})
+		n.recordVote(vote{*request.Term, c.caller.server.Index})
 	case "AppendEntries":
 		n.followedIn = *request.Term
 		if request.Index != nil && request.Entries != nil {

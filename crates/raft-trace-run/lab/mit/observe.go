@@ -10,10 +10,11 @@ import (
 
 // observer works out a server's state. The term and the leadership come from GetState, and votes from the messages.
 type observer struct {
-	// isAsking is set while a call to GetState has not returned.
-	isAsking bool
-	// late is the state at the moment when a call to GetState returned after its step, if it has not been reported yet.
-	late *host.State
+	// isInGetState is set while a call to GetState has not returned.
+	isInGetState bool
+	// lateState is the state at the moment when a call to GetState returned after its step, if it has not been reported
+	// yet.
+	lateState *host.State
 	// sent holds the requests since the last observation.
 	sent []sentRequest
 	// hasNewVote is set if the server has voted since the last observation.
@@ -26,48 +27,49 @@ const noVote = -1
 
 type vote struct{ term, candidate int }
 
-// cast records that this server has cast a vote.
-func (n *node) cast(v vote) {
+// recordVote records that this server has cast a vote.
+func (n *node) recordVote(v vote) {
 	n.voters[v] |= 1 << n.server.Index
-	if v.term >= n.granted[n.server.Index].term {
-		n.granted[n.server.Index] = v
+	if v.term >= n.lastVotes[n.server.Index].term {
+		n.lastVotes[n.server.Index] = v
 		n.hasNewVote = true
 	}
 }
 
 // Observe calls GetState in a task of its own, because GetState takes the solution's lock. Usually the call returns at
-// once. If it blocks, the state is stored in n.late when it does return, and the next call to Observe can report that.
+// once. If it blocks, the state is stored in n.lateState when it does return, and the next call to Observe can report
+// that.
 func (n *node) Observe() *host.State {
-	late := n.late
-	n.late = nil
-	if n.raft == nil || n.isAsking {
-		return late
+	lateState := n.lateState
+	n.lateState = nil
+	if n.raft == nil || n.isInGetState {
+		return lateState
 	}
 
-	n.isAsking = true
+	n.isInGetState = true
 	var term, saved int
-	var isLeader, isLate bool
+	var isLeader, hasObserveReturned bool
 	n.server.Go("GetState", func() {
 		term, isLeader = n.raft.GetState()
 		saved = n.savedSnapshot()
-		n.isAsking = false
+		n.isInGetState = false
 		// A solution that sleeps while it holds its lock may never answer at once.
-		if isLate {
-			n.late = n.state(term, isLeader, saved)
+		if hasObserveReturned {
+			n.lateState = n.inferState(term, isLeader, saved)
 			n.server.Announce()
 		}
 	})
 
 	sim.Settle()
-	if n.isAsking {
-		isLate = true
-		return late
+	if n.isInGetState {
+		hasObserveReturned = true
+		return lateState
 	}
-	return n.state(term, isLeader, saved)
+	return n.inferState(term, isLeader, saved)
 }
 
-// state combines an answer of GetState with the messages and the fields. saved is the index of the saved snapshot.
-func (n *node) state(term int, isLeader bool, saved int) *host.State {
+// inferState combines an answer of GetState with the messages and the fields. saved is the index of the saved snapshot.
+func (n *node) inferState(term int, isLeader bool, saved int) *host.State {
 	n.noteCandidacy(term)
 	state := &host.State{Role: "follower", Term: max(term, 0), Vote: n.voteIn(term)}
 	known := evidence{
@@ -78,7 +80,7 @@ func (n *node) state(term int, isLeader bool, saved int) *host.State {
 		sent:          n.sent,
 		newVote:       noVote,
 	}
-	if last := n.granted[n.server.Index]; n.hasNewVote && last.term == term {
+	if last := n.lastVotes[n.server.Index]; n.hasNewVote && last.term == term {
 		known.newVote = last.candidate
 	}
 
@@ -119,9 +121,9 @@ func (n *node) noteCandidacy(term int) {
 		case message.Type != "RequestVote" || message.Term == nil:
 		case *message.Term > term:
 			message.Type = "PreVote"
-		case *message.Term > max(n.campaignedIn, n.granted[n.server.Index].term):
+		case *message.Term > max(n.campaignedIn, n.lastVotes[n.server.Index].term):
 			n.campaignedIn = *message.Term
-			n.cast(vote{*message.Term, n.server.Index})
+			n.recordVote(vote{*message.Term, n.server.Index})
 		}
 	}
 }
@@ -129,12 +131,12 @@ func (n *node) noteCandidacy(term int) {
 // voteIn returns noVote if the server has not voted, or has forgotten its vote. The field alone is not enough, because
 // many solutions also keep the leader in it.
 func (n *node) voteIn(term int) int {
-	last := n.granted[n.server.Index]
+	last := n.lastVotes[n.server.Index]
 	if last.term != term || term == 0 {
 		return noVote
 	}
 	if fields := n.guesser.votes; len(fields) > 0 {
-		if field := fields[0].in(reflect.ValueOf(n.raft)); !field.IsValid() || number(field) < 0 {
+		if field := fields[0].fieldIn(reflect.ValueOf(n.raft)); !field.IsValid() || asInt(field) < 0 {
 			return noVote
 		}
 	}

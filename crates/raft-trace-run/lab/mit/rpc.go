@@ -46,6 +46,7 @@ func init() {
 	labgob.OnReuse = func(field string) { host.Warn("reused", field, sim.Here()) }
 }
 
+// call performs an RPC for the running task, and returns whether a reply has arrived.
 func (n *node) call(to int, method string, args, reply any) bool {
 	sim.Yield()
 	c := &call{
@@ -74,6 +75,7 @@ func (n *node) call(to int, method string, args, reply any) bool {
 	return true
 }
 
+// handle runs the handler for a request that has arrived, and sends its reply.
 func (n *node) handle(c *call) {
 	if n.raft == nil {
 		c.fail(n.server.Clock())
@@ -117,7 +119,7 @@ func (n *node) handlerOf(c *call) (found handler, isAccepted bool) {
 		if !exists || !isHandler(method.Type) {
 			return reject("handler", c.method)
 		}
-		if expected := bareType(reflect.TypeOf(n.raft)).Name() + "." + c.method; c.target != expected {
+		if expected := dereferenceType(reflect.TypeOf(n.raft)).Name() + "." + c.method; c.target != expected {
 			return reject("service", c.target, expected)
 		}
 		found = handler{method.Func, sim.Position(method.Func.Pointer())}
@@ -151,8 +153,10 @@ func (c *call) argsFor(h handler) reflect.Value {
 	return args.Elem()
 }
 
+// fail makes the call return false at the given time.
 func (c *call) fail(at int64) { c.caller.server.At(at, func() { c.end(reflect.Value{}) }) }
 
+// end wakes the caller. Only the first outcome counts, because a message can arrive twice.
 func (c *call) end(reply reflect.Value) {
 	if !c.isEnded {
 		c.isEnded = true

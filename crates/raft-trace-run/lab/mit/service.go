@@ -1,5 +1,9 @@
 package mit
 
+// This file plays the service on top of a student's Raft, as the course's tester does. It reads applyCh, passes each
+// entry and snapshot to the host to be checked, and asks the Raft to take snapshots. The bytes of every snapshot are
+// remembered, so that one which comes back from a disk or a leader can be recognized.
+
 import (
 	"bytes"
 	"encoding/gob"
@@ -26,21 +30,21 @@ var (
 	savedIndexes = map[string]int{}
 )
 
-// serve is the service on top of the Raft: it reads applyCh, and takes a snapshot now and then.
-func (n *node) serve(receive func() (sim.Sent, bool)) {
+// runService is the service on top of the Raft: it reads applyCh, and takes a snapshot now and then.
+func (n *node) runService(receive func() (sim.Sent, bool)) {
 	for sent, ok := receive(); ok; sent, ok = receive() {
-		message := bare(reflect.ValueOf(sent.Value))
+		message := dereference(reflect.ValueOf(sent.Value))
 		field := message.FieldByName
 		// If the saved snapshot could not be read, trust the first entry to follow it.
 		if n.isStartUnknown && isTrue(field("CommandValid")) {
-			n.server.Restore("start", max(number(field("CommandIndex"))-1, 0), sim.Sent{})
+			n.server.Restore("start", max(asInt(field("CommandIndex"))-1, 0), sim.Sent{})
 		}
 		n.isStartUnknown = false
 		switch {
 		case isTrue(field("SnapshotValid")):
-			n.install(number(field("SnapshotTerm")), number(field("SnapshotIndex")), field("Snapshot").Bytes(), sent)
+			n.installSnapshot(asInt(field("SnapshotTerm")), asInt(field("SnapshotIndex")), field("Snapshot").Bytes(), sent)
 		case isTrue(field("CommandValid")):
-			index := number(field("CommandIndex"))
+			index := asInt(field("CommandIndex"))
 			before := n.server.Applied()
 			n.server.Apply(index, field("Command").Interface(), sent)
 			isNew := n.server.Applied() > before
@@ -53,11 +57,11 @@ func (n *node) serve(receive func() (sim.Sent, bool)) {
 	}
 }
 
-// install accepts a snapshot only if some service has taken exactly these bytes at this index.
-func (n *node) install(term, index int, snapshot []byte, sent sim.Sent) {
+// installSnapshot accepts a snapshot only if some service has taken exactly these bytes at this index.
+func (n *node) installSnapshot(term, index int, snapshot []byte, sent sim.Sent) {
 	if installer, asks := n.raft.(conditionalInstaller); asks {
 		isAccepted := false
-		within("CondInstallSnapshot", func() { isAccepted = installer.CondInstallSnapshot(term, index, snapshot) })
+		withTaskName("CondInstallSnapshot", func() { isAccepted = installer.CondInstallSnapshot(term, index, snapshot) })
 		if !isAccepted {
 			return
 		}
@@ -77,8 +81,8 @@ func (n *node) install(term, index int, snapshot []byte, sent sim.Sent) {
 	}
 }
 
-// restore starts the service from the snapshot on the disk.
-func (n *node) restore() {
+// restoreService starts the service from the snapshot on the disk.
+func (n *node) restoreService() {
 	index := n.savedSnapshot()
 	n.server.Restore("start", index, sim.Sent{})
 	n.isStartUnknown = index == 0 && len(n.disk.ReadSnapshot()) > 0
@@ -121,11 +125,11 @@ func (n *node) takeSnapshot(index int) {
 		panic("gob cannot encode integers")
 	}
 	snapshotIndexes[snapshot.String()] = index
-	within("Snapshot", func() { raft.Snapshot(index, snapshot.Bytes()) })
+	withTaskName("Snapshot", func() { raft.Snapshot(index, snapshot.Bytes()) })
 }
 
-// within names the running task for the duration of a call, in case the call never returns.
-func within(name string, call func()) {
+// withTaskName names the running task for the duration of a call, in case the call never returns.
+func withTaskName(name string, call func()) {
 	task := sim.Current()
 	task.Name = name
 	call()

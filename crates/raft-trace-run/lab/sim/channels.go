@@ -197,14 +197,14 @@ func (c *channel) close() {
 	}
 }
 
-// offer sends a value if that is possible without waiting.
-func offer(real, value any) {
+// trySend sends a value if that is possible without waiting.
+func trySend(real, value any) {
 	if send := (Operation{channel: channelOf(real), isSend: true, value: value}); send.isPossible() {
 		send.perform()
 	}
 }
 
-func sending(real, value any) *Operation {
+func newSend(real, value any) *Operation {
 	c := channelOf(real)
 	if c != nil && c.isWatched {
 		value = Sent{Value: value, Task: current, Site: Caller(0)}
@@ -214,12 +214,12 @@ func sending(real, value any) *Operation {
 
 // Send replaces the send statement. It takes the value in a second call, where Go converts it to the element type.
 func Send[T any](c chan<- T) func(T) {
-	return func(value T) { Select(false, sending(c, value)) }
+	return func(value T) { Select(false, newSend(c, value)) }
 }
 
 // SendCase is a send in a select.
 func SendCase[T any](c chan<- T) func(T) *Operation {
-	return func(value T) *Operation { return sending(c, value) }
+	return func(value T) *Operation { return newSend(c, value) }
 }
 
 // Receiving is a receive in a select.

@@ -1,5 +1,8 @@
 package sim
 
+// This file replaces the functions of package context, so that deadlines use virtual time and Done is a simulated
+// channel. Each context has a list of callbacks that run when it ends. A child ends with its parent through one.
+
 import (
 	"context"
 	"fmt"
@@ -51,7 +54,7 @@ func WithDeadlineCause(parent context.Context, deadline time.Time, cause error) 
 		if left := Until(deadline); left <= 0 {
 			expire()
 		} else {
-			expiry := after(int64(left), expire)
+			expiry := startTimer(int64(left), expire)
 			whenDone(c, func() { expiry.stop() })
 		}
 	}

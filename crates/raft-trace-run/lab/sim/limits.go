@@ -1,5 +1,8 @@
 package sim
 
+// This file ends the process when the simulation itself cannot go on, for example because a library blocks in Go's
+// real runtime. The command then reports that the solution cannot be tested, instead of blaming it.
+
 import (
 	"encoding/json"
 	"fmt"
@@ -41,8 +44,10 @@ const hangCheckInterval = 200 * time.Millisecond
 var choices atomic.Int64
 
 var (
+	// blockedPattern matches the header of a blocked goroutine in a stack dump, as in "goroutine 7 [chan receive]".
 	blockedPattern = regexp.MustCompile(`^goroutine \d+ \[(chan |select|semacquire|sync\.|coroutine)`)
-	linePattern    = regexp.MustCompile(marker + `(.+:\d+)`)
+	// linePattern captures a position in the solution, such as raft.go:120.
+	linePattern = regexp.MustCompile(marker + `(.+:\d+)`)
 )
 
 // watchForHangs notices that the running task is blocked in the real runtime, where no other task can get its turn to
@@ -77,7 +82,8 @@ func otherStacks() string {
 	}
 }
 
-// findHang also returns the solution's line in a goroutine that is blocked outside our scheduler.
+// findHang reports whether all goroutines in a dump are blocked. If so, it returns the solution's line in one that is
+// not just waiting for its turn in handOver.
 func findHang(stacks string) (at string, areAllBlocked bool) {
 	for _, stack := range strings.Split(stacks, "\n\n") {
 		if !blockedPattern.MatchString(stack) {
@@ -88,15 +94,4 @@ func findHang(stacks string) (at string, areAllBlocked bool) {
 		}
 	}
 	return at, true
-}
-
-// Here returns the innermost line of the solution on the running task's stack, or an empty string.
-func Here() string { return Innermost(fullStack()) }
-
-// Innermost returns the first line of a stack, or an empty string.
-func Innermost(lines []string) string {
-	if len(lines) == 0 {
-		return ""
-	}
-	return lines[0]
 }

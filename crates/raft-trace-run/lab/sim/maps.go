@@ -1,5 +1,8 @@
 package sim
 
+// Go visits a map's entries in random order, which would make a run unrepeatable. The replacements in this file sort
+// the keys and then shuffle them with the server's seeded generator.
+
 import (
 	"fmt"
 	"sort"
@@ -12,7 +15,7 @@ type MapRange[K comparable, V any] struct {
 	keys    []K
 }
 
-// RangeMap also returns the loop's variables.
+// RangeMap begins a loop over a map. It also returns zero values, which declare the variables that Next fills in.
 func RangeMap[M ~map[K]V, K comparable, V any](entries M) (loop *MapRange[K, V], key K, value V) {
 	loop = &MapRange[K, V]{entries: entries}
 	for key := range entries {

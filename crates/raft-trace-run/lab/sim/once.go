@@ -1,5 +1,9 @@
 package sim
 
+// This file replaces sync.Once and the functions that are built on it. All servers run in one process, so a Once in a
+// package variable is shared. Its function runs on behalf of the pseudo-server Shared, so that the goroutines that it
+// starts survive the crash of the server that happened to call first.
+
 type Once struct {
 	mutex  Mutex
 	isDone bool
@@ -11,37 +15,43 @@ func (o *Once) Do(f func()) {
 	}
 	o.mutex.Lock()
 	defer o.mutex.Unlock()
-	if !o.isDone {
-		defer func() { o.isDone = true }()
-		if isShared[o] {
-			task, owner := current, current.server
-			task.server, Shared.clock = Shared, max(Shared.clock, owner.clock)
-			defer func() { task.server = owner }()
-		}
-		f()
+	if o.isDone {
+		return
 	}
+
+	// As in Go, a call that panics counts as done.
+	defer func() { o.isDone = true }()
+	if isShared[o] {
+		task := current
+		owner := task.server
+		task.server = Shared
+		Shared.clock = max(Shared.clock, owner.clock)
+		defer func() { task.server = owner }()
+	}
+	f()
 }
 
+// OnceFunc returns a function that calls f once. If f panics, every call panics with the same value.
 func OnceFunc(f func()) func() {
 	var once Once
 	if current.server == Shared {
 		isShared[&once] = true
 	}
-	var problem any
+	var panicValue any
 	hasReturned := false
 	return func() {
 		once.Do(func() {
 			defer func() {
 				// Panicking here keeps the lines of f in the stack.
-				if problem = recover(); !hasReturned {
-					panic(problem)
+				if panicValue = recover(); !hasReturned {
+					panic(panicValue)
 				}
 			}()
 			f()
 			hasReturned = true
 		})
 		if !hasReturned {
-			panic(problem)
+			panic(panicValue)
 		}
 	}
 }

@@ -1,5 +1,8 @@
 package sim
 
+// This file has the probes: calls that the builder inserts into a student's code, each with the line number of the
+// statement beside it. They let the host find out which line has changed a field or decided a reply.
+
 import (
 	"runtime"
 	"strconv"
@@ -43,7 +46,9 @@ func Builds(line int) {
 func (p Probe) Lines() []string {
 	lines := fullStack()
 	if len(lines) > 0 {
-		lines[0] = lines[0][:strings.LastIndex(lines[0], ":")+1] + strconv.Itoa(p.line)
+		// Replace the line of the inserted call with that of its statement.
+		fileAndColon := lines[0][:strings.LastIndex(lines[0], ":")+1]
+		lines[0] = fileAndColon + strconv.Itoa(p.line)
 	}
 	return lines
 }
@@ -54,7 +59,9 @@ func (p Probe) IsIn(method string) bool {
 	frames := runtime.CallersFrames(counters[:runtime.Callers(2, counters)])
 	for hasMore := true; hasMore; {
 		var frame runtime.Frame
-		if frame, hasMore = frames.Next(); position(frame.File, frame.Line) != "" {
+		frame, hasMore = frames.Next()
+		// The innermost frame in the solution decides. Its name is like raft.(*Raft).RequestVote.func1.
+		if position(frame.File, frame.Line) != "" {
 			return strings.Contains(frame.Function+".", ")."+method+".")
 		}
 	}

@@ -124,7 +124,7 @@ func (s *Server) Go(name string, body func()) *Task {
 		idle = idle[:last]
 	} else {
 		task.resume = make(chan struct{}, 1)
-		go work(task.resume)
+		go runWorker(task.resume)
 	}
 
 	if len(s.tasks) == cap(s.tasks) {
@@ -209,11 +209,11 @@ func Fail(kind string, details ...string) {
 	if current == driver {
 		panic(strings.Join(details, " "))
 	}
-	record(kind, details...)
+	recordFailure(kind, details...)
 	handOver()
 }
 
-func record(kind string, details ...string) {
+func recordFailure(kind string, details ...string) {
 	if Failed == nil {
 		Failed = &Failure{Kind: kind, Details: details, Server: current.server.Index, At: fullStack()}
 	}
@@ -222,15 +222,16 @@ func record(kind string, details ...string) {
 // handOver lets other tasks run, and returns once this one is chosen again.
 func handOver() {
 	task := current
-	current = choose()
+	current = chooseNextTask()
 	if current != task {
 		current.resume <- struct{}{}
 		<-task.resume
 	}
 }
 
-// choose removes a random task from the ready list. It returns the driver if no task can run, or the run has failed.
-func choose() *Task {
+// chooseNextTask removes a random task from the ready list. It returns the driver if no task can run, or the run has
+// failed.
+func chooseNextTask() *Task {
 	choices.Add(1)
 	for len(ready) > 0 && Failed == nil {
 		slot := 0
@@ -248,8 +249,8 @@ func choose() *Task {
 	return driver
 }
 
-// work is the body of a real goroutine, which runs one task after another.
-func work(resume chan struct{}) {
+// runWorker is the body of a real goroutine, which runs one task after another.
+func runWorker(resume chan struct{}) {
 	for range resume {
 		runTask(current)
 	}
@@ -260,7 +261,7 @@ func runTask(task *Task) {
 	hasReturned := false
 	defer func() {
 		if problem := recover(); problem != nil {
-			record("panic", fmt.Sprint(problem))
+			recordFailure("panic", fmt.Sprint(problem))
 		}
 		task.isDone = true
 		task.body = nil
@@ -268,7 +269,7 @@ func runTask(task *Task) {
 		if hasReturned {
 			idle = append(idle, task.resume)
 		}
-		current = choose()
+		current = chooseNextTask()
 		current.resume <- struct{}{}
 	}()
 	task.body()

@@ -8,7 +8,7 @@ import (
 // Settings describe the run. They come from the environment, because the solution's initializers already need them.
 var Settings = readSettings()
 
-// RunSettings mirrors Settings in src/solution/protocol.rs.
+// RunSettings mirrors Settings in src/solution/protocol/wire.rs.
 type RunSettings struct {
 	Seed   uint64
 	Stalls bool

@@ -1,5 +1,7 @@
 package sim
 
+// This file finds each sync.Once that a solution's package variables lead to, by walking them with reflection.
+
 import "reflect"
 
 var (
@@ -48,7 +50,7 @@ func (s onceSearch) visit(value reflect.Value) {
 			s.visit(value.Field(i))
 		}
 	case reflect.Array, reflect.Slice:
-		// A buffer of numbers can be large.
+		// Skip lists of numbers, which can be large. The kinds up to Complex128 are bool and the numeric ones.
 		if value.Type().Elem().Kind() <= reflect.Complex128 {
 			return
 		}

@@ -1,5 +1,8 @@
 package sim
 
+// This file turns call stacks into positions in the student's code, such as raft.go:120. Frames in other code, such as
+// this package, are left out.
+
 import (
 	"fmt"
 	"runtime"
@@ -9,6 +12,7 @@ import (
 // The builder's line directives put this before the names of the solution's files.
 const marker = "@solution/"
 
+// A stack is reported with at most this many positions.
 const linesMax = 8
 
 // Site is the top of a stack. Taking one is cheap enough to do for every lock and message.
@@ -18,6 +22,7 @@ var siteLines = map[Site][]string{}
 
 // Caller returns the site from which the calling function was called, after skipping skip further frames.
 func Caller(skip int) (site Site) {
+	// The three frames are runtime.Callers, this function and the calling function.
 	runtime.Callers(3+skip, site[:])
 	return site
 }
@@ -54,6 +59,7 @@ func position(file string, line int) string {
 	return ""
 }
 
+// fullStack returns the solution's positions on the running task's stack, innermost first.
 func fullStack() []string {
 	counters := make([]uintptr, 64)
 	return solutionLines(counters[:runtime.Callers(2, counters)])
@@ -70,4 +76,15 @@ func solutionLines(counters []uintptr) []string {
 		}
 	}
 	return lines
+}
+
+// Here returns the innermost line of the solution on the running task's stack, or an empty string.
+func Here() string { return Innermost(fullStack()) }
+
+// Innermost returns the first line of a stack, or an empty string.
+func Innermost(lines []string) string {
+	if len(lines) == 0 {
+		return ""
+	}
+	return lines[0]
 }

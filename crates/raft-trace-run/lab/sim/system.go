@@ -1,5 +1,8 @@
 package sim
 
+// This file replaces a solution's access to the operating system. Reading files works as usual. Output is collected or
+// discarded, changes to the file system succeed without any effect, and an exit fails the run.
+
 import (
 	"fmt"
 	"io"

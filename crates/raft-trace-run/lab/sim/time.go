@@ -127,7 +127,7 @@ func newChannelAlarm() *alarm {
 		// As in Go, the channel only looks unbuffered.
 		a.ticks = make(chan time.Time)
 	}
-	a.action = func() { offer(a.ticks, Now()) }
+	a.action = func() { trySend(a.ticks, Now()) }
 	c := channelOf(a.ticks)
 	c.capacity = 1
 	c.alarm = a
@@ -138,7 +138,7 @@ func (a *alarm) set(d time.Duration) (wasPending bool) {
 	wasPending = a.stop()
 	delay := int64(min(max(d, 0), delayMax))
 	a.due = current.server.clock + delay
-	a.pending = after(delay, a.ring)
+	a.pending = startTimer(delay, a.ring)
 	return wasPending
 }
 
@@ -159,7 +159,7 @@ func (a *alarm) ring() {
 		// A late tick does not delay the next one, and ticks that were missed are dropped.
 		now := current.server.clock
 		a.due += a.period * (1 + (now-a.due)/a.period)
-		a.pending = after(a.due-now, a.ring)
+		a.pending = startTimer(a.due-now, a.ring)
 	}
 }
 

@@ -1,10 +1,14 @@
 package sim
 
+// This file keeps each server's pending timers in a heap, earliest first. Time is virtual and counts nanoseconds.
+// Timers fire when the host moves a server's clock with Advance.
+
 import "container/heap"
 
 const (
 	// Real timers are hardly finer than this, and finer polling would only cost time.
-	timerMin    = 1_000_000
+	timerMin = 1_000_000
+	// A timer fires up to this much after its time.
 	latenessMax = 200_000
 	// Some solutions stop a timer by setting it to the longest duration, which would overflow.
 	delayMax = 1 << 61
@@ -33,7 +37,9 @@ func (s *Server) NextTimer() (at int64, exists bool) {
 
 // Advance moves the server's clock, and fires the timers that are due.
 func (s *Server) Advance(now int64) {
-	s.clock, s.steps = max(s.clock, now), 0
+	s.clock = max(s.clock, now)
+	s.steps = 0
+	// The callbacks run on the main goroutine, and whatever they start must belong to this server.
 	driver.server = s
 	for len(s.timers) > 0 && s.timers[0].at <= now {
 		heap.Pop(&s.timers).(*timer).fire()
@@ -46,16 +52,17 @@ func (s *Server) addTimer(at int64, fire func()) *timer {
 	return scheduled
 }
 
-// after schedules a timer that always fires a little late, like a real one.
-func after(delay int64, fire func()) *timer {
+// startTimer schedules a timer that always fires a little late, like a real one.
+func startTimer(delay int64, fire func()) *timer {
 	server := current.server
 	delay = min(max(delay, timerMin), delayMax)
-	return server.addTimer(server.clock+delay+1+server.schedule.Int63n(latenessMax), fire)
+	lateness := 1 + server.schedule.Int63n(latenessMax)
+	return server.addTimer(server.clock+delay+lateness, fire)
 }
 
 // pause lets time pass without counting as a wait that the task has asked for.
 func pause(delay int64) {
-	after(delay, current.Wake)
+	startTimer(delay, current.Wake)
 	park("sleep", nil)
 }
 
@@ -84,6 +91,7 @@ func (h *timerHeap) Push(added any) {
 
 func (h *timerHeap) Pop() any {
 	last := (*h)[len(*h)-1]
-	*h, last.slot = (*h)[:len(*h)-1], -1
+	*h = (*h)[:len(*h)-1]
+	last.slot = -1
 	return last
 }

@@ -18,8 +18,15 @@ import (
 
 // newRawNode uses the raftstore's way if the storage returns a ConfState.
 func newRawNode(id uint64, disk *storage) (*raft.RawNode, error) {
-	config := &raft.Config{ID: id, ElectionTick: electionTick, HeartbeatTick: heartbeatTick, Storage: disk, Applied: disk.applied}
+	config := &raft.Config{
+		ID:            id,
+		ElectionTick:  electionTick,
+		HeartbeatTick: heartbeatTick,
+		Storage:       disk,
+		Applied:       disk.applied,
+	}
 	if !disk.hasConfState {
+		// Reflection cannot set an unexported field, so write through its address.
 		field := reflect.ValueOf(config).Elem().FieldByName("peers")
 		*(*[]uint64)(unsafe.Pointer(field.UnsafeAddr())) = slices.Clone(disk.peers)
 	}
@@ -49,14 +56,19 @@ func reachesPeers(disk *storage) (reaches bool) {
 	defer func() { _ = recover() }()
 	disk.hardState = pb.HardState{Term: 1}
 	raw, _ := newRawNode(disk.peers[0], disk)
+	isToPeer := func(message pb.Message) bool { return slices.Contains(disk.peers[1:], message.To) }
+
+	// Ten election timeouts leave ample time for a campaign.
 	for tick := 0; tick < 10*electionTick; tick++ {
-		if raw.Tick(); raw.HasReady() {
-			ready := raw.Ready()
-			if slices.ContainsFunc(ready.Messages, func(m pb.Message) bool { return slices.Contains(disk.peers[1:], m.To) }) {
-				return true
-			}
-			raw.Advance(ready)
+		raw.Tick()
+		if !raw.HasReady() {
+			continue
 		}
+		ready := raw.Ready()
+		if slices.ContainsFunc(ready.Messages, isToPeer) {
+			return true
+		}
+		raw.Advance(ready)
 	}
 	return false
 }

@@ -57,10 +57,14 @@ func (s *storage) Term(index uint64) (uint64, error) {
 	return entries[0].Term, nil
 }
 
+// Snapshot fails on every other call, beginning with the first, so that the solution has to try again.
 func (s *storage) Snapshot() (pb.Snapshot, error) {
-	if s.isSnapshotReady = !s.isSnapshotReady; s.isSnapshotReady {
+	if !s.isSnapshotReady {
+		s.isSnapshotReady = true
 		return pb.Snapshot{}, raft.ErrSnapshotTemporarilyUnavailable
 	}
+	s.isSnapshotReady = false
+
 	term, err := s.Term(s.applied)
 	members := &pb.ConfState{Nodes: slices.Clone(s.peers)}
 	metadata := &pb.SnapshotMetadata{Index: s.applied, Term: term, ConfState: members}
@@ -68,7 +72,9 @@ func (s *storage) Snapshot() (pb.Snapshot, error) {
 }
 
 func (s *storage) install(snapshot *pb.SnapshotMetadata) {
-	s.truncated, s.entries, s.applied = pb.Entry{Index: snapshot.Index, Term: snapshot.Term}, nil, snapshot.Index
+	s.truncated = pb.Entry{Index: snapshot.Index, Term: snapshot.Term}
+	s.entries = nil
+	s.applied = snapshot.Index
 }
 
 // append replaces the log from the first new entry on.
@@ -86,6 +92,7 @@ func (s *storage) append(entries []pb.Entry) {
 func (s *storage) compact(index uint64) {
 	if index > s.truncated.Index && index <= s.last() {
 		count := index - s.truncated.Index
-		s.truncated, s.entries = s.entries[count-1], s.entries[count:]
+		s.truncated = s.entries[count-1]
+		s.entries = s.entries[count:]
 	}
 }

@@ -55,6 +55,7 @@ func (a *adapter) Summarize(summary *host.Summary) {
 	summary.Replicates, summary.Saves, summary.Snapshots = true, true, true
 }
 
+// Start begins a new life of a server on its old storage, with one goroutine for the RawNode and one for its ticks.
 func (a *adapter) Start(server *host.Server, clusterSize int) host.Node {
 	n := &node{adapter: a, server: server, inbox: make(chan func(), inboxCapacity), isBusy: true}
 	for id := 1; id <= clusterSize; id++ {
@@ -116,11 +117,11 @@ func (n *node) handleReadys() {
 		if count == readysMax {
 			sim.Fail("ready")
 		}
-		n.handle(n.raw.Ready())
+		n.handleReady(n.raw.Ready())
 	}
 }
 
-func (n *node) handle(ready raft.Ready) {
+func (n *node) handleReady(ready raft.Ready) {
 	if !raft.IsEmptySnap(&ready.Snapshot) {
 		n.storage.install(ready.Snapshot.Metadata)
 		n.server.Restore("snapshot", int(n.storage.applied), sim.Sent{})
@@ -169,20 +170,20 @@ func (n *node) send(message *pb.Message, source string) {
 	if message.To < 1 || int(message.To) > len(n.peers) {
 		return
 	}
-	sent := transferred(message)
+	sent := copyMessage(message)
 	described := describe(sent)
 	described.Source = source
 	n.server.Send(int(message.To)-1, described, host.Parcel{
 		Fail: func(int64) {},
 		Arrive: func(receiver host.Node) {
 			to := receiver.(*node)
-			to.post(func() { _ = to.raw.Step(*transferred(sent)) })
+			to.post(func() { _ = to.raw.Step(*copyMessage(sent)) })
 		},
 	})
 }
 
-// transferred returns a copy that shares no memory with the message, as if it had crossed a network.
-func transferred(message *pb.Message) *pb.Message {
+// copyMessage returns a copy that shares no memory with the message, as if it had crossed a network.
+func copyMessage(message *pb.Message) *pb.Message {
 	copied := &pb.Message{}
 	if err := host.Transfer(message, copied); err != nil {
 		sim.Fail("rpc", message.MsgType.String()+": "+err.Error())

@@ -26,7 +26,7 @@ pub fn find_package(folder: &Path) -> Result<PathBuf, Error> {
         _ => folder,
     };
     let absolute = fs::read_dir(folder).and_then(|_| std::path::absolute(folder));
-    let absolute = absolute.map_err(|error| Error(command_text::files::cannot_read(shown(folder), &error)))?;
+    let absolute = absolute.map_err(|error| Error(command_text::files::cannot_read(display_path(folder), &error)))?;
 
     let constructors = nearby_constructors(&absolute);
     let mut packages: Vec<&Path> = constructors
@@ -38,10 +38,10 @@ pub fn find_package(folder: &Path) -> Result<PathBuf, Error> {
 
     let problem = match (&packages[..], constructors.first()) {
         ([package], _) => return Ok(package.to_path_buf()),
-        ([], None) => texts::no_package(shown(&absolute)),
+        ([], None) => texts::no_package(display_path(&absolute)),
         ([], Some(renamed)) => {
             let file = renamed.file.strip_prefix(&absolute).unwrap_or(&renamed.file);
-            texts::renamed_constructor(renamed.expected, plain(&renamed.name), shown(file), renamed.line)
+            texts::renamed_constructor(renamed.expected, plain(&renamed.name), display_path(file), renamed.line)
         }
         _ => texts::several_packages(commands_for(&packages, folder, &absolute)),
     };
@@ -53,8 +53,8 @@ fn commands_for(packages: &[&Path], folder: &Path, absolute: &Path) -> String {
     let mut commands = String::new();
     for package in packages {
         let path = match package.strip_prefix(absolute) {
-            Ok(rest) => shown(&folder.join(rest)),
-            Err(_) => shown(package),
+            Ok(rest) => display_path(&folder.join(rest)),
+            Err(_) => display_path(package),
         };
         let quote = if path.contains(' ') { "\"" } else { "" };
         commands += &format!("\n  raft-trace lab {quote}{path}{quote}");
@@ -62,7 +62,7 @@ fn commands_for(packages: &[&Path], folder: &Path, absolute: &Path) -> String {
     commands
 }
 
-fn shown(path: &Path) -> String {
+fn display_path(path: &Path) -> String {
     plain(&path.to_string_lossy())
 }
 
@@ -84,20 +84,23 @@ impl Constructor {
 /// The constructors below the folder, sorted by file. If none has the right name, adds those of the enclosing module.
 fn nearby_constructors(folder: &Path) -> Vec<Constructor> {
     let mut constructors = Vec::new();
-    search(folder, DEPTH_MAX, &mut constructors);
+    collect_constructors(folder, DEPTH_MAX, &mut constructors);
     let mut parents = folder.ancestors().skip(1);
     if !constructors.iter().any(Constructor::has_right_name)
         && let Some(module) = parents.find(|parent| parent.join("go.mod").is_file())
     {
-        search(module, DEPTH_MAX, &mut constructors);
+        collect_constructors(module, DEPTH_MAX, &mut constructors);
     }
     constructors.sort();
     constructors
 }
 
-fn search(folder: &Path, depth: usize, found: &mut Vec<Constructor>) {
+fn collect_constructors(folder: &Path, depth: usize, found: &mut Vec<Constructor>) {
     let entries: Vec<_> = fs::read_dir(folder).into_iter().flatten().flatten().collect();
-    let here: Vec<Constructor> = entries.iter().flat_map(|entry| constructors(&entry.path())).collect();
+    let here: Vec<Constructor> = entries
+        .iter()
+        .flat_map(|entry| constructors_in_file(&entry.path()))
+        .collect();
     let is_package = here.iter().any(Constructor::has_right_name);
     found.extend(here);
     if is_package || depth == 0 {
@@ -108,12 +111,12 @@ fn search(folder: &Path, depth: usize, found: &mut Vec<Constructor>) {
         // Go ignores the first two kinds of folders, too.
         let is_foreign = name.starts_with(['.', '_']) || ["vendor", "node_modules", "pkg"].contains(&&*name);
         if !is_foreign && entry.file_type().is_ok_and(|kind| kind.is_dir()) {
-            search(&entry.path(), depth - 1, found);
+            collect_constructors(&entry.path(), depth - 1, found);
         }
     }
 }
 
-fn constructors(file: &Path) -> Vec<Constructor> {
+fn constructors_in_file(file: &Path) -> Vec<Constructor> {
     let is_source =
         file.extension().is_some_and(|extension| extension == "go") && !file.to_string_lossy().ends_with("_test.go");
     if !is_source {

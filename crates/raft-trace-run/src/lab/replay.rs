@@ -44,7 +44,7 @@ impl Lab {
         // A shrunk script ends at its failure, so a failure that merely comes later would go unnoticed.
         let script = FaultScript { heals: true, ..script };
         let played = play(&script, &mut RunningCluster::new(Subject::Lab(self)).with_journal());
-        let output = output(&played, self.built.description.is_tinykv);
+        let output = format_output(&played, self.built.description.is_tinykv);
         let seed = script.seed;
         let steps = script.steps.len();
         let judged = judge(&played)?;
@@ -67,8 +67,8 @@ impl Lab {
 }
 
 /// Interleaves what the solution has printed with the script's steps.
-fn output(played: &PlayedRun, is_tinykv: bool) -> Option<String> {
-    let printed: Vec<_> = played.lab.as_ref()?.printed.iter().flat_map(lines).collect();
+fn format_output(played: &PlayedRun, is_tinykv: bool) -> Option<String> {
+    let printed: Vec<_> = played.lab.as_ref()?.printed.iter().flat_map(printed_lines).collect();
     if printed.is_empty() {
         return None;
     }
@@ -81,18 +81,17 @@ fn output(played: &PlayedRun, is_tinykv: bool) -> Option<String> {
     Some(format!("{}\n{}", numbering(is_tinykv), timed(&lines)))
 }
 
-fn lines(printed: &Printed) -> impl Iterator<Item = (u64, String)> {
+/// Splits printed text into lines, each with its time and its server's name.
+fn printed_lines(printed: &Printed) -> impl Iterator<Item = (u64, String)> {
+    // A goroutine that belongs to no server has a negative index, and gets blanks instead of a name.
     let server = usize::try_from(printed.server).map_or("  ".to_owned(), name);
-    let line = move |line: &str| {
-        (
-            printed.us,
-            format!("{server}  {}", plain(&without_colors(line).replace('\t', "    "))),
-        )
-    };
-    printed.text.lines().filter(|line| !line.is_empty()).map(line)
+    printed.text.lines().filter(|line| !line.is_empty()).map(move |line| {
+        let text = plain(&without_colors(line).replace('\t', "    "));
+        (printed.us, format!("{server}  {text}"))
+    })
 }
 
-/// Many loggers color their output.
+/// Removes the color codes that many loggers write. A code runs from `ESC [` to the next `m`.
 fn without_colors(line: &str) -> String {
     let mut pieces = line.split("\x1b[");
     let first = pieces.next().unwrap_or_default().to_owned();

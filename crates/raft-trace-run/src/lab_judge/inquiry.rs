@@ -33,16 +33,16 @@ impl<'a> Inquiry<'a> {
         self.history.events()[event as usize].at_us
     }
 
-    pub(super) fn id(self, event: u32) -> ServerId {
+    pub(super) fn server_id(self, event: u32) -> ServerId {
         self.history.events()[event as usize].server
     }
 
     pub(super) fn server(self, event: u32) -> usize {
-        self.id(event).0.into()
+        self.server_id(event).0.into()
     }
 
     pub(super) fn name(self, event: u32) -> &'a str {
-        self.history.name(self.id(event))
+        self.history.name(self.server_id(event))
     }
 
     pub(super) fn has_change(self, event: u32, is_wanted: impl Fn(&Change) -> bool) -> bool {
@@ -51,12 +51,15 @@ impl<'a> Inquiry<'a> {
 
     /// The event's server just before the event.
     pub(super) fn state_before(self, event: u32) -> Server {
-        self.history.state(event as usize).server(self.id(event)).clone()
+        self.history.state(event as usize).server(self.server_id(event)).clone()
     }
 
     /// The event's server just after the event.
     pub(super) fn state_after(self, event: u32) -> Server {
-        self.history.state(event as usize + 1).server(self.id(event)).clone()
+        self.history
+            .state(event as usize + 1)
+            .server(self.server_id(event))
+            .clone()
     }
 
     /// A server's last reported state. A step that ends in a panic reports none.
@@ -68,7 +71,7 @@ impl<'a> Inquiry<'a> {
     /// The event in which the event's server last became the leader.
     pub(super) fn last_election(self, event: u32) -> Option<u32> {
         (0..=event).rfind(|&earlier| {
-            self.id(earlier) == self.id(event)
+            self.server_id(earlier) == self.server_id(event)
                 && self.has_change(earlier, |change| *change == Change::Role(Role::Leader))
         })
     }
@@ -82,8 +85,9 @@ impl<'a> Inquiry<'a> {
 
     /// Whether the first step's server restarts before the second step.
     pub(super) fn restarts_between(self, first: &Step, second: &Step) -> bool {
-        let restarts =
-            |event| self.id(event) == first.server && self.has_change(event, |change| *change == Change::Started);
+        let restarts = |event| {
+            self.server_id(event) == first.server && self.has_change(event, |change| *change == Change::Started)
+        };
         (first.event + 1..=second.event).any(restarts)
     }
 
@@ -129,46 +133,48 @@ impl<'a> Inquiry<'a> {
         let request = self.last_request(event)?;
         let reply_kinds = [MessageKind::AppendEntriesReply, MessageKind::InstallSnapshotReply];
         let was_answered = (request.ended..event)
-            .filter(|&earlier| self.id(earlier) == self.id(event) && self.at_us(earlier) < write.us)
+            .filter(|&earlier| self.server_id(earlier) == self.server_id(event) && self.at_us(earlier) < write.us)
             .filter_map(|earlier| self.message_sent(earlier))
             .any(|reply| reply_kinds.contains(&reply.message.kind));
-        (!was_answered && !self.compacts(event)).then_some(write)
+        (!was_answered && !self.takes_own_snapshot(event)).then_some(write)
     }
 
     /// The server's first and last events at this event's time. The journal cannot tell such events apart.
     pub(super) fn simultaneous_events(self, event: u32) -> RangeInclusive<u32> {
         let events = 0..self.history.events().len() as u32;
-        let mut simultaneous =
-            events.filter(|&other| self.id(other) == self.id(event) && self.at_us(other) == self.at_us(event));
+        let mut simultaneous = events
+            .filter(|&other| self.server_id(other) == self.server_id(event) && self.at_us(other) == self.at_us(event));
         let first = simultaneous.next().unwrap_or(event);
         first..=simultaneous.next_back().unwrap_or(first)
     }
 
     /// Whether the server takes a snapshot of its own at this event's time. If it also handles a request then, the
     /// trace does not show which of the two has left the log as it is.
-    pub(super) fn compacts(self, event: u32) -> bool {
+    pub(super) fn takes_own_snapshot(self, event: u32) -> bool {
         let (first, last) = self.simultaneous_events(event).into_inner();
         let snapshot = self.state_after(last).snapshot;
         let brings_snapshot = |flight: &Flight| {
             flight.message.kind == MessageKind::InstallSnapshot
                 && flight.message.index.is_none_or(|index| index == snapshot)
         };
-        snapshot > self.state_before(first).snapshot && !self.inbox(last).any(brings_snapshot)
+        snapshot > self.state_before(first).snapshot && !self.received_messages(last).any(brings_snapshot)
     }
 
     /// Whether the failing line, or a line that has called it, depends on the write's field.
-    pub(super) fn is_input(self, harm: &Harm, write: &Write) -> bool {
+    pub(super) fn is_input_of_failing_line(self, harm: &Harm, write: &Write) -> bool {
         let frames = self.run.outline.frames(&harm.stack);
         let mut fields = frames.iter().flat_map(|frame| &frame.inputs().fields);
         fields.any(|field| field == write.name())
     }
 
     /// The last write to each field on which the failing line depends, newest first.
-    pub(super) fn inputs(self, harm: &Harm) -> Vec<&'a Write> {
+    pub(super) fn failing_line_inputs(self, harm: &Harm) -> Vec<&'a Write> {
         let mut fields = BTreeSet::new();
         let writes = self.run.journal.latest(harm.server);
         let latest = writes.filter(|write| fields.insert(&write.field));
-        latest.filter(|write| self.is_input(harm, write)).collect()
+        latest
+            .filter(|write| self.is_input_of_failing_line(harm, write))
+            .collect()
     }
 
     // Messages.
@@ -178,14 +184,14 @@ impl<'a> Inquiry<'a> {
     }
 
     /// The messages that the event's server has received up to the event, in no particular order.
-    pub(super) fn inbox(self, event: u32) -> impl Iterator<Item = &'a Flight> + Clone {
-        let to = Some(self.id(event));
+    pub(super) fn received_messages(self, event: u32) -> impl Iterator<Item = &'a Flight> + Clone {
+        let to = Some(self.server_id(event));
         let messages = self.history.messages().iter();
         messages.filter(move |flight| flight.arrived && flight.ended <= event && flight.message.to == to)
     }
 
     pub(super) fn last_received(self, event: u32) -> Option<&'a Flight> {
-        self.inbox(event).max_by_key(|flight| flight.ended)
+        self.received_messages(event).max_by_key(|flight| flight.ended)
     }
 
     /// The message that the server received at the moment when the run ended.
@@ -199,7 +205,9 @@ impl<'a> Inquiry<'a> {
     /// The last entries or snapshot that the server received. A delayed handler can act several events later.
     pub(super) fn last_request(self, event: u32) -> Option<&'a Flight> {
         let kinds = [MessageKind::AppendEntries, MessageKind::InstallSnapshot];
-        let requests = self.inbox(event).filter(|flight| kinds.contains(&flight.message.kind));
+        let requests = self
+            .received_messages(event)
+            .filter(|flight| kinds.contains(&flight.message.kind));
         requests.max_by_key(|flight| flight.ended)
     }
 
@@ -213,7 +221,7 @@ impl<'a> Inquiry<'a> {
     }
 
     /// The reply that has granted a vote, or the request with which a candidate has voted for itself.
-    pub(super) fn ballot(self, vote: &Step) -> Option<&'a Flight> {
+    pub(super) fn vote_message(self, vote: &Step) -> Option<&'a Flight> {
         let Fact::Voted { term, candidate } = vote.fact else {
             return None;
         };
@@ -232,10 +240,10 @@ impl<'a> Inquiry<'a> {
         if !self.run.is_tinykv {
             return None;
         }
-        let reply = self.ballot(vote)?;
+        let reply = self.vote_message(vote)?;
         let replied = reply.sent?;
         let request = self
-            .inbox(replied)
+            .received_messages(replied)
             .filter(|flight| flight.message.kind == MessageKind::RequestVote && flight.message.from == reply.message.to)
             .max_by_key(|flight| flight.ended)?;
 
@@ -245,7 +253,7 @@ impl<'a> Inquiry<'a> {
     }
 
     /// The message's fields under the solution's own names. Empty for a request of 6.5840.
-    pub(super) fn fields(self, flight: &Flight) -> &'a [MessageField] {
+    pub(super) fn message_fields(self, flight: &Flight) -> &'a [MessageField] {
         let slot = self
             .history
             .messages()
@@ -255,32 +263,32 @@ impl<'a> Inquiry<'a> {
     }
 
     /// As in `Term=2 Success=false`. `None` for a message whose fields are unknown.
-    pub(super) fn content(self, flight: &Flight) -> Option<String> {
-        let fields: Vec<String> = self.fields(flight).iter().map(ToString::to_string).collect();
+    pub(super) fn format_fields(self, flight: &Flight) -> Option<String> {
+        let fields: Vec<String> = self.message_fields(flight).iter().map(ToString::to_string).collect();
         (!fields.is_empty()).then(|| fields.join(" "))
     }
 
     /// Where a request was sent, or a reply was decided.
-    pub(super) fn place(self, flight: &Flight) -> Place {
+    pub(super) fn place_of_message(self, flight: &Flight) -> Place {
         let sender = flight.message.from.map_or("?", |id| self.history.name(id));
         let request = match flight.message.kind {
             MessageKind::PreVoteReply => MessageKind::PreVote,
             MessageKind::RequestVoteReply => MessageKind::RequestVote,
             MessageKind::AppendEntriesReply => MessageKind::AppendEntries,
             MessageKind::InstallSnapshotReply => MessageKind::InstallSnapshot,
-            MessageKind::Other => return Place::new(texts::sent_message(sender), &self.stack(flight)),
-            kind => return Place::new(texts::sent(sender, format!("{kind:?}")), &self.stack(flight)),
+            MessageKind::Other => return Place::new(texts::sent_message(sender), &self.send_stack(flight)),
+            kind => return Place::new(texts::sent(sender, format!("{kind:?}")), &self.send_stack(flight)),
         };
         let request = format!("{request:?}");
-        let what = match self.content(flight) {
+        let what = match self.format_fields(flight) {
             Some(content) => texts::answered_with(sender, request, content),
             None => texts::answered(sender, request),
         };
-        Place::new(what, &self.stack(flight))
+        Place::new(what, &self.send_stack(flight))
     }
 
     /// The call stack that has sent a message, innermost position first.
-    pub(super) fn stack(self, flight: &Flight) -> Vec<String> {
+    pub(super) fn send_stack(self, flight: &Flight) -> Vec<String> {
         let source = flight.sent.and_then(|event| self.history.source(event));
         let positions = source.into_iter().flat_map(|source| source.split(" ← "));
         positions.map(str::to_owned).collect()

@@ -74,27 +74,41 @@ pub(super) fn has_lasting_faults(script: &FaultScript) -> bool {
         network.jitter_us,
         script.disk_us,
     ];
-    amounts != [0; 5] || script.lab.is_some_and(|lab| lab.stalls) || script.heals && script.loses_minority
+    amounts.iter().any(|&amount| amount > 0)
+        || script.lab.is_some_and(|lab| lab.stalls)
+        || script.heals && script.loses_minority
 }
 
 /// The size of the cluster, and the faults that last for the whole script.
 fn describe_conditions(script: &FaultScript) -> String {
     let network = script.network;
-    let share = |percent: u64, fate: &str| (percent, texts::share_of_messages(percent, fate));
-    let disk_ms = script.disk_us.div_ceil(1_000);
     let lab = script.lab.unwrap_or_default();
-    // Each fact comes with the amount of its fault, and is left out if that is 0.
-    let facts = [
-        share(network.loss_percent, texts::lost()),
-        share(network.repeat_percent, texts::repeated()),
-        share(network.late_percent, texts::late()),
-        (network.jitter_us, texts::reordered().to_owned()),
-        (script.disk_us, texts::slow_disks(disk_ms)),
-        (u64::from(lab.stalls), texts::stalls().to_owned()),
-        (lab.snapshot_interval, texts::snapshots(lab.snapshot_interval)),
-    ];
-    let facts = facts.iter().filter(|(amount, _)| *amount > 0);
-    texts::servers(script.servers) + &facts.map(|(_, fact)| texts::next_condition(fact)).collect::<String>()
+    let mut conditions = Vec::new();
+    for (percent, fate) in [
+        (network.loss_percent, texts::lost()),
+        (network.repeat_percent, texts::repeated()),
+        (network.late_percent, texts::late()),
+    ] {
+        if percent > 0 {
+            conditions.push(texts::share_of_messages(percent, fate));
+        }
+    }
+    if network.jitter_us > 0 {
+        conditions.push(texts::reordered().to_owned());
+    }
+    if script.disk_us > 0 {
+        conditions.push(texts::slow_disks(script.disk_us.div_ceil(1_000)));
+    }
+    if lab.stalls {
+        conditions.push(texts::stalls().to_owned());
+    }
+    if lab.snapshot_interval > 0 {
+        conditions.push(texts::snapshots(lab.snapshot_interval));
+    }
+
+    let mut text = texts::servers(script.servers);
+    text.extend(conditions.iter().map(texts::next_condition));
+    text
 }
 
 #[cfg(test)]
@@ -103,6 +117,8 @@ mod tests {
 
     #[test]
     fn a_long_story_keeps_its_last_faults_in_order() {
+        // Faults are at the even times and requests at the odd ones.
+        let failed_us = 5;
         let line = |at_us| StoryLine {
             at_us,
             what: String::new(),
@@ -110,14 +126,19 @@ mod tests {
             until_us: at_us,
         };
         let story: Vec<StoryLine> = (0..8).map(line).collect();
-        let times = |count| -> Vec<u64> { most_relevant(&story, count, 5).iter().map(|line| line.0).collect() };
+        let times = |count| -> Vec<u64> {
+            most_relevant(&story, count, failed_us)
+                .iter()
+                .map(|line| line.0)
+                .collect()
+        };
         assert_eq!(times(2), [2, 4]);
         assert_eq!(times(4), [0, 2, 4, 5]);
         assert_eq!(times(9).len(), 8);
 
         let mut story = story;
         story[0].until_us = 6;
-        let shown = most_relevant(&story, 2, 5);
+        let shown = most_relevant(&story, 2, failed_us);
         assert_eq!(
             [shown[0].0, shown[1].0],
             [0, 4],

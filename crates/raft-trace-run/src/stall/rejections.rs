@@ -13,7 +13,7 @@ use raft_trace_check::{Flight, History, Message, MessageKind, ServerId, State};
 use super::{Evidence, Exchange, REPEATS_MIN, Suspect};
 
 /// An AppendEntries request that the last leader keeps sending in vain.
-pub(super) struct Rejected<'a> {
+pub(super) struct RejectedRequest<'a> {
     history: &'a History,
     /// The cluster at the end of the run.
     end: &'a State,
@@ -26,14 +26,14 @@ pub(super) struct Rejected<'a> {
     sent: usize,
 }
 
-impl<'a> Rejected<'a> {
+impl<'a> RejectedRequest<'a> {
     pub(super) fn of(history: &'a History, end: &'a State, leader: ServerId, exchange: &Exchange) -> Option<Self> {
         let request = exchange.request.message;
         let is_from_leader = request.from == Some(leader) && request.term == end.server(leader).term;
         if request.kind != MessageKind::AppendEntries || !is_from_leader || !exchange.is_refused() {
             return None;
         }
-        Some(Rejected {
+        Some(RejectedRequest {
             history,
             end,
             leader,
@@ -45,15 +45,15 @@ impl<'a> Rejected<'a> {
     }
 
     /// Detects a request that contradicts the leader's own log.
-    pub(super) fn wrong_previous_term(&self) -> Option<Evidence> {
+    pub(super) fn detect_wrong_previous_term(&self) -> Option<Evidence> {
         if self.previous_index == 0 {
             // Programs differ in the term that they give to an empty log.
-            let mut evidence = self.contradicts_term(0)?;
+            let mut evidence = self.check_previous_term(0)?;
             evidence.causes.push(Suspect::RejectsFirst);
             return Some(evidence);
         }
         let previous = self.end.server(self.leader).log.get(self.previous_index)?;
-        self.contradicts_term(self.history.entry(previous).term?)
+        self.check_previous_term(self.history.entry(previous).term?)
     }
 
     /// Compares the request with what the follower has acknowledged in this term.
@@ -69,22 +69,22 @@ impl<'a> Rejected<'a> {
         if self.previous_index > 0
             && let Some(reply) = accepted().find(|reply| reply.message.index >= Some(self.previous_index))
         {
-            return self.false_acknowledgement(reply);
+            return self.detect_false_acknowledgement(reply);
         }
 
         let installed = match self.acknowledged_snapshot() {
             Some((snapshot, event)) if snapshot.index == Some(self.previous_index) => {
-                return Some(self.rejected_after_snapshot(&snapshot, event));
+                return Some(self.explain_rejection_after_snapshot(&snapshot, event));
             }
             // Without the snapshot's index, nothing shows how much the follower has acknowledged.
             Some((snapshot, _)) => Some(snapshot.index?),
             None => None,
         };
         let appended = accepted().filter_map(|reply| reply.message.index).max();
-        Some(self.keeps_sending(appended, installed))
+        Some(self.explain_repetition(appended, installed))
     }
 
-    fn contradicts_term(&self, actual: u64) -> Option<Evidence> {
+    fn check_previous_term(&self, actual: u64) -> Option<Evidence> {
         let claimed = self.request.index_term?;
         (claimed != actual).then(|| Evidence {
             event: self.sent,
@@ -93,7 +93,7 @@ impl<'a> Rejected<'a> {
         })
     }
 
-    fn false_acknowledgement(&self, reply: &Flight) -> Option<Evidence> {
+    fn detect_false_acknowledgement(&self, reply: &Flight) -> Option<Evidence> {
         let event = reply.sent? as usize;
         let followers_entry = self
             .history
@@ -113,8 +113,8 @@ impl<'a> Rejected<'a> {
         })
     }
 
-    fn rejected_after_snapshot(&self, snapshot: &Message, event: usize) -> Evidence {
-        let wrong_term = snapshot.index_term.and_then(|actual| self.contradicts_term(actual));
+    fn explain_rejection_after_snapshot(&self, snapshot: &Message, event: usize) -> Evidence {
+        let wrong_term = snapshot.index_term.and_then(|actual| self.check_previous_term(actual));
         wrong_term.unwrap_or_else(|| Evidence {
             event,
             what: texts::refuses_after_snapshot(self.name(self.follower), self.previous_index, self.name(self.leader)),
@@ -124,7 +124,7 @@ impl<'a> Rejected<'a> {
 
     /// The evidence when nothing more specific fits. `appended` and `installed` are the indexes of the last entry and
     /// the last snapshot that the follower has acknowledged.
-    fn keeps_sending(&self, appended: Option<u64>, installed: Option<u64>) -> Evidence {
+    fn explain_repetition(&self, appended: Option<u64>, installed: Option<u64>) -> Evidence {
         let acknowledged = appended.max(installed);
         let snapshot = self.end.server(self.follower).snapshot.max(installed.unwrap_or(0));
         let causes = if self.previous_index < snapshot {
@@ -153,7 +153,7 @@ impl<'a> Rejected<'a> {
     /// The newest snapshot that the follower has acknowledged, and the event in which it first did. In the paper, the
     /// reply has only a term, so any reply in the request's term counts unless it says no.
     fn acknowledged_snapshot(&self) -> Option<(Message, usize)> {
-        let requests = self.delivered(MessageKind::InstallSnapshot, self.leader, self.follower);
+        let requests = self.delivered_messages(MessageKind::InstallSnapshot, self.leader, self.follower);
         let replies = self.replies(MessageKind::InstallSnapshotReply);
         let accepted = replies.iter().filter(|reply| reply.message.accepts != Some(false));
         let acknowledged = accepted.filter_map(|reply| {
@@ -166,11 +166,11 @@ impl<'a> Rejected<'a> {
     }
 
     fn replies(&self, kind: MessageKind) -> Vec<&'a Flight> {
-        self.delivered(kind, self.follower, self.leader)
+        self.delivered_messages(kind, self.follower, self.leader)
     }
 
     /// The messages from the request's term that have arrived.
-    fn delivered(&self, kind: MessageKind, from: ServerId, to: ServerId) -> Vec<&'a Flight> {
+    fn delivered_messages(&self, kind: MessageKind, from: ServerId, to: ServerId) -> Vec<&'a Flight> {
         let is_wanted = |flight: &&Flight| {
             let message = &flight.message;
             let is_on_link = message.from == Some(from) && message.to == Some(to);

@@ -12,13 +12,13 @@ use raft_trace_check::{Flight, History, MessageKind, Role, ServerId, State};
 use super::{Evidence, REPEATS_MIN, Suspect};
 
 /// Detects a candidate that keeps asking for votes without increasing its term.
-pub(crate) fn stuck_candidate(history: &History, healed_us: u64) -> Option<Evidence> {
+pub(crate) fn detect_stuck_candidate(history: &History, healed_us: u64) -> Option<Evidence> {
     let end = history.state(history.events().len());
     let at_heal = history.state(history.position_at(healed_us));
-    ids(history).find_map(|id| {
+    server_ids(history).find_map(|id| {
         let server = end.server(id);
-        let voter = ids(history).find(|&other| other != id)?;
-        let requests = delivered(history, &end, MessageKind::RequestVote, id, voter);
+        let voter = server_ids(history).find(|&other| other != id)?;
+        let requests = delivered_messages(history, &end, MessageKind::RequestVote, id, voter);
         let event = requests.last()?.sent? as usize;
         let has_stayed = server.role == Role::Candidate && server.term? <= at_heal.server(id).term? + 1;
         (has_stayed && requests.len() >= REPEATS_MIN).then(|| Evidence {
@@ -30,7 +30,7 @@ pub(crate) fn stuck_candidate(history: &History, healed_us: u64) -> Option<Evide
 }
 
 /// Detects split votes: in almost every term since the faults ended, several servers campaign at once and none wins.
-pub(crate) fn lockstep(history: &History, healed_us: u64, timeout_us: u64) -> Option<Evidence> {
+pub(crate) fn detect_split_votes(history: &History, healed_us: u64, timeout_us: u64) -> Option<Evidence> {
     // For each term, the event in which each candidate first asked for votes.
     let mut terms: BTreeMap<u64, BTreeMap<ServerId, u32>> = BTreeMap::new();
     let healed = history.position_at(healed_us);
@@ -66,16 +66,21 @@ pub(crate) fn lockstep(history: &History, healed_us: u64, timeout_us: u64) -> Op
 }
 
 /// Why a leader whose messages arrive still makes no progress.
-pub(super) fn stuck_leader(history: &History, end: &State, leader: ServerId) -> Option<Evidence> {
-    let mut followers = ids(history).filter(|&id| id != leader);
+pub(super) fn detect_stuck_leader(history: &History, end: &State, leader: ServerId) -> Option<Evidence> {
+    let mut followers = server_ids(history).filter(|&id| id != leader);
     followers
-        .find_map(|follower| not_adopted(history, end, leader, follower))
-        .or_else(|| not_committed(history, end, leader))
+        .find_map(|follower| detect_ignored_commit_index(history, end, leader, follower))
+        .or_else(|| detect_missing_commit(history, end, leader))
 }
 
 /// Detects a follower that accepts the leader's requests but does not adopt their commit index.
-fn not_adopted(history: &History, end: &State, leader: ServerId, follower: ServerId) -> Option<Evidence> {
-    let requests = delivered(history, end, MessageKind::AppendEntries, leader, follower);
+fn detect_ignored_commit_index(
+    history: &History,
+    end: &State,
+    leader: ServerId,
+    follower: ServerId,
+) -> Option<Evidence> {
+    let requests = delivered_messages(history, end, MessageKind::AppendEntries, leader, follower);
     let request = requests.iter().rev().nth(REPEATS_MIN)?;
     let commit = end.server(follower).commit?;
     let confirmed = request.message.index? + u64::from(request.message.entries);
@@ -95,26 +100,17 @@ fn not_adopted(history: &History, end: &State, leader: ServerId, follower: Serve
 }
 
 /// Detects a leader that does not commit an entry from its own term, although a majority has acknowledged it.
-fn not_committed(history: &History, end: &State, leader: ServerId) -> Option<Evidence> {
+fn detect_missing_commit(history: &History, end: &State, leader: ServerId) -> Option<Evidence> {
     let server = end.server(leader);
-    // The index that a follower has acknowledged some time ago, and the event in which that reply arrived.
-    let acknowledged = |follower| {
-        let replies = replies(history, end, leader, follower);
-        let reply = replies.iter().rev().nth(REPEATS_MIN)?;
-        if reply.message.accepts != Some(true) {
-            return None;
-        }
-        Some((reply.message.index?, reply.ended))
-    };
-    let mut indexes: Vec<(u64, u32)> = ids(history)
-        .filter(|&id| id != leader)
-        .filter_map(acknowledged)
+    let followers = server_ids(history).filter(|&id| id != leader);
+    let mut acknowledgements: Vec<_> = followers
+        .filter_map(|follower| old_acknowledgement(history, end, leader, follower))
         .collect();
-    indexes.sort_unstable();
+    acknowledgements.sort_unstable();
 
     // Together with the leader, this many followers are a majority.
     let needed = history.servers().len() / 2;
-    let &(index, event) = indexes.iter().rev().nth(needed.checked_sub(1)?)?;
+    let &Acknowledgement { index, event } = acknowledgements.iter().rev().nth(needed.checked_sub(1)?)?;
     let is_from_own_term = history.entry(server.log.get(index)?).term == server.term;
     (is_from_own_term && index > server.commit?).then(|| Evidence {
         event: event as usize,
@@ -123,12 +119,37 @@ fn not_committed(history: &History, end: &State, leader: ServerId) -> Option<Evi
     })
 }
 
-pub(super) fn ids(history: &History) -> impl Iterator<Item = ServerId> + use<> {
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Acknowledgement {
+    index: u64,
+    /// The event in which the reply arrived.
+    event: u32,
+}
+
+/// What the follower acknowledged `REPEATS_MIN` replies ago, so that the leader has had time to act on it.
+fn old_acknowledgement(
+    history: &History,
+    end: &State,
+    leader: ServerId,
+    follower: ServerId,
+) -> Option<Acknowledgement> {
+    let replies = replies(history, end, leader, follower);
+    let reply = replies.iter().rev().nth(REPEATS_MIN)?;
+    if reply.message.accepts != Some(true) {
+        return None;
+    }
+    Some(Acknowledgement {
+        index: reply.message.index?,
+        event: reply.ended,
+    })
+}
+
+pub(super) fn server_ids(history: &History) -> impl Iterator<Item = ServerId> + use<> {
     (0..history.servers().len()).map(|slot| ServerId(slot as u16))
 }
 
 /// The delivered messages of this kind from the sender's last term.
-fn delivered<'a>(
+fn delivered_messages<'a>(
     history: &'a History,
     end: &State,
     kind: MessageKind,
@@ -144,7 +165,7 @@ fn delivered<'a>(
 }
 
 fn replies<'a>(history: &'a History, end: &State, leader: ServerId, follower: ServerId) -> Vec<&'a Flight> {
-    let mut replies = delivered(history, end, MessageKind::AppendEntriesReply, follower, leader);
+    let mut replies = delivered_messages(history, end, MessageKind::AppendEntriesReply, follower, leader);
     replies.retain(|reply| reply.message.term == end.server(leader).term);
     replies
 }

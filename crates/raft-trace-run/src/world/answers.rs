@@ -28,11 +28,13 @@ impl VirtualWorld<'_, '_> {
         if host.campaigns < CAMPAIGNS_MAX {
             return Ok(());
         }
+
+        let rounded_timeout_us = self.script.timeout_us / 1_000 * 1_000;
         let text = command_text::recovery::endless_elections(
             name(server),
             grouped(CAMPAIGNS_MAX),
             self.now_us,
-            self.script.timeout_us / 1_000 * 1_000,
+            rounded_timeout_us,
         );
         Err(Halt::Flood {
             server,
@@ -45,6 +47,7 @@ impl VirtualWorld<'_, '_> {
         self.habits.has_saved |= answer.save.is_some();
         self.habits.has_shown_role |= answer.role.is_some();
         self.habits.has_shown_leader |= answer.role == Some(Role::Leader);
+        // A Maelstrom node's message keeps its original in `line`, and gets a `type` only if it was recognized.
         let is_unreadable = |message: &Value| message["line"].is_object() && message["type"].is_null();
         self.habits.has_unreadable_messages |= answer.send.iter().any(is_unreadable);
         if self.refusal_postpones_timer(server, input, answer) {

@@ -18,19 +18,19 @@ use crate::server::{Input, name};
 const UNTIL_RESTORED: u64 = u64::MAX;
 
 impl VirtualWorld<'_, '_> {
-    pub(super) fn step(&mut self, ScriptStep { target, action, .. }: ScriptStep) -> Result<(), Halt> {
+    pub(super) fn run_script_step(&mut self, ScriptStep { target, action, .. }: ScriptStep) -> Result<(), Halt> {
         let leaders = self.servers_where(|server| self.recorder.servers[server].role == Role::Leader);
         match target {
-            StepTarget::Leaders(_) if leaders != NO_SERVERS => self.act(leaders, action),
-            StepTarget::Servers(group) | StepTarget::Leaders(group) => self.act(group, action),
+            StepTarget::Leaders(_) if leaders != NO_SERVERS => self.apply_action(leaders, action),
+            StepTarget::Servers(group) | StepTarget::Leaders(group) => self.apply_action(group, action),
             StepTarget::Next(trigger) => {
-                self.waiting.push((trigger, action));
+                self.awaited_triggers.push((trigger, action));
                 Ok(())
             }
         }
     }
 
-    pub(super) fn act(&mut self, group: Group, action: StepAction) -> Result<(), Halt> {
+    pub(super) fn apply_action(&mut self, group: Group, action: StepAction) -> Result<(), Halt> {
         let group = group & self.all_servers();
         let running = group & self.servers_where(|server| self.hosts[server].is_up);
         let has_two_sides = group != NO_SERVERS && group != self.all_servers();
@@ -54,13 +54,13 @@ impl VirtualWorld<'_, '_> {
     }
 
     fn request_from_each(&mut self, group: Group, kind: RequestKind) -> Result<(), Halt> {
-        members(group, self.script.servers).try_for_each(|server| self.request(server, kind))
+        members(group, self.script.servers).try_for_each(|server| self.send_request(server, kind))
     }
 
-    pub(super) fn request(&mut self, server: usize, kind: RequestKind) -> Result<(), Halt> {
+    pub(super) fn send_request(&mut self, server: usize, kind: RequestKind) -> Result<(), Halt> {
         let id = self.clients.request(self.now_us, server, kind);
         // The requests that test the recovery are not part of the story.
-        if self.now_us <= self.script.end_us && !self.extends_write_series(server, id) {
+        if self.now_us <= self.script.end_us && !self.merge_into_write_series(server, id) {
             let line = self.add_story_line(texts::request(kind.text(), id, name(server)));
             line.is_request = true;
         }
@@ -73,7 +73,7 @@ impl VirtualWorld<'_, '_> {
     }
 
     fn crash_for(&mut self, group: Group, down_us: u64) {
-        self.narrate(group, down_us, |target| texts::crash(target, duration(down_us)));
+        self.add_fault_to_story(group, down_us, |target| texts::crash(target, format_ms(down_us)));
         for server in members(group, self.script.servers) {
             self.crash(server);
             let crashes = self.hosts[server].crashes;
@@ -82,11 +82,11 @@ impl VirtualWorld<'_, '_> {
     }
 
     fn pause_for(&mut self, group: Group, us: u64) {
-        self.narrate(group, us, |target| texts::pause(target, duration(us)));
+        self.add_fault_to_story(group, us, |target| texts::pause(target, format_ms(us)));
         for server in members(group, self.script.servers) {
             self.hosts[server].paused_until_us = self.now_us + us;
             self.recorder
-                .note(self.now_us, server, &format!("pause for {}", duration(us)));
+                .write_note(self.now_us, server, &format!("pause for {}", format_ms(us)));
             self.schedule(us, ScheduledEvent::Wake(server));
         }
     }
@@ -94,8 +94,8 @@ impl VirtualWorld<'_, '_> {
     /// Delays the messages that the group sends during the next election timeout.
     fn delay_messages(&mut self, group: Group, extra_us: u64) {
         let window_us = self.script.timeout_us;
-        self.narrate(group, window_us + extra_us, |target| {
-            texts::delay(duration(window_us), target, duration(extra_us))
+        self.add_fault_to_story(group, window_us + extra_us, |target| {
+            texts::delay(format_ms(window_us), target, format_ms(extra_us))
         });
         let until_us = self.now_us + window_us;
         for server in members(group, self.script.servers) {
@@ -104,7 +104,7 @@ impl VirtualWorld<'_, '_> {
     }
 
     fn slow_disks(&mut self, group: Group, write_us: u64) {
-        self.narrate(group, 0, |target| texts::slow_disk(target, duration(write_us)));
+        self.add_fault_to_story(group, 0, |target| texts::slow_disk(target, format_ms(write_us)));
         for server in members(group, self.script.servers) {
             self.hosts[server].disk_us = write_us;
         }
@@ -114,7 +114,7 @@ impl VirtualWorld<'_, '_> {
         if self.isolate(group) {
             let others = self.names(self.all_servers() & !group).join(", ");
             self.end_link_faults();
-            self.narrate(group, UNTIL_RESTORED, |target| texts::partition(target, &others));
+            self.add_fault_to_story(group, UNTIL_RESTORED, |target| texts::partition(target, &others));
         }
     }
 
@@ -130,7 +130,7 @@ impl VirtualWorld<'_, '_> {
         });
         if has_changed {
             let receivers = self.names(receivers).join(", ");
-            self.narrate(senders, UNTIL_RESTORED, |target| texts::cut(target, &receivers));
+            self.add_fault_to_story(senders, UNTIL_RESTORED, |target| texts::cut(target, &receivers));
         }
     }
 
@@ -142,7 +142,7 @@ impl VirtualWorld<'_, '_> {
     }
 
     /// If a majority lacks the entry that this leader has just committed, lets that majority elect the next leader.
-    pub(super) fn test_commit(&mut self, leader: usize) {
+    pub(super) fn expose_unsafe_commit(&mut self, leader: usize) {
         if !self.script.tests_commits || self.is_testing_commit || self.now_us >= self.script.end_us {
             return;
         }
@@ -171,7 +171,7 @@ impl VirtualWorld<'_, '_> {
         }
         self.add_story_line(ending);
 
-        self.waiting.clear();
+        self.awaited_triggers.clear();
         self.isolate(absent);
         self.network = NetworkFaults {
             loss_percent: 0,
@@ -214,7 +214,7 @@ impl VirtualWorld<'_, '_> {
                 has_changed = true;
                 let names = Value::from(self.names(new));
                 self.recorder
-                    .line(self.now_us, server, format_args!(r#","cut":{names}"#));
+                    .write_line(self.now_us, server, format_args!(r#","cut":{names}"#));
             }
         }
         has_changed
@@ -236,7 +236,7 @@ impl VirtualWorld<'_, '_> {
     }
 
     /// Adds a fault to the story, unless it affects no server. `describe` gets the names of the group's servers.
-    fn narrate(&mut self, group: Group, lasts_us: u64, describe: impl FnOnce(&str) -> String) {
+    fn add_fault_to_story(&mut self, group: Group, lasts_us: u64, describe: impl FnOnce(&str) -> String) {
         if group != NO_SERVERS {
             let what = describe(&self.names(group).join(", "));
             let until_us = self.now_us.saturating_add(lasts_us);
@@ -262,6 +262,6 @@ impl VirtualWorld<'_, '_> {
     }
 }
 
-fn duration(us: u64) -> String {
+fn format_ms(us: u64) -> String {
     format!("{} ms", us.div_ceil(1_000))
 }

@@ -21,7 +21,7 @@ use super::network::Link;
 use super::{Decision, Halt, ScheduledEvent, VirtualWorld};
 use crate::clients::ReplyOrigin;
 use crate::cluster::error;
-use crate::recorder::arrival;
+use crate::recorder::arrival_field;
 use crate::script::{FaultScript, Trigger};
 use crate::server::{Answer, Failure, Input, name};
 
@@ -142,7 +142,7 @@ impl VirtualWorld<'_, '_> {
         match saving {
             // The write may have reached the disk, although the messages after it never leave.
             Some(mut saving) if self.rng_for(Decision::InterruptedWrite { server }).between(0, 1) == 0 => {
-                self.record(server, &mut saving);
+                self.record_answer(server, &mut saving);
                 self.hosts[server].disk = saving.answer.save.unwrap_or_default();
             }
             // No one has seen the answer, so its input counts as never read.
@@ -158,7 +158,7 @@ impl VirtualWorld<'_, '_> {
         if let Some(lab) = &mut self.cluster.lab {
             lab.crash(server, self.now_us);
         }
-        self.recorder.crash(self.now_us, server);
+        self.recorder.write_crash(self.now_us, server);
         self.counts.crashes += 1;
     }
 
@@ -182,8 +182,9 @@ impl VirtualWorld<'_, '_> {
             Ok(answer) => answer,
             Err(Failure::Unusable(problem)) => return Err(unusable(&problem)),
             Err(Failure::Stopped(output)) => {
-                self.recorder.state(now_us, server, cause(&task), &Answer::default());
-                self.recorder.crash(now_us, server);
+                self.recorder
+                    .write_state(now_us, server, cause_fields(&task), &Answer::default());
+                self.recorder.write_crash(now_us, server);
                 let error = error(server, now_us, &task.input, &texts::stopped(&output));
                 return Err(Halt::Stopped { server, text: error.0 });
             }
@@ -210,12 +211,12 @@ impl VirtualWorld<'_, '_> {
 
         // Without early messages, no one sees the new state before it is saved, so a crash can safely undo it.
         if !early.is_empty() {
-            self.record(server, &mut saving);
+            self.record_answer(server, &mut saving);
             self.send_all(server, early)?;
         }
 
         if write_us == 0 {
-            return self.complete(server, saving);
+            return self.complete_answer(server, saving);
         }
         self.hosts[server].saving = Some(saving);
         let crashes = self.hosts[server].crashes;
@@ -225,14 +226,14 @@ impl VirtualWorld<'_, '_> {
 
     pub(super) fn finish_save(&mut self, server: usize) -> Result<(), Halt> {
         if let Some(saving) = self.hosts[server].saving.take() {
-            self.complete(server, saving)?;
+            self.complete_answer(server, saving)?;
         }
         self.handle_inputs(server)
     }
 
     /// Stores an answer's state on the disk, and releases the replies and messages that have waited for it.
-    fn complete(&mut self, server: usize, mut saving: PendingSave) -> Result<(), Halt> {
-        self.record(server, &mut saving);
+    fn complete_answer(&mut self, server: usize, mut saving: PendingSave) -> Result<(), Halt> {
+        self.record_answer(server, &mut saving);
         let PendingSave { task, answer, .. } = saving;
         if let Some(save) = answer.save {
             self.hosts[server].disk = save;
@@ -246,7 +247,7 @@ impl VirtualWorld<'_, '_> {
                 is_immediate: matches!(task.input, Input::Read(id) | Input::Write(id) if id == reply.id),
             };
             match self.clients.reply(self.now_us, reply, origin) {
-                Ok(Some(note)) => self.recorder.note(self.now_us, server, &note),
+                Ok(Some(note)) => self.recorder.write_note(self.now_us, server, &note),
                 Ok(None) => (),
                 Err(problem) => return Err(Halt::Unusable(error(server, self.now_us, &task.input, &problem))),
             }
@@ -255,7 +256,7 @@ impl VirtualWorld<'_, '_> {
     }
 
     /// Writes an answer's state to the trace, at most once, and fires the script's steps that wait for such a change.
-    fn record(&mut self, server: usize, saving: &mut PendingSave) {
+    fn record_answer(&mut self, server: usize, saving: &mut PendingSave) {
         if std::mem::replace(&mut saving.is_recorded, true) {
             return;
         }
@@ -264,15 +265,19 @@ impl VirtualWorld<'_, '_> {
             self.recorder.servers[server].role = Role::Down;
         }
 
-        let cause = cause(&saving.task);
-        for trigger in self.recorder.state(self.now_us, server, cause, &saving.answer) {
+        let cause = cause_fields(&saving.task);
+        for trigger in self.recorder.write_state(self.now_us, server, cause, &saving.answer) {
             self.counts.elections += u64::from(trigger == Trigger::Elected);
             self.counts.commits += u64::from(trigger == Trigger::Committed);
             if trigger == Trigger::Committed {
-                self.test_commit(server);
+                self.expose_unsafe_commit(server);
             }
-            if let Some(index) = self.waiting.iter().position(|&(awaited, _)| awaited == trigger) {
-                let (_, action) = self.waiting.remove(index);
+            if let Some(index) = self
+                .awaited_triggers
+                .iter()
+                .position(|&(awaited, _)| awaited == trigger)
+            {
+                let (_, action) = self.awaited_triggers.remove(index);
                 self.schedule(0, ScheduledEvent::TriggeredFault(server, action));
             }
         }
@@ -299,9 +304,9 @@ impl VirtualWorld<'_, '_> {
 }
 
 /// The fields of a trace that say why a server was called.
-fn cause(task: &HostTask) -> String {
+fn cause_fields(task: &HostTask) -> String {
     match (&task.input, task.envelope) {
-        (_, Some(Envelope { from, id })) => arrival("receive", from, id),
+        (_, Some(Envelope { from, id })) => arrival_field("receive", from, id),
         (Input::Start { .. }, _) => r#","event":"start""#.to_string(),
         (Input::Write(id), _) => format!(r#","event":"write {id}""#),
         (Input::Read(id), _) => format!(r#","event":"read {id}""#),

@@ -17,6 +17,8 @@ use crate::server::{Input, name};
 /// The course's network takes up to this long to fail a call to a server that cannot be reached.
 const FAILURE_US_MAX: u64 = 7_000_000;
 
+/// Consecutive writes to one server. They share a line of the story (the report's list of faults and requests), because
+/// a line for each would bury the faults.
 #[derive(Clone, Copy)]
 pub(super) struct WriteSeries {
     server: usize,
@@ -49,7 +51,8 @@ impl VirtualWorld<'_, '_> {
         }
     }
 
-    /// Most calls fail quickly, so that a solution that waits for each reply still makes progress in a short run.
+    /// Makes the RPC of a lost message fail after a random delay. Most calls fail quickly, so that a solution that
+    /// waits for each reply still makes progress in a short run.
     pub(super) fn fail_call(&mut self, message: &Value, link: Link) {
         let mut rng = self.rng_for(Decision::CallFailure { link });
         // Halving the delay up to 12 times spreads it from milliseconds to seconds.
@@ -59,24 +62,25 @@ impl VirtualWorld<'_, '_> {
         }
     }
 
-    /// Merges consecutive writes into one line of the story, because a line for each would bury the faults.
-    pub(super) fn extends_write_series(&mut self, server: usize, id: u64) -> bool {
+    /// Merges a write into the story's last line if that line is about writes to the same server, and returns whether
+    /// it did. If not, the caller must add a line, which begins a new series.
+    pub(super) fn merge_into_write_series(&mut self, server: usize, id: u64) -> bool {
         let slot = self.story.len();
-        let Some(series) = self
-            .write_series
-            .filter(|series| series.server == server && series.slot + 1 == slot)
-        else {
-            self.write_series = self.script.lab.map(|_| WriteSeries {
+        if let Some(series) = self.write_series
+            && series.server == server
+            && series.slot + 1 == slot
+        {
+            self.story[series.slot].what = texts::writes(series.first_id, id, name(server));
+            return true;
+        }
+        if self.script.lab.is_some() {
+            self.write_series = Some(WriteSeries {
                 server,
                 first_id: id,
                 slot,
             });
-            return false;
-        };
-        let first = series.first_id;
-        let server = name(server);
-        self.story[series.slot].what = texts::writes(first, id, &server);
-        true
+        }
+        false
     }
 
     /// The servers' states as the course's tests see them: a server leads only if its `GetState` says so.

@@ -10,7 +10,7 @@ use serde_json::Value;
 use super::hosts::{Envelope, HostTask};
 use super::{Decision, Halt, ScheduledEvent, VirtualWorld};
 use crate::protocol::short;
-use crate::recorder::arrival;
+use crate::recorder::arrival_field;
 use crate::script::{FaultScript, contains};
 use crate::server::{Input, index_of, name};
 
@@ -82,18 +82,19 @@ impl VirtualWorld<'_, '_> {
 
         if is_repeated {
             let delay_us = if network.jitter_us == 0 { usual_us } else { late_us };
-            self.launch(link, message.clone(), false, delay_us);
+            self.send_packet(link, message.clone(), false, delay_us);
         }
         let delay_us = if is_late && !is_lost { late_us } else { usual_us };
-        self.launch(link, message, is_lost, delay_us);
+        self.send_packet(link, message, is_lost, delay_us);
     }
 
     /// Records one copy of a message and schedules its arrival.
-    fn launch(&mut self, link: Link, message: Value, is_lost: bool, delay_us: u64) {
+    fn send_packet(&mut self, link: Link, message: Value, is_lost: bool, delay_us: u64) {
         self.counts.messages += 1;
         self.in_flight += 1;
         let id = self.counts.messages;
-        self.recorder.send(self.now_us, link.from, link.to, id, &message);
+        self.recorder
+            .write_message(self.now_us, link.from, link.to, id, &message);
         if let Some(lab) = &mut self.cluster.lab {
             lab.note_sent(&message);
         }
@@ -133,7 +134,7 @@ impl VirtualWorld<'_, '_> {
         })
     }
 
-    pub(super) fn arrive(&mut self, packet: Packet) -> Result<(), Halt> {
+    pub(super) fn receive_packet(&mut self, packet: Packet) -> Result<(), Halt> {
         let Packet { link, id, .. } = packet;
         let Link { from, to } = link;
         self.in_flight -= 1;
@@ -147,7 +148,8 @@ impl VirtualWorld<'_, '_> {
     }
 
     pub(super) fn lose(&mut self, message: &Value, link: Link, id: u64) {
-        self.recorder.line(self.now_us, link.to, arrival("lose", link.from, id));
+        self.recorder
+            .write_line(self.now_us, link.to, arrival_field("lose", link.from, id));
         self.fail_call(message, link);
     }
 }

@@ -26,19 +26,18 @@ pub(super) struct HtmlReport {
 
 impl HtmlReport {
     /// The report that the flags ask for, if any. Call this first, so that a mistake does not waste a search.
-    pub(super) fn requested(flags: &ArgMatches, trace_file: &Path) -> Result<Option<HtmlReport>, String> {
+    pub(super) fn from_flags(flags: &ArgMatches, trace_file: &Path) -> Result<Option<HtmlReport>, String> {
         let page_file = flags.get_one::<PathBuf>("page-file").map(PathBuf::as_path);
         let beside_trace = page_file.map(|_| trace_file.with_extension("html"));
         let Some(file) = flags.get_one::<PathBuf>("html").or(beside_trace.as_ref()) else {
             return Ok(None);
         };
-        if let Some(other) = page_file
-            .into_iter()
-            .chain([trace_file])
-            .find(|other| is_same_file(file, other))
-        {
-            return Err(texts::would_overwrite(file_name(other)));
+        for input in page_file.into_iter().chain([trace_file]) {
+            if is_same_file(file, input) {
+                return Err(texts::would_overwrite(file_name(input)));
+            }
         }
+
         let page = match page_file {
             Some(file) => fs::read_to_string(file).map_err(|error| cannot_read(file, &error))?,
             None => page::built_in().map(str::to_owned).ok_or(texts::no_built_in_page())?,
@@ -79,8 +78,9 @@ impl HtmlReport {
     }
 }
 
-/// Splits the page where the finding goes. The site's `index.html` would need other files, and an earlier report
-/// already has a trace.
+/// Splits the page where the finding goes. Returns `None` for anything but the unused single-file page, whose program
+/// is an inline script in its body. The site's `index.html` needs other files, and an earlier report already has a
+/// trace.
 fn split(page: &str) -> Option<(&str, &str)> {
     let (head, body) = page.split_at(page.find(BODY)? + BODY.len());
     let has_program = body.split_once("<script>")?.1.contains("raft-playground") && !head.contains("<script");

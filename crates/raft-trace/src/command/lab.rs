@@ -11,14 +11,14 @@ use raft_trace::describe::grouped;
 use raft_trace::run::lab::{Lab, LabOptions, OPTIONAL_FAULTS, find_package};
 use raft_trace::run::{Outcome, Totals};
 
-use super::Done;
+use super::CommandResult;
 use super::console::{file_name, say};
 use super::search::{self, Reporter};
 
 /// Without `--seeds`, no seed starts after this time. That leaves time to build and to shrink within a minute.
 pub(super) const TIME_LIMIT: Duration = Duration::from_secs(35);
 
-pub(super) fn run(flags: &ArgMatches) -> Done {
+pub(super) fn run(flags: &ArgMatches) -> CommandResult {
     let folder = flags.get_one::<PathBuf>("folder").expect("it has a default");
     let package = find_package(folder).map_err(|error| error.to_string())?;
     let debug = flags.get_flag("debug");
@@ -31,19 +31,24 @@ pub(super) fn run(flags: &ArgMatches) -> Done {
     };
 
     search::with_reporter(flags, |reporter| {
-        let script = (debug || flags.get_flag("replay")).then(|| read_script(&reporter.script_file()));
-        let script = script.transpose()?;
+        let replays = debug || flags.get_flag("replay");
+        let script = if replays {
+            Some(read_script(&reporter.script_file())?)
+        } else {
+            None
+        };
         settings.withholds_hints |= script.as_deref().is_some_and(Lab::script_withholds_hints);
 
         say(&texts::building(file_name(&package)));
-        if let Some(remark) = only_raft(folder, &package) {
+        if let Some(remark) = untested_folder_warning(folder, &package) {
             say(&remark);
         }
-        let lab = match Lab::prepare(&package, settings) {
-            // The signal has probably killed Go or the solution, so ignore the error.
-            _ if reporter.is_interrupted() => return Ok(ExitCode::SUCCESS),
-            lab => lab.map_err(|error| error.to_string())?,
-        };
+        let prepared = Lab::prepare(&package, settings);
+        if reporter.is_interrupted() {
+            // The signal has probably killed Go or the solution, so ignore any error.
+            return Ok(ExitCode::SUCCESS);
+        }
+        let lab = prepared.map_err(|error| error.to_string())?;
         match script {
             Some(script) => replay(&lab, &script, debug, reporter),
             None => search(&lab, flags, reporter),
@@ -51,7 +56,7 @@ pub(super) fn run(flags: &ArgMatches) -> Done {
     })
 }
 
-fn search(lab: &Lab, flags: &ArgMatches, reporter: &Reporter<'_>) -> Done {
+fn search(lab: &Lab, flags: &ArgMatches, reporter: &Reporter<'_>) -> CommandResult {
     say(&(lab.introduction() + "\n"));
     let mut options = search::options(flags);
     let added = search::named_faults(flags, "with");
@@ -59,7 +64,7 @@ fn search(lab: &Lab, flags: &ArgMatches, reporter: &Reporter<'_>) -> Done {
     options.without.extend(left_out.chain(lab.impossible_faults()));
 
     let found = match reporter.search(options.search_lab(lab), &options, TIME_LIMIT)? {
-        Outcome::Passed(totals) => return Ok(reporter.passed(&totals, &describe(&totals), &options)),
+        Outcome::Passed(totals) => return Ok(reporter.report_pass(&totals, &describe_totals(&totals), &options)),
         Outcome::Found(found) => found,
     };
     let next = reporter.save_script(&found.script());
@@ -67,38 +72,38 @@ fn search(lab: &Lab, flags: &ArgMatches, reporter: &Reporter<'_>) -> Done {
         0 => texts::seed_zero(),
         _ => "",
     };
-    Ok(reporter.failed(&found, &format!("{about_seed}{next}"), &found.details()))
+    Ok(reporter.report_failure(&found, &format!("{about_seed}{next}"), &found.details()))
 }
 
 /// Warns a user who has named another lab's folder, such as `kvraft`, that its code is not tested.
-fn only_raft(folder: &Path, package: &Path) -> Option<String> {
+fn untested_folder_warning(folder: &Path, package: &Path) -> Option<String> {
     let folder = fs::canonicalize(folder).ok()?;
     let package = fs::canonicalize(package).ok()?;
     let name = file_name(Path::new(folder.file_name()?));
     (!package.starts_with(&folder) && !folder.starts_with(&package)).then(|| texts::only_raft(&name))
 }
 
-fn describe(totals: &Totals) -> String {
-    let [seeds, seconds, crashes, elections, commits] = [
-        totals.seeds,
-        totals.us / 1_000_000,
-        totals.crashes,
-        totals.elections,
-        totals.commits,
-    ]
-    .map(grouped);
-    texts::totals(&seeds, &seconds, &crashes, &elections, &commits)
+fn describe_totals(totals: &Totals) -> String {
+    texts::totals(
+        grouped(totals.seeds),
+        grouped(totals.us / 1_000_000),
+        grouped(totals.crashes),
+        grouped(totals.elections),
+        grouped(totals.commits),
+    )
 }
 
 fn read_script(file: &Path) -> Result<String, String> {
     fs::read_to_string(file).map_err(|error| texts::no_script(file_name(file), &error))
 }
 
-fn replay(lab: &Lab, script: &str, debug: bool, reporter: &Reporter<'_>) -> Done {
-    let replay = match lab.replay(script) {
-        _ if reporter.is_interrupted() => return Ok(ExitCode::SUCCESS),
-        replay => replay.map_err(|error| error.to_string())?,
-    };
+fn replay(lab: &Lab, script: &str, debug: bool, reporter: &Reporter<'_>) -> CommandResult {
+    let replay = lab.replay(script);
+    if reporter.is_interrupted() {
+        return Ok(ExitCode::SUCCESS);
+    }
+    let replay = replay.map_err(|error| error.to_string())?;
+
     if debug {
         say(replay.output.as_deref().unwrap_or(texts::printed_nothing()));
     }
@@ -111,5 +116,5 @@ fn replay(lab: &Lab, script: &str, debug: bool, reporter: &Reporter<'_>) -> Done
         return Ok(ExitCode::SUCCESS);
     };
     let text = texts::replay_fails(seed, found.story());
-    Ok(reporter.failed(&found, "", &text))
+    Ok(reporter.report_failure(&found, "", &text))
 }

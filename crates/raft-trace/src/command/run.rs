@@ -10,35 +10,36 @@ use clap::ArgMatches;
 use command_text::search as texts;
 use raft_trace::run::{Maelstrom, Outcome, Program, Server};
 
-use super::{Done, search};
+use self::first_node::FirstNode;
+use super::{CommandResult, search};
 
 /// Without `--seeds`, no seed starts after this time. Even with 30 seconds of shrinking, a run then stays under two
 /// minutes.
 pub(super) const TIME_LIMIT: Duration = Duration::from_secs(80);
 
-pub(super) fn run(flags: &ArgMatches) -> Done {
+pub(super) fn run(flags: &ArgMatches) -> CommandResult {
     let mut options = search::options(flags);
     if flags.get_flag("maelstrom") {
         options.without.extend(Maelstrom::WITHOUT);
     }
     options.timeout_us = flags.get_one::<u64>("timeout-ms").map(|ms| ms * 1_000);
-    let make = server_factory(flags, first_node::is_zero(flags))?;
+    let make_server = server_factory(flags, FirstNode::from_flags(flags))?;
     search::with_reporter(flags, |reporter| {
-        let outcome = reporter.search(options.search(&make), &options, TIME_LIMIT);
+        let outcome = reporter.search(options.search(&make_server), &options, TIME_LIMIT);
         let advice = first_node::advice(flags, &options, &outcome, reporter);
-        match outcome.map_err(|error| error + missing_flag(flags) + advice)? {
-            Outcome::Passed(totals) => Ok(reporter.passed(&totals, &totals.to_string(), &options)),
+        match outcome.map_err(|error| error + maelstrom_advice(flags) + advice)? {
+            Outcome::Passed(totals) => Ok(reporter.report_pass(&totals, &totals.to_string(), &options)),
             Outcome::Found(found) => {
                 let reproduce = texts::reproduce(found.seed);
                 let report = found.details().trim_end().to_owned() + advice;
-                Ok(reporter.failed(&found, &reproduce, &report))
+                Ok(reporter.report_failure(&found, &reproduce, &report))
             }
         }
     })
 }
 
 /// Suggests `--maelstrom` if the program looks like a Maelstrom node. Otherwise returns an empty string.
-fn missing_flag(flags: &ArgMatches) -> &'static str {
+fn maelstrom_advice(flags: &ArgMatches) -> &'static str {
     let mut words = flags.get_many::<OsString>("program").into_iter().flatten();
     let is_node = |word: &OsString| {
         let is_script = Maelstrom::command(std::slice::from_ref(word)).is_ok();
@@ -51,16 +52,18 @@ fn missing_flag(flags: &ArgMatches) -> &'static str {
     }
 }
 
-fn server_factory(flags: &ArgMatches, from_zero: bool) -> Result<impl Fn() -> Box<dyn Server> + Sync, String> {
+fn server_factory(flags: &ArgMatches, first_node: FirstNode) -> Result<impl Fn() -> Box<dyn Server> + Sync, String> {
     let argv: Vec<OsString> = flags.get_many("program").into_iter().flatten().cloned().collect();
     let wait = Duration::from_secs(flags.get_one("wait").copied().unwrap_or_default());
-    let node = flags
+    let maelstrom_command = flags
         .get_flag("maelstrom")
         .then(|| Maelstrom::command(&argv))
         .transpose()?;
     Ok(move || -> Box<dyn Server> {
-        match &node {
-            Some(command) if from_zero => Box::new(Maelstrom::new(command.clone(), wait).named_from_zero()),
+        match &maelstrom_command {
+            Some(command) if first_node == FirstNode::N0 => {
+                Box::new(Maelstrom::new(command.clone(), wait).named_from_zero())
+            }
             Some(command) => Box::new(Maelstrom::new(command.clone(), wait)),
             None => Box::new(Program::new(argv.clone(), wait)),
         }

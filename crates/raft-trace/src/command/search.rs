@@ -1,8 +1,9 @@
 //! What `run` and `lab` share: shows a search's progress, and reports a finding even if the search is interrupted.
 //!
-//! A command runs inside `with_reporter`. It passes its search to `Reporter::search`, and ends with `Reporter::passed`
-//! or `Reporter::failed`. Meanwhile, a second thread redraws the status line and watches for signals. After a signal,
-//! that thread kills the servers, so that the search returns with what it has found so far.
+//! A command runs inside `with_reporter`. It passes its search to `Reporter::search`, and ends with
+//! `Reporter::report_pass` or `Reporter::report_failure`. Meanwhile, a second thread redraws the status line and
+//! watches for signals. After a signal, that thread kills the servers, so that the search returns with what it has
+//! found so far.
 
 use std::num::NonZero;
 use std::path::{Path, PathBuf};
@@ -17,10 +18,10 @@ use command_text::{lab_setup, search as texts};
 use raft_trace::describe::grouped;
 use raft_trace::run::{Fault, Found, Options, Outcome, Program, Progress, Search, Totals, Warned};
 
-use super::Done;
+use super::CommandResult;
 use super::console::{Status, file_name, say};
+use super::finding_files::FindingFiles;
 use super::html::HtmlReport;
-use super::picture::Picture;
 use super::signals::Signals;
 
 const DEFAULT_SEEDS: u64 = 1_000;
@@ -39,9 +40,9 @@ pub(super) struct Reporter<'a> {
 }
 
 /// Runs a command while its progress is shown and signals are caught. After a signal, this does not return.
-pub(super) fn with_reporter(flags: &ArgMatches, command: impl FnOnce(&Reporter<'_>) -> Done) -> Done {
+pub(super) fn with_reporter(flags: &ArgMatches, command: impl FnOnce(&Reporter<'_>) -> CommandResult) -> CommandResult {
     let trace_file = flags.get_one::<PathBuf>("trace").expect("it has a default");
-    let html = HtmlReport::requested(flags, trace_file)?;
+    let html = HtmlReport::from_flags(flags, trace_file)?;
     let signals = &Signals::catch().map_err(|error| texts::no_signals(&error))?;
     Program::use_process_groups();
     let began = Instant::now();
@@ -50,7 +51,7 @@ pub(super) fn with_reporter(flags: &ArgMatches, command: impl FnOnce(&Reporter<'
     let done = thread::scope(|scope| {
         // Nothing is ever sent. Dropping the sender when the command returns ends the watcher.
         let (_running, finished) = mpsc::channel();
-        scope.spawn(move || watch(&finished, status, signals));
+        scope.spawn(move || watch_status_and_signals(&finished, status, signals));
         command(&Reporter {
             flags,
             trace_file,
@@ -101,14 +102,15 @@ impl Reporter<'_> {
         let show_progress = |progress| status.set(describe_progress(progress, options));
         let warn = |warnings: &[Warned], has_failed| {
             status.clear();
-            self.warn(warnings, has_failed, options.seeds.start);
+            self.print_warnings(warnings, has_failed, options.seeds.start);
         };
         let announce = |found: &Found| {
             status.clear();
-            announce(found, trace_file);
+            save_unshrunk(found, trace_file);
+            let [steps, _after_shrinking] = found.steps;
             show_progress(Progress::Shrinking {
                 seed: found.seed,
-                steps: found.steps[0],
+                steps,
             });
         };
 
@@ -129,7 +131,7 @@ impl Reporter<'_> {
     }
 
     /// Reports a search that found nothing. `played` describes the totals.
-    pub(super) fn passed(&self, totals: &Totals, played: &str, options: &Options) -> ExitCode {
+    pub(super) fn report_pass(&self, totals: &Totals, played: &str, options: &Options) -> ExitCode {
         let seconds = format!("{:.1}", self.began.elapsed().as_secs_f64());
         let passed = seeds_passed(totals.seeds, options);
         let summary = texts::nothing_found(&seconds, played);
@@ -145,18 +147,18 @@ impl Reporter<'_> {
         ExitCode::SUCCESS
     }
 
-    /// Saves the trace and its picture, prints what to do `next` and ends with the report.
-    pub(super) fn failed(&self, found: &Found, next: &str, report: &str) -> ExitCode {
+    /// Saves the trace and its HTML file, prints what to do `next` and ends with the report.
+    pub(super) fn report_failure(&self, found: &Found, next: &str, report: &str) -> ExitCode {
         if self.is_interrupted() {
             say(texts::shrinking_interrupted());
         }
         let title = texts::title(found.seed);
-        let picture = Picture {
+        let files = FindingFiles {
             title: &title,
             text: report,
             trace: &found.trace,
         };
-        say(&picture.save(self.trace_file, self.html.as_ref(), self.flags));
+        say(&files.save(self.trace_file, self.html.as_ref(), self.flags));
         if !next.is_empty() {
             say(next);
         }
@@ -180,7 +182,7 @@ impl Reporter<'_> {
 
     /// Unless a seed has failed, one warning is shown in full and saved on request. The others get a line each, and
     /// the flags that save them.
-    fn warn(&self, warnings: &[Warned], has_failed: bool, first_seed: u64) {
+    fn print_warnings(&self, warnings: &[Warned], has_failed: bool, first_seed: u64) {
         // Seed 0 is part of every search, so its warnings must not displace the one that `--from` asks for.
         let preferred = warnings
             .iter()
@@ -212,7 +214,7 @@ impl Reporter<'_> {
         // A search that passes leaves no files behind unless the user asks for them.
         let is_asked = |flag| self.flags.value_source(flag) == Some(ValueSource::CommandLine);
         if is_asked("trace") || is_asked("html") {
-            say(&Picture { title, text, trace }.save(self.trace_file, self.html.as_ref(), self.flags));
+            say(&FindingFiles { title, text, trace }.save(self.trace_file, self.html.as_ref(), self.flags));
             say(&(self.save_script(script) + "\n"));
         } else {
             say(&texts::save_warning(seed));
@@ -222,7 +224,7 @@ impl Reporter<'_> {
 
 /// Shows the progress and acts on signals until `finished` is closed. The search cannot do either while it waits for a
 /// server.
-fn watch(finished: &Receiver<()>, status: &Status, signals: &Signals) {
+fn watch_status_and_signals(finished: &Receiver<()>, status: &Status, signals: &Signals) {
     let began = Instant::now();
     let mut interrupted_at = None;
     while finished.recv_timeout(TICK) == Err(RecvTimeoutError::Timeout) {
@@ -251,7 +253,7 @@ fn seeds_passed(count: u64, options: &Options) -> String {
 }
 
 /// Saves a finding before it is shrunk, so that it survives even if this process is killed.
-fn announce(found: &Found, trace_file: &Path) {
+fn save_unshrunk(found: &Found, trace_file: &Path) {
     // A pipe or a device would get two traces, because the second cannot replace the first.
     let is_replaceable = fs::metadata(trace_file).map_or(true, |file| file.is_file());
     let seed = found.seed;

@@ -25,7 +25,7 @@ struct Commit {
 }
 
 /// An event in which a leader may have acted on a wrong matchIndex.
-struct Reliance {
+struct MatchIndexUse {
     event: u32,
     /// The values of matchIndex that would explain what the leader did.
     match_indexes: RangeInclusive<u64>,
@@ -33,9 +33,9 @@ struct Reliance {
 
 /// A leader relies on a matchIndex that no reply from its term supports, for a follower that lacks the entry.
 pub(super) fn unearned_match(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    for Reliance { event, match_indexes } in reliances(inquiry, clues) {
+    for MatchIndexUse { event, match_indexes } in suspect_match_index_uses(inquiry, clues) {
         let state = inquiry.history.state(event as usize + 1);
-        let leader = state.server(inquiry.id(event));
+        let leader = state.server(inquiry.server_id(event));
         if leader.role != Role::Leader {
             continue;
         }
@@ -43,7 +43,7 @@ pub(super) fn unearned_match(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<
         for (follower, server) in state.servers().iter().enumerate() {
             let lacks_entry = inquiry.shares_entry(server, leader, *match_indexes.start()) == Some(false);
             if lacks_entry
-                && let Some(write) = match_index(inquiry, event, follower)
+                && let Some(write) = last_match_index_write(inquiry, event, follower)
                 && match_indexes.contains(&write.index())
                 && let Some(proof) = blame_match(inquiry, event, ServerId(follower as u16), write)
             {
@@ -57,7 +57,7 @@ pub(super) fn unearned_match(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<
 /// A leader moves its commit index to an entry from an earlier term.
 pub(super) fn commit_of_earlier_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let rule = clues.violation?.rule.filter(|&rule| rule == Rule::CommitOwnTermOnly)?;
-    commits(clues).find_map(|Commit { event, .. }| {
+    commits_behind_violation(clues).find_map(|Commit { event, .. }| {
         let leader = inquiry.state_after(event);
         let index = leader.commit?;
         let term = leader.term?;
@@ -75,28 +75,28 @@ pub(super) fn commit_of_earlier_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) ->
 
 /// A TinyKV follower commits a wrong entry for a heartbeat whose commit index is beyond the follower's Match.
 pub(super) fn heartbeat_beyond_match(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    commits(clues).find_map(|Commit { event, index }| {
+    commits_behind_violation(clues).find_map(|Commit { event, index }| {
         let heartbeat = misleading_heartbeat(inquiry, event, index)?;
         let leader_commit = inquiry
-            .fields(heartbeat)
+            .message_fields(heartbeat)
             .iter()
             .find(|field| field.name == "Commit")?
             .number()?;
         let sent = heartbeat.sent?;
-        let matched = match_index(inquiry, sent, inquiry.server(event))?.new;
+        let matched = last_match_index_write(inquiry, sent, inquiry.server(event))?.new;
         if leader_commit <= matched || leader_commit < index.cast_signed() {
             return None;
         }
 
         let what = texts::told_beyond_match(inquiry.name(sent), inquiry.name(event), leader_commit, matched);
-        let proof = Proof::new(Cause::HeartbeatBeyondMatch, inquiry.place(heartbeat));
+        let proof = Proof::new(Cause::HeartbeatBeyondMatch, inquiry.place_of_message(heartbeat));
         Some(proof.with_evidence(inquiry.at_us(sent), what))
     })
 }
 
 /// A follower commits an entry that its leader does not have, and that lies beyond the end of the request.
 pub(super) fn commit_beyond_request(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    commits(clues).find_map(|Commit { event, index }| {
+    commits_behind_violation(clues).find_map(|Commit { event, index }| {
         let request = inquiry.last_received(event)?;
         let last = request.message.index? + u64::from(request.message.entries);
         let write = inquiry.last_write(event, Field::Commit)?;
@@ -127,7 +127,7 @@ pub(super) fn lowered_commit(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<
 
 /// The write that took the commit index below the last applied index, if the panicking line uses both.
 fn fall_below_applied<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> Option<&'a Write> {
-    let inputs = inquiry.inputs(harm);
+    let inputs = inquiry.failing_line_inputs(harm);
     let applied = inputs.iter().find(|write| write.kind == Field::Applied)?;
     let commit = inputs.iter().find(|write| write.kind == Field::Commit)?;
     if commit.new >= applied.new {
@@ -139,7 +139,7 @@ fn fall_below_applied<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> Option<&'a Write
 }
 
 /// The commits among the steps that have led to the violation.
-fn commits(clues: &Clues<'_>) -> impl Iterator<Item = Commit> {
+fn commits_behind_violation(clues: &Clues<'_>) -> impl Iterator<Item = Commit> {
     let steps = clues.violation.into_iter().flat_map(Violation::steps);
     steps.filter_map(|step| match step.fact {
         Fact::Committed { index, .. } => Some(Commit {
@@ -151,12 +151,12 @@ fn commits(clues: &Clues<'_>) -> impl Iterator<Item = Commit> {
 }
 
 /// The events behind the failure that a wrong matchIndex could explain.
-fn reliances(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Vec<Reliance> {
+fn suspect_match_index_uses(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Vec<MatchIndexUse> {
     let mut found = Vec::new();
-    for Commit { event, index } in commits(clues) {
+    for Commit { event, index } in commits_behind_violation(clues) {
         let state = inquiry.history.state(event as usize + 1);
         let servers = state.servers();
-        let committer = state.server(inquiry.id(event));
+        let committer = state.server(inquiry.server_id(event));
 
         // A server has committed an entry that no majority has.
         let holders = servers
@@ -165,7 +165,7 @@ fn reliances(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Vec<Reliance> {
         if holders.count() * 2 <= servers.len()
             && inquiry.has_change(event, |change| matches!(change, Change::Commit(_)))
         {
-            found.push(Reliance {
+            found.push(MatchIndexUse {
                 event,
                 match_indexes: index..=u64::MAX,
             });
@@ -175,7 +175,7 @@ fn reliances(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Vec<Reliance> {
         if let Some(heartbeat) = misleading_heartbeat(inquiry, event, index)
             && let Some(sent) = heartbeat.sent
         {
-            found.push(Reliance {
+            found.push(MatchIndexUse {
                 event: sent,
                 match_indexes: index..=u64::MAX,
             });
@@ -187,7 +187,7 @@ fn reliances(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Vec<Reliance> {
         && let Some(sent) = request.sent
         && let Some(index) = request.message.index
     {
-        found.push(Reliance {
+        found.push(MatchIndexUse {
             event: sent,
             match_indexes: index..=index,
         });
@@ -202,7 +202,7 @@ fn blame_match(inquiry: Inquiry<'_>, event: u32, follower: ServerId, write: &Wri
     let kinds = [MessageKind::AppendEntriesReply, MessageKind::InstallSnapshotReply];
     // The write can stem from a reply that arrived just after the event, at the same time.
     let last = *inquiry.simultaneous_events(event).end();
-    let replies = inquiry.inbox(last).filter(|Flight { message, .. }| {
+    let replies = inquiry.received_messages(last).filter(|Flight { message, .. }| {
         kinds.contains(&message.kind) && message.from == Some(follower) && message.accepts != Some(false)
     });
 
@@ -237,14 +237,14 @@ fn blame_match(inquiry: Inquiry<'_>, event: u32, follower: ServerId, write: &Wri
 
 /// Whether a field of the reply, other than a term, is within one of `index`.
 fn carries_index(inquiry: Inquiry<'_>, reply: &Flight, index: i64) -> bool {
-    let fields = inquiry.fields(reply).iter();
+    let fields = inquiry.message_fields(reply).iter();
     fields
         .filter(|field| !field.name.ends_with("Term"))
         .any(|field| field.number().is_some_and(|number| number.abs_diff(index) <= 1))
 }
 
 /// The last write to the event's server's matchIndex for a follower.
-pub(super) fn match_index(inquiry: Inquiry<'_>, event: u32, follower: usize) -> Option<&Write> {
+pub(super) fn last_match_index_write(inquiry: Inquiry<'_>, event: u32, follower: usize) -> Option<&Write> {
     let journal = &inquiry.run.journal;
     let mut writes = journal.before(inquiry.server(event), inquiry.at_us(event));
     writes.find(|write| write.kind == Field::Match && journal.is_about(write, follower))

@@ -54,7 +54,7 @@ pub(super) fn applied_not_restored(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> O
     let initial = applied_writes(inquiry, harm).last()?;
     let restored = match harm.kind {
         HarmKind::Repeat if harm.earlier.is_restart() => harm.earlier.index,
-        HarmKind::Panic if harm.index_out_of_range()? < 0 && inquiry.is_input(harm, initial) => {
+        HarmKind::Panic if harm.index_out_of_range()? < 0 && inquiry.is_input_of_failing_line(harm, initial) => {
             let snapshot_size = journal.last(harm.server, initial.us, Field::SavedSnapshot)?.new;
             if snapshot_size <= 0 {
                 return None;
@@ -77,9 +77,10 @@ pub(super) fn applied_not_restored(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> O
 
 /// What the server has skipped arrives after all.
 pub(super) fn overtaken_delivery(_: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let harm = clues
-        .harm
-        .filter(|harm| harm.kind == HarmKind::Gap && harm.is_overtaken)?;
+    let harm = clues.harm?;
+    if harm.kind != HarmKind::Gap || !harm.is_overtaken {
+        return None;
+    }
     let cause = if harm.senders_differ {
         Cause::TwoSenders
     } else {
@@ -91,9 +92,10 @@ pub(super) fn overtaken_delivery(_: Inquiry<'_>, clues: &Clues<'_>) -> Option<Pr
 
 /// A snapshot sets the state machine back, so the next entry leaves a gap.
 pub(super) fn outdated_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let harm = clues
-        .harm
-        .filter(|harm| harm.kind == HarmKind::Gap && harm.earlier.is_outdated)?;
+    let harm = clues.harm?;
+    if harm.kind != HarmKind::Gap || !harm.earlier.is_outdated {
+        return None;
+    }
     if !inquiry.run.is_tinykv {
         return Some(Proof::new(Cause::OutdatedSnapshot, harm.earlier.place()));
     }
@@ -116,7 +118,10 @@ pub(super) fn outdated_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Opti
 
 /// One write moves the last applied index over exactly the entries that are missing.
 pub(super) fn applied_skips(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let harm = clues.harm.filter(|harm| harm.kind == HarmKind::Gap)?;
+    let harm = clues.harm?;
+    if harm.kind != HarmKind::Gap {
+        return None;
+    }
     // The missing entries were handed over, and then undone or ignored.
     if harm.earlier.is_outdated || harm.earlier.is_followed_by_invalid {
         return None;
@@ -139,7 +144,10 @@ pub(super) fn applied_skips(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<P
 
 /// A write moves the last applied index back below the repeated entry.
 pub(super) fn applied_moves_back(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let harm = clues.harm.filter(|harm| harm.kind == HarmKind::Repeat)?;
+    let harm = clues.harm?;
+    if harm.kind != HarmKind::Repeat {
+        return None;
+    }
     let write = applied_writes(inquiry, harm)
         .find(|write| write.new < harm.offending.index && harm.offending.index <= write.old)?;
     Some(Proof::new(Cause::AppliedMovesBack, Place::of_write(write)))

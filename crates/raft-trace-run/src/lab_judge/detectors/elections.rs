@@ -45,7 +45,7 @@ pub(super) fn too_few_votes(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<P
         };
 
         // The function that reads the reply's verdict is the one that counts.
-        let flags = inquiry.fields(last).iter().filter(|field| field.is_flag());
+        let flags = inquiry.message_fields(last).iter().filter(|field| field.is_flag());
         let focus = Focus::Using(flags.map(|flag| flag.name.clone()).collect());
         let leader = inquiry.name(event);
         let write = inquiry.last_write(event, Field::Role)?;
@@ -76,12 +76,12 @@ pub(super) fn request_of_non_leader(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
         let sent = flight.sent?;
         let term = flight.message.term?;
         let has_majority = votes_received(inquiry, sent, term)? * 2 > history.servers().len();
-        if has_majority || has_led(history, inquiry.id(sent), term) {
+        if has_majority || has_led(history, inquiry.server_id(sent), term) {
             return None;
         }
 
         let what = texts::sent_without_winning(inquiry.name(sent), term);
-        let proof = Proof::new(Cause::SendsWithoutLeading, inquiry.place(flight));
+        let proof = Proof::new(Cause::SendsWithoutLeading, inquiry.place_of_message(flight));
         Some(proof.with_evidence(inquiry.at_us(sent), what))
     })
 }
@@ -98,7 +98,7 @@ pub(super) fn vote_for_outdated_log(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
             return None;
         };
         let wanted = (MessageKind::RequestVote, Some(candidate), Some(term));
-        let mut requests = inquiry.inbox(vote.event).map(|flight| flight.message);
+        let mut requests = inquiry.received_messages(vote.event).map(|flight| flight.message);
         let request = requests.find(|request| (request.kind, request.from, request.term) == wanted)?;
 
         let log = inquiry.state_before(vote.event).log;
@@ -112,7 +112,10 @@ pub(super) fn vote_for_outdated_log(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
 
         let voter = inquiry.name(vote.event);
         let what = texts::compared_logs(voter, own_index, own_term, claimed_index, claimed_term);
-        let proof = Proof::new(Cause::Breaks(Rule::LogUpToDate), inquiry.place(inquiry.ballot(vote)?));
+        let proof = Proof::new(
+            Cause::Breaks(Rule::LogUpToDate),
+            inquiry.place_of_message(inquiry.vote_message(vote)?),
+        );
         Some(proof.with_evidence(inquiry.at_us(vote.event), what))
     })
 }
@@ -142,12 +145,12 @@ fn votes_received(inquiry: Inquiry<'_>, event: u32, term: u64) -> Option<usize> 
     let grants = replies.filter(|reply| (reply.accepts, reply.term) == (Some(true), Some(term)));
     let voters: BTreeSet<_> = grants
         .filter_map(|grant| grant.from)
-        .chain([inquiry.id(event)])
+        .chain([inquiry.server_id(event)])
         .collect();
     Some(voters.len())
 }
 
 fn vote_replies(inquiry: Inquiry<'_>, event: u32) -> impl Iterator<Item = &Flight> {
-    let inbox = inquiry.inbox(event);
+    let inbox = inquiry.received_messages(event);
     inbox.filter(|flight| flight.message.kind == MessageKind::RequestVoteReply)
 }

@@ -11,7 +11,7 @@ use raft_trace_check::internal::indexes;
 use raft_trace_check::{Change, Fact, Flight, MessageKind, Step};
 
 use super::Clues;
-use super::commits::match_index;
+use super::commits::last_match_index_write;
 use crate::lab_judge::cause::Cause;
 use crate::lab_judge::explanation::Proof;
 use crate::lab_judge::inquiry::Inquiry;
@@ -102,7 +102,7 @@ fn kept_log_despite(inquiry: Inquiry<'_>, clues: &Clues<'_>, snapshot: &Flight) 
 
 /// Whether the failure involves the entries after `snapshot`, up to `last`, which a server has kept in `event`.
 fn failure_involves(inquiry: Inquiry<'_>, clues: &Clues<'_>, event: u32, snapshot: u64, last: u64) -> bool {
-    let server = inquiry.id(event);
+    let server = inquiry.server_id(event);
     if let Some(refused) = clues.refused_request()
         && refused.message.to == Some(server)
         && refused.message.index == Some(snapshot)
@@ -130,25 +130,27 @@ fn counted_acknowledgement(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Pr
         let reply = inquiry
             .message_sent(step.event)
             .filter(|reply| reply.arrived && reply.message.accepts == Some(true))?;
-        if inquiry.compacts(step.event) {
+        if inquiry.takes_own_snapshot(step.event) {
             return None;
         }
         // Some solutions accept any heartbeat, which is harmless if the leader ignores the reply.
-        let write = match_index(inquiry, reply.ended, inquiry.server(step.event))?;
+        let write = last_match_index_write(inquiry, reply.ended, inquiry.server(step.event))?;
         let is_counted = write.us == inquiry.at_us(reply.ended) && write.index() >= index;
-        is_counted.then(|| Proof::new(Cause::FalseAcknowledgement, inquiry.place(reply)))
+        is_counted.then(|| Proof::new(Cause::FalseAcknowledgement, inquiry.place_of_message(reply)))
     })
 }
 
 /// The follower keeps refusing what follows the entry that it has acknowledged to this leader.
 fn contradicted_acknowledgement(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let refused = clues.refused_request()?;
-    let mut accepted = inquiry.inbox(refused.sent?).filter(|Flight { message, .. }| {
-        message.kind == MessageKind::AppendEntriesReply
-            && message.accepts == Some(true)
-            && message.from == refused.message.to
-            && message.term == refused.message.term
-    });
+    let mut accepted = inquiry
+        .received_messages(refused.sent?)
+        .filter(|Flight { message, .. }| {
+            message.kind == MessageKind::AppendEntriesReply
+                && message.accepts == Some(true)
+                && message.from == refused.message.to
+                && message.term == refused.message.term
+        });
 
     accepted.find_map(|reply| {
         let sent = reply.sent?;
@@ -156,13 +158,13 @@ fn contradicted_acknowledgement(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Opti
         let request = inquiry.last_request(sent)?.message;
         let last = inquiry.state_after(sent).log.last_index();
         // Accepting a request whose previous entry is missing is another bug, which the trace checker finds.
-        let has_dropped_entries = request.index? <= last && last < index && !inquiry.compacts(sent);
+        let has_dropped_entries = request.index? <= last && last < index && !inquiry.takes_own_snapshot(sent);
         if !has_dropped_entries || refused.message.index != Some(index) {
             return None;
         }
 
         let what = texts::acknowledged_beyond_log(inquiry.name(sent), index, last);
-        let proof = Proof::new(Cause::FalseAcknowledgement, inquiry.place(reply));
+        let proof = Proof::new(Cause::FalseAcknowledgement, inquiry.place_of_message(reply));
         Some(proof.with_evidence(inquiry.at_us(sent), what))
     })
 }
@@ -172,7 +174,7 @@ pub(super) fn wrong_previous_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Op
     let request = inquiry.message_sent(clues.stall?.shows_only(Suspect::WrongPreviousTerm)?)?;
     // The term of the snapshot's last entry is only inferred. The line that stored it may be the one at fault.
     let is_in_log = request.message.index? > inquiry.state_after(request.sent?).snapshot;
-    is_in_log.then(|| Proof::new(Cause::WrongPreviousTerm, inquiry.place(request)))
+    is_in_log.then(|| Proof::new(Cause::WrongPreviousTerm, inquiry.place_of_message(request)))
 }
 
 /// A TinyKV follower overwrites an entry, but `stabled` goes on saying that the storage has it.

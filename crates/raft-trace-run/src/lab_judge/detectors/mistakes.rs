@@ -1,4 +1,7 @@
 //! Finds the line behind a mistake that the trace checker has seen.
+//!
+//! The checker knows the event in which a server broke a rule, and the mistake's `Reach`: whether it affects votes, a
+//! leadership or entries. The journal, which lists every write to a field of the student's Raft, supplies the line.
 
 use raft_core::Rule;
 use raft_trace_check::internal::Reach;
@@ -18,26 +21,11 @@ pub(super) fn traced_mistake(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<
     let [cause] = &mistake.causes[..] else {
         return None;
     };
-    if matches!(mistake.reach, Reach::Entries(_)) && inquiry.compacts(event) {
+    if matches!(mistake.reach, Reach::Entries(_)) && inquiry.takes_own_snapshot(event) {
         return None;
     }
 
-    let line = match (inquiry.message_sent(event), &mistake.reach) {
-        (Some(sent), _) if has_effect(inquiry, sent) => inquiry.place(sent),
-        (Some(_), _) => return None,
-        (None, Reach::SecondVote(_)) => Place::of_write(inquiry.last_write(event, Field::Vote)?),
-        (None, Reach::Refusals | Reach::Leadership(_)) => Place::of_write(inquiry.last_write(event, Field::Term)?),
-        (None, Reach::Entries(_)) => {
-            // The other mistakes are commits, for which the trace can only guess at the reason.
-            let before = inquiry.state_before(event);
-            let changes_log =
-                before.role != Role::Leader && before.log.last_index() != inquiry.state_after(event).log.last_index();
-            if !changes_log || is_undone(inquiry, clues, mistake) {
-                return None;
-            }
-            Place::of_write(inquiry.log_write(event)?)
-        }
-    };
+    let line = find_line(inquiry, clues, mistake)?;
     let cause = match cause.rule {
         // In 6.5840, how much a reply acknowledges is only inferred from its request.
         Some(Rule::AcknowledgeOnlyTheRequest) if !inquiry.run.is_tinykv => Cause::FalseAcknowledgement,
@@ -46,17 +34,43 @@ pub(super) fn traced_mistake(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<
     Some(Proof::new(cause, line))
 }
 
+/// The line that sent the event's message, or else the line that changed the field which the mistake is about.
+fn find_line(inquiry: Inquiry<'_>, clues: &Clues<'_>, mistake: &Mistake) -> Option<Place> {
+    let event = mistake.event;
+    if let Some(sent) = inquiry.message_sent(event) {
+        return has_effect(inquiry, sent).then(|| inquiry.place_of_message(sent));
+    }
+
+    let write = match mistake.reach {
+        Reach::SecondVote(_) => inquiry.last_write(event, Field::Vote)?,
+        Reach::Refusals | Reach::Leadership(_) => inquiry.last_write(event, Field::Term)?,
+        Reach::Entries(_) => {
+            // The other mistakes about entries are commits, for which the trace can only guess at the reason.
+            let before = inquiry.state_before(event);
+            let resizes_log = before.log.last_index() != inquiry.state_after(event).log.last_index();
+            if before.role == Role::Leader || !resizes_log || is_undone(inquiry, clues, mistake) {
+                return None;
+            }
+            inquiry.log_write(event)?
+        }
+    };
+    Some(Place::of_write(write))
+}
+
 /// Some solutions accept any heartbeat. That is harmless as long as neither side acts on it.
 fn has_effect(inquiry: Inquiry<'_>, flight: &Flight) -> bool {
     let changes = |event: u32, kinds: &[Field]| {
         let mut writes = kinds.iter().filter_map(|&kind| inquiry.last_write(event, kind));
         writes.any(|write| write.us == inquiry.at_us(event))
     };
-    flight.message.kind != MessageKind::AppendEntriesReply
-        || flight
-            .sent
-            .is_some_and(|sent| changes(sent, &[Field::Log, Field::Commit]))
-        || flight.arrived && changes(flight.ended, &[Field::Match])
+    if flight.message.kind != MessageKind::AppendEntriesReply {
+        return true;
+    }
+    let follower_acts = flight
+        .sent
+        .is_some_and(|sent| changes(sent, &[Field::Log, Field::Commit]));
+    let leader_acts = flight.arrived && changes(flight.ended, &[Field::Match]);
+    follower_acts || leader_acts
 }
 
 /// Whether the server had got back all the entries that it removed by the time of the violation.
@@ -67,6 +81,6 @@ fn is_undone(inquiry: Inquiry<'_>, clues: &Clues<'_>, mistake: &Mistake) -> bool
     clues.violation.is_some_and(|violation| {
         let state = inquiry.history.state(violation.event as usize + 1);
         after.log.last_index() < last
-            && inquiry.shares_entry(state.server(inquiry.id(mistake.event)), &before, last) == Some(true)
+            && inquiry.shares_entry(state.server(inquiry.server_id(mistake.event)), &before, last) == Some(true)
     })
 }

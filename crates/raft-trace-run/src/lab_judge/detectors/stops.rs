@@ -1,4 +1,7 @@
 //! The few cases in which the line at which a server stops is also the line at fault.
+//!
+//! The failing line's inputs are the last writes to the fields on which it depends. Each detector returns a `Proof`,
+//! which names the line at fault, or `None` as soon as a fact is unknown or does not fit.
 
 use command_text::harm as texts;
 use raft_trace_check::Role;
@@ -8,7 +11,7 @@ use crate::lab_judge::cause::Cause;
 use crate::lab_judge::explanation::Proof;
 use crate::lab_judge::inquiry::Inquiry;
 use crate::server::name;
-use crate::solution::harm::HarmKind;
+use crate::solution::harm::{Harm, HarmKind};
 use crate::solution::journal::{Field, Write};
 use crate::solution::place::Place;
 
@@ -17,40 +20,59 @@ use crate::solution::place::Place;
 pub(super) fn read_of_compacted_entry(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let harm = clues.harm?;
     let position = harm.index_out_of_range().filter(|&position| position < 0)?;
-    let inputs = inquiry.inputs(harm);
-    let used = |kind| inputs.iter().filter(move |write| write.kind == kind);
+    let inputs = inquiry.failing_line_inputs(harm);
     let snapshot = inquiry.final_state(harm.server)?.snapshot;
-    // The end of an empty log is at -1, too.
-    let may_read_end = |log: &&Write| log.new == 0 && position == -1;
-    if snapshot == 0 || used(Field::Log).all(may_read_end) || used(Field::Applied).next().is_some() {
+
+    // Reading the last entry of an empty log also fails at -1, but that is another bug.
+    let reads_before_start = writes_to(&inputs, Field::Log).any(|log| log.new != 0 || position != -1);
+    if snapshot == 0 || !reads_before_start || !can_index_be_old(inquiry, harm, &inputs) {
         return None;
     }
-    let is_progress = used(Field::Next).chain(used(Field::Match)).next().is_some();
-    let frames = inquiry.run.outline.frames(&harm.stack);
-    // A nextIndex that no election has set, or that has fallen to 0, is wrong in itself.
-    let is_valid =
-        |next: &&Write| inquiry.run.journal.is_about(next, harm.server) || next.new > 0 && !next.stack.is_empty();
-    let is_index_valid = if is_progress {
-        used(Field::Next).all(is_valid)
-    } else {
-        frames.iter().all(|frame| frame.inputs().uses_parameter) && used(Field::Commit).next().is_none()
-    };
+
     let what = texts::read_before_snapshot(name(harm.server), snapshot);
-    is_index_valid.then(|| Proof::new(Cause::ReadsCompactedEntry, harm.place()).with_evidence(inquiry.end_us, what))
+    Some(Proof::new(Cause::ReadsCompactedEntry, harm.place()).with_evidence(inquiry.end_us, what))
+}
+
+/// Whether the failing line's index can be below the snapshot in a correct server.
+fn can_index_be_old(inquiry: Inquiry<'_>, harm: &Harm, inputs: &[&Write]) -> bool {
+    let uses = |kind| inputs.iter().any(|write| write.kind == kind);
+    if uses(Field::Applied) {
+        return false;
+    }
+    if uses(Field::Next) || uses(Field::Match) {
+        // A follower's nextIndex that no election has set, or that has fallen to 0, is wrong in itself.
+        return writes_to(inputs, Field::Next)
+            .filter(|next| !inquiry.run.journal.is_about(next, harm.server))
+            .all(|next| next.new > 0 && !next.stack.is_empty());
+    }
+
+    let frames = inquiry.run.outline.frames(&harm.stack);
+    let is_passed_in = frames.iter().all(|frame| frame.inputs().uses_parameter);
+    is_passed_in && !uses(Field::Commit)
+}
+
+fn writes_to<'a>(writes: &[&'a Write], kind: Field) -> impl Iterator<Item = &'a Write> {
+    writes.iter().copied().filter(move |write| write.kind == kind)
 }
 
 /// A follower reads beyond the end of its log, at a nextIndex from the time when it led.
 pub(super) fn read_of_former_leader(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let harm = clues
-        .harm
-        .filter(|harm| harm.index_out_of_range().is_some_and(|index| index >= 0))?;
+    let harm = clues.harm?;
+    if harm.index_out_of_range()? < 0 {
+        return None;
+    }
+
     let server = inquiry.final_state(harm.server)?;
-    let inputs = inquiry.inputs(harm);
+    let inputs = inquiry.failing_line_inputs(harm);
     let is_beyond = |write: &&Write| write.kind == Field::Next && write.index() > server.log.last_index() + 1;
     let next = inputs.iter().copied().find(is_beyond)?;
+    if server.role != Role::Follower || next.us >= inquiry.end_us {
+        return None;
+    }
+
     let what = texts::read_as_follower(name(harm.server), &next.field, next.new, server.log.last_index());
     let proof = Proof::new(Cause::ReadsWithoutLeading, harm.place());
-    (server.role == Role::Follower && next.us < inquiry.end_us).then(|| proof.with_evidence(inquiry.end_us, what))
+    Some(proof.with_evidence(inquiry.end_us, what))
 }
 
 /// labrpc would reject the call for its service name or its argument's type.

@@ -23,7 +23,7 @@ pub(super) fn vote_with_old_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Opt
     inquiry.true_term(&vote)?;
     Some(Proof::new(
         Cause::VoteWithOldTerm,
-        inquiry.place(inquiry.ballot(&vote)?),
+        inquiry.place_of_message(inquiry.vote_message(&vote)?),
     ))
 }
 
@@ -77,8 +77,8 @@ pub(super) fn unrecorded_vote(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option
             Place::of_write(new_term),
         ));
     }
-    let reply = inquiry.ballot(&votes.first)?;
-    Some(Proof::new(Cause::UnrecordedVote, inquiry.place(reply)))
+    let reply = inquiry.vote_message(&votes.first)?;
+    Some(Proof::new(Cause::UnrecordedVote, inquiry.place_of_message(reply)))
 }
 
 /// A line changes the recorded vote, although the term stays the same.
@@ -101,7 +101,7 @@ pub(super) fn replaced_vote(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<P
         return None;
     }
 
-    let granting = inquiry.stack(inquiry.ballot(&votes.second)?);
+    let granting = inquiry.send_stack(inquiry.vote_message(&votes.second)?);
     let is_second_vote = change.us == votes.second_us && outline.share_function(&change.stack, &granting);
     let cause = if is_second_vote {
         Cause::Breaks(Rule::OneVotePerTerm)

@@ -54,16 +54,16 @@ fn explain_disagreement(inquiry: Inquiry<'_>, harm: &Harm, broken: &[Violation])
         violation.guarantee.is_about_logs() && indexes(violation).is_some_and(|range| *range.start() <= index)
     };
     let mut explanation = match broken.iter().find(is_earlier) {
-        Some(violation) => violations::hints(inquiry, violation, broken, &[]),
-        None => match inquiry.first_mistake(&|mistake| reaches(mistake, index)) {
+        Some(violation) => violations::explain_origin(inquiry, violation, broken, &[]),
+        None => match inquiry.first_mistake(&|mistake| affects_entry(mistake, index)) {
             Some(mistake) => violations::of_mistake(inquiry, mistake),
-            None => from_harm(inquiry, harm, Vec::new(), BlindSpot::Conditions),
+            None => explain_from_harm_alone(inquiry, harm, Vec::new(), BlindSpot::Conditions),
         },
     };
 
     explanation.places.insert(0, harm.offending.place());
     if harm.offending.is_misplaced() || harm.earlier.is_misplaced() {
-        explanation.places.extend(misplacement(inquiry));
+        explanation.places.extend(find_misplacing_write(inquiry));
     }
     Explanation {
         facts: harm.deliveries(),
@@ -72,7 +72,7 @@ fn explain_disagreement(inquiry: Inquiry<'_>, harm: &Harm, broken: &[Violation])
 }
 
 /// The change after which an entry first appeared to be at the wrong index.
-fn misplacement(inquiry: Inquiry<'_>) -> Option<Place> {
+fn find_misplacing_write(inquiry: Inquiry<'_>) -> Option<Place> {
     let writes = inquiry.run.journal.all();
     let slot = writes
         .iter()
@@ -107,16 +107,20 @@ fn explain_disorder(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
     }
     Explanation {
         facts: harm.deliveries() + stricter::gap_remark(harm, inquiry.run),
-        observations: initial_values(&applied),
-        ..from_harm(inquiry, harm, places, blind_spot)
+        observations: describe_initial_values(&applied),
+        ..explain_from_harm_alone(inquiry, harm, places, blind_spot)
     }
 }
 
 fn explain_damaged_snapshot(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
     let mut places = vec![Place::new(texts::handed_it_over(name(harm.server)), &harm.stack)];
-    places.extend(inquiry.last_snapshot(harm.server).map(|flight| inquiry.place(flight)));
+    places.extend(
+        inquiry
+            .last_snapshot(harm.server)
+            .map(|flight| inquiry.place_of_message(flight)),
+    );
     places.extend(last_erasure(inquiry, harm.server));
-    from_harm(inquiry, harm, places, BlindSpot::SnapshotData)
+    explain_from_harm_alone(inquiry, harm, places, BlindSpot::SnapshotData)
 }
 
 /// Where the server last replaced the snapshot on its disk with an empty one.
@@ -131,7 +135,11 @@ fn last_erasure(inquiry: Inquiry<'_>, server: usize) -> Option<Place> {
 fn explain_stop(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
     let writes = last_writes(inquiry, harm);
     let mut places = vec![harm.place()];
-    places.extend(inquiry.fatal_message(harm.server).map(|flight| inquiry.place(flight)));
+    places.extend(
+        inquiry
+            .fatal_message(harm.server)
+            .map(|flight| inquiry.place_of_message(flight)),
+    );
     places.extend(writes.iter().map(|write| Place::of_write(write)));
 
     let mistake = removal_of_committed_entry(inquiry, harm);
@@ -144,7 +152,7 @@ fn explain_stop(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
         ..Clues::default()
     };
     Explanation {
-        observations: initial_values(&writes) + &removal.unwrap_or_default(),
+        observations: describe_initial_values(&writes) + &removal.unwrap_or_default(),
         places,
         conclusion: Some(conclude(inquiry, &clues, BlindSpot::LocalVariables)),
         ..Explanation::default()
@@ -162,7 +170,7 @@ fn last_writes<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> Vec<&'a Write> {
             .collect();
     }
 
-    let mut writes = inquiry.inputs(harm);
+    let mut writes = inquiry.failing_line_inputs(harm);
     // Drop the fields that are unlikely to be a log index.
     writes.retain(|write| match write.kind {
         Field::Term | Field::Vote | Field::Role => false,
@@ -191,11 +199,16 @@ fn removal_of_committed_entry(inquiry: Inquiry<'_>, harm: &Harm) -> Option<Mista
     if harm.index_out_of_range()? < 0 || server.commit? < missing || !uses_commit {
         return None;
     }
-    inquiry.first_mistake(&|mistake| inquiry.server(mistake.event) == harm.server && reaches(mistake, missing))
+    inquiry.first_mistake(&|mistake| inquiry.server(mistake.event) == harm.server && affects_entry(mistake, missing))
 }
 
 /// Concludes from the harm alone, without a violation or a mistake in the trace.
-fn from_harm(inquiry: Inquiry<'_>, harm: &Harm, places: Vec<Place>, blind_spot: BlindSpot) -> Explanation {
+fn explain_from_harm_alone(
+    inquiry: Inquiry<'_>,
+    harm: &Harm,
+    places: Vec<Place>,
+    blind_spot: BlindSpot,
+) -> Explanation {
     let clues = Clues {
         harm: Some(harm),
         ..Clues::default()
@@ -208,7 +221,7 @@ fn from_harm(inquiry: Inquiry<'_>, harm: &Harm, places: Vec<Place>, blind_spot: 
 }
 
 /// One line for each of the writes that has no place, because it is the value with which the server started.
-fn initial_values(writes: &[&Write]) -> String {
+fn describe_initial_values(writes: &[&Write]) -> String {
     let mut lines = String::new();
     for write in writes.iter().filter(|write| write.stack.is_empty()) {
         let field = if write.is_log {
@@ -222,6 +235,6 @@ fn initial_values(writes: &[&Write]) -> String {
 }
 
 /// Whether the mistake can affect the entry at `index`.
-fn reaches(mistake: &Mistake, index: u64) -> bool {
+fn affects_entry(mistake: &Mistake, index: u64) -> bool {
     matches!(&mistake.reach, Reach::Entries(reached) if reached.contains(&index))
 }

@@ -5,7 +5,7 @@
 //! asks the detectors for a proven cause. Without one, the report names a `BlindSpot`: the kind of bug that the journal
 //! of writes to fields cannot show.
 
-use command_text::language::shown;
+use command_text::language::shown as localize;
 use command_text::stalls as texts;
 use raft_trace_check::internal::{Reach, indexes};
 use raft_trace_check::{Flight, Guarantee, Role, Violation};
@@ -53,8 +53,9 @@ pub(in crate::lab_judge) fn of_misplaced_write(inquiry: Inquiry<'_>, note: &Note
     };
     let appends = run.journal.all().iter().filter(|write| write.is_log);
     let append = appends.rev().find(is_in_start);
+    let (headline, _place) = note.describe(&run.outline);
     Explanation {
-        headline: note.describe(&run.outline).0,
+        headline,
         places: Vec::from_iter(append.map(Place::of_write)),
         conclusion: Some(Conclusion::Unknown(BlindSpot::LocalVariables)),
         ..Explanation::default()
@@ -68,14 +69,14 @@ pub(in crate::lab_judge) fn explain(
     stuck: Option<&Stuck>,
     broken: &[Violation],
 ) -> Explanation {
-    if let Some(explanation) = stuck.and_then(|stuck| unapplied(inquiry, stuck)) {
+    if let Some(explanation) = stuck.and_then(|stuck| explain_unapplied_entries(inquiry, stuck)) {
         return explanation;
     }
-    let explanation = match lost_commit(inquiry, stall, broken) {
-        Some(violation) => violations::hints(inquiry, violation, broken, &[]),
-        None => hints(inquiry, stall, stuck),
+    let explanation = match find_lost_commit(inquiry, stall, broken) {
+        Some(violation) => violations::explain_origin(inquiry, violation, broken, &[]),
+        None => explain_from_evidence(inquiry, stall, stuck),
     };
-    let describe = |exchange: &Exchange| exchange.describe(inquiry.history, |reply| inquiry.content(reply));
+    let describe = |exchange: &Exchange| exchange.describe(inquiry.history, |reply| inquiry.format_fields(reply));
     Explanation {
         facts: stall.exchange.as_ref().map(describe).unwrap_or_default(),
         ..explanation
@@ -89,16 +90,16 @@ pub(in crate::lab_judge) fn of_flood(inquiry: Inquiry<'_>, server: usize) -> Exp
     };
     let last = inquiry.history.messages().iter().rfind(is_request);
     Explanation {
-        places: Vec::from_iter(last.map(|flight| inquiry.place(flight))),
+        places: Vec::from_iter(last.map(|flight| inquiry.place_of_message(flight))),
         conclusion: Some(Conclusion::Unknown(BlindSpot::Omissions)),
         ..Explanation::default()
     }
 }
 
-fn hints(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>) -> Explanation {
+fn explain_from_evidence(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>) -> Explanation {
     let mut places = Vec::new();
     if stuck.is_some_and(|stuck| !stuck.has_leader) {
-        places.extend(last_campaign(inquiry));
+        places.extend(last_campaign_places(inquiry));
     }
     if let Some(exchange) = &stall.exchange {
         places.extend(exchange_places(inquiry, exchange));
@@ -110,7 +111,7 @@ fn hints(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>) -> Explanat
         ..Clues::default()
     };
     Explanation {
-        observations: observations(inquiry, stall, stuck),
+        observations: describe_observations(inquiry, stall, stuck),
         places,
         conclusion: Some(conclude(inquiry, &clues, BlindSpot::Omissions)),
         ..Explanation::default()
@@ -118,10 +119,10 @@ fn hints(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>) -> Explanat
 }
 
 /// The stall's suspicious events, one line each, in the order of time.
-fn observations(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>) -> String {
+fn describe_observations(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>) -> String {
     let mut seen = Vec::new();
     if let Some(mistake) = &stall.mistake {
-        seen.push((inquiry.at_us(mistake.event), shown(&mistake.what)));
+        seen.push((inquiry.at_us(mistake.event), localize(&mistake.what)));
     }
     if let Some(evidence) = &stall.evidence {
         seen.push((inquiry.at_us(evidence.event as u32), evidence.what.clone()));
@@ -149,9 +150,9 @@ fn observations(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>) -> S
 fn exchange_places(inquiry: Inquiry<'_>, exchange: &Exchange) -> Vec<Place> {
     let mut places = Vec::new();
     if let Some(reply) = &exchange.reply {
-        places.push(inquiry.place(reply));
+        places.push(inquiry.place_of_message(reply));
     }
-    places.push(inquiry.place(&exchange.request));
+    places.push(inquiry.place_of_message(&exchange.request));
     for kind in [Field::Next, Field::Match] {
         places.extend(progress_write(inquiry, &exchange.request, kind).map(Place::of_write));
     }
@@ -168,7 +169,7 @@ fn progress_write<'a>(inquiry: Inquiry<'a>, request: &Flight, kind: Field) -> Op
 }
 
 /// Where a server last voted for itself, and where that goroutine has been waiting since.
-fn last_campaign(inquiry: Inquiry<'_>) -> Vec<Place> {
+fn last_campaign_places(inquiry: Inquiry<'_>) -> Vec<Place> {
     let run = inquiry.run;
     let is_own_vote =
         |write: &&Write| write.kind == Field::Vote && !write.is_first && write.new == run.journal.id(write.server);
@@ -183,7 +184,7 @@ fn last_campaign(inquiry: Inquiry<'_>) -> Vec<Place> {
 
 /// The violation behind a follower that cannot catch up because it has committed an entry that the leader lacks. It is
 /// right to keep that entry, so the bug is whatever let the two logs diverge.
-fn lost_commit<'a>(inquiry: Inquiry<'_>, stall: &Stall, broken: &'a [Violation]) -> Option<&'a Violation> {
+fn find_lost_commit<'a>(inquiry: Inquiry<'_>, stall: &Stall, broken: &'a [Violation]) -> Option<&'a Violation> {
     let KeptEntries { event, last } = kept_entries(inquiry, stall)?;
     let kinds = [Guarantee::LeaderCompleteness, Guarantee::StateMachineSafety];
     broken.iter().find(|violation| {
@@ -221,7 +222,7 @@ fn kept_entries(inquiry: Inquiry<'_>, stall: &Stall) -> Option<KeptEntries> {
 }
 
 /// Describes a lagging server that has committed the leader's whole log but has not applied it.
-fn unapplied(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
+fn explain_unapplied_entries(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Explanation> {
     let Inquiry { run, history, end_us } = inquiry;
     let server = stuck.lagging?;
     let end = history.state(history.events().len());

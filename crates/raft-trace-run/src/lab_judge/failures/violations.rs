@@ -5,9 +5,9 @@
 //! another, and the detectors then examine the earlier one.
 
 use command_text::lab_code as texts;
-use command_text::language::shown;
+use command_text::language::shown as localize;
 use raft_core::Rule;
-use raft_trace_check::{Fact, Guarantee, Mistake, Step, Violation, describe, diagnose};
+use raft_trace_check::{Diagnosis, Fact, Guarantee, Mistake, Step, Violation, describe, diagnose};
 use raft_trace_report::names;
 
 use super::conclude;
@@ -27,7 +27,7 @@ pub(in crate::lab_judge) fn explain(inquiry: Inquiry<'_>, violation: &Violation,
     let names = names(inquiry.history);
     let sentence = |step: &Step| {
         let what = describe::sentence(inquiry.history, &names, step);
-        (inquiry.at_us(step.event), shown(&what))
+        (inquiry.at_us(step.event), localize(&what))
     };
     let facts: Vec<_> = violation.contradiction.iter().map(sentence).collect();
 
@@ -37,61 +37,75 @@ pub(in crate::lab_judge) fn explain(inquiry: Inquiry<'_>, violation: &Violation,
         follows_from: if is_about_logs { violation.follows_from } else { None },
         ..violation.clone()
     };
-    let guarantee = shown(&describe::guarantee(violation.guarantee)[0]);
+    let [guarantee_name, _meaning] = describe::guarantee(violation.guarantee);
+    let what_happened = describe::headline(&names, violation);
     Explanation {
-        headline: command_text::report::broken(guarantee, shown(&describe::headline(&names, violation))),
+        headline: command_text::report::broken(localize(&guarantee_name), localize(&what_happened)),
         facts: timed(&facts),
-        ..hints(inquiry, violation, broken, &facts)
+        ..explain_origin(inquiry, violation, broken, &facts)
     }
 }
 
-/// The hints for a violation, leaving out the `shown_steps`.
-pub(super) fn hints(
+/// Explains how a violation came about: the steps before it, their lines of code and the cause. The report already has
+/// the `listed_steps`, so they are left out.
+pub(super) fn explain_origin(
     inquiry: Inquiry<'_>,
     violation: &Violation,
     broken: &[Violation],
-    shown_steps: &[(u64, String)],
+    listed_steps: &[(u64, String)],
 ) -> Explanation {
-    // A harmless second vote would be taken for the cause of whatever follows.
-    let is_related =
-        |other: &&Violation| other.guarantee != Guarantee::OneVotePerTerm || !violation.guarantee.is_about_logs();
-    let related: Vec<Violation> = broken.iter().filter(is_related).cloned().collect();
+    let related = related_violations(violation, broken);
     let root = related
         .iter()
-        .find(|other| Some(other.guarantee) == violation.follows_from);
-    let root = root.unwrap_or(violation);
-
+        .find(|other| Some(other.guarantee) == violation.follows_from)
+        .unwrap_or(violation);
     let diagnosis = diagnose(inquiry.history, &names(inquiry.history), violation, &related);
-    let steps = diagnosis
-        .steps
-        .iter()
-        .map(|(event, what)| (inquiry.at_us(*event), shown(what)))
-        .filter(|step| !shown_steps.contains(step));
-    let lead_up = describe_lead_up(&steps.collect::<Vec<_>>());
 
-    let clues = Clues {
-        violation: Some(root),
-        mistake: diagnosis.mistake,
-        ..Clues::default()
-    };
-    let mut conclusion = conclude(inquiry, &clues, blind_spot(inquiry, root));
-    if let Conclusion::Unknown(BlindSpot::Conditions) = conclusion
-        && let Some(step) = suspicious_step(inquiry, root)
-    {
-        conclusion = Conclusion::Suspicious(step);
-    }
-
-    let places = root.steps().into_iter().rev().take(STEPS_MAX);
+    let last_steps = root.steps().into_iter().rev().take(STEPS_MAX);
     Explanation {
-        observations: lead_up,
-        places: places.filter_map(|step| place(inquiry, &step)).collect(),
-        conclusion: Some(conclusion),
+        observations: describe_lead_up(inquiry, &diagnosis, listed_steps),
+        conclusion: Some(find_cause(inquiry, root, diagnosis.mistake)),
+        places: last_steps.filter_map(|step| place_of_step(inquiry, &step)).collect(),
         ..Explanation::default()
     }
 }
 
-/// Lists the last few steps under a heading.
-fn describe_lead_up(steps: &[(u64, String)]) -> String {
+/// The violations that may have led to this one. For a violation about logs, that excludes a second vote, which would
+/// be taken for the cause even if it was harmless.
+fn related_violations(violation: &Violation, broken: &[Violation]) -> Vec<Violation> {
+    let mut related = broken.to_vec();
+    if violation.guarantee.is_about_logs() {
+        related.retain(|other| other.guarantee != Guarantee::OneVotePerTerm);
+    }
+    related
+}
+
+/// Asks the detectors for a proof. Without one, a suspicious step is more useful than the general remark that the run
+/// does not show which conditions the code checks.
+fn find_cause(inquiry: Inquiry<'_>, violation: &Violation, mistake: Option<Mistake>) -> Conclusion {
+    let clues = Clues {
+        violation: Some(violation),
+        mistake,
+        ..Clues::default()
+    };
+    let conclusion = conclude(inquiry, &clues, blind_spot(inquiry, violation));
+    if let Conclusion::Unknown(BlindSpot::Conditions) = conclusion
+        && let Some(step) = suspicious_step(inquiry, violation)
+    {
+        return Conclusion::Suspicious(step);
+    }
+    conclusion
+}
+
+/// Lists the diagnosis's last few steps under a heading, except for the `listed_steps`.
+fn describe_lead_up(inquiry: Inquiry<'_>, diagnosis: &Diagnosis, listed_steps: &[(u64, String)]) -> String {
+    let mut steps = Vec::new();
+    for (event, what) in &diagnosis.steps {
+        let step = (inquiry.at_us(*event), localize(what));
+        if !listed_steps.contains(&step) {
+            steps.push(step);
+        }
+    }
     if steps.is_empty() {
         return String::new();
     }
@@ -101,7 +115,7 @@ fn describe_lead_up(steps: &[(u64, String)]) -> String {
 /// Explains a mistake that is not tied to a violation.
 pub(in crate::lab_judge) fn of_mistake(inquiry: Inquiry<'_>, mistake: Mistake) -> Explanation {
     let at_us = inquiry.at_us(mistake.event);
-    let what = shown(&mistake.what);
+    let what = localize(&mistake.what);
     let clues = Clues {
         mistake: Some(mistake),
         ..Clues::default()
@@ -118,13 +132,14 @@ pub(in crate::lab_judge) fn of_mistake(inquiry: Inquiry<'_>, mistake: Mistake) -
 fn suspicious_step(inquiry: Inquiry<'_>, violation: &Violation) -> Option<Place> {
     let is_suspicious = |step: &Step| matches!(step.fact, Fact::Removed { .. } | Fact::AcknowledgedWithout { .. });
     let step = violation.steps().into_iter().find(is_suspicious)?;
-    place(inquiry, &step).filter(|place| inquiry.run.has_journal && place.is_known(&inquiry.run.outline))
+    place_of_step(inquiry, &step).filter(|place| inquiry.run.has_journal && place.is_known(&inquiry.run.outline))
 }
 
-fn place(inquiry: Inquiry<'_>, step: &Step) -> Option<Place> {
+/// The line of the student's code behind a step, if the run shows it.
+fn place_of_step(inquiry: Inquiry<'_>, step: &Step) -> Option<Place> {
     let event = step.event;
     Some(match step.fact {
-        Fact::Voted { .. } => inquiry.place(inquiry.ballot(step)?),
+        Fact::Voted { .. } => inquiry.place_of_message(inquiry.vote_message(step)?),
         Fact::Elected { .. } | Fact::Lacks { .. } => {
             let write = inquiry.last_write(event, Field::Role)?;
             Place::new(texts::became_leader(inquiry.name(event)), &write.stack)
@@ -132,11 +147,11 @@ fn place(inquiry: Inquiry<'_>, step: &Step) -> Option<Place> {
         Fact::Committed { .. } | Fact::CommitFell { .. } => Place::of_write(inquiry.last_write(event, Field::Commit)?),
         Fact::TermFell { .. } => Place::of_write(inquiry.last_write(event, Field::Term)?),
         // A compaction is meant to remove entries, so show the write that has given the log its final shape.
-        Fact::Removed { .. } | Fact::AcknowledgedWithout { .. } if inquiry.compacts(event) => {
+        Fact::Removed { .. } | Fact::AcknowledgedWithout { .. } if inquiry.takes_own_snapshot(event) => {
             Place::of_write(inquiry.last_write(event, Field::Log)?)
         }
         Fact::Has { .. } | Fact::Removed { .. } => Place::of_write(inquiry.log_write(event)?),
-        Fact::AcknowledgedWithout { .. } => inquiry.place(inquiry.message_sent(event)?),
+        Fact::AcknowledgedWithout { .. } => inquiry.place_of_message(inquiry.message_sent(event)?),
         Fact::Counted { .. } | Fact::Restarted { .. } => return None,
     })
 }

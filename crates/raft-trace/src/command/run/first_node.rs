@@ -10,8 +10,20 @@ use raft_trace::run::{Fault, Finding, Options, Outcome};
 use super::server_factory;
 use crate::command::search::Reporter;
 
-pub(super) fn is_zero(flags: &ArgMatches) -> bool {
-    flags.get_one::<String>("first-node").is_some_and(|id| id == "n0")
+/// The name that S1 gets as a Maelstrom node.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum FirstNode {
+    N0,
+    N1,
+}
+
+impl FirstNode {
+    pub(super) fn from_flags(flags: &ArgMatches) -> FirstNode {
+        match flags.get_one::<String>("first-node") {
+            Some(id) if id == "n0" => FirstNode::N0,
+            _ => FirstNode::N1,
+        }
+    }
 }
 
 /// Suggests `--first-node n0` if, without faults, the node crashes only when IDs start at `n1`. Otherwise returns an
@@ -22,7 +34,7 @@ pub(super) fn advice(
     outcome: &Result<Outcome, String>,
     reporter: &Reporter<'_>,
 ) -> &'static str {
-    if !flags.get_flag("maelstrom") || is_zero(flags) {
+    if !flags.get_flag("maelstrom") || FirstNode::from_flags(flags) == FirstNode::N0 {
         return "";
     }
 
@@ -31,24 +43,30 @@ pub(super) fn advice(
         Err(_) => options.seeds.start,
         Ok(_) => return "",
     };
-    let gentle = Options {
+    let without_faults = Options {
         seeds: seed..seed + 1,
         without: Fault::ALL.to_vec(),
         jobs: 1,
         ..*options
     };
-    // A signal kills the nodes, which looks like a crash.
-    let crashes = |from_zero| (!reporter.is_interrupted()).then(|| crashes(flags, &gentle, from_zero));
-    if crashes(true) == Some(false) && crashes(false) == Some(true) && !reporter.is_interrupted() {
-        texts::expects_n0()
-    } else {
+
+    // A signal kills the nodes, which looks like a crash, so check for one around each trial.
+    if reporter.is_interrupted() || crashes(flags, &without_faults, FirstNode::N0) {
+        return "";
+    }
+    if reporter.is_interrupted() || !crashes(flags, &without_faults, FirstNode::N1) {
+        return "";
+    }
+    if reporter.is_interrupted() {
         ""
+    } else {
+        texts::expects_n0()
     }
 }
 
 /// A node that cannot be tested counts as crashed, because that is how the probe reports a crash.
-fn crashes(flags: &ArgMatches, options: &Options, from_zero: bool) -> bool {
-    let Ok(make) = server_factory(flags, from_zero) else {
+fn crashes(flags: &ArgMatches, options: &Options, first_node: FirstNode) -> bool {
+    let Ok(make) = server_factory(flags, first_node) else {
         return true;
     };
     let found = Arc::new(AtomicBool::new(false));

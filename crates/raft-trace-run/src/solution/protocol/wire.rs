@@ -1,0 +1,138 @@
+//! The JSON that is exchanged with the Go program that runs a student's cluster. `lab/host/protocol.go` and
+//! `lab/sim/settings.go` declare the same types.
+
+use std::collections::BTreeMap;
+
+use raft_trace_check::internal;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use crate::server::{Answer, Entry, Failure, Log, name};
+use crate::solution::deadlock::Wait;
+use crate::solution::harm::Harm;
+use crate::solution::journal::Write;
+use crate::solution::limit::Limit;
+use crate::solution::notes::Note;
+use crate::solution::survey::Guess;
+
+/// The program's last answer in a run.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct Summary {
+    /// The long waits among which a deadlock is looked for.
+    pub(crate) waits: Vec<Wait>,
+    /// Goroutines that have waited a long time for something other than a lock. Empty without a journal.
+    pub(crate) idle: Vec<Wait>,
+    pub(crate) warnings: Vec<Note>,
+    /// Set if the newest applied command was not at the index that `Start` had returned.
+    pub(crate) misplaced: Option<Note>,
+    #[serde(flatten)]
+    pub(crate) abilities: Abilities,
+    /// Which of the solution's fields seem to hold its log, commit index and vote. Only a survey run finds these.
+    pub(crate) guess: Option<Guess>,
+    /// Whether this run contradicts the guess that it was given.
+    pub(crate) is_guess_wrong: bool,
+}
+
+/// The parts of Raft that the run has shown the solution to implement.
+#[derive(Default, Deserialize)]
+pub(crate) struct Abilities {
+    pub(crate) replicates: bool,
+    pub(crate) saves: bool,
+    pub(crate) snapshots: bool,
+}
+
+/// Text that the solution has printed or logged.
+#[derive(Deserialize)]
+pub(crate) struct Printed {
+    /// -1 for a goroutine that belongs to no server.
+    pub(crate) server: i64,
+    pub(crate) us: u64,
+    pub(crate) text: String,
+}
+
+/// Passed to the program in the environment variable `RAFT_TRACE_LAB`.
+#[derive(Serialize)]
+pub(super) struct Settings<'a> {
+    pub(super) seed: u64,
+    pub(super) stalls: bool,
+    pub(super) snapshot_interval: u64,
+    pub(super) project: &'a Value,
+    pub(super) output_file: &'a str,
+    pub(super) keeps_journal: bool,
+    pub(super) fields: &'a BTreeMap<String, String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) guess: Option<&'a Guess>,
+}
+
+/// The program's answer to `start`, `receive`, `write` and `wait`.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Reply {
+    /// `None` if time has passed without anything to report.
+    pub(super) server: Option<usize>,
+    pub(super) us: u64,
+    /// The earliest time at which a `wait` can have a result.
+    pub(super) next_us: Option<u64>,
+    pub(super) state: Option<State>,
+    pub(super) send: Vec<Value>,
+    /// The newest write that the server has applied.
+    pub(super) applied: u64,
+    pub(super) harm: Option<Harm>,
+    pub(super) printed: Vec<Printed>,
+    pub(super) writes: Vec<Write>,
+}
+
+#[derive(Deserialize)]
+pub(super) struct State {
+    /// Whether the server acts as a leader although its `GetState` does not say so yet.
+    #[serde(default)]
+    pub(super) is_unadmitted: bool,
+    role: String,
+    term: u64,
+    /// A server's index, or -1.
+    vote: i64,
+    commit: u64,
+    log: Option<LogChange>,
+}
+
+#[derive(Deserialize)]
+struct LogChange {
+    snapshot: u64,
+    after: u64,
+    /// Each entry's term and command. The command is a write's number, or 0 if no client has sent it.
+    entries: Vec<(u64, u64)>,
+}
+
+impl State {
+    pub(super) fn into_answer(self, servers: usize) -> Answer {
+        let entry = |&(term, command): &(u64, u64)| Entry {
+            term,
+            value: match command {
+                0 => Value::Null,
+                _ => format!("write {command}").into(),
+            },
+        };
+        let vote = usize::try_from(self.vote).ok().filter(|&vote| vote < servers);
+        Answer {
+            role: internal::parse_role(&self.role),
+            term: Some(self.term),
+            vote: Some(vote.map(name)),
+            commit: Some(self.commit),
+            snapshot: self.log.as_ref().map(|log| log.snapshot),
+            log: self.log.map(|log| Log {
+                after: log.after,
+                entries: log.entries.iter().map(entry).collect(),
+            }),
+            ..Answer::default()
+        }
+    }
+}
+
+pub(super) fn parse_answer<T: DeserializeOwned>(line: &[u8]) -> Result<T, Failure> {
+    if let Some(limit) = Limit::in_answer(line) {
+        return Err(Failure::Unusable(limit.describe()));
+    }
+    serde_json::from_slice(line).map_err(|error| Failure::Unusable(command_text::servers::invalid_answer(&error)))
+}

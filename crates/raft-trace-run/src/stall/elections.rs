@@ -1,0 +1,200 @@
+//! Explains a cluster that has no lasting leader after the faults have ended at `healed_us`.
+//!
+//! Two kinds of events are suspicious: a follower campaigns although its term has a leader, or a server refuses a vote
+//! that it should grant. Each yields `Evidence` with the bugs that fit it, and the most frequent evidence is reported.
+
+use std::collections::BTreeMap;
+
+use command_text::stalls as texts;
+use raft_trace_check::{Change, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
+
+use super::{Evidence, REPEATS_MIN, Suspect};
+
+/// Why leaders are not elected, or do not last. Collects needless elections and needlessly refused votes.
+pub(crate) fn explain_missing_leader(history: &History, healed_us: u64, timeout_us: u64) -> Option<Evidence> {
+    let mut state = history.state(history.position_at(healed_us));
+    let mut found: Vec<Evidence> = Vec::new();
+    let mut contacts = Contacts {
+        pause_us: longest_pause_us(history, healed_us),
+        ..Contacts::default()
+    };
+    while let Some(happened) = history.events().get(state.position()) {
+        let event = state.position();
+        let id = happened.server;
+        let now_us = happened.at_us;
+        let before = state.server(id).clone();
+        state.advance(history);
+
+        for change in history.changes(event) {
+            match *change {
+                Change::Role(Role::Leader) => _ = contacts.elected_us.insert(id, now_us),
+                Change::Role(Role::Candidate) if before.role == Role::Follower => {
+                    if let Some(leader) = leader_of_term(&state, before.term) {
+                        found.extend(contacts.explain(history, event, leader, timeout_us));
+                    }
+                }
+                Change::Sent(sent) => {
+                    let message = &history.messages()[sent.0 as usize].message;
+                    if let Some(to) = message.to {
+                        contacts.sent_us.insert((id, to), now_us);
+                    }
+                    found.extend(detect_needless_refusal(history, &state, message));
+                }
+                Change::Received(received) => {
+                    let message = &history.messages()[received.0 as usize].message;
+                    if message.kind == MessageKind::AppendEntries && message.term == state.server(id).term {
+                        contacts.heard_us.insert(id, now_us);
+                    }
+                }
+                _ => (),
+            }
+        }
+    }
+    most_frequent(found)
+}
+
+/// The first evidence for the suspects that occur most often, if they occur often enough.
+fn most_frequent(mut found: Vec<Evidence>) -> Option<Evidence> {
+    let count = |evidence: &Evidence| found.iter().filter(|other| other.causes == evidence.causes).count();
+    let highest_count = found.iter().map(count).max()?;
+    if highest_count < REPEATS_MIN {
+        return None;
+    }
+    let first = found.iter().position(|evidence| count(evidence) == highest_count)?;
+    Some(found.swap_remove(first))
+}
+
+fn leader_of_term(state: &State, term: Option<u64>) -> Option<ServerId> {
+    let leads = |server: &Server| server.role == Role::Leader && server.term == term;
+    state.servers().iter().position(leads).map(|slot| ServerId(slot as u16))
+}
+
+/// When each server was last elected, last sent anything to another server, and last heard from its leader.
+#[derive(Default)]
+struct Contacts {
+    elected_us: BTreeMap<ServerId, u64>,
+    /// By sender and receiver.
+    sent_us: BTreeMap<(ServerId, ServerId), u64>,
+    heard_us: BTreeMap<ServerId, u64>,
+    /// The longest time between two heartbeats, or `None` if no follower was sent two in one term.
+    pause_us: Option<u64>,
+}
+
+impl Contacts {
+    /// Why a follower started an election although its term has a leader.
+    fn explain(&self, history: &History, event: usize, leader: ServerId, timeout_us: u64) -> Option<Evidence> {
+        let happened = history.events()[event];
+        let since = |at_us: &u64| happened.at_us.saturating_sub(*at_us);
+        let last_us = self.sent_us.get(&(leader, happened.server));
+        let silence_us = since(last_us.max(self.elected_us.get(&leader))?);
+
+        let (waited_us, causes) = if silence_us > timeout_us / 2 {
+            // The leader has been silent. If it does send heartbeats, either they are too rare or the timeout is too
+            // short, and the trace cannot tell which.
+            let mut causes = vec![Suspect::NoHeartbeats];
+            if self.pause_us.is_some() {
+                causes.push(Suspect::TimeoutTooShort);
+            }
+            (silence_us, causes)
+        } else {
+            // The follower is only suspect if it has timed out soon after a heartbeat.
+            let waited_us = since(self.heard_us.get(&happened.server)?);
+            if waited_us >= timeout_us / 3 {
+                return None;
+            }
+            (waited_us, vec![Suspect::TimerNotReset, Suspect::TimeoutTooShort])
+        };
+
+        let pace = match self.pause_us {
+            Some(us) => texts::heartbeat_pace(us / 1_000),
+            None => texts::no_second_heartbeat().to_owned(),
+        };
+        let follower = history.name(happened.server);
+        let leader = history.name(leader);
+        let what = texts::timed_out(follower, waited_us / 1_000, leader, pace);
+        Some(Evidence { event, what, causes })
+    }
+}
+
+/// The longest time between two messages of a leader to one follower, since the faults ended.
+fn longest_pause_us(history: &History, healed_us: u64) -> Option<u64> {
+    let mut state = history.state(history.position_at(healed_us));
+    let mut sent_us = BTreeMap::new();
+    let mut longest_us = None;
+    while let Some(happened) = history.events().get(state.position()) {
+        let sender = state.server(happened.server);
+        let changes = history.changes(state.position());
+        for change in changes {
+            let Change::Sent(id) = *change else { continue };
+            let message = &history.messages()[id.0 as usize].message;
+            let can_be_heartbeat = matches!(
+                message.kind,
+                MessageKind::AppendEntries | MessageKind::InstallSnapshot | MessageKind::Other
+            );
+            if sender.role == Role::Leader && can_be_heartbeat {
+                let last_us = sent_us.insert((happened.server, sender.term, message.to), happened.at_us);
+                longest_us = longest_us.max(last_us.map(|us| happened.at_us - us));
+            }
+        }
+        state.advance(history);
+    }
+    longest_us
+}
+
+/// Detects a server that has not voted but refuses a candidate whose log is at least as up to date as its own.
+fn detect_needless_refusal(history: &History, state: &State, reply: &Message) -> Option<Evidence> {
+    let from = reply.from?;
+    let to = reply.to?;
+    let voter = state.server(from);
+    let candidate = state.server(to);
+    let is_refusal = (reply.kind, reply.accepts) == (MessageKind::RequestVoteReply, Some(false));
+    if !is_refusal || voter.vote != Vote::None || (candidate.role, candidate.term) != (Role::Candidate, voter.term) {
+        return None;
+    }
+    // The log of a server that reports no state only looks empty.
+    if voter.commit.is_none() || candidate.commit.is_none() {
+        return None;
+    }
+
+    let own = LogEnd::of(history, voter)?;
+    let offered = LogEnd::of(history, candidate)?;
+    if offered < own {
+        return None;
+    }
+
+    let suspect = if offered.index < own.index {
+        Suspect::BothTermAndLength
+    } else {
+        Suspect::RefusesUpToDate
+    };
+    Some(Evidence {
+        event: state.position() - 1,
+        what: texts::needless_refusal(
+            history.name(from),
+            own.index,
+            own.term,
+            history.name(to),
+            offered.index,
+            offered.term,
+        ),
+        causes: vec![suspect],
+    })
+}
+
+/// A log's last entry. The greater of two is more up to date (section 5.4.1 of the paper).
+#[derive(PartialEq, PartialOrd)]
+struct LogEnd {
+    term: u64,
+    index: u64,
+}
+
+impl LogEnd {
+    fn of(history: &History, server: &Server) -> Option<LogEnd> {
+        let index = server.log.last_index();
+        let term = match index {
+            0 => 0,
+            _ => history.entry(server.log.get(index)?).term?,
+        };
+        Some(LogEnd { term, index })
+    }
+}
