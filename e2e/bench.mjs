@@ -33,7 +33,17 @@ const SLOW_4G = { offline: false, latency: 150, downloadThroughput: 1_600_000 / 
 const median = (values) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
 const percentile = (values, share) => values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) * share)];
 
-const measurements = { arriving, playing, load, crowded, reading, seeking, turning, opening, clips };
+const measurements = {
+  arriving: measureArrival,
+  playing: measurePlayback,
+  load: measureUnderLoad,
+  crowded: measureCrowdedPlayback,
+  reading: measureTutorial,
+  seeking: measureSeeking,
+  turning: measureSimulation,
+  opening: measureLongTraces,
+  clips: measureClips,
+};
 
 const asked = process.argv.slice(2);
 const unknown = asked.find((name) => !(name in measurements));
@@ -79,7 +89,7 @@ process.exitCode = areBudgetsMet ? 0 : 1;
  * A first visit on Slow 4G, with Brotli, until a click has crashed a server. Only the time after the download has a
  * budget.
  */
-async function arriving() {
+async function measureArrival() {
   const server = await serve(pageFolder, 0, { brotli: true });
   try {
     for (const locale of ["en", "zh-CN"]) {
@@ -117,21 +127,21 @@ async function timeFirstVisit(server, locale, network) {
 }
 
 /** Five servers at the default speed, beside an empty page that moves 30 circles by hand. */
-async function playing() {
+async function measurePlayback() {
   // Each round plays another history, from its first election on.
   await compareWithCircles("5 servers", { shapes: 30, address: (round) => `index.html?seed=${round + 1}` });
 }
 
 /** Nine servers with many messages in flight, beside 109 circles. */
-async function crowded() {
+async function measureCrowdedPlayback() {
   await compareWithCircles("9 servers", { shapes: 109, address: () => CROWDED, prepare: playCrowded });
 }
 
 /**
  * Whether `crowded` gets 50 to 100 messages. The count is the same on every machine, so `cargo xtask test` checks it.
  */
-async function load() {
-  const page = await open(urlOf(dist, CROWDED));
+async function measureUnderLoad() {
+  const page = await openPage(urlOf(dist, CROWDED));
   const inFlight = await playCrowded(page);
   await page.context().close();
   report("messages in flight among 9 servers, at least", inFlight, "on average", { atLeast: 50 });
@@ -139,7 +149,7 @@ async function load() {
 }
 
 /** Compares the tutorial with every figure set to play against the tutorial with only the visible one playing. */
-async function reading() {
+async function measureTutorial() {
   const playOne = (page) => playFigures(page, "#timers");
   const playAll = (page) => playFigures(page, "#heartbeats ~ section figcaption + raft-playground, #timers");
   const rounds = { one: [], all: [] };
@@ -185,7 +195,7 @@ async function compareWithCircles(what, { shapes, address, prepare }) {
 
 /** How much of ten seconds the main thread works. Fails if the page shows the same time after them. */
 async function busyShare(address, prepare) {
-  const page = await open(address);
+  const page = await openPage(address);
   await prepare?.(page);
   const client = await page.context().newCDPSession(page);
   await client.send("Performance.enable");
@@ -229,8 +239,8 @@ function playCrowded(page) {
 }
 
 /** The time to seek to random moments in a recording of ten minutes with ten writes a second. */
-async function seeking() {
-  const page = await open(urlOf(dist, "index.html?seed=7"));
+async function measureSeeking() {
+  const page = await openPage(urlOf(dist, "index.html?seed=7"));
   await recordHistory(page);
   const times = await page.locator("raft-playground").evaluate(timeSeeks, RECORDING_US);
   await page.context().close();
@@ -239,14 +249,14 @@ async function seeking() {
 }
 
 /** How fast the page simulates, records and narrates a history, beside how fast the native simulator runs. */
-async function turning() {
+async function measureSimulation() {
   const native = cargoRun("raft-evidence", "--", "bench");
   const figure = /^the same with all properties checked\s+([\d.]+)/m.exec(native.stdout)?.[1];
   if (!figure) throw new Error(`raft-evidence did not tell the native figure:\n${native.stdout}${native.stderr}`);
 
   const speeds = [];
   for (let round = 0; round < 3; round++) {
-    const page = await open(urlOf(dist, `index.html?seed=${round + 1}`));
+    const page = await openPage(urlOf(dist, `index.html?seed=${round + 1}`));
     speeds.push((RECORDING_US / SECOND_US / (await recordHistory(page))) * 1000);
     await page.context().close();
   }
@@ -273,7 +283,7 @@ function recordHistory(page) {
 }
 
 /** The default clips of five servers at 640 pixels. */
-async function clips() {
+async function measureClips() {
   const write = (element) => element.write("x", "1");
   const crashLeader = (element) => element.crash(element.snapshot().leader);
   const subjects = [
@@ -284,7 +294,7 @@ async function clips() {
   ];
 
   for (const { name, address, act } of subjects) {
-    const page = await open(urlOf(dist, `index.html${address}`));
+    const page = await openPage(urlOf(dist, `index.html${address}`));
     const host = page.locator("raft-playground");
     if (act) {
       await host.evaluate((element) => {
@@ -302,7 +312,7 @@ async function clips() {
 }
 
 /** Opens two long traces of five servers, and seeks to random moments in them. */
-async function opening() {
+async function measureLongTraces() {
   const folder = mkdtempSync(join(tmpdir(), "raft-bench-"));
   try {
     await measureTrace(folder, { events: 100_000, secondsMax: 2 });
@@ -317,7 +327,7 @@ async function measureTrace(folder, { events, secondsMax }) {
   const written = cargoRun("raft-trace", "--example", "measure", "--", String(events), file);
   if (written.status !== 0) throw new Error(`no trace was written:\n${written.stderr}`);
 
-  const page = await open(urlOf(dist, "index.html?seed=1"));
+  const page = await openPage(urlOf(dist, "index.html?seed=1"));
   await page.evaluate(() => document.body.append(Object.assign(document.createElement("input"), { type: "file" })));
   await page.locator("body > input").setInputFiles(file);
   const { opened, seeks } = await page.evaluate(openAndSeek);
@@ -348,7 +358,7 @@ function cargoRun(...rest) {
   return spawnSync("cargo", args, { cwd: new URL("..", import.meta.url), encoding: "utf8" });
 }
 
-async function open(address) {
+async function openPage(address) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 900 } });
   const page = await context.newPage();
   await page.goto(address);

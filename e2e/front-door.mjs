@@ -9,7 +9,7 @@ import playwright from "playwright-core";
 import { chromium } from "./playwright.config.mjs";
 import { serve } from "./server.mjs";
 
-const path = (name) => fileURLToPath(new URL(`../${name}`, import.meta.url));
+const repoPath = (name) => fileURLToPath(new URL(`../${name}`, import.meta.url));
 
 // With this seed, S1 wins the first election, and the election after its crash has a single candidate.
 const SEED = 19;
@@ -17,7 +17,10 @@ const SEED = 19;
 const WRITE_US = 722_000;
 const CRASH_US = 820_000;
 
-/** Each runs in the page, and takes a cluster that has two values to the moment for a preview. */
+/**
+ * The scene in each page's preview: a write in flight, an election, and a write during a partition. Each function runs
+ * in the page, on the cluster from `openCluster`. Times are in simulated microseconds.
+ */
 const MOMENTS = {
   index(element) {
     element.write("z", "9");
@@ -39,7 +42,7 @@ const MOMENTS = {
   },
 };
 
-const card = (lang) => `<!doctype html>
+const cardHtml = (lang) => `<!doctype html>
   <html lang="${lang}">
   <meta charset="utf-8">
   <style>
@@ -52,13 +55,13 @@ const card = (lang) => `<!doctype html>
   <div><h1></h1><div id="description"></div></div>
   <raft-playground seed="${SEED}" show="ring" theme="light" readonly></raft-playground>`;
 
-const server = await serve(path("dist"), 0);
+const server = await serve(repoPath("dist"), 0);
 const browser = await playwright.chromium.launch(chromium.launchOptions);
 
 /** A paused cluster with a leader and two committed values. */
-async function cluster(lang) {
+async function openCluster(lang) {
   const page = await browser.newPage({ viewport: { width: 1200, height: 630 } });
-  await page.route("**/card.html", (route) => route.fulfill({ contentType: "text/html", body: card(lang) }));
+  await page.route("**/card.html", (route) => route.fulfill({ contentType: "text/html", body: cardHtml(lang) }));
   await page.goto(`http://127.0.0.1:${server.address().port}/card.html`);
   const playground = page.locator("raft-playground");
   await playground.evaluate(async (element, us) => {
@@ -73,7 +76,7 @@ async function cluster(lang) {
 }
 
 async function saveClip() {
-  const { playground } = await cluster("en");
+  const { playground } = await openCluster("en");
   const bytes = await playground.evaluate(
     async (element, [fromUs, crashUs]) => {
       element.write("z", "9");
@@ -86,14 +89,14 @@ async function saveClip() {
     },
     [WRITE_US, CRASH_US],
   );
-  writeFileSync(path("docs/clip.gif"), Buffer.from(bytes));
+  writeFileSync(repoPath("docs/clip.gif"), Buffer.from(bytes));
   console.log("docs/clip.gif");
 }
 
 /** @param {string} name of a page, such as `learn.zh` */
 async function savePreview(name) {
   const [subject, lang = "en"] = name.split(".");
-  const { page, playground } = await cluster(lang);
+  const { page, playground } = await openCluster(lang);
   await playground.evaluate(MOMENTS[subject]);
   await page.evaluate(
     (html) => {
@@ -102,9 +105,9 @@ async function savePreview(name) {
       document.querySelector("#description").textContent = source.querySelector("[name=description]").content;
       return new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
     },
-    readFileSync(path(`dist/${name}.html`), "utf8"),
+    readFileSync(repoPath(`dist/${name}.html`), "utf8"),
   );
-  await page.screenshot({ path: path(`web/previews/preview-${name}.png`) });
+  await page.screenshot({ path: repoPath(`web/previews/preview-${name}.png`) });
   console.log(`web/previews/preview-${name}.png`);
 }
 

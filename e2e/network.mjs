@@ -10,7 +10,7 @@ export function failOnce(page, pattern) {
 }
 
 /** Holds back the matching requests until the returned function is called. */
-export async function hold(page, pattern) {
+export async function holdRequests(page, pattern) {
   let release;
   const released = new Promise((resolve) => (release = resolve));
   await page.route(pattern, (route) => released.then(() => route.fallback()));

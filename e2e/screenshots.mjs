@@ -22,7 +22,7 @@ const LANGUAGES = ["en", "zh-CN"];
 
 const folder = new URL("screenshots/", import.meta.url);
 
-function all() {
+function allPictures() {
   const pictures = [];
   for (const size of WINDOWS) {
     for (const theme of THEMES) {
@@ -34,14 +34,14 @@ function all() {
 }
 
 /** Firefox looks the same; a few screenshots are enough to confirm that. */
-function some() {
+function samplePictures() {
   return [
     { address: "index.html", size: [1280, 800], theme: "light", language: "en" },
     { address: "index.html", size: [390, 844], theme: "dark", language: "zh-CN" },
   ];
 }
 
-async function take(browser, origin, { address, size: [width, height], theme, language }) {
+async function takeScreenshot(browser, origin, { address, size: [width, height], theme, language }) {
   const context = await browser.newContext({
     viewport: { width, height },
     colorScheme: theme,
@@ -74,11 +74,11 @@ mkdirSync(folder);
 const server = await serve(new URL("../dist", import.meta.url).pathname, 0);
 const origin = `http://127.0.0.1:${server.address().port}`;
 for (const [{ browserName, launchOptions, channel }, pictures] of [
-  [chromium, all()],
-  [firefox, some()],
+  [chromium, allPictures()],
+  [firefox, samplePictures()],
 ]) {
   const browser = await playwright[browserName].launch({ ...launchOptions, channel });
-  for (const picture of pictures) await take(browser, origin, picture);
+  for (const picture of pictures) await takeScreenshot(browser, origin, picture);
   await browser.close();
 }
 server.close();

@@ -44,7 +44,7 @@ const POLICY = [
 export function serve(folder, port, { brotli = false } = {}) {
   const root = resolve(folder);
   const compressed = brotli ? new Map() : undefined;
-  const server = createServer((request, response) => answer(root, request, response, compressed));
+  const server = createServer((request, response) => handleRequest(root, request, response, compressed));
   return new Promise((done, failed) => {
     server.on("error", (error) => failed(new Error(`cannot serve ${root} on port ${port}: ${error.message}`)));
     server.listen(port, "127.0.0.1", () => done(server));
@@ -52,8 +52,8 @@ export function serve(folder, port, { brotli = false } = {}) {
 }
 
 /** `compressed` keeps the files that have been compressed, if the server compresses. */
-async function answer(root, request, response, compressed) {
-  const found = await find(root, request.url).catch(() => undefined);
+async function handleRequest(root, request, response, compressed) {
+  const found = await findFile(root, request.url).catch(() => undefined);
   if (!found) {
     response.writeHead(404, { "content-type": "text/plain" }).end("not found");
     return;
@@ -76,7 +76,7 @@ async function answer(root, request, response, compressed) {
 }
 
 /** The file that a URL refers to, if any. */
-async function find(root, address) {
+async function findFile(root, address) {
   const asked = decodeURIComponent(new URL(address, "http://localhost").pathname);
   const strict = asked.startsWith(STRICT);
   const path = strict ? asked.slice(STRICT.length - 1) : asked;

@@ -24,6 +24,8 @@ export function textsIn(tag) {
     if (template === undefined) throw new Error(`the catalog has no text "${key}" in the language "${lang}"`);
     const arity = new Set(template.match(/\{\d+/g)).size;
     if (args.length !== arity) throw new Error(`"${key}" takes ${arity} arguments, not ${args.length}: ${template}`);
+
+    // Splitting with a capture group puts the placeholders at the odd indexes.
     const pieces = template.split(/\{(.*?)\}/).map((piece, index) => (index % 2 ? fill(piece, args) : piece));
     return join(pieces, lang);
   };
@@ -70,8 +72,13 @@ const FORMATS = {
 function fill(placeholder, args) {
   const [, index, format] = /(\d+)(.*)/.exec(placeholder);
   const value = args[index];
-  if (format === ":name" && value instanceof RegExp) return new RegExp(`S${sourceOf(value)}`);
-  if (!format.startsWith("|")) return value instanceof RegExp ? value : FORMATS[format](value);
+  if (format.startsWith("|")) return choosePlural(format, value);
+  if (!(value instanceof RegExp)) return FORMATS[format](value);
+  return format === ":name" ? new RegExp(`S${sourceOf(value)}`) : value;
+}
+
+/** Picks a form from `|entry|entries`. For a pattern, either form matches. */
+function choosePlural(format, value) {
   const [, one, many] = format.split("|");
   if (value instanceof RegExp) return new RegExp(`${sourceOf(many)}|${sourceOf(one)}`);
   return value === 1 ? one : many;

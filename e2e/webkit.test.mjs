@@ -21,7 +21,7 @@ let server;
 let session;
 
 /** Starts a program that ends with the test. */
-function start(program, args, options) {
+function startProcess(program, args, options) {
   const started = spawn(program, args, options);
   programs.push(started);
   return started;
@@ -46,7 +46,7 @@ function runInPage(code, ...args) {
 }
 
 /** Calls a function until it returns something truthy, and returns that. */
-async function until(attempt, what = attempt) {
+async function retryUntil(attempt, what = attempt) {
   for (let tries = 0; tries < 300; tries++) {
     const found = await attempt();
     if (found) return found;
@@ -55,9 +55,9 @@ async function until(attempt, what = attempt) {
   throw new Error(`timed out waiting for: ${what}`);
 }
 
-/** Like `until`, for a function that runs in the page. */
+/** Like `retryUntil`, for a function that runs in the page. */
 function waitInPage(code, ...args) {
-  return until(() => runInPage(code, ...args), code);
+  return retryUntil(() => runInPage(code, ...args), code);
 }
 
 /** Clicks an element of the playground as a mouse does. */
@@ -118,7 +118,7 @@ before(async () => {
 /** Starts an X server without a screen, and returns its display's name. */
 async function startDisplay() {
   // The X server prints its display number once it is ready.
-  const screen = start("Xvfb", ["-displayfd", "3", "-screen", "0", "1280x800x24"], {
+  const screen = startProcess("Xvfb", ["-displayfd", "3", "-screen", "0", "1280x800x24"], {
     stdio: ["ignore", "ignore", "ignore", "pipe"],
   });
   const [number] = await once(screen.stdio[3], "data");
@@ -126,7 +126,7 @@ async function startDisplay() {
 }
 
 function startDriver(display) {
-  start("WebKitWebDriver", [`--port=${driverPort}`, "--host=127.0.0.1"], {
+  startProcess("WebKitWebDriver", [`--port=${driverPort}`, "--host=127.0.0.1"], {
     stdio: "ignore",
     env: {
       ...process.env,
@@ -148,7 +148,7 @@ async function startSession() {
   const binary = folders.find((file) => existsSync(file));
   assert.ok(binary, `${BROWSER} is not below ${LIBRARIES}`);
   const capabilities = { alwaysMatch: { "webkitgtk:browserOptions": { binary, args: ["--automation"] } } };
-  await until(() => callDriver("GET", "/status").catch(() => undefined), "the driver listens");
+  await retryUntil(() => callDriver("GET", "/status").catch(() => undefined), "the driver listens");
   const { sessionId } = await callDriver("POST", "/session", { capabilities });
   return sessionId;
 }
@@ -160,7 +160,7 @@ after(async () => {
 });
 
 /** Shows a page, and waits until its first playground is ready. */
-async function open(address) {
+async function openPage(address) {
   await callDriver("POST", `/session/${session}/url`, { url: `http://127.0.0.1:${server.address().port}/${address}` });
   await waitInPage((playground) => playground?.matches(":defined"));
   await runInPage((playground) => void playground.ready.then(() => (globalThis.isReady = true)));
@@ -180,7 +180,7 @@ async function open(address) {
 }
 
 test("in WebKit the page starts, plays, writes, and a click crashes the leader", async () => {
-  await open("index.html?seed=7");
+  await openPage("index.html?seed=7");
   await runInPage((playground) => playground.setAttribute("speed", "1"));
   const leader = await waitInPage((playground) => playground.snapshot().leader);
 
@@ -207,7 +207,7 @@ test("in WebKit the page starts, plays, writes, and a click crashes the leader",
 });
 
 test("in WebKit a paused ring and its SVG export show the timers", async () => {
-  await open("example.html");
+  await openPage("example.html");
   await runInPage((playground) => playground.scrollIntoView());
   await waitInPage(({ shadowRoot }) => Boolean(shadowRoot.querySelector("canvas")));
   const screenshot = async (visibility) => {
@@ -219,7 +219,7 @@ test("in WebKit a paused ring and its SVG export show the timers", async () => {
   };
 
   // The first and the last picture are equal, so only the canvas can make the second one differ.
-  await until(async () => {
+  await retryUntil(async () => {
     const before = await screenshot("");
     const without = await screenshot("hidden");
     const after = await screenshot("");
@@ -233,17 +233,17 @@ test("in WebKit a paused ring and its SVG export show the timers", async () => {
 });
 
 test("in WebKit copying, choosing a file and opening a tab happen during the click", async () => {
-  await open("index.html?seed=7");
+  await openPage("index.html?seed=7");
   // Safari's user activation ends with the click's task; this engine is more lenient, so record the task of each call.
   await runInPage(() => {
     globalThis.calls = [];
-    const note = (name) => globalThis.calls.push(`${name} during ${globalThis.task}`);
+    const recordCall = (name) => globalThis.calls.push(`${name} during ${globalThis.task}`);
     const { writeText } = navigator.clipboard;
     navigator.clipboard.writeText = (text) => {
-      note("copy");
+      recordCall("copy");
       return writeText.call(navigator.clipboard, text);
     };
-    HTMLInputElement.prototype.click = () => note("choose");
+    HTMLInputElement.prototype.click = () => recordCall("choose");
   });
 
   await click("header [popovertarget=share]");
@@ -258,7 +258,7 @@ test("in WebKit copying, choosing a file and opening a tab happen during the cli
     "choose during click",
   ]);
 
-  await open("example.html");
+  await openPage("example.html");
   await runInPage(() => {
     const { open } = globalThis;
     globalThis.open = (...args) => {
@@ -269,21 +269,22 @@ test("in WebKit copying, choosing a file and opening a tab happen during the cli
   await runInPage((playground) => playground.scrollIntoView());
   await clickDuringLongRender(".full");
   assert.equal(await waitInPage(() => globalThis.opened), "click");
-  await until(
+
+  await retryUntil(
     async () => (await callDriver("GET", `/session/${session}/window/handles`)).length === 2,
     "a tab has opened",
   );
 });
 
 test("in WebKit an element opens an example at a step", async () => {
-  await open("embed.html?example=split-vote%26step=2");
+  await openPage("embed.html?example=split-vote%26step=2");
   await waitInPage(({ shadowRoot }) =>
     shadowRoot.querySelector(".example, .caption > .now")?.textContent.includes("Two votes each"),
   );
 });
 
 test("in WebKit a clip is a GIF that loads as an image", async () => {
-  await open("embed.html?seed=19");
+  await openPage("embed.html?seed=19");
   await runInPage((playground) => {
     async function describeClip() {
       const file = await playground.toGIF({ width: 320, fromUs: 150_000, toUs: 200_000 });

@@ -19,8 +19,8 @@ import { build } from "esbuild";
 import { pictures } from "./experiments/pictures.mjs";
 import { readPublished } from "./experiments/published.mjs";
 
-const [page, assets, version, commit] = process.argv.slice(2);
-const web = fileURLToPath(new URL(".", import.meta.url));
+const [pageFolder, assetsFolder, version, commit] = process.argv.slice(2);
+const webFolder = fileURLToPath(new URL(".", import.meta.url));
 
 // The folders of `src/` in cascade order. `page` lays out the others, so it comes last.
 const STYLE_FOLDERS = ["ui", "menus", "ring", "logs", "time", "guide", "page"];
@@ -42,7 +42,7 @@ const OLD_SYNTAX = { target: "es2017", supported: { "dynamic-import": true, "imp
  * Maps each file's unhashed name to its actual name.
  * @type {Record<string, string>}
  */
-const names = {};
+const fileNames = {};
 
 await addPlayground();
 await addPages();
@@ -52,7 +52,8 @@ await addTutorial();
 addServiceWorker();
 // Browsers fetch neither the command nor the previews, so they come after the service worker has listed its files.
 await addCommand();
-for (const name of readdirSync(join(web, "previews"))) add(name, readFileSync(join(web, "previews", name)));
+for (const name of readdirSync(join(webFolder, "previews")))
+  addFile(name, readFileSync(join(webFolder, "previews", name)));
 
 async function addPlayground() {
   const data = addDataScripts();
@@ -66,7 +67,7 @@ async function addPlayground() {
   addHashed("canvas-worker.js", await bundle("element/canvas-worker.js"));
   for (const [tool, folder] of Object.entries(TOOLS)) addHashed(tool, await bundleTool(join(folder, tool)));
   addHashed("encoding.wasm", takeInput("guess_encoding.wasm"));
-  add("folder.js", await bundle("element/folder.js"));
+  addFile("folder.js", await bundle("element/folder.js"));
 
   const script = await bundle("element/raft-playground.js", {
     format: "iife",
@@ -75,13 +76,13 @@ async function addPlayground() {
     named: ["canvas-worker.js"],
     ...OLD_SYNTAX,
   });
-  add("raft-playground.js", script);
+  addFile("raft-playground.js", script);
 }
 
 /** Wraps each of the assets' data files in a module, and returns the modules' unhashed names. */
 function addDataScripts() {
   const scripts = [];
-  for (const file of readdirSync(assets)) {
+  for (const file of readdirSync(assetsFolder)) {
     if (!/\.(json|txt|bin)$/.test(file)) continue;
     const name = file.replace(/\w+$/, "js");
     addHashed(name, `export default ${asExpression(file)};\n`);
@@ -92,10 +93,10 @@ function addDataScripts() {
 
 async function addPages() {
   for (const path of ["page/icon.svg", "page/example.css", "article.html", "example.html"]) {
-    add(basename(path), readFileSync(join(web, path)));
+    addFile(basename(path), readFileSync(join(webFolder, path)));
   }
-  add("article.js", await bundle("page/article.js"));
-  addHashed("page.css", await joinedSheets([join(web, "page/page.css")]));
+  addFile("article.js", await bundle("page/article.js"));
+  addHashed("page.css", await joinSheets([join(webFolder, "page/page.css")]));
 
   const index = takeInput("index.html").toString();
   addHtml("index.html", index.replace(/\s*<link data-trunk[^>]*>/, ""));
@@ -106,7 +107,7 @@ async function addPages() {
  * @param {string} file
  */
 function asExpression(file) {
-  const content = readFileSync(join(assets, file));
+  const content = readFileSync(join(assetsFolder, file));
   if (file.endsWith(".json")) return content.toString();
   if (file.endsWith(".txt")) return JSON.stringify(content.toString());
   // One character per byte, because Base64 would compress badly.
@@ -118,7 +119,7 @@ function asExpression(file) {
  * @param {string} source
  */
 function bundleTool(source) {
-  const entryPoints = [join(web, source)];
+  const entryPoints = [join(webFolder, source)];
   return compile({
     entryPoints,
     format: "esm",
@@ -131,15 +132,15 @@ function bundleTool(source) {
 async function styleSheet() {
   const sheets = new Set(BASE_SHEETS);
   for (const folder of STYLE_FOLDERS) {
-    for (const name of readdirSync(join(web, "src", folder)).sort()) {
+    for (const name of readdirSync(join(webFolder, "src", folder)).sort()) {
       if (name.endsWith(".css")) sheets.add(`${folder}/${name}`);
     }
   }
-  return joinedSheets([join(assets, "palette.css"), ...[...sheets].map((path) => join(web, "src", path))]);
+  return joinSheets([join(assetsFolder, "palette.css"), ...[...sheets].map((path) => join(webFolder, "src", path))]);
 }
 
 /** @param {string[]} paths */
-function joinedSheets(paths) {
+function joinSheets(paths) {
   return compile({ stdin: { contents: paths.map((path) => readFileSync(path, "utf8")).join("\n"), loader: "css" } });
 }
 
@@ -156,62 +157,65 @@ async function addExperiments() {
   const figure = await bundle("experiments/experiments-figure.js", { entry, imported: ["experiments.wasm"], named });
   addHashed("experiments-figure.js", figure);
   const imported = ["experiments-figure.js", "experiments-published.js"];
-  add(entry, await bundle("experiments/experiments.js", { entry, imported, named, ...OLD_SYNTAX }));
+  addFile(entry, await bundle("experiments/experiments.js", { entry, imported, named, ...OLD_SYNTAX }));
 
   for await (const [name, picture] of pictures(await WebAssembly.compile(program), published, readTopic)) {
-    add(name, picture);
+    addFile(name, picture);
   }
 }
 
 async function addFrame() {
-  add("frame.js", await bundle("element/frame.js"));
-  add("embed.js", await bundle("page/embed.js", OLD_SYNTAX));
-  add("embed.css", await joinedSheets([join(web, "page/embed.css")]));
-  addHtml("embed.html", readFileSync(join(web, "embed.html"), "utf8"));
+  addFile("frame.js", await bundle("element/frame.js"));
+  addFile("embed.js", await bundle("page/embed.js", OLD_SYNTAX));
+  addFile("embed.css", await joinSheets([join(webFolder, "page/embed.css")]));
+  addHtml("embed.html", readFileSync(join(webFolder, "embed.html"), "utf8"));
 }
 
 async function addTutorial() {
   // A classic script, because browsers don't load modules from `file:` URLs.
-  add("learn.js", await bundle("learn/learn.js", { format: "iife" }));
-  add("preferences.js", await bundle("learn/preferences.js", { format: "iife" }));
+  addFile("learn.js", await bundle("learn/learn.js", { format: "iife" }));
+  addFile("preferences.js", await bundle("learn/preferences.js", { format: "iife" }));
 
-  const sheets = TUTORIAL_SHEETS.map((name) => join(web, "learn", name));
-  add("learn.css", await joinedSheets([join(assets, "learn-palette.css"), ...sheets]));
-  add("compare.css", await joinedSheets([join(web, "learn/compare.css")]));
+  const sheets = TUTORIAL_SHEETS.map((name) => join(webFolder, "learn", name));
+  addFile("learn.css", await joinSheets([join(assetsFolder, "learn-palette.css"), ...sheets]));
+  addFile("compare.css", await joinSheets([join(webFolder, "learn/compare.css")]));
 
   for (const name of ["learn.html", "learn.zh.html", "compare.html", "compare.zh.html"]) {
-    addHtml(name, withSigns(readFileSync(join(web, "learn", name), "utf8")));
+    addHtml(name, insertSigns(readFileSync(join(webFolder, "learn", name), "utf8")));
   }
-  for (const name of readdirSync(assets).filter((name) => name.endsWith(".svg"))) {
-    add(name, readFileSync(join(assets, name)));
+  for (const name of readdirSync(assetsFolder).filter((name) => name.endsWith(".svg"))) {
+    addFile(name, readFileSync(join(assetsFolder, name)));
   }
 }
 
 /** Adds the service worker, which saves the files added so far for offline use. Their hash names its cache. */
 function addServiceWorker() {
-  const saved = Object.values(names)
+  const saved = Object.values(fileNames)
     .filter((name) => !["article.html", "example.html"].includes(name))
     .sort();
-  const cache = hash(Buffer.concat(saved.map((name) => readFileSync(join(page, name)))));
+  const cache = hash(Buffer.concat(saved.map((name) => readFileSync(join(pageFolder, name)))));
 
-  const template = readFileSync(join(web, "learn/worker/learn-worker.js"), "utf8");
-  add("learn-worker.js", template.replace("<files>", [cache, ...saved].join(" ")));
+  const template = readFileSync(join(webFolder, "learn/worker/learn-worker.js"), "utf8");
+  addFile("learn-worker.js", template.replace("<files>", [cache, ...saved].join(" ")));
 }
 
 /** Adds the command `raft-playground`. */
 async function addCommand() {
-  add("cli.mjs", await bundle("cli/main.js", { named: Object.keys(names).filter((name) => !ARTICLES.test(name)) }));
+  addFile(
+    "cli.mjs",
+    await bundle("cli/main.js", { named: Object.keys(fileNames).filter((name) => !ARTICLES.test(name)) }),
+  );
   // Tells Node that the scripts that the command imports are modules.
-  add("package.json", '{ "type": "module" }\n');
+  addFile("package.json", '{ "type": "module" }\n');
 }
 
 /**
  * Draws the picture's own mark at the start of each element with a `data-sign`.
  * @param {string} html
  */
-function withSigns(html) {
+function insertSigns(html) {
   /** @type {Record<string, string>} */
-  const signs = JSON.parse(readFileSync(join(assets, "learn-signs"), "utf8"));
+  const signs = JSON.parse(readFileSync(join(assetsFolder, "learn-signs"), "utf8"));
   return html.replace(/ data-sign="([^"]*)"[^>]*>/g, (tag, name) => {
     if (!signs[name]) throw new Error(`"${name}" is not a sign; see crates/page-assets/src/signs.rs`);
     return tag + signs[name];
@@ -225,7 +229,7 @@ function withSigns(html) {
  */
 function bundle(source, { entry = "", imported = [], named = [], ...options } = {}) {
   return compile({
-    entryPoints: [join(web, source)],
+    entryPoints: [join(webFolder, source)],
     format: "esm",
     external: ["node:*"],
     plugins: [builtPlugin(builtModule({ entry, imported, named })), stylesPlugin(), textsPlugin()],
@@ -248,11 +252,11 @@ function bundle(source, { entry = "", imported = [], named = [], ...options } = 
 function builtModule({ entry, imported, named }) {
   const files = ["folder.js", ...imported];
   const constants = {
-    ...JSON.parse(readFileSync(join(assets, "constants"), "utf8")),
+    ...JSON.parse(readFileSync(join(assetsFolder, "constants"), "utf8")),
     VERSION: version,
     COMMIT: commit,
     ENTRY: entry,
-    NAMES: Object.fromEntries([...files, ...named].map((name) => [name, names[name]])),
+    NAMES: Object.fromEntries([...files, ...named].map((name) => [name, fileNames[name]])),
   };
   const exports = Object.entries(constants).map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};`);
   const imports = files.map((name) => `${JSON.stringify(name)}: () => import(${JSON.stringify(importPath(name))})`);
@@ -266,7 +270,7 @@ function builtModule({ entry, imported, named }) {
  * @param {string} name
  */
 function importPath(name) {
-  return name.endsWith(".wasm") ? `./packed.${names[name]}.js` : `./${names[name]}`;
+  return name.endsWith(".wasm") ? `./packed.${fileNames[name]}.js` : `./${fileNames[name]}`;
 }
 
 /**
@@ -293,7 +297,7 @@ function stylesPlugin() {
   return {
     name: "styles",
     setup({ onLoad }) {
-      onLoad({ filter: /\.css$/ }, async ({ path }) => ({ contents: await joinedSheets([path]), loader: "text" }));
+      onLoad({ filter: /\.css$/ }, async ({ path }) => ({ contents: await joinSheets([path]), loader: "text" }));
     },
   };
 }
@@ -320,7 +324,7 @@ function textsPlugin() {
  * @returns {import("./element/words.js").Topic}
  */
 function readTopic(name) {
-  return JSON.parse(readFileSync(join(assets, `texts-${name}`), "utf8"));
+  return JSON.parse(readFileSync(join(assetsFolder, `texts-${name}`), "utf8"));
 }
 
 /** @param {import("esbuild").BuildOptions} options */
@@ -342,16 +346,16 @@ async function compile(options) {
  * @param {string} html
  */
 function addHtml(name, html) {
-  add(name, html.replace(/(?<=(?:src|href)=")[\w-]+\.(?:js|css|wasm)(?=")/g, pinned));
+  addFile(name, html.replace(/(?<=(?:src|href)=")[\w-]+\.(?:js|css|wasm)(?=")/g, pinnedUrl));
 }
 
 /**
  * A file's URL, with a hash in either its name or its query string.
  * @param {string} name
  */
-function pinned(name) {
-  const file = names[name] ?? name;
-  return file === name ? `${name}?${hash(readFileSync(join(page, name)))}` : file;
+function pinnedUrl(name) {
+  const file = fileNames[name] ?? name;
+  return file === name ? `${name}?${hash(readFileSync(join(pageFolder, name)))}` : file;
 }
 
 /**
@@ -359,20 +363,20 @@ function pinned(name) {
  * @param {string} name
  */
 function takeInput(name) {
-  const content = readFileSync(join(page, name));
-  rmSync(join(page, name));
+  const content = readFileSync(join(pageFolder, name));
+  rmSync(join(pageFolder, name));
   return content;
 }
 
 /** @type {(name: string, content: string | Uint8Array) => void} */
 function addHashed(name, content) {
-  add(name, content, name.replace(/(_bg)?\.\w+$/, `-${hash(content)}$&`));
+  addFile(name, content, name.replace(/(_bg)?\.\w+$/, `-${hash(content)}$&`));
 }
 
 /** @type {(name: string, content: string | Uint8Array, file?: string) => void} */
-function add(name, content, file = name) {
-  names[name] = file;
-  writeFileSync(join(page, file), content);
+function addFile(name, content, file = name) {
+  fileNames[name] = file;
+  writeFileSync(join(pageFolder, file), content);
 }
 
 /** @param {string | Uint8Array} content */

@@ -28,13 +28,13 @@ import { script } from "../manual.mjs";
 import { packageFolder } from "../programs.mjs";
 
 const CLI = join(packageFolder, "cli.mjs");
-const repository = (name) => fileURLToPath(new URL(`../../${name}`, import.meta.url));
+const repoPath = (name) => fileURLToPath(new URL(`../../${name}`, import.meta.url));
 
 let cwd;
 beforeEach(() => (cwd = mkdtempSync(join(tmpdir(), "raft-playground-"))));
 afterEach(() => rmSync(cwd, { recursive: true }));
 
-const command = (...words) => spawnSync(process.execPath, [CLI, ...words], { cwd, encoding: "utf8" });
+const runCli = (...words) => spawnSync(process.execPath, [CLI, ...words], { cwd, encoding: "utf8" });
 const read = (name) => readFileSync(join(cwd, name), "utf8");
 const exists = (name) => existsSync(join(cwd, name));
 
@@ -49,10 +49,10 @@ test("a folder gets an image beside each script, and --check finds those that ar
   write("docs/zh.raft", script.replace("title: Add a learner", "标题: 添加 Learner"));
   for (const ignored of ["docs/node_modules/x.raft", "docs/.cache/x.raft"]) write(ignored, "nonsense");
   // `--check` writes nothing.
-  assert.equal(command("render", "docs", "--check").status, 1);
+  assert.equal(runCli("render", "docs", "--check").status, 1);
   assert.equal(exists("docs/a.raft.svg"), false);
 
-  assert.equal(command("render", "docs").status, 0);
+  assert.equal(runCli("render", "docs").status, 0);
   assert.match(read("docs/a.raft.svg"), /<title>After member add.*prefers-color-scheme/);
   assert.deepEqual(sourceIn(read("docs/a.raft.svg")), { script, step: 2, lang: "en" });
   assert.match(read("docs/guide/b c.raft.svg"), /<title>Add a learner\. infra1 leads.*After member add/);
@@ -60,15 +60,15 @@ test("a folder gets an image beside each script, and --check finds those that ar
 
   // As Git checks them out on Windows.
   for (const name of ["docs/a.raft", "docs/a.raft.svg"]) write(name, read(name).replaceAll("\n", "\r\n"));
-  assert.equal(command("render", "docs", "--check").status, 0);
+  assert.equal(runCli("render", "docs", "--check").status, 0);
 
   // One script now fails, and the other has changed. The failing one keeps its old image.
   write("docs/a.raft", script.replace("is a learner", "is a voter"));
   write("docs/guide/b c.raft", script);
-  const checked = command("render", "docs", "--check");
+  const checked = runCli("render", "docs", "--check");
   assert.equal(checked.status, 1);
   assert.match(checked.stderr, /a\.raft: .*line 13.*\(.*infra4 is a learner.*\n.*b c\.raft\.svg is out of date/);
-  assert.equal(command("render", "docs").status, 1);
+  assert.equal(runCli("render", "docs").status, 1);
   assert.deepEqual(
     ["docs/a.raft.svg", "docs/guide/b c.raft.svg"].map((name) => sourceIn(read(name)).script),
     [script, script],
@@ -89,27 +89,27 @@ test("--watch draws what is saved, and outlasts a mistake", async (context) => {
   const [out, errors] = [watcher.stdout, watcher.stderr].map((input) =>
     createInterface({ input })[Symbol.asyncIterator](),
   );
-  const next = async (lines) => (await lines.next()).value;
+  const nextLine = async (lines) => (await lines.next()).value;
 
   // Renaming keeps the watcher from seeing a half-written file.
   const save = (name, content) => {
     write("draft", content);
     renameSync(join(cwd, "draft"), join(cwd, name));
   };
-  assert.match(`${await next(out)} ${await next(out)}`, /a\.raft\.svg Watching/);
+  assert.match(`${await nextLine(out)} ${await nextLine(out)}`, /a\.raft\.svg Watching/);
 
   save("a.raft", "nonsense");
-  assert.match(await next(errors), /^a\.raft: line 1/);
+  assert.match(await nextLine(errors), /^a\.raft: line 1/);
   for (const name of ["a.raft", "new.raft"]) {
     save(name, script.replace("still two", "still 2"));
-    assert.equal(await next(out), `Wrote ${name}.svg`);
+    assert.equal(await nextLine(out), `Wrote ${name}.svg`);
     assert.match(read(`${name}.svg`), /still 2/);
   }
   watcher.kill();
   await once(watcher, "exit");
 });
 
-const render = (...flags) => command("render", "learner.raft", ...flags);
+const render = (...flags) => runCli("render", "learner.raft", ...flags);
 
 test("one script becomes a light poster, and a wrong one leaves the old picture alone", () => {
   write("learner.raft", script);
@@ -168,7 +168,7 @@ test("a refusal names the file or the option", () => {
     ["render - --watch", 2, /^--watch needs a folder/],
     ["copy site --check", 2, /^--check is not an option of copy/],
   ]) {
-    const refused = command(...words.split(" "));
+    const refused = runCli(...words.split(" "));
     assert.match(refused.stderr, message);
     assert.deepEqual([refused.status, refused.stdout], [status, ""], words);
   }
@@ -186,7 +186,7 @@ test("copy replaces the files of another version, and no others", () => {
   assert.equal(spawnSync(process.execPath, ["older/cli.mjs", "copy", "site"], { cwd }).status, 0);
   assert.ok(exists("site/web-old_bg.wasm"));
 
-  assert.equal(command("copy", "site").status, 0);
+  assert.equal(runCli("copy", "site").status, 0);
   assert.equal(exists("site/web-old_bg.wasm"), false);
   assert.ok(exists(`site/${program}`));
   assert.equal(read("site/notes.txt"), "Mine.");
@@ -198,13 +198,13 @@ test("copy replaces the files of another version, and no others", () => {
 
   // A file that is up to date is not written again.
   const { mtimeMs } = statSync(join(cwd, "site", program));
-  assert.equal(command("copy", "site").status, 0);
+  assert.equal(runCli("copy", "site").status, 0);
   assert.equal(statSync(join(cwd, "site", program)).mtimeMs, mtimeMs);
 
   // The user's own `index.html` is never overwritten.
   for (const folder of ["site", "home"]) {
     write(`${folder}/index.html`, "Mine.");
-    const { status, stderr } = command("copy", folder);
+    const { status, stderr } = runCli("copy", folder);
     assert.equal(status, 1);
     assert.ok(stderr.includes("index.html"));
     assert.equal(read(`${folder}/index.html`), "Mine.");
@@ -213,10 +213,10 @@ test("copy replaces the files of another version, and no others", () => {
 });
 
 test("the README shows a current figure, and its script", () => {
-  const { status, stderr } = command("render", repository("docs"), "--check");
+  const { status, stderr } = runCli("render", repoPath("docs"), "--check");
   assert.equal(status, 0, `${stderr}Run: node dist/cli.mjs render docs`);
   const [readme, source] = ["README.md", "docs/figures/minority.raft"].map((name) =>
-    readFileSync(repository(name), "utf8"),
+    readFileSync(repoPath(name), "utf8"),
   );
   assert.ok(readme.includes(source));
 });

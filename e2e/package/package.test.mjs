@@ -19,7 +19,7 @@ import { t } from "../texts.mjs";
 
 const app = fileURLToPath(new URL(".", import.meta.url));
 const installed = join(app, "node_modules/raft-playground");
-const work = mkdtempSync(join(tmpdir(), "raft-playground-"));
+const tempFolder = mkdtempSync(join(tmpdir(), "raft-playground-"));
 
 /** Installs the package from the given source without changing the app's manifest. */
 const install = (source) => npm(app, "install", "--no-save", "--silent", "--allow-git=all", source);
@@ -27,13 +27,13 @@ const install = (source) => npm(app, "install", "--no-save", "--silent", "--allo
 let browser;
 
 before(async () => {
-  install(pack(work));
+  install(pack(tempFolder));
   if (!needs("Chromium").skip) browser = await chromium.launch(settings.launchOptions);
 });
 
 after(async () => {
   await browser?.close();
-  rmSync(work, { recursive: true });
+  rmSync(tempFolder, { recursive: true });
 });
 
 test("the tarball contains the required files and nothing else", () => {
@@ -43,6 +43,7 @@ test("the tarball contains the required files and nothing else", () => {
     .map((name) => readFileSync(join(installed, name), "utf8"));
   const others = files.filter((name) => !/\.(js|wasm|html|css|svg)$/.test(name));
   assert.deepEqual(others, ["LICENSES.txt", "README.md", "cli.mjs", "frame.d.ts", "index.d.ts", "package.json"]);
+
   for (const name of files.filter((name) => name.endsWith(".wasm"))) {
     assert.ok(
       texts.some((text) => text.includes(`import("./packed.${name}.js")`)),
@@ -56,7 +57,7 @@ test("the tarball contains the required files and nothing else", () => {
 });
 
 test("the package installs from a git URL", needs("git"), () => {
-  const repository = join(work, "repository");
+  const repository = join(tempFolder, "repository");
   const git = (...args) => run(repository, "git", "-c", "user.name=A", "-c", "user.email=a@example.org", ...args);
   cpSync(packageFolder, repository, { recursive: true });
   git("init", "--quiet");
@@ -90,7 +91,7 @@ test("the package folder can be served as a site", needs("Chromium"), async (con
 });
 
 /** Opens the app, and waits until its playground runs. */
-async function open(address) {
+async function checkAppRuns(address) {
   const page = await browser.newPage();
   const failures = [];
   page.on("response", (response) => response.ok() || failures.push(response.url()));
@@ -110,7 +111,7 @@ test("Vite's development server resolves every file", needs("Chromium"), async (
   const { createServer } = await import("vite");
   const server = await createServer({ root: app, logLevel: "warn", server: { host: "127.0.0.1", port: 0 } });
   await server.listen();
-  await open(server.resolvedUrls.local[0]);
+  await checkAppRuns(server.resolvedUrls.local[0]);
   await server.close();
 });
 
@@ -120,12 +121,12 @@ test("Vite bundles the package", needs("Chromium"), async () => {
     root: app,
     base: "./",
     logLevel: "warn",
-    build: { outDir: join(work, "built"), emptyOutDir: true },
+    build: { outDir: join(tempFolder, "built"), emptyOutDir: true },
   };
 
   await build(settings);
   const server = await preview({ ...settings, preview: { host: "127.0.0.1", port: 0 } });
-  await open(server.resolvedUrls.local[0]);
+  await checkAppRuns(server.resolvedUrls.local[0]);
 
   // A download that fails can be tried again, although the bundler has renamed the file.
   const page = await browser.newPage();

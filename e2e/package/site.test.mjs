@@ -16,7 +16,7 @@ import { serve } from "../server.mjs";
 import { t, zh } from "../texts.mjs";
 
 const target = fileURLToPath(new URL("../../target/", import.meta.url));
-const read = (name) => readFileSync(`${target}site/${name}`);
+const readSiteFile = (name) => readFileSync(`${target}site/${name}`);
 
 let server;
 let browser;
@@ -54,8 +54,8 @@ test("every file has Brotli and gzip copies", () => {
   const plain = readdirSync(`${target}site`).filter((name) => !/^\.|\.(br|gz)$|from-disk/.test(name));
   assert.ok(plain.includes("index.html") && plain.includes("LICENSES.txt"));
   for (const name of plain) {
-    assert.deepEqual(brotliDecompressSync(read(`${name}.br`)), read(name));
-    assert.deepEqual(gunzipSync(read(`${name}.gz`)), read(name));
+    assert.deepEqual(brotliDecompressSync(readSiteFile(`${name}.br`)), readSiteFile(name));
+    assert.deepEqual(gunzipSync(readSiteFile(`${name}.gz`)), readSiteFile(name));
   }
 });
 
@@ -74,8 +74,8 @@ for (const [name, launch] of Object.entries({
     const browser = await launch();
     context.after(() => browser.close());
     const page = await browser.newPage();
-    const asked = [];
-    page.on("request", (request) => asked.push(request.url()));
+    const requestedUrls = [];
+    page.on("request", (request) => requestedUrls.push(request.url()));
 
     await page.goto(`${pathToFileURL(folder)}/raft-playground.html?seed=7`);
     for (const name of [t("controls.menu"), t("controls.help")]) {
@@ -84,6 +84,7 @@ for (const [name, launch] of Object.entries({
     await page.getByRole("dialog").waitFor();
     const link = await page.locator("raft-playground").evaluate((element) => element.shareUrl());
     assert.match(link, /^file:.*\/raft-playground\.html#v1\./);
+
     await page.keyboard.press("Escape");
     await page.getByRole("button", { name: t("share.share") }).click();
     await page.getByRole("button", { name: t("share.edit") }).click();
@@ -94,8 +95,8 @@ for (const [name, launch] of Object.entries({
     await slide.getByRole("button", { name: zh("controls.play") }).waitFor();
     assert.equal(await slide.locator("[data-server]").count(), 3);
     assert.ok(
-      asked.every((address) => /\.html(\?.*)?$/.test(address)),
-      asked.join("\n"),
+      requestedUrls.every((address) => /\.html(\?.*)?$/.test(address)),
+      requestedUrls.join("\n"),
     );
   });
 }

@@ -21,7 +21,7 @@ const HYDRATED = ["next", "nuxt"];
 process.env.NEXT_TELEMETRY_DISABLED = "1";
 
 /** Exercises every file of the package. */
-async function use(page, address) {
+async function exerciseApp(page, address) {
   await page.goto(address);
   const playground = page.locator("#one");
   await playground.getByRole("button", { name: "Nobody" }).waitFor();
@@ -57,7 +57,7 @@ for (const name of readdirSync(apps).filter(isChosen)) {
     for (const variant of VARIANTS[name] ?? [[]]) {
       npm(project.folder, "run", "build", "--", ...variant);
       const page = await project.newPage();
-      await use(page, `${await project.serve("out")}/`);
+      await exerciseApp(page, `${await project.serve("out")}/`);
       if (HYDRATED.includes(name)) await page.locator(".raft-figure .caption").waitFor();
       assert.deepEqual(page.problems, []);
       await page.close();

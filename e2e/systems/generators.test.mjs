@@ -8,17 +8,17 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 
 import { commandsFor, markdown, script, snippetsOf } from "../manual.mjs";
-import { hold } from "../network.mjs";
+import { holdRequests } from "../network.mjs";
 import { GENERATORS } from "./generators.mjs";
 import { isChosen, Project } from "./project.mjs";
 
-const skeleton = (name) => fileURLToPath(new URL(`generators/${name}`, import.meta.url));
+const skeletonFolder = (name) => fileURLToPath(new URL(`generators/${name}`, import.meta.url));
 // The system prefers the light theme, so a dark figure has followed the site.
 const LAPTOP = { viewport: { width: 1366, height: 768 }, colorScheme: "light" };
 const PHONE = { viewport: { width: 390, height: 664 }, colorScheme: "light", hasTouch: true, isMobile: true };
 
 /** Replaces a placeholder in one of the project's files, together with a comment sign before it. */
-function fill(project, name, placeholder, text) {
+function fillPlaceholder(project, name, placeholder, text) {
   const content = readFileSync(project.path(name), "utf8");
   project.write(
     name,
@@ -39,7 +39,7 @@ async function visit(project, home, device, storage = {}) {
   assert.deepEqual(ours, ["raft-playground.js"]);
 
   // The image is shown while the program loads.
-  const release = await hold(page, "**/*.wasm");
+  const release = await holdRequests(page, "**/*.wasm");
   const link = page.getByRole("link", { name: "Go to the figure" }).last();
   await Promise.all([page.waitForRequest("**/*.wasm"), link.click()]);
   await page.evaluate(() => document.fonts.ready);
@@ -82,12 +82,12 @@ async function visit(project, home, device, storage = {}) {
 const chosenGenerators = GENERATORS.filter(({ name }) => isChosen(name));
 for (const { name, heading, page, settings, build, output, storage } of chosenGenerators) {
   test(`the recipe works in ${heading}`, async (context) => {
-    const project = new Project(context, skeleton(name));
+    const project = new Project(context, skeletonFolder(name));
     const origin = await project.serve("served");
     project.write(join(dirname(page), "learner.raft"), script);
-    fill(project, page, "THE_IMAGE", markdown);
-    fill(project, settings.at(-1), "THE_SNIPPET", snippetsOf(heading, 1)[0]);
-    fill(project, settings[0], "THE_ORIGIN", origin);
+    fillPlaceholder(project, page, "THE_IMAGE", markdown);
+    fillPlaceholder(project, settings.at(-1), "THE_SNIPPET", snippetsOf(heading, 1)[0]);
+    fillPlaceholder(project, settings[0], "THE_ORIGIN", origin);
     project.shell(commandsFor(heading));
     project.shell(build);
     cpSync(project.path(output), project.path("served/project"), { recursive: true });
@@ -97,21 +97,21 @@ for (const { name, heading, page, settings, build, output, storage } of chosenGe
 
 if (isChosen("rustdoc")) {
   test("the recipe works in rustdoc, and from another site as on docs.rs", async (context) => {
-    const project = new Project(context, skeleton("rustdoc"));
+    const project = new Project(context, skeletonFolder("rustdoc"));
     const storage = { "rustdoc-use-system-theme": "false", "rustdoc-theme": "dark" };
     const [image, head, commands] = snippetsOf("rustdoc", 3);
 
     // Under its real name, Cargo would take the skeleton for a part of this repository.
     project.shell("mv Cargo.toml.in Cargo.toml");
     project.write("figures/learner.raft", script);
-    fill(project, "src/guide.rs", "THE_IMAGE", image);
+    fillPlaceholder(project, "src/guide.rs", "THE_IMAGE", image);
     project.write("head.html", head);
     project.shell(`unset CARGO_TARGET_DIR\n${commands}`);
     cpSync(project.path("target/doc"), project.path("served/project"), { recursive: true });
     const origin = await project.serve("served");
     for (const device of [LAPTOP, PHONE]) await visit(project, `${origin}/project/manual/index.html`, device, storage);
 
-    for (const name of ["src/guide.rs", "head.html"]) fill(project, name, "/project/", `${origin}/project/`);
+    for (const name of ["src/guide.rs", "head.html"]) fillPlaceholder(project, name, "/project/", `${origin}/project/`);
     const [metadata] = snippetsOf("docs.rs", 1);
     project.write("Cargo.toml", `${readFileSync(project.path("Cargo.toml"), "utf8")}\n${metadata}`);
     project.shell("cargo metadata --format-version 1 --no-deps > metadata.json");

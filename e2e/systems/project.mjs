@@ -15,18 +15,18 @@ import { serve } from "../server.mjs";
 
 const chosen = process.env.PLAYGROUND_SYSTEMS?.split(" ").filter(Boolean) ?? [];
 // Outside the repository, so that no build system mistakes the repository for its project.
-const work = mkdtempSync(join(tmpdir(), "raft-playground-"));
+const tempFolder = mkdtempSync(join(tmpdir(), "raft-playground-"));
 
 let tarball;
 let browser;
 
 before(() => {
-  tarball = pack(work);
+  tarball = pack(tempFolder);
 });
 
 after(async () => {
   await browser?.close();
-  rmSync(work, { recursive: true });
+  rmSync(tempFolder, { recursive: true });
 });
 
 /** Whether `cargo xtask systems` was given this name, or none. */
@@ -38,10 +38,11 @@ export class Project {
   /** Lasts as long as the test. `skeleton` is a folder to start from. */
   constructor(context, skeleton) {
     this.#context = context;
-    this.folder = mkdtempSync(join(work, "project-"));
+    this.folder = mkdtempSync(join(tempFolder, "project-"));
     context.after(() => rmSync(this.folder, { recursive: true, force: true }));
     if (skeleton) cpSync(skeleton, this.folder, { recursive: true });
     cpSync(tarball, this.path(basename(tarball)));
+
     // The manual names one version, and stays true for the next.
     const [install] = snippetsOf(INSTALLATION, 1);
     this.shell(install.replace(/raft-playground-[\d.]+tgz/, basename(tarball)));
@@ -73,17 +74,16 @@ export class Project {
     browser ??= await chromium.launch(settings.launchOptions);
     const context = await browser.newContext(options);
     this.#context.after(() => context.close());
+
     const problems = [];
     const isIcon = (address) => address.endsWith("favicon.ico");
-    context.on(
-      "response",
-      (response) => response.status() < 400 || isIcon(response.url()) || problems.push(response.url()),
-    );
+    context.on("response", (response) => {
+      if (response.status() >= 400 && !isIcon(response.url())) problems.push(response.url());
+    });
     context.on("weberror", (error) => problems.push(error.error().message));
-    context.on(
-      "console",
-      (line) => line.type() !== "error" || isIcon(line.location().url) || problems.push(line.text()),
-    );
+    context.on("console", (line) => {
+      if (line.type() === "error" && !isIcon(line.location().url)) problems.push(line.text());
+    });
     return Object.assign(await context.newPage(), { problems });
   }
 }

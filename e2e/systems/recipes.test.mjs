@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { INSTALLATION, LEADING_RECIPE, snippets, snippetsOf } from "../manual.mjs";
-import { hold } from "../network.mjs";
+import { holdRequests } from "../network.mjs";
 import { GENERATORS } from "./generators.mjs";
 import { isChosen, Project } from "./project.mjs";
 
@@ -35,7 +35,7 @@ const RECIPES = {
   "Prevent layout shift": async ([rule], { open }) => {
     let release;
     const body = `${TAG}<style>${rule}</style><raft-playground></raft-playground><p id="below">Below</p>`;
-    const page = await open(body, async (page) => (release = await hold(page, "**/raft-playground.js")));
+    const page = await open(body, async (page) => (release = await holdRequests(page, "**/raft-playground.js")));
     const before = await page.locator("#below").boundingBox();
     release();
     await page.locator(".figure-row").waitFor();

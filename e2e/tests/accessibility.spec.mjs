@@ -130,6 +130,7 @@ test("elections and crashes are announced politely and batched", async ({ page }
   await playground.hurry();
   const leader = await playground.leader();
   await expect(status).toContainText(t("story.elected", leader, ANY));
+
   await playground.call("pause");
   const announcements = await playground.host.evaluate(crashAllAndListen, t("story.crashed", 5));
   // Five crashes at once: some are announced together, after a pause.

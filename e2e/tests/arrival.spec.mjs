@@ -3,7 +3,7 @@
 // Most tests take a screenshot of a figure that has loaded undisturbed, and then expect the same pixels from a visit on
 // which something is late. A "poster" is the image inside the element, which is shown until the figure is live.
 
-import { hold } from "../network.mjs";
+import { holdRequests } from "../network.mjs";
 import { ANY, t } from "../texts.mjs";
 import { serveHost } from "./hosts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
@@ -23,12 +23,12 @@ when east leads: write k=5 by c1 to east
 +200 ms: say: south has the log too.
 `;
 /** The script, followed by comment lines of 1,000 bytes each. */
-const padded = (kilobytes) => SCRIPT + `# ${"-".repeat(997)}\n`.repeat(kilobytes);
+const paddedScript = (kilobytes) => SCRIPT + `# ${"-".repeat(997)}\n`.repeat(kilobytes);
 
 const LAYOUT = "<style>body { width: 680px; margin: 8px; float: left }</style>";
 const DARK = "background: #1b1b1f";
 const CREAM = "background: #fdf6e3";
-const figure = (content = "", attributes = "") =>
+const figureHtml = (content = "", attributes = "") =>
   `<raft-playground src="figure.raft" ${attributes}>${content}</raft-playground>`;
 
 /** Serves a script and the poster of `SCRIPT`. Returns the poster's tag. */
@@ -62,11 +62,11 @@ async function pixelsOf(playground) {
 
 async function expectPixels(playground, expected, message) {
   await playground.ready();
-  const shown = () => playground.host.screenshot({ path: test.info().outputPath("shown.png") });
+  const takeScreenshot = () => playground.host.screenshot({ path: test.info().outputPath("shown.png") });
   const difference = async () =>
     playground.host.page().evaluate(
       largestDifference,
-      [expected, await shown()].map((png) => png.toString("base64")),
+      [expected, await takeScreenshot()].map((png) => png.toString("base64")),
     );
   // A browser rounds a smoothed edge differently when it repaints only part of the page.
   await expect.poll(difference, message).toBeLessThanOrEqual(2);
@@ -87,10 +87,10 @@ async function largestDifference(images) {
 
 test("a poster and the direction of the page change no pixel @firefox", async ({ page }) => {
   const poster = await serveFigure(page);
-  const expected = await pixelsOf(await visit(page, figure()));
-  await expectPixels(await visit(page, figure(poster)), expected, "with a poster");
+  const expected = await pixelsOf(await visit(page, figureHtml()));
+  await expectPixels(await visit(page, figureHtml(poster)), expected, "with a poster");
   await expectPixels(
-    await visit(page, `<script>document.dir = "rtl"</script>${figure(poster)}`),
+    await visit(page, `<script>document.dir = "rtl"</script>${figureHtml(poster)}`),
     expected,
     "right to left",
   );
@@ -104,9 +104,9 @@ for (const [file, pattern] of Object.entries({
 })) {
   test(`a slow ${file} file changes no pixel`, async ({ page }) => {
     const poster = await serveFigure(page);
-    const expected = await pixelsOf(await visit(page, figure()));
-    const release = await hold(page, pattern);
-    const playground = await visit(page, figure(poster));
+    const expected = await pixelsOf(await visit(page, figureHtml()));
+    const release = await holdRequests(page, pattern);
+    const playground = await visit(page, figureHtml(poster));
 
     // Everything that can happen without the file happens first.
     if (file === "poster") await playground.ready();
@@ -145,9 +145,9 @@ const LATE_THEMES = {
 for (const [theme, style] of Object.entries({ dark: DARK, cream: CREAM })) {
   test(`a ${theme} theme that comes late changes no pixel`, async ({ page }) => {
     const poster = await serveFigure(page);
-    const expected = await pixelsOf(await visit(page, `<div style="${style}">${figure()}</div>`));
+    const expected = await pixelsOf(await visit(page, `<div style="${style}">${figureHtml()}</div>`));
     for (const [way, apply] of Object.entries(LATE_THEMES)) {
-      const playground = await visit(page, figure(poster));
+      const playground = await visit(page, figureHtml(poster));
       await playground.ready();
       await apply(page, style);
       await expectPixels(playground, expected, way);
@@ -158,10 +158,10 @@ for (const [theme, style] of Object.entries({ dark: DARK, cream: CREAM })) {
 for (const kilobytes of [270, 1_990]) {
   test(`a script of ${kilobytes} KB, too long for a link, opens like a short one`, async ({ page }) => {
     const poster = await serveFigure(page);
-    const expected = await pixelsOf(await visit(page, figure()));
-    await serveFigure(page, padded(kilobytes));
-    await expectPixels(await visit(page, figure()), expected, "without a poster");
-    const playground = await visit(page, figure(poster));
+    const expected = await pixelsOf(await visit(page, figureHtml()));
+    await serveFigure(page, paddedScript(kilobytes));
+    await expectPixels(await visit(page, figureHtml()), expected, "without a poster");
+    const playground = await visit(page, figureHtml(poster));
     await expectPixels(playground, expected, "with a poster");
 
     await playground.button(t("examples.next")).click();
@@ -171,7 +171,7 @@ for (const kilobytes of [270, 1_990]) {
 }
 
 test("a seed that is set while the example loads does not cancel it", async ({ page }) => {
-  const release = await hold(page, "**/examples.en-*");
+  const release = await holdRequests(page, "**/examples.en-*");
   const playground = await visit(page, '<raft-playground example="split-vote"></raft-playground>');
   await expect(playground.host.locator(".playground")).toBeAttached();
   await playground.set("seed", "5");
@@ -182,7 +182,7 @@ test("a seed that is set while the example loads does not cancel it", async ({ p
 
 test("a slow example does not replace what was asked for later", async ({ page }) => {
   await serveFigure(page);
-  const release = await hold(page, "**/examples.en-*");
+  const release = await holdRequests(page, "**/examples.en-*");
   const playground = await visit(page, '<raft-playground seed="7"></raft-playground>');
   await playground.ready();
   const library = page.waitForResponse("**/examples.en-*");
@@ -204,7 +204,7 @@ const REPLACEMENTS = {
 
 for (const [name, replace] of Object.entries(REPLACEMENTS)) {
   test(`a new ${name} aborts a command that waits for a slow example`, async ({ page }) => {
-    await hold(page, "**/examples.en-*");
+    await holdRequests(page, "**/examples.en-*");
     const playground = await visit(page, '<raft-playground seed="7"></raft-playground>');
     await playground.ready();
     const asked = page.waitForRequest("**/examples.en-*");
@@ -219,8 +219,8 @@ for (const [name, replace] of Object.entries(REPLACEMENTS)) {
 
 test("attributes that were set while a script failed to load apply to the plain cluster", async ({ page, watch }) => {
   watch.expects(/404/);
-  const release = await hold(page, "**/figure.raft");
-  const playground = await visit(page, figure());
+  const release = await holdRequests(page, "**/figure.raft");
+  const playground = await visit(page, figureHtml());
   await expect(playground.host.locator(".playground")).toBeAttached();
 
   await playground.set("nodes", "3");
@@ -234,8 +234,8 @@ test("attributes that were set while a script failed to load apply to the plain 
 
 for (const kilobytes of [0, 270]) {
   test(`a figure of ${kilobytes || "under 1"} KB that is removed and put back keeps its caption`, async ({ page }) => {
-    await serveFigure(page, padded(kilobytes));
-    const playground = await visit(page, figure());
+    await serveFigure(page, paddedScript(kilobytes));
+    const playground = await visit(page, figureHtml());
     await playground.ready();
     const before = await playground.snapshot();
     await playground.host.evaluate(async (element) => {
@@ -275,7 +275,7 @@ const FAILURES = {
   "a broken connection": { file: SCRIPT_FILE, message: t("loading.script_not_read", "figure.raft", ANY) },
   "a script beyond the limit": {
     file: SCRIPT_FILE,
-    response: { body: padded(2_001) },
+    response: { body: paddedScript(2_001) },
     message: t("loading.too_large", 2),
   },
   "a script in another encoding": {
@@ -291,7 +291,7 @@ const FAILURES = {
   },
   "a mistake in a long script": {
     file: SCRIPT_FILE,
-    response: { body: `${padded(300)}+1 ms: frobnicate` },
+    response: { body: `${paddedScript(300)}+1 ms: frobnicate` },
     message: /frobnicate/,
   },
   "an unknown example": { attributes: 'example="no-such-thing"', message: /no-such-thing/ },

@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 
 import { pageFolder } from "../machine.mjs";
 import { t } from "../texts.mjs";
-import { expect, frames, Playground, test } from "./playground.mjs";
+import { expect, waitForFrames, Playground, test } from "./playground.mjs";
 
 /** The example page with its first playground running. */
 async function openFirst(page) {
@@ -99,7 +99,7 @@ test("an off-screen element loads only when the reader scrolls near it or a scri
 }) => {
   await openFirst(page);
   const far = await addElement(page, { seed: "7" }, 9_000);
-  await frames(page, 30);
+  await waitForFrames(page, 30);
   await expect(far.host.locator(".playground")).toHaveCount(0);
 
   await far.host.scrollIntoViewIfNeeded();
@@ -120,7 +120,7 @@ async function settledCounters(page, client) {
   let last = { nodes: Infinity };
   let quietRounds = 0;
   while (quietRounds < 5) {
-    await frames(page, 12);
+    await waitForFrames(page, 12);
     await client.send("HeapProfiler.collectGarbage");
     const current = await client.send("Memory.getDOMCounters");
     quietRounds = current.nodes < last.nodes ? 0 : quietRounds + 1;

@@ -61,8 +61,8 @@ test("the lanes fit below the ring and respond to the pointer, even in a low win
     await expect(playground.shapes()).toHaveCount(servers);
     // Event marks fit inside the lanes, even when the lanes are thin.
     await expect(playground.host.locator(".marks .elected").first()).toBeAttached();
-    const beyond = () => playground.host.evaluate(markOverhang);
-    await expect.poll(beyond, `pixels of a mark outside of the lanes of ${where}`).toBeLessThan(1);
+    const measureOverhang = () => playground.host.evaluate(markOverhang);
+    await expect.poll(measureOverhang, `pixels of a mark outside of the lanes of ${where}`).toBeLessThan(1);
 
     // No server reaches into the row of actions.
     const edge = (await box(".actions")).y + 1;

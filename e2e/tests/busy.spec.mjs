@@ -1,16 +1,16 @@
 // On a slow device, Yew puts rendering off with a timer. What the reader has done must take effect without that timer:
 // before a method returns, a link is copied or the page goes away.
 
-import { hold } from "../network.mjs";
+import { holdRequests } from "../network.mjs";
 import { inOrder, startingWith, t } from "../texts.mjs";
-import { element, openHost } from "./hosts.mjs";
+import { elementHtml, openHost } from "./hosts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 
 /**
  * Makes every piece of work look as if it took too long, and keeps timers from firing, as they do not on a page that is
  * being left. Whatever Yew puts off from now on is never done.
  */
-function overload(page) {
+function simulateOverload(page) {
   return page.evaluate(() => {
     let now = Date.now();
     Date.now = () => (now += 20);
@@ -23,31 +23,31 @@ async function reload(page, playground) {
   await playground.ready();
 }
 
-const crashed = async (playground) =>
+const crashedServers = async (playground) =>
   (await playground.snapshot()).servers.filter(({ role }) => role === "crashed").map(({ id }) => id);
 
 test("a reload keeps the last clicks and keys @firefox", async ({ page }) => {
   const playground = await Playground.openPaused(page);
-  await overload(page);
+  await simulateOverload(page);
   await playground.shape(1).click();
   await playground.shape(2).click();
   await playground.shape(3).press("x");
   await reload(page, playground);
-  expect(await crashed(playground)).toEqual([1, 2, 3]);
+  expect(await crashedServers(playground)).toEqual([1, 2, 3]);
 });
 
 test("a reload keeps what was done to a playing cluster", async ({ page }) => {
   const playground = await Playground.open(page);
   await playground.shape(4).click();
-  await overload(page);
+  await simulateOverload(page);
   await playground.call("crash", 5);
   await reload(page, playground);
-  expect(await crashed(playground)).toEqual([4, 5]);
+  expect(await crashedServers(playground)).toEqual([4, 5]);
 });
 
 test("a reload keeps the move in a puzzle", async ({ page }) => {
   const playground = await Playground.open(page, "index.html#puzzle=next-in-line");
-  await overload(page);
+  await simulateOverload(page);
   await playground.shape(1).click();
   await reload(page, playground);
   await expect(playground.host.locator(".example")).toContainText(
@@ -58,7 +58,7 @@ test("a reload keeps the move in a puzzle", async ({ page }) => {
 test("a preference and a lesson are stored during the click", async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const stored = (name) => page.evaluate((name) => localStorage.getItem(`raft-playground-${name}`), name);
-  await overload(page);
+  await simulateOverload(page);
   await playground.fromMenu(t("controls.dark_theme"));
   expect(await stored("theme")).toBe("dark");
 
@@ -78,7 +78,7 @@ test("a reload keeps the cluster although the URL changed after it began", async
     addEventListener("pagehide", () => history.replaceState(history.state, "", "#later"), true),
   );
   await reload(page, playground);
-  expect(await crashed(playground)).toEqual([2]);
+  expect(await crashedServers(playground)).toEqual([2]);
 });
 
 test("a second reload keeps a long history that the first is still replaying", async ({ page }) => {
@@ -109,7 +109,7 @@ test("Back from another page of the playground keeps the last click", async ({ p
   await playground.ready();
   await page.goBack();
   await playground.ready();
-  expect(await crashed(playground)).toEqual([2]);
+  expect(await crashedServers(playground)).toEqual([2]);
 });
 
 /** Opens an example in a new history entry, and crashes S2 in it. */
@@ -123,7 +123,7 @@ async function crashInExample(page) {
 
 test("Back and Forward lose nothing while a reload waits for the examples", async ({ page }) => {
   const playground = await crashInExample(page);
-  const release = await hold(page, "**/examples.en-*");
+  const release = await holdRequests(page, "**/examples.en-*");
   await page.reload({ waitUntil: "commit" });
   await expect(playground.host.locator(".ring")).toBeAttached();
 
@@ -131,7 +131,7 @@ test("Back and Forward lose nothing while a reload waits for the examples", asyn
   await playground.ready();
   await page.goForward({ waitUntil: "commit" });
   release();
-  await expect.poll(() => crashed(playground)).toContain(2);
+  await expect.poll(() => crashedServers(playground)).toContain(2);
 });
 
 test("a reload without the examples loses neither the visit nor later clicks", async ({ page, watch }) => {
@@ -146,17 +146,17 @@ test("a reload without the examples loses neither the visit nor later clicks", a
 
   await reloadOffline();
   await reload(page, playground);
-  await expect.poll(() => crashed(playground)).toContain(2);
+  await expect.poll(() => crashedServers(playground)).toContain(2);
   await reloadOffline();
   await playground.shape(4).click();
   await reload(page, playground);
-  await expect.poll(() => crashed(playground)).toEqual([4]);
+  await expect.poll(() => crashedServers(playground)).toEqual([4]);
 });
 
 test("a copied link has the click before it", async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   const playground = await Playground.openPaused(page);
-  await overload(page);
+  await simulateOverload(page);
   await playground.shape(2).click();
   await playground.fromHeader(t("share.share"));
   await playground.host
@@ -170,8 +170,8 @@ test("a copied link has the click before it", async ({ page, context }) => {
 });
 
 test("methods and printing see the attributes that were set just before", async ({ page }) => {
-  const [{ host }] = await openHost(page, element());
-  await overload(page);
+  const [{ host }] = await openHost(page, elementHtml());
+  await simulateOverload(page);
   const seen = await host.evaluate(async (element) => {
     element.crash(1);
     await element.ready;

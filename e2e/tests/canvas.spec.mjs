@@ -1,13 +1,14 @@
 // The canvas of a paused ring stays sharp and current, whatever happens around it.
 
-import { element, openHost, serveHost } from "./hosts.mjs";
-import { expect, frames, isolated, Playground } from "./playground.mjs";
+import { elementHtml, openHost, serveHost } from "./hosts.mjs";
+import { expect, waitForFrames, isolated, Playground } from "./playground.mjs";
 
 /** By how many pixels the canvas misses covering the ring with one pixel for each screen pixel. */
-const mismatch = ({ host }) =>
+const measureMismatch = ({ host }) =>
   host.evaluate(({ shadowRoot }) => {
     const canvas = shadowRoot.querySelector("canvas");
-    const [own, ring] = [canvas, shadowRoot.querySelector(".ring")].map((part) => part.getBoundingClientRect());
+    const own = canvas.getBoundingClientRect();
+    const ring = shadowRoot.querySelector(".ring").getBoundingClientRect();
     const errors = [
       canvas.width - ring.width * devicePixelRatio,
       canvas.height - ring.height * devicePixelRatio,
@@ -20,12 +21,12 @@ const mismatch = ({ host }) =>
 isolated("the canvas is sharp after an animation or a new transform @firefox", async ({ page }) => {
   const styles =
     "<style>dialog { animation: grow 1s paused } @keyframes grow { from { transform: scale(0.3, 0.1) } }</style>";
-  const [playground] = await openHost(page, `${styles}<dialog>${element()}</dialog>`);
+  const [playground] = await openHost(page, `${styles}<dialog>${elementHtml()}</dialog>`);
   const dialog = page.locator("body > dialog");
   const finish = async () => {
-    await frames(page, 5);
+    await waitForFrames(page, 5);
     await dialog.evaluate((dialog) => dialog.getAnimations().forEach((animation) => animation.finish()));
-    await expect.poll(() => mismatch(playground)).toBeLessThan(2);
+    await expect.poll(() => measureMismatch(playground)).toBeLessThan(2);
   };
 
   await dialog.evaluate((dialog) => dialog.showModal());
@@ -36,7 +37,7 @@ isolated("the canvas is sharp after an animation or a new transform @firefox", a
   });
   await finish();
   await dialog.evaluate((dialog) => void (dialog.style.transform = "scale(0.8)"));
-  await expect.poll(() => mismatch(playground)).toBeLessThan(2);
+  await expect.poll(() => measureMismatch(playground)).toBeLessThan(2);
 });
 
 isolated("the canvas in an iframe follows the pixel density", async ({ page }) => {
@@ -54,7 +55,7 @@ isolated("the canvas in an iframe follows the pixel density", async ({ page }) =
       mobile: false,
     });
     await expect.poll(() => playground.host.evaluate(() => devicePixelRatio)).toBe(density);
-    await expect.poll(() => mismatch(playground)).toBeLessThan(2);
+    await expect.poll(() => measureMismatch(playground)).toBeLessThan(2);
   }
 });
 
@@ -77,7 +78,7 @@ isolated("the canvas is redrawn after its context was lost", async ({ page }) =>
     };
   });
 
-  const [playground] = await openHost(page, element());
+  const [playground] = await openHost(page, elementHtml());
   const drawn = await playground.settledCanvasImage();
   await page.evaluate(() => globalThis.loseContext());
   await expect.poll(() => playground.canvasImage()).not.toBe(drawn);
@@ -104,6 +105,7 @@ isolated("a slow worker never leaves an old frame on screen, and draws only the 
   const playground = await Playground.openPaused(page);
   const canvases = playground.host.locator("canvas");
   await expect(canvases).toHaveCount(2);
+
   let drawn = await playground.settledCanvasImage();
   for (const us of [200_000, 400_000, 600_000]) {
     await playground.call("seek", us);

@@ -9,7 +9,7 @@ import { test } from "@playwright/test";
 import { proposedColumns } from "../../web/teaching/class/columns.js";
 import { asFile, asText } from "../../web/teaching/class/export.js";
 import { readList } from "../../web/teaching/class/list.js";
-import { differ } from "../../web/teaching/class/names.js";
+import { namesDiffer } from "../../web/teaching/class/names.js";
 import { resultsOf } from "../../web/teaching/class/results.js";
 import { inOrder, startingWith, t } from "../texts.mjs";
 import { IDENTITIES } from "./class/identities.mjs";
@@ -139,13 +139,13 @@ test("a link is rejoined wherever it breaks, and the next name is left alone", a
 });
 
 test("names agree despite their order, initials, accents and IDs", () => {
-  expect(differ("Lee, A.", "ann lee")).toBe(false);
-  expect(differ("José <j@x.edu>", "Jose Díaz")).toBe(false);
-  expect(differ("2023001 王伟", "王 伟")).toBe(false);
-  expect(differ("s1234567", "Ann")).toBe(false);
+  expect(namesDiffer("Lee, A.", "ann lee")).toBe(false);
+  expect(namesDiffer("José <j@x.edu>", "Jose Díaz")).toBe(false);
+  expect(namesDiffer("2023001 王伟", "王 伟")).toBe(false);
+  expect(namesDiffer("s1234567", "Ann")).toBe(false);
 
-  expect(differ("Ann Lee", "Ann Kim")).toBe(true);
-  expect(differ("王伟", "王伟杰")).toBe(true);
+  expect(namesDiffer("Ann Lee", "Ann Kim")).toBe(true);
+  expect(namesDiffer("王伟", "王伟杰")).toBe(true);
 });
 
 test("a greeting that is taken for a name never merges two students", async () => {
@@ -172,6 +172,7 @@ test("formulas stay text, whichever separator a spreadsheet splits on", () => {
   expect(asText({ ...table, rows: table.rows.slice(0, 3) }, "\t")).toBe(
     `'=h\tb\r\n'+1\t'-2\r\n'@a\t"' =1\n'+1"\r\n王伟\ta=1`,
   );
+
   for (const separator of ",;\t") {
     const { text } = asFile(table, separator);
     expect(text.startsWith(`\ufeff'=h${separator}b\r\n`)).toBe(true);

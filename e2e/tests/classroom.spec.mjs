@@ -7,9 +7,12 @@ import { Playground, expect, isolated as test, smallestLetter } from "./playgrou
 
 test.use({ permissions: ["clipboard-read", "clipboard-write"] });
 
-const shown = async (playground) => (await playground.snapshot()).traceHash;
+/** The smallest legible text, as a share of the window's height. */
+const LEGIBLE_MIN = 0.0179;
 
-async function copy(page, playground, name) {
+const historyHash = async (playground) => (await playground.snapshot()).traceHash;
+
+async function copyWithButton(page, playground, name) {
   await playground.button(name).click();
   await expect(playground.host.getByText(t("share.copied")).first()).toBeAttached();
   return page.evaluate(() => navigator.clipboard.readText());
@@ -25,21 +28,25 @@ test("in lecture mode, a note and the menus fit and can be read from the back ro
     .fill(["Who can commit?", "S1 and S2", "S3, S4 and S5", "Both sides", "Neither side"].join("\n"));
   await playground.button(t("lesson.keep")).click();
   await playground.button(t("lesson.hold")).click();
+
+  // F starts lecture mode.
   await page.keyboard.press("f");
   await expect(playground.host.locator(".playground")).toHaveClass(/\blecture\b/);
   const hiddenPixels = (note) => note.scrollHeight - note.clientHeight;
   await expect
     .poll(() => playground.host.locator(".words-of-author").evaluate(hiddenPixels), "a note of five lines")
     .toBe(0);
+
   for (const menu of [t("examples.examples"), t("rules.rules"), t("cluster.partition"), t("lesson.lesson")]) {
     await playground.button(menu).click();
     await expect(playground.host.locator(":popover-open")).toBeInViewport({ ratio: 0.99 });
-    expect(await playground.host.evaluate(smallestLetter), menu).toBeGreaterThanOrEqual(0.0179);
+    expect(await playground.host.evaluate(smallestLetter), menu).toBeGreaterThanOrEqual(LEGIBLE_MIN);
   }
+
   await playground.button(t("lesson.lesson")).click();
   await playground.button(t("controls.more")).click();
   await playground.host.locator("[popovertarget=signs]").click();
-  expect(await playground.host.evaluate(smallestLetter), "legend").toBeGreaterThanOrEqual(0.0179);
+  expect(await playground.host.evaluate(smallestLetter), "legend").toBeGreaterThanOrEqual(LEGIBLE_MIN);
 });
 
 test("homework keeps its task in an iframe and in the submission, and the PNG is 16:9", async ({ page, context }) => {
@@ -47,24 +54,29 @@ test("homework keeps its task in an iframe and in the submission, and the PNG is
   await playground.fromMenu(t("lesson.lesson"));
   await playground.button(t("lesson.keep")).click();
   await playground.host.getByLabel(t("lesson.note_of", 1)).fill("让 S3 当选。");
-  const { hash } = new URL(await copy(page, playground, t("lesson.homework_link")));
+  const { hash } = new URL(await copyWithButton(page, playground, t("lesson.homework_link")));
+
+  // A link that has lost its end is refused.
   await page.evaluate((hash) => (location.hash = hash.slice(0, -5)), hash);
   await expect(playground.host.getByRole("alert")).toContainText(t("lesson.damaged"));
 
   await page.goto(`embed.html${hash}`);
   await expect(playground.host.getByRole("region", { name: t("lesson.task") })).toContainText("让 S3 当选。");
   await playground.shape(2).click();
-  const work = await shown(playground);
-  const [full] = await Promise.all([context.waitForEvent("page"), playground.host.locator(".full").click()]);
-  const handedIn = new Playground(full.locator("raft-playground"));
+  const submittedHash = await historyHash(playground);
+  const [fullPage] = await Promise.all([context.waitForEvent("page"), playground.host.locator(".full").click()]);
+  const handedIn = new Playground(fullPage.locator("raft-playground"));
   await expect(handedIn.host.getByRole("region", { name: t("lesson.task") })).toContainText("让 S3 当选。");
-  expect(await shown(handedIn)).toBe(work);
+  expect(await historyHash(handedIn)).toBe(submittedHash);
 
   await handedIn.button(t("share.share")).click();
   const [picture] = await Promise.all([
-    full.waitForEvent("download"),
+    fullPage.waitForEvent("download"),
     handedIn.host.getByRole("button", { name: t("share.png") }).click(),
   ]);
   const png = await readFile(await picture.path());
-  expect(png.readUInt32BE(16) / png.readUInt32BE(20)).toBeCloseTo(16 / 9);
+  // The size is at fixed offsets in a PNG's header.
+  const width = png.readUInt32BE(16);
+  const height = png.readUInt32BE(20);
+  expect(width / height).toBeCloseTo(16 / 9);
 });

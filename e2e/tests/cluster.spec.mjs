@@ -1,7 +1,7 @@
 // What a reader does to the cluster with the mouse, and the results.
 
 import { t } from "../texts.mjs";
-import { expect, others, Playground, test } from "./playground.mjs";
+import { ALL_SERVERS, Playground, expect, test } from "./playground.mjs";
 
 test("a click on the leader crashes it, and another one is elected @firefox", async ({ page }) => {
   const playground = await Playground.open(page);
@@ -35,7 +35,7 @@ test("a write reaches every log and every key-value map", async ({ page }) => {
   await playground.writeButton().click();
   await expect(playground.writeButton()).toHaveText(t("controls.write", "y", 2));
   await playground.writeButton().click();
-  for (const server of others()) {
+  for (const server of ALL_SERVERS) {
     await expect(playground.entry(server, 2)).toContainText("x=1");
     await expect(playground.entry(server, 3)).toContainText("y=2");
     await expect(playground.entry(server, 3)).toHaveClass(/\bcommitted\b/);
@@ -58,7 +58,7 @@ test("a client retries until there is a leader", async ({ page }) => {
   );
 
   await playground.call("seek", 2_000_000);
-  for (const server of others()) await expect(playground.state(server)).toHaveText("x=1");
+  for (const server of ALL_SERVERS) await expect(playground.state(server)).toHaveText("x=1");
   await expect(
     playground.story().filter({ hasText: t("story.client_received", 1, /\d/, t("story.written", "x=1")) }),
   ).toHaveCount(1);
@@ -71,23 +71,25 @@ test("the host page gets events for elections, commits, crashes and restarts", a
     globalThis.heard = [];
     document.body.addEventListener("raft-change", ({ detail }) => globalThis.heard.push(detail));
   });
-  const heard = (kind) => page.evaluate((kind) => globalThis.heard.find((change) => change.kind === kind), kind);
+  const firstEvent = (kind) => page.evaluate((kind) => globalThis.heard.find((change) => change.kind === kind), kind);
   await playground.hurry();
   const leader = await playground.leader();
   await playground.call("write", "key", "value");
   await expect
-    .poll(() => heard("committed"))
+    .poll(() => firstEvent("committed"))
     .toMatchObject({ text: t("story.committed", leader, "key=value"), server: leader });
 
   await playground.call("crash", leader);
-  await expect.poll(() => heard("crashed")).toMatchObject({ text: t("story.crashed", leader), server: leader });
+  await expect.poll(() => firstEvent("crashed")).toMatchObject({ text: t("story.crashed", leader), server: leader });
   await playground.call("restart", leader);
-  await expect.poll(() => heard("restarted")).toMatchObject({ text: t("story.restarted", leader), server: leader });
+  await expect
+    .poll(() => firstEvent("restarted"))
+    .toMatchObject({ text: t("story.restarted", leader), server: leader });
   const next = await playground.leader(leader);
   await expect
     .poll(() => page.evaluate(() => globalThis.heard.findLast(({ kind }) => kind === "elected")?.server))
     .toBe(next);
-  const change = await heard("crashed");
+  const change = await firstEvent("crashed");
   expect(change.atUs).toBeGreaterThan(0);
 });
 
@@ -95,7 +97,8 @@ test("all nine properties hold through crashes", async ({ page }) => {
   const playground = await Playground.openPaused(page);
   const verdict = playground.host.locator(".verdict");
   await expect(verdict).toHaveText(`✓ ${t("properties.all_hold", 9)}`);
-  for (const server of others()) {
+
+  for (const server of ALL_SERVERS) {
     const { nowUs } = await playground.snapshot();
     await playground.call("seek", nowUs + 1_000_000);
     await playground.call("write", "x", String(server));

@@ -3,7 +3,7 @@
 // A figure is an embedded playground that steps through a script's captions. Its "poster" is an image inside the
 // element, which is shown until the figure is live. `render` draws a script's poster and returns its tag.
 
-import { hold } from "../network.mjs";
+import { holdRequests } from "../network.mjs";
 import { t } from "../texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 import { render } from "./posters.mjs";
@@ -145,7 +145,7 @@ for (const [width, script] of [
 
   test(`nothing moves when the live figure replaces its poster: ${title}, ${width} pixels`, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 });
-    const release = await hold(page, "**/raft-playground.js");
+    const release = await holdRequests(page, "**/raft-playground.js");
     const figure = await openArticle(
       page,
       `<div>Above</div><raft-playground src="figure.raft">${render(script)}</raft-playground>` +
@@ -240,6 +240,7 @@ test("Share gives readable code that opens at the first caption", async ({ page 
   const figure = await Playground.open(page);
   await figure.set("scenario", SCRIPT);
   await expect(figure.host.locator(".said")).toContainText("infra1 leads.");
+
   await figure.button(t("share.share")).click();
   await figure.host.getByRole("button", { name: t("share.element") }).click();
   await figure.host.getByRole("radio", { name: t("clip.as_html") }).check();

@@ -1,8 +1,8 @@
 // Two playgrounds in one page: each has its own cluster, and neither interferes with the other or with the page.
 
-import { hold } from "../network.mjs";
+import { holdRequests } from "../network.mjs";
 import { containing, t, zh } from "../texts.mjs";
-import { expect, frames, isolated, others, Playground, test } from "./playground.mjs";
+import { ALL_SERVERS, Playground, expect, isolated, test, waitForFrames } from "./playground.mjs";
 import { VOTES_TWICE } from "./traces.mjs";
 
 /** The example page with both playgrounds loaded, showing all parts, and paused. */
@@ -23,7 +23,7 @@ const showLogs = (playground) => playground.host.getByRole("tab", { name: t("con
 const visibleText = (playground) => playground.host.locator(".playground").innerText();
 
 test("fallback content stays until the elements have loaded", async ({ page }) => {
-  const release = await hold(page, "**/*.wasm");
+  const release = await holdRequests(page, "**/*.wasm");
   await page.goto("example.html", { waitUntil: "domcontentloaded" });
   const fallbacks = page.locator(".fallback");
   await expect(fallbacks).toHaveCount(2);
@@ -93,7 +93,7 @@ test("a crash in one element does not affect the other", async ({ page }) => {
   await expect(second.host.locator(".story .when").first()).toBeVisible();
   await expect(async () => {
     const before = await visibleText(second);
-    await frames(page, 20);
+    await waitForFrames(page, 20);
     expect(await visibleText(second)).toBe(before);
   }).toPass();
   const shown = await second.snapshot();
@@ -282,7 +282,7 @@ test("an element keeps its history when it is moved in the page", async ({ page 
   expect(await first.snapshot()).toEqual(shown);
 
   await showLogs(first);
-  for (const server of others()) await expect(first.state(server)).toHaveText("x=kept");
+  for (const server of ALL_SERVERS) await expect(first.state(server)).toHaveText("x=kept");
   await first.button(t("controls.play")).click();
   await expect.poll(async () => (await first.snapshot()).nowUs).toBeGreaterThan(shown.nowUs);
 });

@@ -7,7 +7,7 @@ import { expect, isolated, measurable, Playground, test } from "./playground.mjs
 
 /** The panel with the open example's caption and buttons. */
 const guide = (playground) => playground.host.locator(".example");
-const search = (playground) => playground.host.getByRole("searchbox");
+const searchBox = (playground) => playground.host.getByRole("searchbox");
 const guideButton = (playground, name) => guide(playground).getByRole("button", { name });
 
 /** Chooses an item of the Share menu, which may be open already. */
@@ -20,7 +20,7 @@ test("a question leads to an example, which plays in steps", async ({ page }) =>
   const playground = await Playground.openPaused(page);
   await playground.hurry();
   await playground.button(t("examples.examples")).click();
-  await search(playground).fill("can there be two leaders");
+  await searchBox(playground).fill("can there be two leaders");
   const first = playground.host.locator(".examples [role=group] button").first();
   await expect(first).toBeVisible();
 
@@ -89,10 +89,10 @@ isolated("a link to a moment between captions keeps the step and the time", asyn
 test("a search without results offers the chapters", async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.button(t("examples.examples")).click();
-  await expect(search(playground)).toBeFocused();
+  await expect(searchBox(playground)).toBeFocused();
   // These letters are also keyboard shortcuts.
   await page.keyboard.type("qwertz wmpf");
-  await expect(search(playground)).toHaveValue("qwertz wmpf");
+  await expect(searchBox(playground)).toHaveValue("qwertz wmpf");
   await expect(playground.host.locator(".examples [role=group]")).toContainText(t("examples.nothing_found"));
   await expect(playground.host.locator(".examples summary").first()).toBeVisible();
 });
@@ -150,22 +150,22 @@ isolated("a moment can be shared as a link, a picture and a file", async ({ page
   const playground = await Playground.openPaused(page);
   await playground.call("seek", 2_000_000);
   const { traceHash } = await playground.snapshot();
-  const copied = () => page.evaluate(() => navigator.clipboard.readText());
+  const readClipboard = () => page.evaluate(() => navigator.clipboard.readText());
 
   // Copy the link, the element and the iframe.
   await share(playground, t("share.link"));
   await expect(playground.host.locator("#share .shared")).toHaveText(t("share.copied"));
-  const link = await copied();
+  const link = await readClipboard();
   await share(playground, t("share.element"));
   await playground.host.getByRole("radio", { name: t("clip.as_html") }).check();
   await playground.button(t("clip.copy_code")).click();
   await page.keyboard.press("Escape");
   await expect
-    .poll(copied)
+    .poll(readClipboard)
     .toMatch(/^<script type="module" src="http.*raft-playground\.js"><\/script>\n<raft-playground state="v1\./);
 
   await share(playground, t("share.frame"));
-  await expect.poll(copied).toMatch(/^<iframe src="http.*#v1\./);
+  await expect.poll(readClipboard).toMatch(/^<iframe src="http.*#v1\./);
 
   // Save both pictures and the recording.
   const saved = async (name) => {

@@ -13,7 +13,7 @@ const native = JSON.parse(
 );
 
 /** Adds an experiment to the example page, replacing all but its first playground. */
-async function open(page, address, attributes) {
+async function openExperiment(page, address, attributes) {
   await page.goto(address);
   await page.evaluate(async (attributes) => {
     const element = document.createElement("raft-experiment");
@@ -33,7 +33,7 @@ async function open(page, address, attributes) {
   return page.locator("raft-experiment");
 }
 
-async function run(experiment, name) {
+async function runExperiment(experiment, name) {
   await experiment.getByRole("button", { name, exact: true }).click();
   await experiment.page().waitForFunction(() => window.results.length > 0);
   return experiment.page().evaluate(() => window.results.pop());
@@ -64,7 +64,7 @@ async function replayDowntime(playground, expectedUs) {
 isolated(
   "a worker reproduces the native downtimes, and the longest trial replays @firefox",
   async ({ page, watch }) => {
-    const experiment = await open(page, "example.html", { name: "downtime", "timeout-max": "155" });
+    const experiment = await openExperiment(page, "example.html", { name: "downtime", "timeout-max": "155" });
     const chart = experiment.locator(".chart");
     await expect(chart).toContainText("150–300");
     await expect(experiment.locator(".legend")).toContainText(`${t("downtime.published")}CC BY 4.0`);
@@ -73,7 +73,7 @@ isolated(
     expect(watch.requests.join()).not.toMatch(/experiments-\w+\.wasm/);
 
     const { medianUs, p90Us, p99Us, longestUs } = native.downtime;
-    expect(await run(experiment, t("experiments.run"))).toEqual({
+    expect(await runExperiment(experiment, t("experiments.run"))).toEqual({
       name: "downtime",
       settings: { timeoutMin: 150, timeoutMax: 155, latency: 3, servers: 5, crashes: 1000 },
       trials: 1000,
@@ -98,7 +98,7 @@ isolated(
   "under a strict policy the page reproduces the native write counts, and Stop keeps partial results",
   async ({ page, watch }) => {
     watch.expects(/trusted-?types?/i);
-    const experiment = await open(page, "strict/example.html", {
+    const experiment = await openExperiment(page, "strict/example.html", {
       name: "throughput",
       lang: "zh",
       for: "first",
@@ -106,7 +106,7 @@ isolated(
       servers: "3",
       latency: "20",
     });
-    const { writesPerSecond } = await run(experiment, zh("experiments.run"));
+    const { writesPerSecond } = await runExperiment(experiment, zh("experiments.run"));
     // Five trials of ten seconds.
     expect(Object.values(writesPerSecond)).toEqual(native.writes.map((writes) => writes / 50));
 

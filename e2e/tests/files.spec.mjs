@@ -5,7 +5,8 @@ import { gzipSync } from "node:zlib";
 import { t, zh } from "../texts.mjs";
 import { expect, isolated, Playground } from "./playground.mjs";
 
-function drop(page, ...parts) {
+/** Drops one file onto the page. Its parts are strings or bytes. */
+function dropFile(page, ...parts) {
   const bytes = [...Buffer.concat(parts.map((part) => Buffer.from(part)))];
   return page.evaluate((bytes) => {
     const dataTransfer = new DataTransfer();
@@ -20,37 +21,46 @@ isolated("the page reads files as the command-line tools do", async ({ page }) =
   const { host } = playground;
   await playground.fromMenu(t("controls.other_language"));
   await expect(host.getByRole("button", { name: zh("controls.play") })).toBeVisible();
-  await drop(page, "Title: t\nlatency: 10");
+
+  // A mistake is reported in the page's language.
+  await dropFile(page, "Title: t\nlatency: 10");
   await expect(host.getByRole("alert")).toContainText(zh("mistakes.at_column", 2, 12, zh("mistakes.no_unit", "10")));
 
-  const [gbk, long] = [[0xd1, 0xa1, 0xbe, 0xd9], "9f".repeat(40)];
-  await drop(page, 'Title: Like #example=tour\nAt 0 ms: time out S1\n  say: {"x":1} ', gbk, ` ${long}`);
-  const caption = host.getByText(`{"x":1} 选举 ${long}`).first();
+  // A scenario in GBK, whose text also resembles a link and a trace, and has a word too long for one line.
+  const gbk = [0xd1, 0xa1, 0xbe, 0xd9]; // 选举
+  const longWord = "9f".repeat(40);
+  await dropFile(page, 'Title: Like #example=tour\nAt 0 ms: time out S1\n  say: {"x":1} ', gbk, ` ${longWord}`);
+  const caption = host.getByText(`{"x":1} 选举 ${longWord}`).first();
   await expect(caption).toBeVisible();
   await expect(host.getByRole("alert")).toContainText(zh("problems.guessed_encoding", "GBK"));
   expect(await caption.evaluate((text) => text.getBoundingClientRect().left + text.scrollWidth)).toBeLessThanOrEqual(
     390,
   );
 
-  await drop(page, ...["b", "c"].map((vote) => gzipSync(`{"t":1,"server":"a","term":4,"vote":"${vote}"}\n`)));
+  // A trace made of two concatenated gzip files.
+  await dropFile(page, ...["b", "c"].map((vote) => gzipSync(`{"t":1,"server":"a","term":4,"vote":"${vote}"}\n`)));
   await expect(host.locator(".broken")).toContainText(zh("trace.voted_twice", "a", 4));
 });
 
 isolated("a mangled link still opens, or explains why it cannot", async ({ page }) => {
   const playground = await Playground.openPaused(page, "index.html?Seed=7&amp;nodes=3");
   await playground.call("seek", 700_000);
-  const [code, moment] = [await playground.call("getState"), await playground.snapshot()];
+  const code = await playground.call("getState");
+  const moment = await playground.snapshot();
   expect(moment.servers).toHaveLength(3);
-  const follow = (hash) => page.evaluate((hash) => Object.assign(location, { hash }) && undefined, hash);
-  for (const [example, changed] of [
+
+  const goToFragment = (hash) => page.evaluate((hash) => (location.hash = hash), hash);
+  for (const [example, recording] of [
     ["Example=Split-Vote&amp;Step=2).", `V${code.slice(1)}.`],
     ["example%3Dsplit-vote%2526step%253D2。", `%20${code}?from=chat`],
   ]) {
-    await follow(example);
+    await goToFragment(example);
     await expect(page).toHaveURL(/#example=split-vote&step=2$/);
-    await follow(changed);
+    await goToFragment(recording);
     await expect.poll(async () => (await playground.snapshot()).traceHash).toBe(moment.traceHash);
   }
-  await follow(code.slice(1));
+
+  // A code that has lost its first character cannot be repaired.
+  await goToFragment(code.slice(1));
   await expect(playground.host.getByRole("alert")).toContainText(t("problems.link_without_version"));
 });

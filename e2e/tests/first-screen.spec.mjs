@@ -23,18 +23,20 @@ function controlsInView({ shadowRoot }) {
     .map((element) => element.ariaLabel ?? element.textContent);
 }
 
-async function expectCalm(playground, controlsMax) {
+async function expectFewControls(playground, controlsMax) {
   const controls = await playground.host.evaluate(controlsInView);
   expect(controls.length, controls.join(", ")).toBeLessThanOrEqual(controlsMax);
   await expect(playground.host.locator(".primary:visible")).toHaveCount(1);
   await expect(playground.host.locator(".first-steps a")).toBeInViewport();
 }
 
-async function expectResult(playground) {
+async function expectFirstWriteCommitted(playground) {
   await expect(playground.host.locator(".first-steps .now")).toContainText(t("headline.in_every_log", "x=1", 1));
   await expect(playground.host.locator(".invitation")).toHaveText(t("first_steps.invitation", 1));
   const { servers } = await playground.snapshot();
-  expect(servers.map(({ term, commitIndex }) => [term, commitIndex])).toEqual(Array(5).fill([1, 2]));
+  expect(servers.map(({ term, commitIndex }) => ({ term, commitIndex }))).toEqual(
+    Array(5).fill({ term: 1, commitIndex: 2 }),
+  );
 }
 
 for (const [width, height, controlsMax] of [
@@ -47,18 +49,18 @@ for (const [width, height, controlsMax] of [
     test(`a first visit plays an election and a write, with at most ${controlsMax} controls`, async ({ page }) => {
       const playground = await Playground.open(page, "index.html");
       expect(await playground.snapshot()).toMatchObject({ playing: true, seed: "19" });
-      await expectCalm(playground, controlsMax);
+      await expectFewControls(playground, controlsMax);
       await playground.hurry();
-      await expectResult(playground);
-      await expectCalm(playground, controlsMax);
+      await expectFirstWriteCommitted(playground);
+      await expectFewControls(playground, controlsMax);
     });
 
     test("with reduced motion, a first visit opens paused on a leader and a value", async ({ page }) => {
       await page.emulateMedia({ reducedMotion: "reduce" });
       const playground = await Playground.open(page, "index.html");
-      await expectResult(playground);
+      await expectFirstWriteCommitted(playground);
       expect(await playground.snapshot()).toMatchObject({ playing: false, leader: 1 });
-      await expectCalm(playground, controlsMax);
+      await expectFewControls(playground, controlsMax);
     });
   });
 }
@@ -67,7 +69,8 @@ test("the checklist’s ticks belong to the current cluster", async ({ page }) =
   const playground = await Playground.open(page, "index.html");
   const guide = playground.host.locator(".first-steps");
   await playground.hurry();
-  await expectResult(playground);
+  await expectFirstWriteCommitted(playground);
+
   await playground.writeButton().click();
   await expect(guide.locator(".done")).toHaveText([containing(t("first_steps.write"))]);
   await playground.fromMore(t("controls.new_cluster"));

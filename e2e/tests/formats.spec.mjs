@@ -6,11 +6,11 @@ import { fileURLToPath } from "node:url";
 
 import { test as withoutBrowser } from "@playwright/test";
 
-import { kindOf, parseLink } from "../../web/element/address.js";
-import { CODE_LEN_MAX } from "../../web/element/files.js";
+import { targetKind, parseLink } from "../../web/element/link-parser.js";
+import { CODE_LEN_MAX } from "../../web/element/traces.js";
 import { linksIn } from "../../web/teaching/class/links.js";
 import { inOrder, t } from "../texts.mjs";
-import { expect, isolated as test, Playground } from "./playground.mjs";
+import { Playground, expect, isolated as test } from "./playground.mjs";
 
 const table = JSON.parse(
   readFileSync(new URL("../../crates/raft-playground/tests/formats.json", import.meta.url), "utf8"),
@@ -40,10 +40,11 @@ withoutBrowser("link targets and solutions are parsed as in the Rust code", () =
     expect(parseLink(`https://example.org/#${written}`), written).toEqual(
       code ? { code } : { example: example ?? { ...puzzle, step: 1 } },
     );
-    if (!code) expect(`${kindOf(written)}=`).toBe(written.slice(0, written.indexOf("=") + 1));
+    if (!code) expect(`${targetKind(written)}=`).toBe(written.slice(0, written.indexOf("=") + 1));
   }
   const { id, proof, links } = table.solutions;
   for (const link of links) expect(parseLink(link), link).toEqual({ example: { id, proof, step: 1 } });
+
   for (const link of links) {
     expect(
       linksIn(link).map((found) => found.split("&lesson=")[0]),

@@ -1,8 +1,8 @@
 // The element reserves its height before the program has loaded.
 
 import { snippetsOf } from "../manual.mjs";
-import { hold } from "../network.mjs";
-import { element, serveHost } from "./hosts.mjs";
+import { holdRequests } from "../network.mjs";
+import { elementHtml, serveHost } from "./hosts.mjs";
 import { expect, isolated as test } from "./playground.mjs";
 
 const LAYOUTS = [
@@ -24,7 +24,7 @@ async function heightsAround(page, file, width, body) {
   // An element that is off screen would not be laid out.
   await page.setViewportSize({ width: 800, height: 7000 });
   await serveHost(page, `<main style="width: ${width}px">${body}</main>`);
-  const release = await hold(page, file);
+  const release = await holdRequests(page, file);
   const requested = page.waitForRequest(file);
   await page.goto("host.html", { waitUntil: "commit" });
   await requested;
@@ -40,13 +40,13 @@ async function heightsAround(page, file, width, body) {
 
 for (const width of [360, 680]) {
   test(`no layout changes its height when the program starts, at ${width} pixels`, async ({ page }) => {
-    const { before, after } = await heightsAround(page, "**/*.wasm", width, LAYOUTS.map(element).join(""));
+    const { before, after } = await heightsAround(page, "**/*.wasm", width, LAYOUTS.map(elementHtml).join(""));
     expect(after).toEqual(before);
   });
 
   test(`the manual's rule reserves the default height, at ${width} pixels`, async ({ page }) => {
     const [rule] = snippetsOf("Prevent layout shift", 1);
-    const body = `<style>${rule}</style>${element()}`;
+    const body = `<style>${rule}</style>${elementHtml()}`;
     const { before, after } = await heightsAround(page, "**/raft-playground.js", width, body);
     expect(after).toEqual(before);
   });

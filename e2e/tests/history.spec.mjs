@@ -4,21 +4,22 @@ import { t, zh } from "../texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 
 /** The history up to the moment shown, and the example that it belongs to. */
-async function shown(playground) {
+async function readShownState(playground) {
   const { traceHash, nowUs, example } = await playground.snapshot();
   return { traceHash, nowUs, example: example?.id };
 }
 
-const expectShown = (playground, expected, what) => expect.poll(() => shown(playground), what).toEqual(expected);
+const expectShown = (playground, expected, what) =>
+  expect.poll(() => readShownState(playground), what).toEqual(expected);
 
 test("Back, Forward and Close move between the reader’s cluster and a puzzle", async ({ page }) => {
   const playground = await Playground.openWithLeader(page);
   await playground.shape(2).click();
-  const own = await shown(playground);
+  const own = await readShownState(playground);
   await playground.fromMenu(t("practice.solve_a_puzzle"));
   await expect(page).toHaveURL(/#puzzle=next-in-line$/);
   await playground.shape(1).click();
-  const puzzle = await shown(playground);
+  const puzzle = await readShownState(playground);
 
   await page.goBack();
   await expectShown(playground, own, "Back");
@@ -38,7 +39,7 @@ test("Back from an example returns to a new cluster, not to the one before it", 
   await playground.fromMore(t("controls.new_cluster"));
   await playground.call("pause");
   await playground.call("seek", 1_000_000);
-  const own = await shown(playground);
+  const own = await readShownState(playground);
   await playground.fromMenu(t("practice.solve_a_puzzle"));
   await expect(page).toHaveURL(/#puzzle=/);
 
@@ -51,7 +52,7 @@ test("Back and the table’s button return from a row to the failure table", asy
   const table = playground.host.locator(".failures");
   const outageRow = table.locator("tbody tr", { hasText: t("zones.is_down", "A") }).first();
   await playground.button(t("zones.table")).click();
-  const own = await shown(playground);
+  const own = await readShownState(playground);
   for (const goBack of [() => page.goBack(), () => playground.button(t("zones.back_to_table")).click()]) {
     await outageRow.click();
     await expect(playground.label(1)).toContainText(t("ring.crashed"));
@@ -78,11 +79,11 @@ test("a pasted recording survives a reload, and Back returns to the example that
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   const playground = await Playground.openWithLeader(page);
   await playground.call("crash", 2);
-  const recording = await shown(playground);
+  const recording = await readShownState(playground);
   await playground.host.evaluate((element) => navigator.clipboard.writeText(element.shareUrl()));
   await playground.fromMenu(t("practice.solve_a_puzzle"));
   await expect(page).toHaveURL(/#puzzle=/);
-  const puzzle = await shown(playground);
+  const puzzle = await readShownState(playground);
 
   await page.keyboard.press("ControlOrMeta+v");
   await expectShown(playground, recording, "the paste");
@@ -100,15 +101,15 @@ test("the theme and the language carry over to the tutorial and the comparison, 
   await playground.fromMenu(t("controls.dark_theme"));
   await playground.button(t("controls.other_language")).click();
   await playground.button(zh("controls.menu")).click();
-  const follow = async (link, address) => {
+  const followLink = async (link, address) => {
     await link.click();
     await expect(page).toHaveURL(address);
     await expect(root).toHaveCSS("color-scheme", "dark");
   };
 
-  await follow(playground.host.locator("#main-menu a"), /learn\.zh\.html$/);
-  await follow(page.locator('a[href="compare.zh.html"]'), /compare\.zh\.html$/);
-  await follow(page.getByRole("link", { name: "English" }), /compare\.html$/);
+  await followLink(playground.host.locator("#main-menu a"), /learn\.zh\.html$/);
+  await followLink(page.locator('a[href="compare.zh.html"]'), /compare\.zh\.html$/);
+  await followLink(page.getByRole("link", { name: "English" }), /compare\.html$/);
   await page.goto("index.html");
   await playground.ready();
   await expect(root).toHaveAttribute("lang", "en");

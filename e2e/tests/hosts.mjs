@@ -3,7 +3,7 @@
 import { Playground } from "./playground.mjs";
 
 /** A paused cluster that has a leader. */
-export const element = (attributes = "") =>
+export const elementHtml = (attributes = "") =>
   `<raft-playground seed="7" at="600 ms" ${attributes}>Five servers.</raft-playground>`;
 
 /** Serves a page that loads the element's script. */

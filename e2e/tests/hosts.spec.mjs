@@ -5,8 +5,8 @@ import { join } from "node:path";
 
 import { pageFolder } from "../machine.mjs";
 import { t } from "../texts.mjs";
-import { element, openHost } from "./hosts.mjs";
-import { expect, finger, isolated, Playground } from "./playground.mjs";
+import { elementHtml, openHost } from "./hosts.mjs";
+import { expect, createTouchDrag, isolated, Playground } from "./playground.mjs";
 import { VOTES_TWICE } from "./traces.mjs";
 
 const PHONE = { width: 360, height: 640 };
@@ -23,7 +23,7 @@ const CONTAINERS = {
 };
 
 isolated("the element has a natural width, which yields to a phone and to the author @firefox", async ({ page }) => {
-  const containers = Object.values(CONTAINERS).map((wrap) => wrap(element()));
+  const containers = Object.values(CONTAINERS).map((wrap) => wrap(elementHtml()));
   const playgrounds = await openHost(page, containers.join(""));
   const widthOf = async ({ host }) => (await host.boundingBox()).width;
   const names = Object.keys(CONTAINERS);
@@ -56,7 +56,7 @@ isolated("the page's text styles stay outside, but the page can still hide the e
     .join(";");
   const [plain, styled] = await openHost(
     page,
-    `${element('show="all"')}<div style="${declared}">${element('show="all"')}</div>`,
+    `${elementHtml('show="all"')}<div style="${declared}">${elementHtml('show="all"')}</div>`,
   );
   const stylesOf = ({ host }) =>
     host
@@ -72,7 +72,7 @@ isolated("the page's text styles stay outside, but the page can still hide the e
 });
 
 isolated("keys that our controls need don't reach the page's shortcuts @firefox", async ({ page }) => {
-  const [playground] = await openHost(page, element('show="all"'));
+  const [playground] = await openHost(page, elementHtml('show="all"'));
   await page.evaluate(() => {
     globalThis.pageKeys = [];
     for (const type of ["keydown", "keypress", "keyup"]) {
@@ -102,9 +102,9 @@ isolated.describe("on a phone", () => {
   isolated(
     "a vertical swipe on the timeline scrolls the page, and a tap or a sideways drag seeks",
     async ({ page }) => {
-      const [playground] = await openHost(page, `${element('show="ring time"')}<div style="height: 300vh"></div>`);
+      const [playground] = await openHost(page, `${elementHtml('show="ring time"')}<div style="height: 300vh"></div>`);
       const nowUs = async () => (await playground.snapshot()).nowUs;
-      const swipe = await finger(page);
+      const swipe = await createTouchDrag(page);
       const tapped = await playground.onSlider(0.05);
       await page.touchscreen.tap(tapped.x, tapped.y);
       await expect.poll(nowUs).toBeLessThan(600_000);
@@ -138,7 +138,7 @@ for (const scaling of ["transform: scale(0.5)", "transform: scale(1.3)", "zoom: 
   isolated(`with ${scaling}, the layout stays and the menu opens at the pointer @firefox`, async ({ page }) => {
     await page.setViewportSize({ width: 1400, height: 1100 });
     const slide = (style) =>
-      `<div style="width: 900px; transform-origin: 0 0; ${style}">${element('show="all"')}</div>`;
+      `<div style="width: 900px; transform-origin: 0 0; ${style}">${elementHtml('show="all"')}</div>`;
     const [scaled, plain] = await openHost(page, slide(scaling) + slide("margin-top: 300px"));
     await expect(scaled.host.locator(".playground")).toHaveClass(
       await plain.host.locator(".playground").getAttribute("class"),

@@ -5,17 +5,17 @@ import { expect, isolated as test, Playground } from "./playground.mjs";
 
 test.beforeEach(async ({ page }) => {
   await page.addInitScript(() => {
-    const own = globalThis.requestAnimationFrame.bind(globalThis);
+    const nativeRequestFrame = globalThis.requestAnimationFrame.bind(globalThis);
     const count = { asked: 0 };
     globalThis.requestAnimationFrame = (callback) => {
       count.asked++;
-      return own(callback);
+      return nativeRequestFrame(callback);
     };
 
     /** How many animation frames the page requests during the given number of frames. */
     globalThis.askedDuring = async (frames) => {
       const before = count.asked;
-      for (let frame = 0; frame < frames; frame++) await new Promise(own);
+      for (let frame = 0; frame < frames; frame++) await new Promise(nativeRequestFrame);
       return count.asked - before;
     };
 
@@ -32,7 +32,7 @@ test.beforeEach(async ({ page }) => {
 
 const FRAMES = 20;
 // Between messages, the page requests every third frame.
-const RUNNING = FRAMES / 5;
+const REQUESTS_WHILE_PLAYING_MIN = FRAMES / 5;
 const requestedFrames = (page) => page.evaluate((frames) => globalThis.askedDuring(frames), FRAMES);
 
 test("every frame is requested once while messages are in flight @firefox", async ({ page }) => {
@@ -63,12 +63,12 @@ test("no frames are requested while paused", async ({ page }) => {
   await expect(playground.button(t("controls.play"))).toBeVisible();
   expect(await requestedFrames(page)).toBe(0);
   await playground.button(t("controls.play")).click();
-  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(RUNNING);
+  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(REQUESTS_WHILE_PLAYING_MIN);
 });
 
 test("no frames are requested and time stops while the document is hidden", async ({ page }) => {
   const playground = await Playground.open(page);
-  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(RUNNING);
+  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(REQUESTS_WHILE_PLAYING_MIN);
   await page.evaluate(() => globalThis.setVisibility("hidden"));
   expect(await requestedFrames(page)).toBe(0);
   const { nowUs } = await playground.snapshot();
@@ -76,7 +76,7 @@ test("no frames are requested and time stops while the document is hidden", asyn
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
 
   await page.evaluate(() => globalThis.setVisibility("visible"));
-  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(RUNNING);
+  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(REQUESTS_WHILE_PLAYING_MIN);
   await expect.poll(async () => (await playground.snapshot()).nowUs).toBeGreaterThan(nowUs);
 });
 
@@ -85,7 +85,7 @@ test("no frames are requested while off screen", async ({ page }) => {
   const playground = await Playground.open(page, "example.html");
   await playground.host.scrollIntoViewIfNeeded();
   await playground.call("play");
-  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(RUNNING);
+  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(REQUESTS_WHILE_PLAYING_MIN);
 
   await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
   await expect.poll(() => requestedFrames(page)).toBe(0);
@@ -94,13 +94,14 @@ test("no frames are requested while off screen", async ({ page }) => {
   expect((await playground.snapshot()).nowUs).toBe(nowUs);
 
   await playground.host.scrollIntoViewIfNeeded();
-  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(RUNNING);
+  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(REQUESTS_WHILE_PLAYING_MIN);
 });
 
 test("no frames are requested after removal from the page", async ({ page }) => {
   const playground = await Playground.open(page, "example.html");
   await playground.call("play");
-  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(RUNNING);
+  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(REQUESTS_WHILE_PLAYING_MIN);
+
   await playground.host.evaluate((element) => {
     globalThis.kept = element;
     element.remove();
@@ -109,5 +110,5 @@ test("no frames are requested after removal from the page", async ({ page }) => 
   expect(await requestedFrames(page)).toBe(0);
 
   await page.evaluate(() => document.querySelector("main").prepend(globalThis.kept));
-  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(RUNNING);
+  await expect.poll(() => requestedFrames(page)).toBeGreaterThan(REQUESTS_WHILE_PLAYING_MIN);
 });

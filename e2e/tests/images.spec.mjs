@@ -7,7 +7,7 @@
 import { readFileSync } from "node:fs";
 
 import { script as LEARNER } from "../manual.mjs";
-import { hold } from "../network.mjs";
+import { holdRequests } from "../network.mjs";
 import { t } from "../texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 import { imageOf } from "./posters.mjs";
@@ -53,7 +53,7 @@ for (const { name, width, usedHeight } of [
 ]) {
   test(`text in view stays where it is when an image comes alive: ${name}`, async ({ page }) => {
     await page.setViewportSize({ width, height: 900 });
-    const release = await hold(page, "**/*.wasm");
+    const release = await holdRequests(page, "**/*.wasm");
     const figure = await openArticle(page, `<p>${IMAGE}</p><p id="below">Below</p>`);
     const before = await topOf(page.locator("#below"));
     release();
@@ -87,7 +87,7 @@ test("a figure takes its image’s place under a site’s own rules, and hides w
   const rules =
     "p > img:only-child { display: block; margin: 24px auto } " +
     "img + em { display: block; margin: 20px } .row { display: flex }";
-  const release = await hold(page, "**/*.wasm");
+  const release = await holdRequests(page, "**/*.wasm");
   await openArticle(
     page,
     `<style>${rules}</style><p>${IMAGE}</p><p>${IMAGE}<em>A caption</em></p>` +

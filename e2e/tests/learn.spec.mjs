@@ -271,6 +271,7 @@ isolated("the tutorial and the comparison follow the playground’s theme from t
   const scheme = () => page.locator("html").evaluate((root) => getComputedStyle(root).colorScheme);
   await page.goto("compare.html");
   expect(await scheme()).toBe("light");
+
   await page.evaluate(() => localStorage.setItem("raft-playground-theme", "dark"));
   await page.addInitScript(() => {
     new MutationObserver((_, observer) => {

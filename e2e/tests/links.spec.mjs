@@ -9,29 +9,29 @@ async function recordCrash(playground) {
     element.seek(1_000_000);
     element.crash(element.snapshot().leader);
     element.seek(2_345_678);
-    return { code: element.getState(), hash: element.snapshot().traceHash };
+    return { code: element.getState(), historyHash: element.snapshot().traceHash };
   });
 }
 
 test("a link opens paused at exactly the shared moment", async ({ page }) => {
-  const { code, hash } = await recordCrash(await Playground.openPaused(page, "index.html?seed=7"));
+  const { code, historyHash } = await recordCrash(await Playground.openPaused(page, "index.html?seed=7"));
   expect(code.length).toBeLessThan(60);
   const opened = await Playground.open(page, `index.html#${code}`);
   const { traceHash, nowUs, playing } = await opened.snapshot();
-  expect({ traceHash, nowUs }).toEqual({ traceHash: hash, nowUs: 2_345_678 });
+  expect({ traceHash, nowUs }).toEqual({ traceHash: historyHash, nowUs: 2_345_678 });
   expect(await opened.host.evaluate((element) => element.getState())).toBe(code);
   await expect(page.getByRole("alert")).toHaveCount(0);
   expect(playing).toBe(false);
 });
 
-for (const [what, hash, said] of [
+for (const [what, hash, expectedError] of [
   ["of a later version", "v9.AAAA", t("problems.link_of_other_version", 9, ANY)],
   ["with a wrong character", "v1.AB!C", t("problems.link_bad_character", 6, "!")],
   ["that is not whole", "v1.AAAA", t("problems.bad_link", ANY)],
 ]) {
   test(`a link ${what} shows a clear error, and a cluster still runs`, async ({ page }) => {
     const playground = await Playground.open(page, `index.html#${hash}`);
-    await expect(page.getByRole("alert")).toContainText(said);
+    await expect(page.getByRole("alert")).toContainText(expectedError);
     await playground.hurry();
     await playground.leader();
   });
@@ -67,10 +67,10 @@ test("changing the cluster of a link removes the link from the URL", async ({ pa
 
 test("an embed opens the code in its `state` attribute without changing the page URL", async ({ page }) => {
   const playground = await Playground.openPaused(page, "example.html");
-  const { code, hash } = await recordCrash(playground);
+  const { code, historyHash } = await recordCrash(playground);
   await playground.host.evaluate((element) => element.seek(0));
   await playground.set("state", code);
-  await expect.poll(async () => (await playground.snapshot()).traceHash).toBe(hash);
+  await expect.poll(async () => (await playground.snapshot()).traceHash).toBe(historyHash);
   expect(new URL(page.url()).hash).toBe("");
 });
 
@@ -93,6 +93,18 @@ test("setState throws on an invalid code and changes nothing", async ({ page }) 
   for (const message of thrown.messages.slice(1)) expect(message).toMatch(t("problems.bad_link", ANY));
 });
 
+/** Opens a recording, cancels as soon as its progress appears, and returns the progress text. Runs in the page. */
+function openAndCancel({ shadowRoot }, code) {
+  location.hash = code;
+  return new Promise((resolve) => {
+    new MutationObserver(() => {
+      const progress = shadowRoot.querySelector(".reading");
+      progress?.querySelector("button").click();
+      if (progress) resolve(progress.textContent);
+    }).observe(shadowRoot, { childList: true, subtree: true });
+  });
+}
+
 test("a long history is replayed in slices and can be cancelled", async ({ page }) => {
   const playground = await Playground.openPaused(page, "index.html?seed=7&nodes=9&writes-per-second=20");
   await playground.call("seek", 60_000_000);
@@ -101,16 +113,7 @@ test("a long history is replayed in slices and can be cancelled", async ({ page 
   expect(await playground.call("getState")).toBe(code);
 
   await Playground.openPaused(page);
-  const progress = await playground.host.evaluate(({ shadowRoot }, code) => {
-    location.hash = code;
-    return new Promise((resolve) => {
-      new MutationObserver(() => {
-        const progress = shadowRoot.querySelector(".reading");
-        progress?.querySelector("button").click();
-        if (progress) resolve(progress.textContent);
-      }).observe(shadowRoot, { childList: true, subtree: true });
-    });
-  }, code);
+  const progress = await playground.host.evaluate(openAndCancel, code);
   expect(progress).toMatch(t("controls.replaying", /\d+/, 60));
   await expect(page).not.toHaveURL(/#/);
   expect((await playground.snapshot()).servers).toHaveLength(5);

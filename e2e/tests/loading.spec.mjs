@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import { extname, join } from "node:path";
 
 import { pageFolder } from "../machine.mjs";
-import { failOnce, hold } from "../network.mjs";
+import { failOnce, holdRequests } from "../network.mjs";
 import { TYPES } from "../server.mjs";
 import { ANY, inOrder, t } from "../texts.mjs";
 import { expect, isolated, Playground } from "./playground.mjs";
@@ -54,7 +54,8 @@ isolated("the button and `ready` both retry a failed load", async ({ page, watch
   watch.expects(/ERR_FAILED|failed: |Loading failed|NS_ERROR|NetworkError|console: (\{\}|Error)|Failed to fetch/);
   await page.route("**/*.wasm", (route) => route.abort());
   await page.goto("example.html");
-  const [first, second] = ["#first", "#second"].map((id) => new Playground(page.locator(id)));
+  const first = new Playground(page.locator("#first"));
+  const second = new Playground(page.locator("#second"));
   await expect(first.host.getByRole("alert")).toContainText(t("loading.not_loaded"));
   const isReady = () =>
     second.host.evaluate((element) =>
@@ -73,7 +74,7 @@ isolated("the button and `ready` both retry a failed load", async ({ page, watch
 });
 
 isolated("an example link hides the cluster until the example has loaded", async ({ page }) => {
-  const release = await hold(page, "**/examples.en-*.js");
+  const release = await holdRequests(page, "**/examples.en-*.js");
   await page.goto("index.html#example=split-vote&step=2");
   await expect(page.locator(".ring")).toBeAttached();
   await expect(page.locator(".ring")).toBeHidden();
@@ -85,7 +86,7 @@ isolated("a lesson opens from a link that is pasted while the program loads", as
   const formats = JSON.parse(
     readFileSync(new URL("../../crates/raft-playground/tests/formats.json", import.meta.url), "utf8"),
   );
-  const release = await hold(page, "**/*.wasm");
+  const release = await holdRequests(page, "**/*.wasm");
   await page.goto("index.html", { waitUntil: "domcontentloaded" });
   await page.evaluate((hash) => (location.hash = hash), formats.lesson.link);
   release();

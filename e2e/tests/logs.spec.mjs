@@ -257,8 +257,8 @@ test("both sides of a partition accept writes, and divergent entries are highlig
 function describeFocusedEntry({ shadowRoot }) {
   const entry = shadowRoot.activeElement;
   const state = shadowRoot.querySelector(".logs th.state");
-  const covered = entry.getBoundingClientRect().right > state.getBoundingClientRect().left + 1;
-  return `${entry.closest("td")?.dataset.index}${covered ? ", covered" : ""}`;
+  const isCovered = entry.getBoundingClientRect().right > state.getBoundingClientRect().left + 1;
+  return `${entry.closest("td")?.dataset.index}${isCovered ? ", covered" : ""}`;
 }
 
 testWithSlowRenders(
@@ -313,8 +313,8 @@ test("retained entries that a snapshot covers are marked", async ({ page }) => {
   await page.keyboard.press("m");
   await playground.host.getByRole("menuitem", { name: t("server.take_snapshot") }).click();
   await playground.call("seek", 2_500_000);
-  const covered = (server) => playground.row(server).locator(".entry-cell.in-snapshot .entry");
-  await expect(covered(leader)).toHaveCount(5);
-  await expect(covered(leader).first()).toHaveAttribute("aria-label", containing(t("logs.in_snapshot_too")));
-  await expect(covered((leader % 5) + 1)).toHaveCount(0);
+  const entriesInSnapshot = (server) => playground.row(server).locator(".entry-cell.in-snapshot .entry");
+  await expect(entriesInSnapshot(leader)).toHaveCount(5);
+  await expect(entriesInSnapshot(leader).first()).toHaveAttribute("aria-label", containing(t("logs.in_snapshot_too")));
+  await expect(entriesInSnapshot((leader % 5) + 1)).toHaveCount(0);
 });

@@ -4,7 +4,7 @@
 // position, from 0 to 1.
 
 import { ANY, startingWith, t } from "../texts.mjs";
-import { expect, finger, isolated, Playground, test } from "./playground.mjs";
+import { expect, createTouchDrag, isolated, Playground, test } from "./playground.mjs";
 
 /** Paused while the leader's messages with a client's write are in flight. */
 async function openMidWrite(page) {
@@ -19,15 +19,18 @@ async function openMidWrite(page) {
 }
 
 const details = (playground) => playground.host.locator(".message-details");
-const inFlight = async (playground) => (await playground.snapshot()).messages.length;
+const countInFlight = async (playground) => (await playground.snapshot()).messages.length;
 
 const distance = (one, other) => Math.hypot(one.x - other.x, one.y - other.y);
 
 /** Routine messages are translucent, and a heartbeat's reply is only an outline. */
 const FAINT = 0.12;
 
+const SOLID = 0.9;
+const BLANK = 0.1;
+
 /** Expects the canvas to show a message. The canvas may lag a few frames behind the rest of the page. */
-async function expectInk(playground, message, inkMin = 0.9) {
+async function expectInk(playground, message, inkMin = SOLID) {
   await expect.poll(() => playground.inkAt(message), message.text).toBeGreaterThan(inkMin);
 }
 
@@ -51,7 +54,7 @@ test("the canvas draws every message in flight and none that has arrived", async
   const vacated = before.filter((one) => after.every((other) => distance(one, other) > 24));
   expect(vacated.length).toBeGreaterThan(0);
   for (const message of vacated) {
-    await expect.poll(() => playground.inkAt(message), `${message.text}, which has arrived`).toBeLessThan(0.1);
+    await expect.poll(() => playground.inkAt(message), `${message.text}, which has arrived`).toBeLessThan(BLANK);
   }
 });
 
@@ -69,7 +72,7 @@ test("the canvas matches the device pixel ratio at every size @firefox", async (
     await page.setViewportSize({ width, height: 800 });
     await expect.poll(pixelRatio).toBeCloseTo(1.5, 2);
     const [message] = await playground.messages();
-    await expect.poll(() => playground.inkAt(message), `${width} px`).toBeGreaterThan(0.9);
+    await expect.poll(() => playground.inkAt(message), `${width} px`).toBeGreaterThan(SOLID);
   }
   await context.close();
 });
@@ -127,19 +130,20 @@ test("the arc around a server shows the time left on its timer, on one scale for
     await playground.call("seek", us);
     const shares = (await remainingMs()).map((ms) => ms / LONGEST_TIMEOUT_MS);
     expect(shares).toHaveLength(5);
+
     const timers = await playground.timers();
     for (const [server, share] of shares.entries()) {
       // The arc, which is translucent, must end between these two points.
       const beforeEnd = pointOnTimer(timers[server], share - 0.03);
       const afterEnd = pointOnTimer(timers[server], share + 0.03);
       await expect.poll(() => playground.inkAt(beforeEnd, 2), `S${server + 1} after ${us} µs`).toBeGreaterThan(0.3);
-      await expect.poll(() => playground.inkAt(afterEnd, 2), `S${server + 1} after ${us} µs`).toBeLessThan(0.1);
+      await expect.poll(() => playground.inkAt(afterEnd, 2), `S${server + 1} after ${us} µs`).toBeLessThan(BLANK);
     }
   }
 });
 
 /** The number of cells that are drawn in only one of two thumbnails. */
-const differences = (one, other) => one.filter((ink, part) => Math.abs(ink - other[part]) > 60).length;
+const countDifferences = (one, other) => one.filter((ink, part) => Math.abs(ink - other[part]) > 60).length;
 
 test("messages follow the new layout after the cluster size changes", async ({ page, context }) => {
   const used = await Playground.openPaused(page);
@@ -158,7 +162,7 @@ test("messages follow the new layout after the cluster size changes", async ({ p
     for (const playground of [used, fresh]) await playground.call("seek", us);
     await fresh.settledCanvasImage();
     const expected = await fresh.canvasThumbnail();
-    await expect.poll(async () => differences(await used.canvasThumbnail(), expected)).toBe(0);
+    await expect.poll(async () => countDifferences(await used.canvasThumbnail(), expected)).toBe(0);
     for (const message of await used.messages()) {
       await expectInk(used, message, 0.5);
       seen++;
@@ -169,15 +173,15 @@ test("messages follow the new layout after the cluster size changes", async ({ p
 
 test("a message moves steadily along its path", async ({ page }) => {
   const playground = await openMidWrite(page);
-  const { id, sentUs, arrivesUs, x, y } = await playground.messageWithEntries();
-  const points = [{ x, y }];
-  for (const step of [2, 4, 6]) {
-    await playground.call("seek", sentUs + Math.round(((arrivesUs - sentUs) / 8) * step));
+  const { id, sentUs, arrivesUs } = await playground.messageWithEntries();
+  const points = [];
+  for (const share of [0.25, 0.5, 0.75]) {
+    await playground.call("seek", sentUs + Math.round((arrivesUs - sentUs) * share));
     const message = (await playground.messages()).find((message) => message.id === id);
     await expectInk(playground, message);
     points.push(message);
   }
-  expect(distance(points[3], points[1])).toBeGreaterThan(20);
+  expect(distance(points[0], points.at(-1))).toBeGreaterThan(20);
 });
 
 test("clicking a message opens it and pauses, with no other effect", async ({ page }) => {
@@ -282,7 +286,7 @@ test("Duplicate adds a message and Drop removes one", async ({ page }) => {
   await details(playground)
     .getByRole("button", { name: t("details.duplicate") })
     .click();
-  await expect.poll(() => inFlight(playground)).toBe(count + 1);
+  await expect.poll(() => countInFlight(playground)).toBe(count + 1);
 
   // The details link to the duplicate, and from there back to the original.
   const copy = details(playground).getByRole("button", { name: startingWith(t("details.copy_arrives")) });
@@ -293,7 +297,7 @@ test("Duplicate adds a message and Drop removes one", async ({ page }) => {
   await details(playground)
     .getByRole("button", { name: t("details.drop") })
     .click();
-  await expect.poll(() => inFlight(playground)).toBe(count);
+  await expect.poll(() => countInFlight(playground)).toBe(count);
   await expect(details(playground)).toBeHidden();
 });
 
@@ -311,7 +315,7 @@ test("a message is delayed by dragging it back along its way @firefox", async ({
   await page.mouse.down();
   await page.mouse.move(back.x, back.y, { steps: 4 });
   // The message follows the pointer, but is not delayed until it is released.
-  await expect.poll(() => playground.inkAt(back)).toBeGreaterThan(0.9);
+  await expect.poll(() => playground.inkAt(back)).toBeGreaterThan(SOLID);
   // Its arrow still reaches toward where it was.
   await expect.poll(() => playground.inkAt({ x, y })).toBeLessThan(0.65);
 
@@ -323,7 +327,7 @@ test("a message is delayed by dragging it back along its way @firefox", async ({
 
 test("N and B step through the messages in flight", async ({ page }) => {
   const playground = await openMidWrite(page);
-  const count = await inFlight(playground);
+  const count = await countInFlight(playground);
   await playground.host.locator(".playground").focus();
   await page.keyboard.press("n");
   await expect(details(playground)).toContainText(t("details.nth", 1, count));
@@ -364,7 +368,7 @@ isolated.describe("touch", () => {
 
   isolated("dragging a message delays it, and in an article a swipe beside it scrolls the page", async ({ page }) => {
     const playground = await openMidWrite(page);
-    const touch = await finger(page);
+    const touch = await createTouchDrag(page);
     const { id, to, ...at } = await playground.messageWithEntries();
     const arrivalUs = async () => (await playground.snapshot()).messages.find((message) => message.id === id).arrivesUs;
     const leader = await playground.shape(await playground.leader()).boundingBox();

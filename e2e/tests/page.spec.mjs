@@ -3,7 +3,7 @@
 // The "first steps" are four buttons that suggest what a newcomer can try. In their order, they crash the leader, write
 // a value, cut the leader off and go back in time.
 
-import { hold } from "../network.mjs";
+import { holdRequests } from "../network.mjs";
 import { ANY, t, zh } from "../texts.mjs";
 import { expect, isolated, measurable, Playground, test } from "./playground.mjs";
 
@@ -11,15 +11,17 @@ test("a first step describes its action, and shows a shortcut only if it has the
   const playground = await Playground.openWithLeader(page);
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
   const steps = playground.host.locator(".first-steps li button");
+  const crashStep = steps.nth(0);
+  const cutOffStep = steps.nth(2);
   const leader = await playground.leader();
   const follower = (leader % 5) + 1;
   await playground.writeButton().click();
-  await expect(steps.nth(0).locator("small")).toHaveText("X");
+  await expect(crashStep.locator("small")).toHaveText("X");
 
   await playground.shape(follower).click();
-  await expect(steps.nth(0).locator("small"), "X would restart the follower").toHaveCount(0);
-  await expect(steps.nth(2)).toContainText(t("first_steps.restart_and_cut_off"));
-  await steps.nth(2).click();
+  await expect(crashStep.locator("small"), "X would restart the follower").toHaveCount(0);
+  await expect(cutOffStep).toContainText(t("first_steps.restart_and_cut_off"));
+  await cutOffStep.click();
   const guide = playground.host.locator(".first-steps");
   await expect(guide).toContainText(t("headline.cut_off", leader, 2, 5));
 
@@ -40,7 +42,7 @@ test("a first step clicked too early waits for a leader", async ({ page }) => {
   await expect(step).toContainText(t("first_steps.await_leader"));
 
   await playground.hurry();
-  await expect(playground.host.locator(".link.cut")).toHaveCount(6);
+  await expect(playground.host.locator(".link.cut"), "two servers are cut off from three").toHaveCount(2 * 3);
 });
 
 test("all four first steps are visible on a small phone", async ({ page }) => {
@@ -77,7 +79,7 @@ isolated("a still picture holds the place of the ring until the program runs", a
     [320, 568],
   ]) {
     await page.setViewportSize({ width, height });
-    const release = await hold(page, "**/*.wasm");
+    const release = await holdRequests(page, "**/*.wasm");
     await page.goto("index.html?seed=7", { waitUntil: "domcontentloaded" });
     const picture = page.locator("img.first-picture");
     const first = await picture.boundingBox();

@@ -308,19 +308,17 @@ async function reusePage(page, address) {
 }
 
 /** Waits for `count` frames, to show that something does not happen. To wait for something, use `expect`. */
-export function frames(page, count) {
+export function waitForFrames(page, count) {
   return page.evaluate(async (count) => {
     for (let frame = 0; frame < count; frame++) await new Promise(requestAnimationFrame);
   }, count);
 }
 
-/** All server numbers except the given ones. */
-export function others(...except) {
-  return [1, 2, 3, 4, 5].filter((server) => !except.includes(server));
-}
+/** The servers of the default cluster. */
+export const ALL_SERVERS = [1, 2, 3, 4, 5];
 
 /** Returns a function that drags a finger between two positions. Only Chromium supports this. */
-export async function finger(page) {
+export async function createTouchDrag(page) {
   const session = await page.context().newCDPSession(page);
   const dispatchTouch = (type, touchPoints) => session.send("Input.dispatchTouchEvent", { type, touchPoints });
   return async (from, to, steps = 8) => {
@@ -328,7 +326,7 @@ export async function finger(page) {
     for (let step = 1; step <= steps; step++) {
       const at = (axis) => from[axis] + ((to[axis] - from[axis]) * step) / steps;
       await dispatchTouch("touchMove", [{ x: at("x"), y: at("y") }]);
-      await frames(page, 1);
+      await waitForFrames(page, 1);
     }
     await dispatchTouch("touchEnd", []);
   };

@@ -10,7 +10,8 @@ import { pageFolder } from "../machine.mjs";
 
 /** Draws a script's poster into `figure.svg` in the test's output folder, and returns its tag. */
 export function render(script) {
-  const [source, poster] = ["figure.raft", "figure.svg"].map((name) => test.info().outputPath(name));
+  const source = test.info().outputPath("figure.raft");
+  const poster = test.info().outputPath("figure.svg");
   writeFileSync(source, script);
   return execFileSync(process.execPath, [join(pageFolder, "cli.mjs"), "render", source, "-o", poster], {
     encoding: "utf8",

@@ -19,6 +19,8 @@ test("a puzzle in an element can be solved by keyboard and fires `raft-solved`",
   const playground = new Playground(page.locator("raft-playground"));
   await playground.ready();
   await playground.shape(1).focus();
+
+  // Select S1, S2 and S3 in turn and time each out (T), then play (K).
   for (const key of "1t2t3tk") await page.keyboard.press(key);
   await expect(playground.host).toHaveAttribute("data-solved", "a-tie 3");
   expect(await page.evaluate(() => localStorage.length)).toBe(0);
@@ -30,6 +32,7 @@ test("a guess resumes playback and gets its answer, in an example and in a live 
   await choices.getByRole("button", { name: "S1" }).click();
   await expect(panel(playground)).toContainText(inOrder(t("practice.wrong", "S1", "Nobody"), "Two votes each"));
 
+  // Leave the example, and turn on questions for the live cluster.
   await playground.button(t("examples.step_of", 3, 3)).click();
   await playground.button(t("examples.close")).click();
   await playground.call("seek", 1_000_000);
@@ -49,6 +52,8 @@ test("predictions show that they are on, and a question waits for the last heart
   const playground = await Playground.openPaused(page);
   await playground.call("seek", 1_000_000);
   const leader = await playground.leader();
+
+  // Advance until a heartbeat is in flight.
   await playground.host.evaluate((element, leader) => {
     const isSending = () => element.snapshot().messages.some(({ from }) => from === leader);
     for (let us = 1_000_000; us < 1_100_000 && !isSending(); us += 1_000) element.seek(us);

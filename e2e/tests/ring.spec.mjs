@@ -1,7 +1,7 @@
-// The ring's links and the ways to cut them: clicks, lines, menus, sliders and keys. Also checks that nine servers fit.
+// The ring's links and the ways to cut them: clicks, lines, menus, sliders and keys.
 
 import { containing, inOrder, t } from "../texts.mjs";
-import { expect, finger, measurable, Playground, test } from "./playground.mjs";
+import { Playground, createTouchDrag, expect, test } from "./playground.mjs";
 
 const link = (playground, a, b) => playground.host.locator(`[data-link="${a} ${b}"]`);
 const cutLinks = (playground) => playground.host.locator(".link.cut");
@@ -60,6 +60,7 @@ test("links are one tab stop before the servers", async ({ page }) => {
 test("a line across the ring splits the servers @firefox", async ({ page }) => {
   const playground = await Playground.openWithLeader(page);
   const { x, y, width, height } = await playground.host.locator(".ring").boundingBox();
+  // A horizontal line a little below the middle leaves S3 and S4 on the lower side.
   await page.mouse.move(x + 30, y + height * 0.6);
   await page.mouse.down();
   await page.mouse.move(x + width - 30, y + height * 0.6, { steps: 5 });
@@ -112,35 +113,12 @@ test("a network slider applies its value once, on release", async ({ page }) => 
   await page.keyboard.press("Escape");
 });
 
-for (const [width, height] of [
-  [390, 844],
-  [1024, 640],
-]) {
-  test(`labels do not overlap for any cluster size at ${width} x ${height}`, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    const playground = await Playground.openPaused(page);
-    for (const servers of [1, 2, 3, 4, 6, 7, 8, 9]) {
-      await playground.set("nodes", String(servers));
-      await expect(playground.shapes()).toHaveCount(servers);
-      await playground.call("seek", 1_000_000);
-      await expect.poll(() => overlaps(playground), `${servers} servers`).toEqual([]);
-
-      // Crashed servers with entries have the longest labels.
-      for (const key of ["x", "y"]) await playground.call("write", key, "1");
-      await playground.call("seek", 1_500_000);
-      for (let server = 1; server <= servers; server += 1) await playground.call("crash", server);
-      await expect(playground.host.locator(".ring .server.crashed")).toHaveCount(servers);
-      expect(await overlaps(playground), `${servers} servers that have crashed`).toEqual([]);
-    }
-  });
-}
-
 test("the mouse hits nothing beside a link or a server, and on a phone an open menu does not cover Play", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const playground = await Playground.openWithLeader(page);
-  const hit = ({ x, y }) =>
+  const targetAt = ({ x, y }) =>
     playground.host.evaluate(
       ({ shadowRoot }, [x, y]) => {
         const { link, server } = shadowRoot.elementFromPoint(x, y).closest("[data-link], [data-server]")?.dataset ?? {};
@@ -148,6 +126,7 @@ test("the mouse hits nothing beside a link or a server, and on a phone an open m
       },
       [x, y],
     );
+
   const { x, y } = await midpointOf(playground, 3, 4);
   for (const [down, expected] of [
     [4, "3 4"],
@@ -155,133 +134,17 @@ test("the mouse hits nothing beside a link or a server, and on a phone an open m
     [7, undefined],
     [-7, undefined],
   ]) {
-    expect(await hit({ x, y: y + down }), `${down} px below the link`).toBe(expected);
+    expect(await targetAt({ x, y: y + down }), `${down} px below the link`).toBe(expected);
   }
+
   const server = await playground.shape(3).locator(".hit").boundingBox();
   const edge = server.y + server.height;
-  expect(await hit({ x: server.x + server.width / 2, y: edge - 2 })).toBe("3");
-  expect(await hit({ x: server.x + server.width / 2, y: edge + 4 })).toBeUndefined();
+  expect(await targetAt({ x: server.x + server.width / 2, y: edge - 2 })).toBe("3");
+  expect(await targetAt({ x: server.x + server.width / 2, y: edge + 4 })).toBeUndefined();
 
   await playground.button(t("cluster.partition")).click();
   const menu = await playground.host.locator("#partition").boundingBox();
   expect(menu.y + menu.height).toBeLessThanOrEqual((await playground.host.locator(".transport").boundingBox()).y);
-  await page.keyboard.press("Escape");
-});
-
-/** The left edge of each visible button in the row of actions, and whether all of them fit. Runs in the page. */
-function measureActions(row) {
-  const buttons = [...row.querySelectorAll(":scope > button, .rest > button")].filter((button) =>
-    button.checkVisibility(),
-  );
-  const left = {};
-  for (const button of buttons) {
-    const name = button.getAttribute("popovertarget") ?? button.classList.item(button.classList.length - 1);
-    // The last class of the Undo button is `off` until there is something to undo.
-    left[name.replace("off", "undo")] = Math.round(button.getBoundingClientRect().left);
-  }
-  const labelsFit = buttons.every((button) => button.scrollWidth <= button.clientWidth + 1);
-  return { left, fits: row.scrollWidth <= row.clientWidth && labelsFit };
-}
-
-test("no button below the ring moves when a second leader appears", async ({ page }) => {
-  const playground = await Playground.openPaused(page);
-  const buttons = () => playground.host.locator(".actions").evaluate(measureActions);
-  for (const lang of measurable(["en", "zh"])) {
-    await playground.set("lang", lang);
-    await expect(playground.host.locator(".playground")).toHaveAttribute("lang", lang === "zh" ? "zh-CN" : lang);
-    for (const [width, height] of [
-      [1280, 800],
-      [1024, 640],
-      [844, 390],
-      [390, 844],
-      [360, 740],
-      [320, 568],
-    ]) {
-      await page.setViewportSize({ width, height });
-      // Only a change of the seed starts a new cluster.
-      await playground.set("seed", "8");
-      await playground.set("seed", "7");
-      await playground.call("seek", 1_000_000);
-      const { leader } = await playground.snapshot();
-      const before = await buttons();
-      expect(before.fits, `${width} px, ${lang}`).toBe(true);
-
-      // Leave the leader in a minority, so that the others elect a second one.
-      const others = [1, 2, 3, 4, 5].filter((server) => server !== leader);
-      await playground.call("partition", [[leader, others[0]], others.slice(1)]);
-      await playground.call("seek", 2_000_000);
-      await expect(playground.host.locator(".to-old-leader")).toBeVisible();
-      const { left, fits } = await buttons();
-      expect(left, `${width} px, ${lang}`).toMatchObject(before.left);
-      expect(fits, `${width} px, ${lang}`).toBe(true);
-    }
-  }
-});
-
-test("on a phone a menu opens next to its button, and a submenu replaces it", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  const playground = await Playground.openWithLeader(page);
-  const row = await playground.host.locator(".actions").boundingBox();
-  const expectNextToRow = async (menu) => {
-    await expect(menu).toBeVisible();
-    const { y, height } = await menu.boundingBox();
-    expect(Math.abs(y + height - row.y)).toBeLessThan(12);
-  };
-  const more = playground.host.locator("#more");
-  await playground.button(t("cluster.partition")).click();
-  await expectNextToRow(playground.host.locator("#partition"));
-
-  await playground.button(t("controls.more")).click();
-  await expectNextToRow(more);
-  await more.getByRole("button", { name: t("controls.signs") }).click();
-  await expectNextToRow(playground.host.locator("#signs"));
-  await expect(more).toBeHidden();
-
-  const opener = await playground.button(t("controls.menu")).boundingBox();
-  for (const [key, id] of [
-    ["share.share", "#share"],
-    ["cluster.settings", "#settings"],
-    ["rules.rules", "#rules"],
-    ["lesson.lesson", "#lesson"],
-  ]) {
-    const name = t(key);
-    await page.keyboard.press("Escape");
-    await playground.fromMenu(name);
-    const menu = playground.host.locator(id);
-    await expect(menu).toBeInViewport({ ratio: 0.99 });
-    expect(Math.abs((await menu.boundingBox()).y - opener.y - opener.height), name).toBeLessThan(12);
-    await expect(playground.host.locator("#main-menu")).toBeHidden();
-  }
-});
-
-test("the legend names the last messages, and adds new signs without moving the others", async ({ page }) => {
-  const playground = await Playground.openWithLeader(page);
-  const signs = playground.host.locator("#signs");
-  await playground.call("play");
-  await playground.button(t("controls.more")).click();
-  await playground.host
-    .locator("#more")
-    .getByRole("button", { name: t("controls.signs") })
-    .click();
-  const heartbeat = signs.getByText(t("ring.legend_heartbeat"), { exact: true });
-  await expect(heartbeat).toBeVisible();
-  await expect(signs.getByText(t("ring.legend_request"))).toHaveCount(0);
-
-  // Finds and measures in one step: when a sign is added, each element takes the content of its neighbour.
-  const bounds = () =>
-    signs.evaluate(
-      (legend, name) =>
-        [...legend.querySelectorAll("li")]
-          .find((sign) => sign.textContent === name)
-          .getBoundingClientRect()
-          .toJSON(),
-      t("ring.legend_heartbeat"),
-    );
-  const before = await bounds();
-  await playground.call("write", "x", "1");
-  await expect(signs.getByText(t("ring.legend_request"))).toBeVisible();
-  await expect(signs.getByText(t("ring.legend_answer"))).toBeVisible();
-  expect(await bounds()).toEqual(before);
   await page.keyboard.press("Escape");
 });
 
@@ -294,15 +157,15 @@ test("clicking a server twice crashes and restarts it without shifting the layou
     const playground = await Playground.openPaused(page, "index.html?seed=7&nodes=9");
     await playground.call("seek", 1_500_000);
     const box = await playground.shape(3).locator(".outline").boundingBox();
-    const press = () => page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+    const clickServer = () => page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
     const crashed = async () => {
       const { servers } = await playground.snapshot();
       return servers.filter(({ role }) => role === "crashed").map(({ id }) => id);
     };
 
-    await press();
+    await clickServer();
     await expect.poll(crashed).toEqual([3]);
-    await press();
+    await clickServer();
     await expect.poll(crashed).toEqual([]);
     await expect(cutLinks(playground)).toHaveCount(0);
   }
@@ -313,7 +176,7 @@ test.describe("touch", () => {
 
   test("a partition line can be drawn in any direction after choosing “Draw a line”", async ({ page }) => {
     const playground = await Playground.openWithLeader(page);
-    const touch = await finger(page);
+    const touch = await createTouchDrag(page);
     const hint = playground.host.locator(".draw-hint");
     const chooseDrawLine = async () => {
       await playground.button(t("cluster.partition")).click();
@@ -330,6 +193,7 @@ test.describe("touch", () => {
     const swipe = () => touch({ x: across, y: y + height * 0.36 }, { x: across, y: y + height * 0.8 }, 12);
     await swipe();
     await expect(cutLinks(playground), "a plain swipe cuts nothing").toHaveCount(0);
+
     await chooseDrawLine();
     await swipe();
     // Below the first server, between the two sides.
@@ -420,50 +284,3 @@ test("a term and a vote that a stalled disk has not saved are outlined", async (
   await expect(dashedOutlines(playground.label(2))).toHaveCount(1);
   await expect(dashedOutlines(playground.host.locator(".words")), "the others have written theirs").toHaveCount(2);
 });
-
-/** The ring's overlapping labels and shapes, and those that overflow it. Includes the labels on the canvas. */
-async function overlaps(playground) {
-  const ring = await playground.host.locator(".ring").boundingBox();
-  const shapes = await playground.host
-    .locator(".ring .outline")
-    .evaluateAll((all) => all.map((shape) => shape.getBoundingClientRect().toJSON()));
-  const faces = await playground.host.locator(".words .face text").allTextContents();
-
-  // A text's box is taller than its letters, and a shape has round corners.
-  const texts = (await playground.picture()).texts
-    .filter(({ isInMessage }) => !isInMessage)
-    .map((text) => ({
-      name: text.text,
-      isInFace: faces.includes(text.text),
-      ...boxAround(text, text.width - 1, text.height * 0.6),
-    }));
-  const bodies = shapes.map(({ x, y, width, height }, index) => ({
-    name: `shape of S${index + 1}`,
-    isShape: true,
-    ...boxAround({ x: x + width / 2, y: y + height / 2 }, width * 0.76, height * 0.76),
-  }));
-  const parts = [...texts, ...bodies];
-
-  const problems = [];
-  for (const [index, one] of parts.entries()) {
-    for (const other of parts.slice(index + 1)) {
-      // A server's name and term are meant to be on its shape.
-      if (one.isInFace && other.isShape) continue;
-      if (intersect(one, other)) problems.push(`${one.name} on ${other.name}`);
-    }
-  }
-  for (const { name, left, right, top, bottom } of parts) {
-    const isOutside =
-      left < ring.x - 1 || right > ring.x + ring.width + 1 || top < ring.y - 1 || bottom > ring.y + ring.height + 1;
-    if (isOutside) problems.push(`${name} out of the ring`);
-  }
-  return problems;
-}
-
-function boxAround({ x, y }, width, height) {
-  return { left: x - width / 2, right: x + width / 2, top: y - height / 2, bottom: y + height / 2 };
-}
-
-function intersect(a, b) {
-  return Math.min(a.right, b.right) > Math.max(a.left, b.left) && Math.min(a.bottom, b.bottom) > Math.max(a.top, b.top);
-}

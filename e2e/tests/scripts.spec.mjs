@@ -30,9 +30,11 @@ test("a long script keeps the page responsive and can be cancelled", async ({ pa
   await page.evaluate((hash) => (location.hash = hash), link(BUSY));
   const progress = playground.host.locator(".reading");
   await expect(progress).toContainText(t("examples.playing", 6, /\d+/, 3600));
+
   const { nowUs } = await playground.snapshot();
   await playground.button(t("controls.play")).click();
   await expect.poll(async () => (await playground.snapshot()).nowUs).toBeGreaterThan(nowUs);
+
   await progress.getByRole("button", { name: t("examples.cancel") }).click();
   await expect(progress).toHaveCount(0);
   await page.evaluate(() => globalThis.resume());

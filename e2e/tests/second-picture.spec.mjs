@@ -14,6 +14,7 @@ test.describe("on a laptop", () => {
     const playground = await Playground.open(page, "index.html");
     await playground.hurry();
     await expect(playground.host.locator("td.state")).toHaveText(Array(5).fill("x=1"));
+
     await playground.call("pause");
     await playground.call("command", "--do=isolate S2");
     await playground.writeButton().click();
@@ -65,6 +66,7 @@ isolated("a figure keeps its height and its focus when a caption's ring gives wa
   const [figure] = await openHost(page, '<raft-playground example="turned-away" step="1"></raft-playground>');
   await expect(figure.host.locator(".stage")).toBeVisible();
   await expect(figure.host.locator(".sequence")).toBeHidden();
+
   await figure.hurry();
   const { height } = await figure.host.boundingBox();
   await figure.button(t("examples.next")).press("Enter");

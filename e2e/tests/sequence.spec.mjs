@@ -1,8 +1,11 @@
 // The sequence diagram: as a tab of the full page, as a figure, as an image, and for a trace.
+//
+// The diagram has a "head" for each server at the top, and rows of messages and events below. The "cursor" is the
+// current simulated time.
 
 import AxeBuilder from "@axe-core/playwright";
 
-import { hold } from "../network.mjs";
+import { holdRequests } from "../network.mjs";
 import { ANY, containing, t } from "../texts.mjs";
 import { openHost, serveHost } from "./hosts.mjs";
 import { expect, isolated, measurable, Playground, test } from "./playground.mjs";
@@ -23,6 +26,7 @@ when S2 logged x=1 and S3 logged x=1: say: ${CAPTIONS[1]}
 when S1 has x=1
 +20 ms: say: ${CAPTIONS[2]}
 `;
+const OPENED_AT_US = 5_000_000;
 const APPEND = "AppendEntries [x=1]";
 // As a precision for `toBeCloseTo`, this allows a difference of 10^0.3 / 2, or about one pixel.
 const WITHIN_A_PIXEL = -0.3;
@@ -37,11 +41,11 @@ const nowUs = async (playground) => (await playground.snapshot()).nowUs;
 /** Writes x=1 at 1 s, and opens the tab after four more seconds of heartbeats. */
 async function openAfterWrite(page, address) {
   const playground = await Playground.openPaused(page, address);
-  await playground.host.evaluate((element) => {
+  await playground.host.evaluate((element, endUs) => {
     element.seek(1_000_000);
     element.write("x", "1");
-    element.seek(5_000_000);
-  });
+    element.seek(endUs);
+  }, OPENED_AT_US);
   await openTab(playground);
   return playground;
 }
@@ -112,7 +116,7 @@ test("a click on an arrow shows its fields and its flight, and closing returns t
   await details.getByRole("button", { name: t("controls.close") }).click();
   await expect(details).toHaveCount(0);
   await expect(arrow).not.toContainText("prevLogIndex");
-  expect(await nowUs(playground)).toBe(5_000_000);
+  expect(await nowUs(playground)).toBe(OPENED_AT_US);
 });
 
 test("the keyboard moves between rows and selects one, and axe finds nothing @firefox", async ({ page }) => {
@@ -137,7 +141,7 @@ test("the keyboard moves between rows and selects one, and axe finds nothing @fi
   expect((await axe.include({ fromShadowDom: ["raft-playground", ".sequence"] }).analyze()).violations).toEqual([]);
 
   await page.keyboard.press("Escape");
-  await expect.poll(() => nowUs(playground)).toBe(5_000_000);
+  await expect.poll(() => nowUs(playground)).toBe(OPENED_AT_US);
   await expect(request).toBeFocused();
 });
 
@@ -147,6 +151,7 @@ test("on a phone the diagram replaces the ring, and only the diagram scrolls sid
   await page.setViewportSize({ width: 375, height: 667 });
   const playground = await openAfterWrite(page, "index.html?seed=7&nodes=9");
   await expect(playground.host.locator(".ring")).toBeHidden();
+
   await diagram(playground).hover();
   for (const [by, server] of [
     [1_000, "S9"],
@@ -203,6 +208,7 @@ test("a trace's diagram ends with the violation, and marks its causes", async ({
   await page.route("**/run.jsonl", (route) => route.fulfill({ body: VOTES_TWICE }));
   const playground = await Playground.open(page, "index.html?trace=run.jsonl");
   await expect(playground.host.locator(".broken")).toBeVisible();
+
   await openTab(playground);
   await expect(rows(playground).last()).toHaveAccessibleName(containing(t("sequence.violated", ANY)));
   const mark = (text) => row(playground, text).locator('[fill="var(--spot)"]');
@@ -243,7 +249,7 @@ isolated("an image tells the whole story, and keeps its size when it comes alive
   const texts = [...svg.matchAll(/<text.*?<\/text>/gs)].map(([text]) => text.replace(/<.*?>/g, ""));
   expect(texts).toEqual(expect.arrayContaining([...CAPTIONS, APPEND, t("sequence.written", "x=1")]));
 
-  const release = await hold(page, "**/*.wasm");
+  const release = await holdRequests(page, "**/*.wasm");
   await page.route("**/write.raft.svg", (route) => route.fulfill({ contentType: "image/svg+xml", body: svg }));
   await serveHost(page, '<p><img src="write.raft.svg" alt="One write"></p><p id="below">Below</p>');
   await page.goto("host.html");

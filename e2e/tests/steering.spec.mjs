@@ -177,7 +177,8 @@ test("a page can control an iframe that allows its origin", async ({ page, watch
   // A frame from another origin obeys only if its URL names the page's origin.
   const results = await page.evaluate(async () => {
     const { connect } = await import("./frame.js");
-    const [allowed, other] = ["#allowed", "#other"].map((id) => connect(document.querySelector(id)));
+    const allowed = connect(document.querySelector("#allowed"));
+    const other = connect(document.querySelector("#other"));
     const heard = new Promise((done) =>
       allowed.addEventListener("raft-change", ({ detail }) => detail.server === 3 && done(detail.kind)),
     );

@@ -1,6 +1,6 @@
 // The element in unusual pages: printed, in other documents, under strict policies, and with two versions loaded.
 
-import { hold } from "../network.mjs";
+import { holdRequests } from "../network.mjs";
 import { t, zh } from "../texts.mjs";
 import { expect, isolated, Playground } from "./playground.mjs";
 import { timersIn } from "./timers.mjs";
@@ -14,7 +14,7 @@ async function openFirst(page) {
 }
 
 /** Serves a third-party page with its own headers. */
-const serve = (page, body, headers) =>
+const serveArticle = (page, body, headers) =>
   page.route("**/article.html", (route) =>
     route.fulfill({ contentType: "text/html", body: `<!doctype html><title>A</title><main>${body}</main>`, headers }),
   );
@@ -82,7 +82,7 @@ isolated(
 );
 
 isolated("loading the script causes no layout shift or horizontal scrolling", async ({ page }) => {
-  const release = await hold(page, "**/raft-playground.js");
+  const release = await holdRequests(page, "**/raft-playground.js");
   await page.goto("example.html", { waitUntil: "commit" });
   const tops = () => page.locator("main > *").evaluateAll((all) => all.map((one) => one.getBoundingClientRect().top));
   await expect(page.locator("raft-playground")).toHaveCount(2);
@@ -97,9 +97,9 @@ isolated("loading the script causes no layout shift or horizontal scrolling", as
 });
 
 isolated("properties set during loading apply, including on an element added later", async ({ page }) => {
-  await serve(page, '<script type="module" src="raft-playground.js"></script>');
+  await serveArticle(page, '<script type="module" src="raft-playground.js"></script>');
   await page.goto("article.html");
-  const add = (lang, state) =>
+  const addElement = (lang, state) =>
     page.evaluate(
       async ([lang, state]) => {
         const element = document.querySelector("main").appendChild(document.createElement("raft-playground"));
@@ -107,7 +107,7 @@ isolated("properties set during loading apply, including on an element added lat
         Object.assign(element, { lang, state });
         await element.ready;
         const { servers, story } = element.snapshot();
-        return [servers.map(({ role }) => role), story.join(" ")];
+        return { roles: servers.map(({ role }) => role), story: story.join(" ") };
       },
       [lang, state],
     );
@@ -115,8 +115,8 @@ isolated("properties set during loading apply, including on an element added lat
   // Three servers, of which S2 has crashed.
   const state = "v1.0gsPDoIhVgfhmoYAAAAB";
   const roles = ["follower", "crashed", "follower"];
-  expect(await add("zh", state)).toEqual([roles, expect.stringContaining(zh("story.crashed", 2))]);
-  expect(await add("en", state)).toEqual([roles, expect.stringContaining(t("story.crashed", 2))]);
+  expect(await addElement("zh", state)).toEqual({ roles, story: expect.stringContaining(zh("story.crashed", 2)) });
+  expect(await addElement("en", state)).toEqual({ roles, story: expect.stringContaining(t("story.crashed", 2)) });
 });
 
 for (const [missing, policy] of [
@@ -127,7 +127,7 @@ for (const [missing, policy] of [
     watch.expects(/./);
     const lines = [];
     page.on("console", (line) => lines.push(line.text()));
-    await serve(page, ELEMENT, { "content-security-policy": policy });
+    await serveArticle(page, ELEMENT, { "content-security-policy": policy });
     await page.goto("article.html");
     await expect(page.getByRole("alert")).toContainText(`Content-Security-Policy: ${missing}`);
     await expect(page.getByText("Five servers.")).toBeVisible();
@@ -155,7 +155,7 @@ isolated("with two versions on a page, the first one runs and logs a warning", a
     const script = await response.text();
     await route.fulfill({ response, body: script.replace(/"\d+\.\d+\.\d+[^"]*"/, '"99.0.0"') });
   });
-  await serve(page, `${ELEMENT}<script type="module" src="other/raft-playground.js"></script>`);
+  await serveArticle(page, `${ELEMENT}<script type="module" src="other/raft-playground.js"></script>`);
   await page.goto("article.html");
   await new Playground(page.locator("raft-playground")).ready();
   expect(warnings).toEqual([

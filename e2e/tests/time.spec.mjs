@@ -111,18 +111,18 @@ test("the slider responds to the keyboard", async ({ page }) => {
 
 test("the step buttons move one event forward and back", async ({ page }) => {
   const playground = await openWithTwoWrites(page);
-  const hash = async () => (await playground.snapshot()).traceHash;
-  const hashes = [await hash()];
+  const historyHash = async () => (await playground.snapshot()).traceHash;
+  const hashes = [await historyHash()];
   for (const _ of [1, 2, 3]) {
     await playground.button(t("controls.next_event")).click();
-    await expect.poll(hash).not.toBe(hashes.at(-1));
-    hashes.push(await hash());
+    await expect.poll(historyHash).not.toBe(hashes.at(-1));
+    hashes.push(await historyHash());
   }
   expect(new Set(hashes).size).toBe(4);
 
   for (const before of hashes.slice(1, -1).reverse()) {
     await playground.button(t("controls.previous_event")).click();
-    await expect.poll(hash).toBe(before);
+    await expect.poll(historyHash).toBe(before);
   }
 });
 
@@ -220,8 +220,8 @@ test("the speed slider says how much slower or faster than real time it is", asy
 
 test("acting in the past starts a new branch, and the old branch can be restored", async ({ page }) => {
   const playground = await openWithTwoWrites(page);
-  const hash = async () => (await playground.snapshot()).traceHash;
-  const oldBranch = await hash();
+  const historyHash = async () => (await playground.snapshot()).traceHash;
+  const oldBranch = await historyHash();
   await playground.call("seek", 1_400_000);
 
   // An announcement is replaced after a second, and a click can take that long, so record them all.
@@ -241,12 +241,12 @@ test("acting in the past starts a new branch, and the old branch can be restored
   const follower = (leader % 5) + 1;
   await expect(playground.state(follower)).toHaveText("x=old");
 
-  const newBranch = await hash();
+  const newBranch = await historyHash();
   await playground.button(t("controls.branches", 2)).click();
   const switchButton = playground.button(t("time.switch"));
   for (const expected of [oldBranch, newBranch, oldBranch]) {
     await switchButton.click();
-    await expect.poll(hash).toBe(expected);
+    await expect.poll(historyHash).toBe(expected);
   }
 
   // Another action in the past starts a third branch.

@@ -1,7 +1,10 @@
 // The browser's translation: text stays translated and current, and the program keeps running.
+//
+// A fake translator turns text into capitals. The first tests take a translated playground and an untouched one through
+// the same steps, and compare their texts after each step.
 
 import { t } from "../texts.mjs";
-import { element, openHost } from "./hosts.mjs";
+import { elementHtml, openHost } from "./hosts.mjs";
 import { expect, isolated } from "./playground.mjs";
 import { keepTranslating, TRANSLATORS } from "./translators.mjs";
 
@@ -21,7 +24,7 @@ const STEPS = {
 for (const kind of TRANSLATORS) {
   isolated(`with a ${kind} translator, every text says what the original says`, async ({ page }) => {
     await page.setViewportSize({ width: 1280, height: 1600 });
-    const both = await openHost(page, element('show="all"').repeat(2));
+    const both = await openHost(page, elementHtml('show="all"').repeat(2));
     const [original, translated] = both;
     await translated.host.evaluate(keepTranslating, kind);
     // As on a slow machine, Yew often yields in the middle of a render, and the translator runs in between.
@@ -42,7 +45,7 @@ for (const kind of TRANSLATORS) {
 }
 
 isolated("playback leaves unchanged translations alone, and the clock runs", async ({ page }) => {
-  const [playground] = await openHost(page, element('show="all"'));
+  const [playground] = await openHost(page, elementHtml('show="all"'));
   await playground.host.evaluate(keepTranslating, "replacing");
   const title = await playground.host.locator("header .title > font").evaluateHandle((font) => font);
   await playground.call("play");
@@ -51,7 +54,7 @@ isolated("playback leaves unchanged translations alone, and the clock runs", asy
 });
 
 isolated("showing the original again brings the text back", async ({ page }) => {
-  const [playground] = await openHost(page, element('show="all"'));
+  const [playground] = await openHost(page, elementHtml('show="all"'));
   const heading = playground.host.locator("header .title");
   await heading.evaluate(({ firstChild: text }) => {
     const font = Object.assign(document.createElement("font"), { textContent: "Spielplatz" });

@@ -6,7 +6,7 @@ import { join } from "node:path";
 
 import { pageFolder } from "../machine.mjs";
 import { t, zh } from "../texts.mjs";
-import { element, serveHost } from "./hosts.mjs";
+import { elementHtml, serveHost } from "./hosts.mjs";
 import { expect, isolated } from "./playground.mjs";
 
 const REMOVALS = {
@@ -25,9 +25,9 @@ const REMOVALS = {
   WebAssembly: () => delete globalThis.WebAssembly,
 };
 
-async function expectNotice(around) {
-  await expect(around.getByRole("alert")).toContainText(t("loading.unsupported"));
-  await expect(around.getByRole("alert")).toContainText(zh("loading.unsupported"));
+async function expectNotice(container) {
+  await expect(container.getByRole("alert")).toContainText(t("loading.unsupported"));
+  await expect(container.getByRole("alert")).toContainText(zh("loading.unsupported"));
 }
 
 for (const [feature, remove] of Object.entries(REMOVALS)) {
@@ -35,7 +35,7 @@ for (const [feature, remove] of Object.entries(REMOVALS)) {
     await page.addInitScript(remove);
     await serveHost(
       page,
-      `${element()}<script type="module" src="experiments.js"></script><raft-experiment>A chart.</raft-experiment>`,
+      `${elementHtml()}<script type="module" src="experiments.js"></script><raft-experiment>A chart.</raft-experiment>`,
     );
     await page.goto("host.html");
     await expectNotice(page.locator("raft-playground"));
@@ -64,8 +64,8 @@ isolated("the scripts that check the browser use no syntax after ES2017, except 
   const { transformSync } = createRequire(new URL("../../web/", import.meta.url))("esbuild");
   for (const name of ["raft-playground.js", "experiments.js", "embed.js"]) {
     const script = readFileSync(join(pageFolder, name), "utf8");
-    const written = (target) =>
+    const compileFor = (target) =>
       transformSync(script, { target, supported: { "dynamic-import": true, "import-meta": true } }).code;
-    expect(written("es2017"), name).toBe(written("esnext"));
+    expect(compileFor("es2017"), name).toBe(compileFor("esnext"));
   }
 });

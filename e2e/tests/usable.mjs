@@ -88,7 +88,7 @@ export function unusableControls(part = document) {
   }
 
   /** The elements that clip this one, from the inside out. Nothing clips the top layer. */
-  function clippers(element) {
+  function clippingAncestors(element) {
     const all = selfAndAncestors(element);
     const overlay = all.findIndex(isOverlay);
     return all.slice(0, overlay < 0 ? all.indexOf(document.body) : overlay + 1).filter((ancestor) => {
@@ -111,7 +111,7 @@ export function unusableControls(part = document) {
       return [x + width / 2 - area.x - area.width / 2, y + height / 2 - area.y - area.height / 2];
     };
 
-    for (const area of clippers(control).filter((clipper) => clipper !== control)) {
+    for (const area of clippingAncestors(control).filter((clipper) => clipper !== control)) {
       const { overflowX, overflowY } = getComputedStyle(area);
       const [left, top] = offsetFromCenter(area.getBoundingClientRect()).map(
         (distance) => distance / (area.currentCSSZoom ?? 1),
@@ -148,7 +148,7 @@ export function unusableControls(part = document) {
       return "has no size";
     }
     if (!isInside(box, new DOMRect(0, 0, innerWidth, innerHeight))) return "is outside the viewport";
-    const cutter = clippers(control).find((clipper) => !isInside(box, clipper.getBoundingClientRect()));
+    const cutter = clippingAncestors(control).find((clipper) => !isInside(box, clipper.getBoundingClientRect()));
     if (cutter) return `is cut off by ${nameOf(cutter)}`;
     return coverProblem(control, box);
   }
@@ -197,8 +197,8 @@ export function unusableControls(part = document) {
       const holder = texts.currentNode.parentElement;
       if (holder.closest(".unseen, title") || !texts.currentNode.data.trim()) continue;
       range.selectNode(texts.currentNode);
-      const areas = [control, ...clippers(holder).filter((element) => control.contains(element))].map((element) =>
-        element.getBoundingClientRect(),
+      const areas = [control, ...clippingAncestors(holder).filter((element) => control.contains(element))].map(
+        (element) => element.getBoundingClientRect(),
       );
       for (const line of range.getClientRects()) {
         // A font's box is taller than its letters.

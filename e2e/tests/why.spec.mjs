@@ -25,6 +25,7 @@ test("clicking a vote mark explains the vote and does not crash the server", asy
   const { playground, candidate } = await openMidElection(page);
   const marks = playground.host.locator(".vote-mark");
   await expect(marks).toHaveCount(5);
+
   for (const voter of [candidate, (candidate % 5) + 1]) {
     await marks.nth(voter - 1).click();
     await expect(details(playground).locator("h2")).toContainText(`S${voter}`);
@@ -100,6 +101,7 @@ test("on a phone no stage of a followed write is clipped at the top", async ({ p
     const playground = await Playground.openWithLeader(page);
     await page.setViewportSize({ width, height });
     await expect(playground.host.locator(".playground")).toHaveClass(/\btall\b/);
+
     await writeAndFollow(playground);
     const next = playground.button(t("write.next_stage"));
     for (let stage = 0; stage < 4; stage++) {

@@ -101,6 +101,7 @@ test("what is typed into a round trip survives the render of the previous one", 
     for (const field of [first, second]) field.dispatchEvent(new Event("change", { bubbles: true }));
   });
   await expect(table).toContainText(t("zones.short_timeout", ANY, t("zones.round_trip"), 130_000));
+
   for (const [pair, value] of [
     ["A – B", "65"],
     ["A – C", "130"],

@@ -21,7 +21,7 @@ import { words } from "./words.js";
  */
 
 /** The path that stands for standard input or output. */
-export const STANDARD = "-";
+export const STDIO_PATH = "-";
 
 /** @type {NonNullable<import("node:util").ParseArgsConfig["options"]>} */
 const OPTIONS = {
@@ -53,10 +53,12 @@ export function parseCommandLine() {
   } = parseArgs({ options: OPTIONS, strict: false, tokens: true });
   const flags = /** @type {Flags} */ (values);
   if (flags.help || flags.version) return { command, path, flags };
+
   if (command === undefined) throw new Refusal(help(), WRONG_USAGE);
   if (command !== "render" && command !== "copy") throw wrongUsage(words("no_command", command));
   for (const token of tokens) if (token.kind === "option") checkOption(command, token);
   if (!path || extra.length > 0) throw wrongUsage(words("one_path", command));
+
   flags.lang &&= flags.lang.replace(/^zh-CN$/i, "zh");
   checkValues(flags);
   return { command, path, flags };
@@ -76,7 +78,7 @@ function checkValues(flags) {
   const { output } = flags;
   if (flags.strip && flags.step !== undefined) throw wrongUsage(words("conflict", "--step", "--strip"));
   if (flags.check && flags.watch) throw wrongUsage(words("conflict", "--check", "--watch"));
-  if (output !== undefined && output !== STANDARD && extname(output).toLowerCase() !== ".svg") {
+  if (output !== undefined && output !== STDIO_PATH && extname(output).toLowerCase() !== ".svg") {
     throw wrongUsage(words("not_svg", output));
   }
   for (const name of /** @type {const} */ (["theme", "lang"])) {

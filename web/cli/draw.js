@@ -6,7 +6,7 @@ import { Readable } from "node:stream";
 import { ScriptImage } from "../clips/image.js";
 import { NAMES } from "../element/built.js";
 import { readScript } from "../element/script-file.js";
-import { STANDARD } from "./command-line.js";
+import { STDIO_PATH } from "./command-line.js";
 import { packaged, unreadable } from "./files.js";
 import { FAILED, Refusal, TOO_LARGE } from "./refusal.js";
 import { words } from "./words.js";
@@ -22,9 +22,9 @@ const languages = new Set();
  * @param {import("./command-line.js").Flags} flags
  */
 export async function draw(file, output, flags) {
-  const name = file === STANDARD ? words("standard_input") : file;
+  const name = file === STDIO_PATH ? words("standard_input") : file;
   const stream = /** @type {ReadableStream<Uint8Array<ArrayBuffer>>} */ (
-    Readable.toWeb(file === STANDARD ? process.stdin : createReadStream(file))
+    Readable.toWeb(file === STDIO_PATH ? process.stdin : createReadStream(file))
   );
   const script = await readScript(stream, words).catch((reason) => {
     throw unreadable(name, reason, reason instanceof RangeError ? TOO_LARGE : FAILED);

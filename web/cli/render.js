@@ -4,7 +4,7 @@ import { basename } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
 import { posterTag } from "../clips/embed-code.js";
-import { STANDARD, wrongUsage } from "./command-line.js";
+import { STDIO_PATH, wrongUsage } from "./command-line.js";
 import { draw } from "./draw.js";
 import { contentOf, replaceFile, scriptsUnder, statusOf } from "./files.js";
 import { FAILED, Refusal, report } from "./refusal.js";
@@ -18,24 +18,24 @@ const WATCH_MS = 200;
 
 /** @type {(path: string, flags: Flags) => Promise<void>} */
 export async function render(path, flags) {
-  const isFolder = path !== STANDARD && Boolean(statusOf(path)?.isDirectory());
-  const mode = (flags.check && "--check") || (flags.watch && "--watch");
+  const isFolder = path !== STDIO_PATH && Boolean(statusOf(path)?.isDirectory());
+  const modeFlag = (flags.check && "--check") || (flags.watch && "--watch");
   if (isFolder && flags.output !== undefined) throw wrongUsage(words("output_of_folder", path));
   if (isFolder && flags.strip) throw wrongUsage(words("step_of_folder", path, "--strip"));
   if (isFolder && flags.step !== undefined) throw wrongUsage(words("step_of_folder", path, "--step"));
-  if (mode && (path === STANDARD || flags.output === STANDARD)) throw wrongUsage(words("needs_file", mode));
+  if (modeFlag && (path === STDIO_PATH || flags.output === STDIO_PATH)) throw wrongUsage(words("needs_file", modeFlag));
 
   const findScripts = () => (isFolder ? scriptsUnder(path) : [path]);
   if (flags.watch && statusOf(path)) await watch(path, findScripts, flags);
-  else if (isFolder || mode) await updateAll(path, findScripts(), flags);
+  else if (isFolder || modeFlag) await updateAll(path, findScripts(), flags);
   else await renderOne(path, flags);
 }
 
 /** @type {(file: string, flags: Flags) => Promise<void>} */
 async function renderOne(file, flags) {
-  const { output = STANDARD } = flags;
+  const { output = STDIO_PATH } = flags;
   const { svg, alternative, step } = await draw(file, output, flags);
-  if (output === STANDARD) {
+  if (output === STDIO_PATH) {
     process.stdout.write(svg);
     return;
   }
@@ -47,7 +47,7 @@ async function renderOne(file, flags) {
 async function updateAll(path, scripts, flags) {
   /** @type {Outcome[]} */
   const outcomes = [];
-  for (const script of scripts) outcomes.push(await update(script, flags));
+  for (const script of scripts) outcomes.push(await updateImage(script, flags));
   // A site may have no figures yet, but checking none is probably a mistake.
   if (scripts.length === 0) report(new Refusal(words("no_scripts", path), flags.check ? FAILED : 0));
   else if (outcomes.includes("stale")) console.error(words("how_to_update"));
@@ -58,7 +58,7 @@ async function updateAll(path, scripts, flags) {
  * Reports a failure instead of throwing it, so that one run names every script that needs attention.
  * @type {(script: string, flags: Flags) => Promise<Outcome>}
  */
-async function update(script, flags) {
+async function updateImage(script, flags) {
   const { output = `${script}.svg` } = flags;
   try {
     const { svg } = await draw(script, output, flags);
@@ -82,16 +82,16 @@ async function update(script, flags) {
 /** @type {(path: string, findScripts: () => string[], flags: Flags) => Promise<never>} */
 async function watch(path, findScripts, flags) {
   /** @type {Map<string, string>} */
-  let drawn = new Map();
-  /** @param {boolean} confirms Whether to say so if an image needs no change, as after a mistake has been undone. */
-  const updateChanged = async (confirms) => {
+  let drawnVersions = new Map();
+  /** @param {boolean} reportsUnchanged Whether to say if an image needs no change, as after undoing a mistake. */
+  const updateChanged = async (reportsUnchanged) => {
     const versions = new Map(findScripts().map((script) => [script, versionOf(script)]));
     for (const [script, version] of versions) {
-      if (!version || version === drawn.get(script)) continue;
-      const outcome = await update(script, flags);
-      if (outcome === "current" && confirms) console.log(words("unchanged", script));
+      if (!version || version === drawnVersions.get(script)) continue;
+      const outcome = await updateImage(script, flags);
+      if (outcome === "current" && reportsUnchanged) console.log(words("unchanged", script));
     }
-    drawn = versions;
+    drawnVersions = versions;
   };
   await updateChanged(false);
   console.log(words("watching", path));

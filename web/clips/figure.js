@@ -32,7 +32,7 @@ export class FigureContent {
   #form = html("form", { class: "choices-of-clip" });
   #stepChoices;
   #codeField = html("textarea", { class: "embed-code", readonly: "" });
-  #about = html("div", { class: "about-image" });
+  #imageHelp = html("div", { class: "about-image" });
   #saveButton;
   #copyButton;
   /** @type {{ name: string, svg: string } | undefined} */
@@ -53,20 +53,11 @@ export class FigureContent {
     const [caption, atUs] = clip.opening();
     this.#opening = { caption, atUs };
 
-    // The single-file build has no script that a page could load.
-    if (!figure.frame) {
-      this.#about.append(html("p", {}, words("about_image")), html("code", {}, scriptTag(figure.scriptAddress)));
-      if (isLocal(figure.link)) this.#about.append(html("p", {}, words("local_link")));
-    }
-
-    const formats = Object.entries({ image: words("as_image"), html: words("as_html") });
     const steps = Object.entries({ one: words("one_step", image?.step ?? 1), all: words("all_steps") });
-    const views = group(words("show"), "radio", "show", viewsOf("figure", words), [clip.defaults().show]);
     this.#stepChoices = group(words("steps"), "radio", "steps", steps, ["one"]);
-    if (image) this.#form.append(group(words("format"), "radio", "format", formats, ["image"]));
-    this.#form.append(views, this.#stepChoices, this.#codeField, this.#about);
-    this.#form.addEventListener("change", () => this.#update());
-    this.#form.addEventListener("submit", (event) => event.preventDefault());
+    this.#fillForm();
+    // The single-file build has no script that a page could load.
+    if (!figure.frame) this.#explainImage();
 
     this.#saveButton = button("primary", words("save_image"), () => this.#save());
     this.#copyButton = button("", "", () => this.#copy());
@@ -89,13 +80,31 @@ export class FigureContent {
     this.#subject.clip.free();
   }
 
+  #fillForm() {
+    const { clip, image } = this.#subject;
+    const words = this.#words;
+    const formats = Object.entries({ image: words("as_image"), html: words("as_html") });
+    const views = group(words("show"), "radio", "show", viewsOf("figure", words), [clip.defaults().show]);
+    if (image) this.#form.append(group(words("format"), "radio", "format", formats, ["image"]));
+    this.#form.append(views, this.#stepChoices, this.#codeField, this.#imageHelp);
+    this.#form.addEventListener("change", () => this.#update());
+    this.#form.addEventListener("submit", (event) => event.preventDefault());
+  }
+
+  /** Tells the author which script makes the image interactive. */
+  #explainImage() {
+    const { scriptAddress, link } = this.#figure;
+    this.#imageHelp.append(html("p", {}, this.#words("about_image")), html("code", {}, scriptTag(scriptAddress)));
+    if (isLocal(link)) this.#imageHelp.append(html("p", {}, this.#words("local_link")));
+  }
+
   #update() {
     const { format, show, steps } = /** @type {Choices} */ (Object.fromEntries(new FormData(this.#form)));
     const isImage = format === "image";
     this.#showStatus();
     this.#file = undefined;
 
-    this.#saveButton.hidden = this.#about.hidden = !isImage;
+    this.#saveButton.hidden = this.#imageHelp.hidden = !isImage;
     // A sequence diagram shows all steps anyway.
     this.#stepChoices.hidden = !isImage || show === "sequence";
     this.#copyButton.textContent = this.#words(isImage ? "markdown" : "copy_code");
@@ -116,7 +125,7 @@ export class FigureContent {
   }
 
   /** The moment of the figure, if it is not the cursor's. A cluster in which nothing has happened yet skips ahead. */
-  get #laterUs() {
+  get #skipToUs() {
     const { atUs } = this.#opening;
     return this.#figure.attributes.state && atUs !== this.#figure.nowUs ? atUs : undefined;
   }
@@ -129,21 +138,21 @@ export class FigureContent {
     const { clip, lang, image } = this.#subject;
     if (!image) return;
     const { web, step } = image;
-    let script = image.script(this.#laterUs);
+    let script = image.script(this.#skipToUs);
     if (show !== clip.defaults().show) script = web.withHeading(script, "show", show);
     script = web.withHeading(script, "image", isStrip ? "strip" : `step ${step}`);
 
     const options = { theme: "auto", lang: lang.replace("zh-CN", "zh") };
-    const played = new ScriptImage(web, script, options, wordsOf(lang, renderTexts));
+    const scriptImage = new ScriptImage(web, script, options, wordsOf(lang, renderTexts));
     try {
-      played.play();
-      const { svg, alternative } = played.draw();
+      scriptImage.play();
+      const { svg, alternative } = scriptImage.draw();
       const name = fileName(new URL(this.#figure.link).hash.slice(1), svg, "raft.svg", "figure");
       this.#file = { name, svg };
       this.#codeField.value = markdown(alternative, name, "");
-      this.#display(svg, alternative);
+      this.#showPreview(svg, alternative);
     } finally {
-      played.free();
+      scriptImage.free();
     }
   }
 
@@ -153,18 +162,18 @@ export class FigureContent {
     const { link, frame } = this.#figure;
     const { caption } = this.#opening;
     const attributes = {
-      ...(this.#laterUs !== undefined && { at: `${this.#laterUs / 1_000} ms` }),
+      ...(this.#skipToUs !== undefined && { at: `${this.#skipToUs / 1_000} ms` }),
       ...(show !== clip.defaults().show && { show: `${show} headline controls` }),
       lang,
     };
     this.#codeField.value =
       frame ??
       embedCode(this.#figure, attributes, sentenceTag(caption, inLanguage(link, lang), this.#words("open_live")));
-    this.#display(clip.poster({ show }), caption);
+    this.#showPreview(clip.poster({ show }), caption);
   }
 
   /** @type {(svg: string, alternative: string) => void} */
-  #display(svg, alternative) {
+  #showPreview(svg, alternative) {
     this.#preview.canvas.ariaLabel = alternative || this.#words("preview");
     this.#preview.show(svg);
   }

@@ -1,7 +1,7 @@
 // Draws a script as the image that carries it. The command and the Share dialog both do so here, and get the same file.
 
 import { withSource } from "../element/image-file.js";
-import { opened } from "../element/scenario.js";
+import { parseScenarioFile } from "../element/scenario.js";
 
 /**
  * What to draw instead of what the script asks for.
@@ -96,7 +96,7 @@ export class ScriptImage {
       const value = asked.step === null ? "strip" : `step ${asked.step}`;
       return { step: asked.step ?? all, refusal: refusalOf(`image: ${value}`, asked.line) };
     }
-    const saved = isSequence ? steps : opened(this.#script).step;
+    const saved = isSequence ? steps : parseScenarioFile(this.#script).step;
     return { step: saved, refusal: refusalOf(this.#script.split("\n", 1)[0], 1) };
   }
 }

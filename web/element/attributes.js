@@ -96,7 +96,7 @@ function reopen(instance) {
 /** @type {Handler} */
 function goToStep(instance, name, value) {
   instance.whenReady(async () => {
-    await instance.opener.done;
+    await instance.opener.resetOutcome;
     passValue(instance, name, value || "1");
   });
 }

@@ -1,7 +1,10 @@
 // Loads the code for clips and strips (`web/clips/`) when it is first used, and connects it to the program.
+//
+// A clip is a stretch of history as an animated GIF, and a strip is the same as numbered stills. Their dialog also
+// makes figures, which embed the playground in another page.
 
-import { kindOf } from "./address.js";
-import { embedding, fragmentLink, traceLink } from "./links.js";
+import { targetKind } from "./link-parser.js";
+import { describeEmbedding, fragmentLink, traceLink } from "./links.js";
 import { loadScript } from "./loader.js";
 import { loadProgram } from "./program.js";
 import { sourceOf } from "./save.js";
@@ -35,20 +38,23 @@ export async function openClipDialog(instance, kind, wasPlaying) {
 }
 
 /**
- * The open example from its first caption, with its script if it is the reader's own; or else this moment.
+ * Describes the element that embeds the current content. An example is embedded from its first caption, with its script
+ * if it is not built in. Any other cluster is embedded at the current moment.
  * @param {Lifecycle} instance
  */
 export async function embeddingOf({ element, opener }) {
   const [id] = opener.example.split("&");
-  const isPuzzle = kindOf(opener.example) === "puzzle";
+  const isPuzzle = targetKind(opener.example) === "puzzle";
   const firstStep = isPuzzle ? id : `${id}&step=1`;
-  const embedded = { ...embedding(element, id ? firstStep : ""), nowUs: element.snapshot().nowUs };
+  const embedded = { ...describeEmbedding(element, id ? firstStep : ""), nowUs: element.snapshot().nowUs };
 
   // Only a link can carry a task.
   if (!id || embedded.hasTask) return { ...embedded, script: undefined };
   const script = exampleOrigin(id) === "custom" ? await unpack(id) : undefined;
+
+  // Spell out the example in readable attributes. An inline script takes the place of the ID.
   const attributes = Object.entries(embedded.attributes).filter(([name]) => name !== "example" && name !== "puzzle");
-  if (!script) attributes.unshift([kindOf(opener.example), id]);
+  if (!script) attributes.unshift([targetKind(opener.example), id]);
   if (!isPuzzle) attributes.push(["step", "1"]);
   return { ...embedded, attributes: Object.fromEntries(attributes), script };
 }
@@ -60,7 +66,7 @@ export async function embeddingOf({ element, opener }) {
  */
 export async function imageOf(instance, { attributes, hasTask }) {
   const { element, opener } = instance;
-  const isPuzzle = opener.example && kindOf(opener.example) === "puzzle";
+  const isPuzzle = opener.example && targetKind(opener.example) === "puzzle";
   // An image cannot carry a task or open the failure table, and a puzzle's script would give its solution away.
   if (hasTask || "failure-table" in attributes || isPuzzle) return undefined;
 
@@ -69,7 +75,7 @@ export async function imageOf(instance, { attributes, hasTask }) {
   const { names, example } = element.snapshot();
   /** @param {number} [untilUs] The end of a script that has to be written, if it is not the cursor. */
   const script = (untilUs) => {
-    const text = source || instance.running().script(untilUs);
+    const text = source || instance.requirePlayground().script(untilUs);
     const needsNames = names.length > 0 && (attributes.names || !source);
     return needsNames ? web.withHeading(text, "names", names.join(", ")) : text;
   };
@@ -86,7 +92,7 @@ export async function imageOf(instance, { attributes, hasTask }) {
 export async function makeFile(instance, method, options) {
   await instance.element.ready;
   // Copy the history first, because the cluster keeps playing while the script loads.
-  const clip = instance.running().clip();
+  const clip = instance.requirePlayground().clip();
   try {
     const makers = await loadScript("clip.js");
     return await makers[method](clip, options);

@@ -1,20 +1,16 @@
 // The commands that buttons and links can issue, such as `--crash-leader` or `--partition=1,2/3,4,5 --write=x=1`.
 //
-// A button's commands form a chain, which `run` executes in order. A command can take a while: `--until=S1 leads` plays
-// until its goal is reached. Each playground runs one chain at a time, so a new chain aborts the previous one.
+// A button's commands form a chain, which `runCommands` executes in order. A command can take a while:
+// `--until=S1 leads` plays until its goal is reached. A playground runs one chain at a time, so a new chain aborts the
+// previous one.
 //
-// The two tables below map each command's name to its function. `parse` counts the function's parameters: a command
-// needs a value exactly if its function has a second parameter.
+// `CONTROL_COMMANDS` and `CLUSTER_COMMANDS` map each command's name to its function. `parseCommand` counts the
+// function's parameters: a command needs a value exactly if its function has a second parameter.
 
+import { CLUSTER_COMMANDS, NoLeader, NoRule, waitForEvents } from "./cluster-commands.js";
 import { BadPhrase, ask, playUntil } from "./phrases.js";
-import { RULES } from "./rules.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
-/** @typedef {import("./element.js").RaftPlayground} Element */
-
-// How long a command waits for a leader, and how often it checks, in simulated microseconds.
-const ELECTION_US_MAX = 3_000_000;
-const LEADER_CHECK_US = 20_000;
 
 // The next command follows these without a pause, because an animation frame in between would advance time.
 const IMMEDIATE_COMMANDS = ["do", "speed", "highlight"];
@@ -53,98 +49,78 @@ const CONTROL_COMMANDS = {
 };
 
 /**
- * Commands that change the cluster. Playback resumes afterwards, so that the reader sees the effect.
- * @type {Record<string, (element: Element, value: string) => unknown>}
- */
-const CLUSTER_COMMANDS = {
-  crash: (element, servers) => parseServers(element, servers).forEach((server) => element.crash(server)),
-  restart: (element, servers) => parseServers(element, servers).forEach((server) => element.restart(server)),
-  "crash-leader": async (element) => element.crash(await seekToLeader(element)),
-  "restart-all": (element) => allServers(element).forEach((server) => element.restart(server)),
-  partition: (element, groups) => element.partition(groups.split("/").map((group) => parseServers(element, group))),
-  async "isolate-leader"(element) {
-    const alone = await seekToLeader(element);
-    element.partition([allServers(element).filter((server) => server !== alone)]);
-  },
-  heal: (element) => element.heal(),
-  write(element, pair) {
-    const [, key, value] = /^([^=]*)=(.*)/.exec(pair) ?? [];
-    element.write(key, value);
-  },
-  "switch-off": (element, ids) => parseRules(ids).forEach((id) => element.setRule(id, false)),
-  "switch-on": (element, ids) => parseRules(ids).forEach((id) => element.setRule(id, true)),
-};
-
-/**
  * Per playground: the controller that aborts the running commands, and whether one of them is waiting for a goal.
  * @type {WeakMap<Lifecycle, { controller: AbortController, isWaiting: boolean }>}
  */
 const chains = new WeakMap();
 
-class NoLeader extends Error {}
+/**
+ * Runs commands in order. The first failure is shown and aborts the rest; a later call also aborts them.
+ * @param {Lifecycle} instance
+ * @param {string} words
+ */
+export async function runCommands(instance, words) {
+  const commands = words.trim().split(/\s*(?=--[a-z])/);
+  const signal = startChain(instance);
+  // Clear the previous chain's failure.
+  instance.playground?.report("", "");
+  // Everything up to the last skip happens at once, so that the reader sees none of it.
+  const lastSkip = commands.findLastIndex((command) => command.startsWith("--skip-to="));
 
-class NoRule extends RangeError {
-  /** @param {string} id */
-  constructor(id) {
-    super(`There is no rule "${id}".`);
-    this.id = id;
+  for (const [nth, command] of commands.entries()) {
+    const isHidden = nth < lastSkip;
+    if (isHidden && command === "--reset" && instance.opener.tryRewind()) continue;
+    signal.throwIfAborted();
+
+    let result;
+    try {
+      const { name, value } = parseCommand(command);
+      if (name in CONTROL_COMMANDS) {
+        result = CONTROL_COMMANDS[name](instance, value);
+        // A hidden command yields only if it must, so that no frame is drawn before the skip has ended.
+        if (!isHidden || result instanceof Promise) result = await result;
+        if (!isHidden && !IMMEDIATE_COMMANDS.includes(name)) await waitForEvents();
+      } else {
+        await CLUSTER_COMMANDS[name](instance.element, value);
+        // Let the reader see the effect.
+        instance.element.play();
+      }
+    } catch (reason) {
+      showFailure(instance, command, reason);
+      throw reason;
+    }
+    if (result === false) throw new Error(`"${command}" failed.`);
   }
 }
 
-// Yields until the events of a jump in time are out. They would hide anything else that happens at the same time.
-const afterEvents = () => new Promise((done) => setTimeout(done));
-
-/**
- * @param {Element} element
- * @param {string} list For example, `1,2`, `S1,S2` or `infra1`.
- */
-function parseServers(element, list) {
-  return list.split(",").map((word) => parseServer(element, word.trim()));
+/** @param {string} command For example, `--heal` or `--crash=2`. */
+function parseCommand(command) {
+  const [, name = "", value] = /^--([a-z-]+)(?:=(.+))?$/.exec(command) ?? [];
+  const table = [CONTROL_COMMANDS, CLUSTER_COMMANDS].find((table) => Object.hasOwn(table, name));
+  const needsValue = table?.[name].length === 2;
+  if (!table || needsValue !== Boolean(value)) throw new TypeError(`"${command}" is not a command.`);
+  return { name, value };
 }
 
 /**
- * @param {Element} element
- * @param {string} word A server's name, or its number with or without an `S`.
+ * Aborts the previous call's commands and returns the abort signal for this call.
+ * @param {Lifecycle} instance
  */
-function parseServer(element, word) {
-  const named = element.snapshot().servers.find(({ name }) => name.toLowerCase() === word.toLowerCase());
-  return named?.id ?? Number(word.replace(/^s/i, ""));
+function startChain(instance) {
+  const previous = chains.get(instance);
+  const controller = new AbortController();
+  chains.set(instance, { controller, isWaiting: false });
+  previous?.controller.abort();
+  // If a trace has been opened since, there is no goal left to cancel.
+  if (previous?.isWaiting && !instance.opener.hasTrace) ask(instance, "forget", "");
+  return controller.signal;
 }
 
 /** @param {Lifecycle["opener"]} opener */
 async function hasOpened(opener) {
-  const outcome = await opener.done;
+  const outcome = await opener.resetOutcome;
   if (outcome === "abandoned") throw new DOMException("The cluster was replaced.", "AbortError");
   return outcome === "opened";
-}
-
-/** @param {Element} element */
-const allServers = (element) => element.snapshot().servers.map(({ id }) => id);
-
-/**
- * Throws if any rule is unknown, so that either all of them change or none does.
- * @param {string} list For example, `majority,persist-vote`.
- */
-function parseRules(list) {
-  const ids = list.split(",").map((id) => id.trim());
-  const unknown = ids.find((id) => !RULES.includes(id));
-  if (unknown !== undefined) throw new NoRule(unknown);
-  return ids;
-}
-
-/**
- * Advances time until there is a leader.
- * @param {Element} element
- */
-async function seekToLeader(element) {
-  const { nowUs } = element.snapshot();
-  for (let passedUs = LEADER_CHECK_US; passedUs <= ELECTION_US_MAX; passedUs += LEADER_CHECK_US) {
-    const { leader } = element.snapshot();
-    if (leader) return afterEvents().then(() => leader);
-    element.seek(nowUs + passedUs);
-  }
-  element.seek(nowUs);
-  throw new NoLeader("There is no leader.");
 }
 
 /**
@@ -157,66 +133,6 @@ async function waitForGoal(instance, goal) {
   chain.isWaiting = true;
   await playUntil(instance, goal, chain.controller.signal);
   chain.isWaiting = false;
-}
-
-/**
- * Aborts the previous call's commands and returns the abort signal for this call.
- * @param {Lifecycle} instance
- */
-function takeOver(instance) {
-  const before = chains.get(instance);
-  const controller = new AbortController();
-  chains.set(instance, { controller, isWaiting: false });
-  before?.controller.abort();
-  // If a trace has been opened since, there is no goal left to cancel.
-  if (before?.isWaiting && !instance.opener.hasTrace) ask(instance, "forget", "");
-  return controller.signal;
-}
-
-/**
- * Runs commands in order. The first failure is shown and aborts the rest; a later call also aborts them.
- * @param {Lifecycle} instance
- * @param {string} words
- */
-export async function run(instance, words) {
-  const commands = words.trim().split(/\s*(?=--[a-z])/);
-  const signal = takeOver(instance);
-  // Clear the previous chain's failure.
-  instance.playground?.report("", "");
-  // Everything up to the last skip happens at once, so that the reader sees none of it.
-  const lastSkip = commands.findLastIndex((command) => command.startsWith("--skip-to="));
-
-  for (const [nth, command] of commands.entries()) {
-    const isUnseen = nth < lastSkip;
-    if (isUnseen && command === "--reset" && instance.opener.rewind()) continue;
-    signal.throwIfAborted();
-
-    let result;
-    try {
-      const { name, value } = parse(command);
-      if (name in CONTROL_COMMANDS) {
-        result = CONTROL_COMMANDS[name](instance, value);
-        if (!isUnseen || result instanceof Promise) result = await result;
-        if (!isUnseen && !IMMEDIATE_COMMANDS.includes(name)) await afterEvents();
-      } else {
-        await CLUSTER_COMMANDS[name](instance.element, value);
-        instance.element.play();
-      }
-    } catch (reason) {
-      showFailure(instance, command, reason);
-      throw reason;
-    }
-    if (result === false) throw new Error(`"${command}" failed.`);
-  }
-}
-
-/** @param {string} command For example, `--heal` or `--crash=2`. */
-function parse(command) {
-  const [, name = "", value] = /^--([a-z-]+)(?:=(.+))?$/.exec(command) ?? [];
-  const table = [CONTROL_COMMANDS, CLUSTER_COMMANDS].find((table) => Object.hasOwn(table, name));
-  const needsValue = table?.[name].length === 2;
-  if (!table || needsValue !== Boolean(value)) throw new TypeError(`"${command}" is not a command.`);
-  return { name, value };
 }
 
 /** @type {(instance: Lifecycle, command: string, reason: unknown) => void} */

@@ -1,12 +1,12 @@
 // The <raft-playground> class: the interface for the browser and the page's scripts. `lifecycle.js` does the work.
 
-import { parseLink } from "./address.js";
 import { checkGroups, checkRule, checkServer, checkText } from "./arguments.js";
 import { attributesWith } from "./attributes.js";
 import { VERSION } from "./built.js";
 import { makeFile } from "./clips.js";
-import { run } from "./commands.js";
+import { runCommands } from "./commands.js";
 import { Lifecycle } from "./lifecycle.js";
+import { parseLink } from "./link-parser.js";
 import { currentLink } from "./links.js";
 import { ask } from "./phrases.js";
 import { upgradeProperties } from "./properties.js";
@@ -24,7 +24,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
 
   /** Resolves once the playground has started. Reading it starts the playground even if it is far off screen. */
   get ready() {
-    this.#lifecycle.want();
+    this.#lifecycle.requestStart();
     return this.#lifecycle.ready;
   }
 
@@ -37,21 +37,21 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    */
   addEventListener(event, listener, options) {
     super.addEventListener(event, /** @type {EventListener} */ (listener), options);
-    if (String(event).startsWith("raft-")) this.#lifecycle.want();
+    if (String(event).startsWith("raft-")) this.#lifecycle.requestStart();
   }
 
   connectedCallback() {
     upgradeProperties(this);
     warnAboutTypos(this);
-    this.#lifecycle.connected();
+    this.#lifecycle.onConnected();
   }
 
   adoptedCallback() {
-    this.#lifecycle.adopted();
+    this.#lifecycle.onAdopted();
   }
 
   disconnectedCallback() {
-    this.#lifecycle.disconnected();
+    this.#lifecycle.onDisconnected();
   }
 
   /**
@@ -60,19 +60,19 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    * @param {string | null} value
    */
   attributeChangedCallback(name, before, value) {
-    this.#lifecycle.attributeChanged(name, before, value);
+    this.#lifecycle.onAttributeChanged(name, before, value);
   }
 
   play() {
-    this.#lifecycle.do((playground) => playground.play());
+    this.#lifecycle.runOrQueue((playground) => playground.play());
   }
 
   pause() {
-    this.#lifecycle.do((playground) => playground.pause());
+    this.#lifecycle.runOrQueue((playground) => playground.pause());
   }
 
   step() {
-    this.#lifecycle.do((playground) => playground.step());
+    this.#lifecycle.runOrQueue((playground) => playground.step());
   }
 
   /** @param {number} us */
@@ -81,19 +81,19 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     if (!Number.isFinite(us) || us < 0) {
       throw new RangeError(`seek(us): us must be finite and non-negative, but got ${us}.`);
     }
-    this.#lifecycle.do((playground) => playground.seek(us));
+    this.#lifecycle.runOrQueue((playground) => playground.seek(us));
   }
 
   /** @param {number} server */
   crash(server) {
     checkServer("crash(server)", server, this.snapshot());
-    this.#lifecycle.do((playground) => playground.crash(server));
+    this.#lifecycle.runOrQueue((playground) => playground.crash(server));
   }
 
   /** @param {number} server */
   restart(server) {
     checkServer("restart(server)", server, this.snapshot());
-    this.#lifecycle.do((playground) => playground.restart(server));
+    this.#lifecycle.runOrQueue((playground) => playground.restart(server));
   }
 
   /**
@@ -104,7 +104,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     const { leader } = this.snapshot();
     checkText("key", key, 1, KEY_LENGTH_MAX);
     checkText("value", value, 0, VALUE_LENGTH_MAX);
-    this.#lifecycle.do((playground) => playground.write(key, value));
+    this.#lifecycle.runOrQueue((playground) => playground.write(key, value));
     return leader !== null;
   }
 
@@ -116,11 +116,11 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     const snapshot = this.snapshot();
     checkGroups(groups, snapshot);
     const groupOfServer = snapshot.servers.map(({ id }) => groups.findIndex((group) => group.includes(id)));
-    this.#lifecycle.do((playground) => playground.partition(Int32Array.from(groupOfServer)));
+    this.#lifecycle.runOrQueue((playground) => playground.partition(Int32Array.from(groupOfServer)));
   }
 
   heal() {
-    this.#lifecycle.do((playground) => playground.heal());
+    this.#lifecycle.runOrQueue((playground) => playground.heal());
   }
 
   /**
@@ -128,14 +128,14 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    * @param {boolean} on
    */
   setRule(id, on) {
-    if (!this.#lifecycle.detachedState) this.#lifecycle.running();
+    if (!this.#lifecycle.detachedState) this.#lifecycle.requirePlayground();
     checkRule(id, on);
-    this.#lifecycle.do((playground) => playground.setRule(id, on));
+    this.#lifecycle.runOrQueue((playground) => playground.setRule(id, on));
   }
 
   /** Restarts from the state that the attributes describe. */
   reset() {
-    this.#lifecycle.do((playground) => this.#lifecycle.opener.reset(playground));
+    this.#lifecycle.runOrQueue((playground) => this.#lifecycle.opener.reset(playground));
   }
 
   /**
@@ -144,7 +144,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    */
   async command(words) {
     await this.ready;
-    await run(this.#lifecycle, String(words));
+    await runCommands(this.#lifecycle, String(words));
   }
 
   /** @param {string} condition in the scenario language */
@@ -153,16 +153,16 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   }
 
   snapshot() {
-    return this.#lifecycle.detachedState?.snapshot ?? this.#lifecycle.running().snapshot();
+    return this.#lifecycle.detachedState?.snapshot ?? this.#lifecycle.requirePlayground().snapshot();
   }
 
   getState() {
-    return this.#lifecycle.detachedState?.code ?? this.#lifecycle.running().getState();
+    return this.#lifecycle.detachedState?.code ?? this.#lifecycle.requirePlayground().getState();
   }
 
   /** @param {string} code */
   setState(code) {
-    const playground = this.#lifecycle.running();
+    const playground = this.#lifecycle.requirePlayground();
     if (typeof code !== "string") throw new TypeError("setState(code): code must be a string.");
     this.#lifecycle.opener.cancel();
     return playground.setState(parseLink(code).code ?? code);
@@ -170,14 +170,14 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
 
   /** A link to this moment, or to the open trace. */
   shareUrl() {
-    if (!this.#lifecycle.detachedState) this.#lifecycle.running();
+    if (!this.#lifecycle.detachedState) this.#lifecycle.requirePlayground();
     return currentLink(this.#lifecycle, "");
   }
 
   /** An SVG image of this moment, including the logs. */
   async toSVG() {
     await this.ready;
-    return this.#lifecycle.running().svg(false);
+    return this.#lifecycle.requirePlayground().svg(false);
   }
 
   /**

@@ -1,4 +1,7 @@
 // Controls a playground in an iframe from the parent page. `web/page/embed.js` is the other end.
+//
+// The frame hands over a message port. Each call goes over that port with an ID, which its answer repeats. A message
+// with an `event` instead of an ID is one of the element's events.
 
 import { listenToInvokers } from "./invokers.js";
 import { METHODS } from "./methods.js";
@@ -6,47 +9,49 @@ import { METHODS } from "./methods.js";
 /** @typedef {{ resolve(result: unknown): void, reject(error: Error): void }} Call */
 
 /** @type {WeakMap<HTMLIFrameElement, EventTarget & { command(words: string): Promise<unknown> }>} */
-const connected = new WeakMap();
+const proxies = new WeakMap();
 
 /**
  * Returns a proxy for the playground in a frame, with the element's events, `ready`, and async versions of its methods.
  * @param {HTMLIFrameElement} frame
  */
 export function connect(frame) {
-  const known = connected.get(frame);
+  const known = proxies.get(frame);
   if (known) return known;
+
   const events = new EventTarget();
   /** @type {Map<number, Call>} */
-  const calls = new Map();
+  const pendingCalls = new Map();
   let lastId = 0;
   let port = handshake(frame, onMessage, (next) => {
-    for (const { reject } of calls.values()) reject(new Error("The frame was reloaded."));
-    calls.clear();
+    for (const { reject } of pendingCalls.values()) reject(new Error("The frame was reloaded."));
+    pendingCalls.clear();
     port = next;
   });
 
   /** @param {MessageEvent} message */
   function onMessage({ data: { id, result, error, event, detail } }) {
     if (event) events.dispatchEvent(new CustomEvent(event, { detail }));
-    else if (error) calls.get(id)?.reject(error);
-    else calls.get(id)?.resolve(result);
-    calls.delete(id);
+    else if (error) pendingCalls.get(id)?.reject(error);
+    else pendingCalls.get(id)?.resolve(result);
+    pendingCalls.delete(id);
   }
 
-  /** @param {string} method */
-  const call =
-    (method) =>
-    async (/** @type {unknown[]} */ ...args) => {
-      const open = await port;
-      return new Promise((resolve, reject) => {
-        open.postMessage({ id: ++lastId, method, args });
-        calls.set(lastId, { resolve, reject });
-      });
-    };
-  const methods = Object.fromEntries(METHODS.map((method) => [method, call(method)]));
+  /** @type {(method: string, ...args: unknown[]) => Promise<unknown>} */
+  async function call(method, ...args) {
+    const openPort = await port;
+    const id = ++lastId;
+    return new Promise((resolve, reject) => {
+      openPort.postMessage({ id, method, args });
+      pendingCalls.set(id, { resolve, reject });
+    });
+  }
+
+  const methods = Object.fromEntries(METHODS.map((method) => [method, call.bind(undefined, method)]));
+  // `command` is repeated only so that its type is known.
   const playground = Object.assign(events, methods, { command: methods.command });
-  Object.defineProperty(playground, "ready", { get: () => call("ready")().then(() => playground) });
-  connected.set(frame, playground);
+  Object.defineProperty(playground, "ready", { get: () => call("ready").then(() => playground) });
+  proxies.set(frame, playground);
   return playground;
 }
 
@@ -54,29 +59,39 @@ export function connect(frame) {
  * Asks the frame for a message port and waits for it. The frame announces when it has loaded, and is then asked again.
  * @param {HTMLIFrameElement} frame
  * @param {(message: MessageEvent) => void} onMessage
- * @param {(port: Promise<MessagePort>) => void} onNext Called for each document that the frame loads later.
+ * @param {(port: Promise<MessagePort>) => void} onReload Called for each document that the frame loads later.
  * @returns {Promise<MessagePort>}
  */
-function handshake(frame, onMessage, onNext) {
+function handshake(frame, onMessage, onReload) {
   // "*" is safe because the request reveals nothing, and needed because a sandboxed frame has no origin.
-  const ask = () => frame.contentWindow?.postMessage({ raftPlayground: { connect: true } }, "*");
+  const requestPort = () => frame.contentWindow?.postMessage({ raftPlayground: { connect: true } }, "*");
   let isFirst = true;
   return new Promise((resolve, reject) => {
     addEventListener("message", ({ source, origin, data, ports: [port] }) => {
       if (source !== frame.contentWindow || !data?.raftPlayground) return;
-      const isOpaque = frame.sandbox.length > 0 || frame.src.startsWith("file:");
-      if (origin !== new URL(frame.src).origin && !(isOpaque && origin === "null")) return;
+      if (!isOriginOf(frame, origin)) return;
+
       const { loaded, refused } = data.raftPlayground;
-      if (loaded) ask();
+      if (loaded) requestPort();
       if (refused) reject(new Error(refused));
       if (!port) return;
+
       port.onmessage = onMessage;
       if (isFirst) resolve(port);
-      else onNext(Promise.resolve(port));
+      else onReload(Promise.resolve(port));
       isFirst = false;
     });
-    ask();
+    requestPort();
   });
+}
+
+/**
+ * A sandboxed frame and a local file can have the origin "null".
+ * @type {(frame: HTMLIFrameElement, origin: string) => boolean}
+ */
+function isOriginOf(frame, origin) {
+  const isOpaque = frame.sandbox.length > 0 || frame.src.startsWith("file:");
+  return origin === new URL(frame.src).origin || (isOpaque && origin === "null");
 }
 
 listenToInvokers((target) => (target instanceof HTMLIFrameElement ? connect(target) : undefined));

@@ -1,37 +1,49 @@
 // Behaviour specific to the full page: it follows its URL, handles all keys and files, and draws in a worker.
 
-import { linked, linkedExample, linksToTable, query } from "./address.js";
+import { linkedExample, linkedRecording, linksToTable, queryOptions } from "./address.js";
 import { attachFileListeners } from "./files.js";
 import { followHistory } from "./history.js";
 import { startWorker } from "./loader.js";
 import { OPEN_DRAFT, openEditor } from "./teaching.js";
 
+/** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
+
 /**
- * Returns whether a trace from the URL is being opened.
- * @param {import("./lifecycle.js").Lifecycle} instance
+ * Sets up the full page after its first frame. Returns whether a trace from the URL is being opened.
+ * @param {Lifecycle} instance
  */
 export function attachPageListeners(instance) {
-  const { element, opener } = instance;
+  const { opener } = instance;
   followHistory(instance);
-  addEventListener("hashchange", () => {
-    if (!opener.isInPage()) return;
-    const code = linked();
-    const example = linkedExample();
-    if (code) opener.code(code, linksToTable());
-    if (example) opener.goTo(example);
-  });
-  // The full page also handles keys when nothing has focus, unlike an embed.
-  document.addEventListener("keydown", (event) => {
-    const focused = event.target !== document.body && event.target !== document.documentElement;
-    const hasDialog = instance.mount?.querySelector("dialog[open]");
-    if (focused || hasDialog || event.defaultPrevented || !element.isConnected) return;
-    // The event doubles as the init dictionary, because the property names match.
-    const again = new KeyboardEvent(event.type, event);
-    if (instance.mount?.querySelector(".playground")?.dispatchEvent(again) === false) event.preventDefault();
-  });
+  addEventListener("hashchange", () => openFragment(opener));
+  document.addEventListener("keydown", (event) => forwardKey(instance, event));
   renderInWorker(instance);
   if (wasEditing()) instance.whenReady(() => openEditor(instance, {}));
-  return attachFileListeners(opener, query().get("trace"));
+  return attachFileListeners(opener, queryOptions().get("trace"));
+}
+
+/** @param {Lifecycle["opener"]} opener */
+function openFragment(opener) {
+  if (!opener.isInPage()) return;
+  const code = linkedRecording();
+  const example = linkedExample();
+  if (code) opener.openRecording(code, linksToTable());
+  if (example) opener.openExample(example);
+}
+
+/**
+ * Passes a key to the playground if nothing has the focus.
+ * @type {(instance: Lifecycle, event: KeyboardEvent) => void}
+ */
+function forwardKey({ element, mount }, event) {
+  const isAnythingFocused = event.target !== document.body && event.target !== document.documentElement;
+  const hasDialog = mount?.querySelector("dialog[open]");
+  if (isAnythingFocused || hasDialog || event.defaultPrevented || !element.isConnected) return;
+
+  // The event doubles as the init dictionary, because the property names match.
+  const copy = new KeyboardEvent(event.type, event);
+  const wasHandled = mount?.querySelector(".playground")?.dispatchEvent(copy) === false;
+  if (wasHandled) event.preventDefault();
 }
 
 function wasEditing() {
@@ -44,7 +56,7 @@ function wasEditing() {
 
 /**
  * Moves drawing of the ring's moving parts to a worker once it is ready. Without a worker, the page keeps drawing.
- * @param {import("./lifecycle.js").Lifecycle} instance
+ * @param {Lifecycle} instance
  */
 function renderInWorker(instance) {
   const { playground, mount } = instance;

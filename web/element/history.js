@@ -1,17 +1,17 @@
 // Gives the full page an entry in the browser's history for each cluster and example that the reader opens, so that
 // Back and Forward return to them. `visits.rs` is the other end.
 //
-// An entry's state holds only its name. What the entry showed is stored separately, because by the time the page learns
-// that the reader has left an entry, it can no longer change that entry's state.
+// An entry's state holds only its name. What the entry showed, its "visit", is in session storage, because by the time
+// the page learns that the reader has left an entry, it can no longer change that entry's state.
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
-const STORED = "raft-playground-history";
+const STORAGE_KEY = "raft-playground-history";
 // Browsers keep about this many entries.
 const ENTRIES_MAX = 50;
 
 // The name of the current history entry.
-let current = "";
+let currentEntry = "";
 // Whether the reader has acted since the last navigation. Only the reader adds entries: a link or a script must not.
 let hasActed = false;
 // Whether the page has restored the current entry, so that its address must not be opened as well.
@@ -21,22 +21,22 @@ let isRestored = false;
 export const entryName = () => /** @type {string | undefined} */ (history.state?.raftPlayground);
 
 /** @returns {[name: string, visit: string][]} */
-function stored() {
+function loadVisits() {
   try {
-    return JSON.parse(sessionStorage.getItem(STORED) ?? "[]");
+    return JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? "[]");
   } catch {
     return [];
   }
 }
 
 /** What the current entry showed when the reader last left it. Empty if that cannot be restored. */
-export const storedVisit = () => stored().find(([name]) => name === current)?.[1] ?? "";
+export const storedVisit = () => loadVisits().find(([name]) => name === currentEntry)?.[1] ?? "";
 
 /** @param {string} visit what the current entry shows; empty if it cannot be restored */
-function store(visit) {
-  const others = stored().filter(([name]) => name !== current);
+function storeVisit(visit) {
+  const others = loadVisits().filter(([name]) => name !== currentEntry);
   try {
-    sessionStorage.setItem(STORED, JSON.stringify([...others, [current, visit]].slice(-ENTRIES_MAX)));
+    sessionStorage.setItem(STORAGE_KEY, JSON.stringify([...others, [currentEntry, visit]].slice(-ENTRIES_MAX)));
   } catch {
     // Without storage, Back and Forward open the entry's address.
   }
@@ -44,9 +44,9 @@ function store(visit) {
 
 /** @param {"pushState" | "replaceState"} method */
 function nameEntry(method) {
-  current = crypto.getRandomValues(new Uint32Array(2)).join("-");
+  currentEntry = crypto.getRandomValues(new Uint32Array(2)).join("-");
   try {
-    history[method]({ raftPlayground: current }, "");
+    history[method]({ raftPlayground: currentEntry }, "");
   } catch {
     // A sandboxed page cannot change its history.
   }
@@ -60,32 +60,41 @@ const visitOf = ({ opener, playground }) => (opener.hasTrace ? "" : (playground?
  * @param {Lifecycle} instance
  */
 export function followHistory(instance) {
-  const { opener } = instance;
-  current = entryName() ?? "";
-  if (!current) nameEntry("replaceState");
+  currentEntry = entryName() ?? "";
+  if (!currentEntry) nameEntry("replaceState");
   for (const name of ["click", "keydown", "paste", "drop", "change"]) {
     addEventListener(name, () => (hasActed = true), true);
   }
 
-  // Until the element is ready, the entry's stored visit has not been restored.
-  const leave = () => opener.isInPage() && instance.isReady && store(visitOf(instance));
-  addEventListener("pagehide", leave);
-  addEventListener("popstate", ({ state }) => {
-    if (!opener.isInPage()) return;
-    leave();
-    hasActed = false;
-
-    // An entry without a name is new: the reader has followed a link or edited the address.
-    if (state?.raftPlayground) current = state.raftPlayground;
-    else nameEntry("replaceState");
-
-    const visit = storedVisit();
-    isRestored = Boolean(visit);
-    if (!visit) return;
-    opener.hasTrace = false;
-    instance.playground?.returnTo(visit);
-  });
+  addEventListener("pagehide", () => leaveEntry(instance));
+  addEventListener("popstate", (event) => switchEntry(instance, event));
   addEventListener("hashchange", (event) => isRestored && event.stopImmediatePropagation(), true);
+}
+
+/** @param {Lifecycle} instance */
+function leaveEntry(instance) {
+  // Until the element is ready, the entry's stored visit has not been restored and must not be overwritten.
+  if (instance.opener.isInPage() && instance.isReady) storeVisit(visitOf(instance));
+}
+
+/**
+ * Stores the visit of the entry that the reader has left, and restores the new entry's visit if it has one.
+ * @type {(instance: Lifecycle, event: PopStateEvent) => void}
+ */
+function switchEntry(instance, { state }) {
+  if (!instance.opener.isInPage()) return;
+  leaveEntry(instance);
+  hasActed = false;
+
+  // An entry without a name is new: the reader has followed a link or edited the address.
+  if (state?.raftPlayground) currentEntry = state.raftPlayground;
+  else nameEntry("replaceState");
+
+  const visit = storedVisit();
+  isRestored = Boolean(visit);
+  if (!visit) return;
+  instance.opener.hasTrace = false;
+  instance.playground?.returnTo(visit);
 }
 
 /**
@@ -96,6 +105,6 @@ export function followHistory(instance) {
 export function addEntry(instance, visit = visitOf(instance)) {
   if (!instance.isPage || !hasActed) return;
   hasActed = false;
-  store(instance.opener.hasTrace ? "" : visit);
+  storeVisit(instance.opener.hasTrace ? "" : visit);
   nameEntry("pushState");
 }

@@ -12,7 +12,7 @@ const after = (ms) => new Promise((later) => setTimeout(later, ms));
  * Resolves when a sibling can be added to an element, or when the element has left the page.
  * @param {Element} element
  */
-export async function hydrated(element) {
+export async function waitForHydration(element) {
   if (document.readyState !== "complete") {
     await Promise.race([new Promise((loaded) => addEventListener("load", loaded, { once: true })), after(LOAD_MS_MAX)]);
   }

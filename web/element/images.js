@@ -1,15 +1,17 @@
-// Finds the images that carry a script, also those that a single-page site adds later, and brings each to life when the
-// reader gets near it. The page's own nodes are never changed or moved, because a framework may own them.
+// Finds the SVG images that carry a scenario, and replaces each with a live figure when the reader scrolls near it.
+// This includes images that a single-page site adds later. The page's own nodes are never changed or moved, because a
+// framework may own them.
 
-import { percentDecoded } from "./address.js";
-import { hydrated } from "./hydration.js";
+import { waitForHydration } from "./hydration.js";
 import { sourceIn } from "./image-file.js";
+import { percentDecode } from "./link-parser.js";
 import { LiveImage } from "./live-image.js";
 
 // Generators rename `a.raft.svg`, as in `a.raft.D3jb.svg`, `a.raft-61d0.svg` and `a.raft1.svg`, or inline it.
 const FIGURE_ADDRESS = /^data:image\/svg\+xml|^(?!data:).*\.raft[^/]*\.svg\b/i;
 // A click on these already has a meaning.
-const TAKEN = "a[href], button, summary, [contenteditable]:not([contenteditable=false]), raft-playground, .raft-figure";
+const INTERACTIVE =
+  "a[href], button, summary, [contenteditable]:not([contenteditable=false]), raft-playground, .raft-figure";
 // A narrower image is a thumbnail.
 const WIDTH_MIN = 200;
 
@@ -21,10 +23,10 @@ const figures = new Set();
 
 export function watchImages() {
   if (!globalThis.document) return;
-  const near = new IntersectionObserver(bringNearbyToLife, { rootMargin: "100% 0px" });
-  const changes = new MutationObserver((records) => followChanges(records, near));
+  const nearbyObserver = new IntersectionObserver(bringNearbyToLife, { rootMargin: "100% 0px" });
+  const changes = new MutationObserver((records) => followChanges(records, nearbyObserver));
   changes.observe(document, { childList: true, subtree: true, attributeFilter: ["src"] });
-  for (const image of [...document.images]) watch(image, near);
+  for (const image of [...document.images]) watchImage(image, nearbyObserver);
 }
 
 /** @param {IntersectionObserverEntry[]} entries */
@@ -37,26 +39,26 @@ function bringNearbyToLife(entries) {
 /**
  * Removes the figures whose images the page has changed, and watches the page's new images.
  * @param {MutationRecord[]} records
- * @param {IntersectionObserver} near
+ * @param {IntersectionObserver} nearbyObserver
  */
-function followChanges(records, near) {
+function followChanges(records, nearbyObserver) {
   for (const figure of [...figures].filter(({ isOutdated }) => isOutdated)) {
-    remove(figure);
-    watch(figure.image, near);
+    removeFigure(figure);
+    watchImage(figure.image, nearbyObserver);
   }
 
   for (const { type, target, addedNodes, removedNodes } of records) {
-    for (const image of [...removedNodes].flatMap(imagesIn)) if (!image.isConnected) near.unobserve(image);
+    for (const image of [...removedNodes].flatMap(imagesIn)) if (!image.isConnected) nearbyObserver.unobserve(image);
     const changed = type === "attributes" ? [target] : [...addedNodes];
-    for (const image of changed.flatMap(imagesIn)) watch(image, near);
+    for (const image of changed.flatMap(imagesIn)) watchImage(image, nearbyObserver);
   }
 }
 
-/** @type {(image: HTMLImageElement, near: IntersectionObserver) => void} */
-function watch(image, near) {
+/** @type {(image: HTMLImageElement, nearbyObserver: IntersectionObserver) => void} */
+function watchImage(image, nearbyObserver) {
   // Observing an image anew reports whether it is near now.
-  near.unobserve(image);
-  if (image.isConnected && FIGURE_ADDRESS.test(image.src)) near.observe(image);
+  nearbyObserver.unobserve(image);
+  if (image.isConnected && FIGURE_ADDRESS.test(image.src)) nearbyObserver.observe(image);
 }
 
 /**
@@ -75,26 +77,26 @@ function imagesIn(node) {
 async function bringToLife(image) {
   const holder = holderOf(image);
   const hasFigure = [...figures].some((figure) => figure.holder === holder);
-  if (hasFigure || image.closest(TAKEN) || holder.textContent?.trim()) return;
+  if (hasFigure || image.closest(INTERACTIVE) || holder.textContent?.trim()) return;
 
   // A site that restores a saved copy of its page has also copied an earlier figure.
   if (holder.previousElementSibling?.matches(".raft-figure")) holder.previousElementSibling.remove();
   const figure = new LiveImage(image, holder);
   figures.add(figure);
   try {
-    await loaded(image);
-    const source = image.naturalWidth && image.width >= WIDTH_MIN && sourceIn(await textOf(image.src));
-    if (source) await hydrated(holder);
+    await waitUntilLoaded(image);
+    const source = image.naturalWidth && image.width >= WIDTH_MIN && sourceIn(await fetchText(image.src));
+    if (source) await waitForHydration(holder);
     if (source && figures.has(figure)) await figure.start(source);
-    else remove(figure);
+    else removeFigure(figure);
   } catch (reason) {
     if (figures.has(figure)) console.warn(`<raft-playground> cannot bring ${image.src.slice(0, 200)} to life:`, reason);
-    remove(figure);
+    removeFigure(figure);
   }
 }
 
 /** @param {LiveImage} figure */
-function remove(figure) {
+function removeFigure(figure) {
   figures.delete(figure);
   figure.remove();
 }
@@ -107,7 +109,7 @@ function remove(figure) {
 const holderOf = (image) => image.closest("label") ?? image.closest("picture") ?? image;
 
 /** @param {HTMLImageElement} image */
-async function loaded(image) {
+async function waitUntilLoaded(image) {
   if (image.complete) return;
   await new Promise((done) =>
     ["load", "error"].forEach((event) => image.addEventListener(event, done, { once: true })),
@@ -115,15 +117,15 @@ async function loaded(image) {
 }
 
 /** @param {string} address */
-async function textOf(address) {
+async function fetchText(address) {
   // A Content Security Policy rarely allows fetching a `data:` URL.
   const [, type, data] = /^data:([^,]*),(.*)/s.exec(address) ?? [];
   if (type?.endsWith(";base64")) {
-    const bytes = Uint8Array.from(atob(percentDecoded(data)), (byte) => byte.charCodeAt(0));
+    const bytes = Uint8Array.from(atob(percentDecode(data)), (byte) => byte.charCodeAt(0));
     return new TextDecoder().decode(bytes);
   }
-  if (type) return percentDecoded(data);
-  const answer = await fetch(address);
-  if (!answer.ok) throw new Error(`${answer.status} ${answer.statusText}`);
-  return answer.text();
+  if (type) return percentDecode(data);
+  const response = await fetch(address);
+  if (!response.ok) throw new Error(`${response.status} ${response.statusText}`);
+  return response.text();
 }

@@ -1,7 +1,7 @@
 // Handles the page's buttons and links that name a playground and a command, such as `<button commandfor="one"
 // command="--heal">` and `<a href="#one--heal">`.
 
-import { percentDecoded } from "./address.js";
+import { percentDecode } from "./link-parser.js";
 
 const INVOKERS = "button[commandfor], a[href]";
 
@@ -44,7 +44,7 @@ function inButton(button) {
 /** @param {HTMLAnchorElement} link */
 function inLink({ hash, host, pathname }) {
   const isHere = host === location.host && pathname === location.pathname;
-  const text = percentDecoded(hash);
+  const text = percentDecode(hash);
   if (!isHere || !text) return [];
   // The ID itself can contain `--`.
   const splits = [...text.matchAll(/--/g)].map(({ index }) => [text.slice(1, index), text.slice(index)]);

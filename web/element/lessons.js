@@ -3,7 +3,7 @@
 // A lesson is a teacher's list of moments, which travels in a link. A "visit" is what the full page shows. It is stored
 // when the reader leaves, and restored after a reload, Back or Forward.
 
-import { linkedFigure } from "./address.js";
+import { isLinkedFigure } from "./address.js";
 import { entryName, storedVisit } from "./history.js";
 import { instances } from "./sheets.js";
 
@@ -11,25 +11,25 @@ import { instances } from "./sheets.js";
 
 // The storage key of the history entry that the reader left. The saved visit is only restored there. The URL won't do,
 // because a playing example can change it after a reload has begun. Releases up to `f6458532` stored the URL.
-const LEFT_AT = "raft-playground-left-at";
+const LEFT_AT_KEY = "raft-playground-left-at";
 const LINK_ATTRIBUTES = ["state", "example", "puzzle"];
 
 /**
  * The URL that the page was loaded with. Empty once it has been used.
  * @type {string | undefined}
  */
-let arrival;
+let arrivalUrl;
 /** @type {WeakSet<Lifecycle>} */
 const listening = new WeakSet();
 
 /** Call this before opening an example, which shortens the URL. */
 export function noteArrival() {
-  arrival ??= location.href;
+  arrivalUrl ??= location.href;
 }
 
 globalThis.addEventListener?.("hashchange", () => {
   for (const { element, opener } of instances) {
-    if (linkedFigure(element)) {
+    if (isLinkedFigure(element)) {
       element.ready.then(
         () => openFigure(element, opener),
         () => {},
@@ -43,25 +43,38 @@ globalThis.addEventListener?.("hashchange", () => {
  * @param {Lifecycle} instance
  */
 export function attachLessonListeners(instance) {
-  const { element } = instance;
-  const inAttributes = () => LINK_ATTRIBUTES.map((name) => element.getAttribute(name) ?? "").join(" ");
-  const link = instance.isPage ? (arrival ?? "") : inAttributes();
+  const { element, opener } = instance;
+  if (instance.isPage) handleArrival(instance);
+  else openLessonIfAny(instance, linkInAttributes(element));
+  if (!instance.detachedState && isLinkedFigure(element)) openFigure(element, opener);
 
-  const hasReturned = instance.isPage && Boolean(arrival) && isReturn();
-  if (hasReturned && wasLeftLast()) instance.playground?.restoreVisit();
-  else if (hasReturned && storedVisit()) instance.playground?.restoreVisit(storedVisit());
-  else if (/lesson=|by=/.test(link)) instance.opener.lesson(link);
-
-  if (instance.isPage) arrival = "";
-  if (!instance.detachedState && linkedFigure(element)) openFigure(element, instance.opener);
-
+  // A reattached element becomes ready again, but still has its listeners.
   if (listening.has(instance)) return;
   listening.add(instance);
-  new MutationObserver(() => instance.opener.lesson(inAttributes())).observe(element, {
-    attributeFilter: LINK_ATTRIBUTES,
-  });
+  const observer = new MutationObserver(() => opener.openLesson(linkInAttributes(element)));
+  observer.observe(element, { attributeFilter: LINK_ATTRIBUTES });
   if (instance.isPage) followPage(instance);
 }
+
+/**
+ * Restores a returning reader's visit, or else opens the lesson in the URL. This happens once per page load.
+ * @param {Lifecycle} instance
+ */
+function handleArrival(instance) {
+  const hasReturned = Boolean(arrivalUrl) && isReturn();
+  if (hasReturned && wasLeftLast()) instance.playground?.restoreVisit();
+  else if (hasReturned && storedVisit()) instance.playground?.restoreVisit(storedVisit());
+  else openLessonIfAny(instance, arrivalUrl ?? "");
+  arrivalUrl = "";
+}
+
+/** @type {(instance: Lifecycle, link: string) => void} */
+function openLessonIfAny({ opener }, link) {
+  if (/lesson=|by=/.test(link)) opener.openLesson(link);
+}
+
+/** @param {HTMLElement} element */
+const linkInAttributes = (element) => LINK_ATTRIBUTES.map((name) => element.getAttribute(name) ?? "").join(" ");
 
 /**
  * Opens the lesson in each new URL, and stores the visit when the reader leaves.
@@ -69,11 +82,11 @@ export function attachLessonListeners(instance) {
  */
 function followPage(instance) {
   const { element } = instance;
-  addEventListener("hashchange", ({ newURL }) => element.isConnected && instance.opener.lesson(newURL));
+  addEventListener("hashchange", ({ newURL }) => element.isConnected && instance.opener.openLesson(newURL));
   const leave = () => {
     if (element.isConnected) instance.playground?.storeVisit();
     try {
-      sessionStorage.setItem(LEFT_AT, entryName() ?? location.href);
+      sessionStorage.setItem(LEFT_AT_KEY, entryName() ?? location.href);
     } catch {
       // A sandboxed page has no storage, so nothing is saved.
     }
@@ -92,8 +105,8 @@ function isReturn() {
 /** Whether this is the history entry at which the tab last left a playground. */
 function wasLeftLast() {
   try {
-    const leftAt = sessionStorage.getItem(LEFT_AT);
-    return leftAt === entryName() || leftAt === arrival;
+    const leftAt = sessionStorage.getItem(LEFT_AT_KEY);
+    return leftAt === entryName() || leftAt === arrivalUrl;
   } catch {
     return false;
   }
@@ -105,5 +118,5 @@ function wasLeftLast() {
  * @param {Lifecycle["opener"]} opener
  */
 function openFigure(element, opener) {
-  if (opener.link(location.hash)) element.scrollIntoView({ block: "center" });
+  if (opener.tryOpenLink(location.hash)) element.scrollIntoView({ block: "center" });
 }

@@ -4,7 +4,8 @@
 // that program, which renders into the element's "mount", a box in its shadow root. An element passes through these
 // stages:
 //
-//     idle ─start()─> loading ─> starting ─drawn()─> opening ─opened()─> placing ─becomeReady()─> ready
+//     idle ─start()─> loading ─> starting ─onFirstFrame()─> opening ─onContentSettled()─> placing
+//     placing ─becomeReady()─> ready
 //
 // `element.js` forwards the browser's callbacks to this class. From `starting` on, the program's notices drive the
 // transitions; see `notices.js`. A transition is ignored unless the element is in the stage before it.
@@ -14,26 +15,28 @@
 
 import loadingTexts from "texts:loading";
 
-import { kindOf, linkedExample, linkedFigure } from "./address.js";
+import { isLinkedFigure, linkedExample } from "./address.js";
 import { ATTRIBUTES } from "./attributes.js";
 import { CanvasRenderer } from "./canvas-renderer.js";
 import { watchScale } from "./canvas-scale.js";
+import { describeLoadFailure, describePanic } from "./failures.js";
 import { attachPageListeners } from "./full-page.js";
 import { keepKeysInside } from "./keys.js";
 import { attachLessonListeners, noteArrival } from "./lessons.js";
+import { targetKind } from "./link-parser.js";
 import { pageAddress } from "./links.js";
-import { LoadError, folder, loadScript } from "./loader.js";
+import { folder, loadScript } from "./loader.js";
 import { onNotice } from "./notices.js";
 import { Opener } from "./opener.js";
 import { readOptions } from "./options.js";
 import { prepareToPrint } from "./print.js";
-import { loadProgram, loadTexts, stopped, stoppedWords } from "./program.js";
-import { Shadow, blocked, box } from "./shadow.js";
+import { loadProgram, loadTexts, panicMessage } from "./program.js";
+import { Shadow, createBox } from "./shadow.js";
 import { instances } from "./sheets.js";
-import { beOneTabStop } from "./tab-stop.js";
+import { makeSingleTabStop } from "./tab-stop.js";
 import { followTheme, followsPage, updateBackground } from "./theme.js";
 import { allowTranslation } from "./translation.js";
-import { closestLanguage, fileTag, wordsOf } from "./words.js";
+import { closestLanguage, fileTag } from "./words.js";
 
 /** @typedef {import("./web.js").Playground} Playground */
 /** @typedef {import("./element.js").RaftPlayground} Element */
@@ -45,7 +48,7 @@ import { closestLanguage, fileTag, wordsOf } from "./words.js";
  * @property {string} example The open example and its step, or an empty string.
  * @property {string} trace The open trace's URL or fragment, or an empty string.
  * @property {import("./web.js").Snapshot} snapshot
- * @property {(() => void)[]} then The calls to make once the element is ready again.
+ * @property {(() => void)[]} pendingCalls The calls to make once the element is ready again.
  */
 
 // Without a delay, a script that retries on every failure would loop forever.
@@ -109,9 +112,14 @@ export class Lifecycle {
 
   shadow;
   /** Whether a script wants the playground to start as soon as it is in a document. */
-  #isWanted = false;
-  /** Whether `ready` has to wait for an example, a trace or a recording. */
+  #isStartRequested = false;
+  /**
+   * Whether an example, a trace or a recording is still opening, so that the first frame must not end the `opening`
+   * stage. Three things can begin to open one: the attributes (`#startPlayground`), the program (`onBusy`) and the
+   * page's URL (`onFirstFrame`). All of them end in `onContentSettled`.
+   */
   #awaitsContent = false;
+  /** The time of the last failure, by `performance.now()`. */
   #failedAt = 0;
   /**
    * The controller that removes the listeners from the host page.
@@ -140,18 +148,18 @@ export class Lifecycle {
     return this.#stage === "ready";
   }
 
-  connected() {
+  onConnected() {
     instances.add(this);
     this.#stopWatchingScale = watchScale(this.element, () => this.playground?.rescale());
     // An element that has been moved has new ancestors, whose theme it must follow.
     if (this.#pageListeners) this.#listenToPage();
     this.#clearFailure();
 
-    if (stopped) {
-      this.stopped(stopped);
+    if (panicMessage) {
+      this.onPanic(panicMessage);
     } else if (this.playground) {
       this.playground.connected(true);
-    } else if (this.#isWanted || this.isEager || linkedFigure(this.element)) {
+    } else if (this.#isStartRequested || this.isEager || isLinkedFigure(this.element)) {
       this.start();
     } else {
       nearbyObserver.observe(this.element);
@@ -160,21 +168,21 @@ export class Lifecycle {
   }
 
   /** Called when the element has moved to another document, such as an iframe's or a popup's. */
-  adopted() {
+  onAdopted() {
     this.shadow.adoptStyles();
   }
 
-  disconnected() {
+  onDisconnected() {
     instances.delete(this);
     this.#stopWatchingScale();
     nearbyObserver.unobserve(this.element);
     this.playground?.connected(false);
     // An element that is only being moved will be reattached before this fires.
-    setTimeout(() => this.#release());
+    setTimeout(() => this.#freeIfDetached());
   }
 
   /** @type {(name: string, before: string | null, value: string | null) => void} */
-  attributeChanged(name, before, value) {
+  onAttributeChanged(name, before, value) {
     // A subclass can observe attributes of its own.
     const { restarts, choosesHistory, onChange, onEarlyChange } = ATTRIBUTES[name] ?? {};
     if (before === value && !restarts) return;
@@ -191,8 +199,8 @@ export class Lifecycle {
   }
 
   /** Starts the playground for a script that needs it, even off screen or after a failure. */
-  want() {
-    this.#isWanted = true;
+  requestStart() {
+    this.#isStartRequested = true;
     if (!this.element.isConnected) return;
     if (performance.now() > this.#failedAt + RETRY_MS) this.#clearFailure();
     this.start();
@@ -204,13 +212,13 @@ export class Lifecycle {
     nearbyObserver.unobserve(this.element);
     try {
       const web = await this.load();
-      if (stopped) return;
+      if (panicMessage) return;
       if (this.element.isConnected) this.#startPlayground(web);
       else this.#stage = "idle";
     } catch (reason) {
       // The browser reports Content Security Policy violations a little later.
       await new Promise((resolve) => setTimeout(resolve));
-      this.#showLoadFailure(reason);
+      this.#fail(describeLoadFailure(reason, this.locale.lang, () => this.#retry()));
     }
   }
 
@@ -253,7 +261,7 @@ export class Lifecycle {
     }
 
     const reused = freeMounts.pop();
-    this.mount = reused?.mount ?? box("mount");
+    this.mount = reused?.mount ?? createBox("mount");
     this.#prepareMount(this.mount);
 
     this.#stage = "starting";
@@ -264,7 +272,7 @@ export class Lifecycle {
     this.playground.connected(true);
 
     if (this.isPage) noteArrival();
-    this.#awaitsContent = this.opener.begin();
+    this.#awaitsContent = this.opener.openInitialContent();
   }
 
   /** @param {HTMLElement} mount */
@@ -285,22 +293,22 @@ export class Lifecycle {
   }
 
   /** Called when the program has drawn its first frame. */
-  drawn() {
+  onFirstFrame() {
     if (this.#stage !== "starting") return;
     this.#stage = "opening";
     if (this.isPage && attachPageListeners(this)) this.#awaitsContent = true;
-    if (!this.#awaitsContent) this.opened();
+    if (!this.#awaitsContent) this.onContentSettled();
   }
 
   /** Called when a slow operation starts. Until the element is ready, only the operation's progress is shown. */
-  busy() {
+  onBusy() {
     this.#awaitsContent ||= this.#stage === "starting";
     this.mount?.classList.toggle("opening", this.#awaitsContent);
     if (this.#stage === "opening" && !this.shadow.poster) this.#reveal();
   }
 
   /** Called when the requested content has opened, or has failed to open. */
-  opened() {
+  onContentSettled() {
     this.#awaitsContent = false;
     this.mount?.classList.remove("opening");
     if (this.#stage !== "opening") return;
@@ -319,14 +327,14 @@ export class Lifecycle {
     this.#stage = "ready";
     attachLessonListeners(this);
 
-    for (const act of this.detachedState?.then ?? []) act();
+    for (const act of this.detachedState?.pendingCalls ?? []) act();
     this.detachedState = undefined;
 
     this.#resolve(this.element);
     this.dispatch("ready", this.locale);
 
     // The element may have been removed while it was starting.
-    this.#release();
+    this.#freeIfDetached();
   }
 
   #reveal() {
@@ -337,12 +345,12 @@ export class Lifecycle {
   #listenToPage() {
     this.#pageListeners?.abort();
     this.#pageListeners = new AbortController();
-    if (this.mount) beOneTabStop(this.element, this.mount, this.#pageListeners.signal);
+    if (this.mount) makeSingleTabStop(this.element, this.mount, this.#pageListeners.signal);
     followTheme(this, this.#pageListeners.signal);
   }
 
   /** Saves the element's state and frees its playground, if it is a ready embed that has left the document. */
-  #release() {
+  #freeIfDetached() {
     const { element, playground, mount, opener } = this;
     if (element.isConnected || !this.isReady || !playground || !mount || this.isPage) return;
     this.detachedState = this.#saveState(playground);
@@ -351,7 +359,7 @@ export class Lifecycle {
     freeMounts.push({ mount, playground });
     this.#pageListeners?.abort();
     this.playground = this.mount = this.renderer = this.#pageListeners = undefined;
-    this.#isWanted = false;
+    this.#isStartRequested = false;
     opener.hasTrace = false;
     this.#becomeIdle();
   }
@@ -362,14 +370,14 @@ export class Lifecycle {
     const snapshot = playground.snapshot();
     const trace = opener.traceAddress();
     const step = snapshot.example?.step;
-    const isPuzzle = opener.example && kindOf(opener.example) === "puzzle";
+    const isPuzzle = opener.example && targetKind(opener.example) === "puzzle";
 
-    const then = [];
-    if (trace) then.push(() => element.seek(snapshot.nowUs));
+    const pendingCalls = [];
+    if (trace) pendingCalls.push(() => element.seek(snapshot.nowUs));
     // An example would otherwise play up to its first caption again.
-    if (step && !isPuzzle) then.push(() => this.playground?.change("step", String(step)));
-    if (snapshot.playing) then.push(() => element.play());
-    return { code: playground.getState(), example: opener.example, trace, snapshot, then };
+    if (step && !isPuzzle) pendingCalls.push(() => this.playground?.change("step", String(step)));
+    if (snapshot.playing) pendingCalls.push(() => element.play());
+    return { code: playground.getState(), example: opener.example, trace, snapshot, pendingCalls };
   }
 
   #becomeIdle() {
@@ -379,22 +387,7 @@ export class Lifecycle {
   }
 
   #clearFailure() {
-    if (this.#stage === "failed" && !stopped) this.#becomeIdle();
-  }
-
-  /** @param {unknown} reason */
-  #showLoadFailure(reason) {
-    const words = wordsOf(this.locale.lang, loadingTexts);
-    const needed = [...blocked].map((directive) => `Content-Security-Policy: ${directive}`);
-    if (needed.length) console.error(`<raft-playground> is blocked by this page. It needs ${needed.join("; ")}`);
-
-    if (reason instanceof LoadError && reason.isOutdated) {
-      const button = { label: words("reload"), onClick: () => location.reload() };
-      this.#fail([words("outdated")], String(reason), button);
-    } else {
-      const button = { label: words("try_again"), onClick: () => this.#retry() };
-      this.#fail([words("not_loaded"), ...needed], String(reason), button);
-    }
+    if (this.#stage === "failed" && !panicMessage) this.#becomeIdle();
   }
 
   #retry() {
@@ -406,19 +399,16 @@ export class Lifecycle {
    * Called when the program has crashed. It cannot be restarted.
    * @param {string} reason
    */
-  stopped(reason) {
-    const [headline, help, reload] = stoppedWords[fileTag(this.locale.lang)] ?? Object.values(stoppedWords)[0];
+  onPanic(reason) {
     this.playground = undefined;
-    this.#fail([headline, help], reason, { label: reload, onClick: () => location.reload() });
+    this.#fail(describePanic(reason, this.locale.lang));
   }
 
   /**
    * Reports a failure to the reader in a panel, and to scripts through `ready` and `raft-error`.
-   * @param {string[]} lines The explanation for the reader.
-   * @param {string} reason The technical cause.
-   * @param {{ label: string, onClick: () => void }} button
+   * @param {import("./failures.js").Failure} failure
    */
-  #fail(lines, reason, button) {
+  #fail({ lines, reason, button }) {
     this.#stage = "failed";
     this.#failedAt = performance.now();
     this.mount?.remove();
@@ -440,15 +430,15 @@ export class Lifecycle {
    * Runs `act` on the playground. Calls on a removed element are queued until it is reattached.
    * @param {(playground: Playground) => void} act
    */
-  do(act) {
-    if (this.detachedState && !this.playground) this.detachedState.then.push(() => this.do(act));
-    else act(this.running());
+  runOrQueue(act) {
+    if (this.detachedState && !this.playground) this.detachedState.pendingCalls.push(() => this.runOrQueue(act));
+    else act(this.requirePlayground());
   }
 
   /** Returns the playground. If the element is not ready, this starts it and throws. */
-  running() {
+  requirePlayground() {
     if (this.playground && this.isReady) return this.playground;
-    if (this.element.isConnected) this.want();
+    if (this.element.isConnected) this.requestStart();
     throw new Error("<raft-playground> is not running yet: wait for its `ready` promise.");
   }
 

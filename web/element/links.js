@@ -3,7 +3,8 @@
 // Throughout this file, `example` is the open example with its step (`split-vote&step=2`) or the open puzzle. If it is
 // empty, the link carries the cluster's whole recording instead.
 
-import { figureNumber, kindOf, namedFolder, originOf, query } from "./address.js";
+import { figureNumber, folderFromMeta, queryOptions } from "./address.js";
+import { originOf, targetKind } from "./link-parser.js";
 import { folder } from "./loader.js";
 
 /** @typedef {import("./element.js").RaftPlayground} Element */
@@ -17,7 +18,7 @@ const isOneFile = GIVEN_PAGE.startsWith("/");
 /** The page that links point to. A bundle may have none. */
 export function pageAddress() {
   const isGiven = !GIVEN_PAGE.startsWith("<");
-  return namedFolder() ?? (isGiven ? new URL(GIVEN_PAGE, location.href).href : folder);
+  return folderFromMeta() ?? (isGiven ? new URL(GIVEN_PAGE, location.href).href : folder);
 }
 
 const thisPage = () => location.href.split("#")[0];
@@ -28,7 +29,7 @@ const thisPage = () => location.href.split("#")[0];
  * @param {string} example
  */
 export function currentLink({ element, opener, detachedState }, example) {
-  return opener.hasTrace || detachedState?.trace ? traceLink(opener) : link(element, example);
+  return opener.hasTrace || detachedState?.trace ? traceLink(opener) : clusterLink(element, example);
 }
 
 /**
@@ -37,11 +38,11 @@ export function currentLink({ element, opener, detachedState }, example) {
  * @param {Element} element
  * @param {string} example
  */
-export function link(element, example) {
+export function clusterLink(element, example) {
   const page = pageAddress();
   if (!page) return `${thisPage()}${fragmentOf(element, example)}&figure=${figureNumber(element)}`;
 
-  const names = namesOption("?", namesOf(element, example));
+  const names = namesOption("?", serverNames(element, example));
   const table = !example && showsTable(element) ? "&failure-table" : "";
   return page + names + fragmentOf(element, example) + table;
 }
@@ -71,15 +72,15 @@ export const embeddedTraceLink = ({ traceCode }) => (traceCode ? fragmentLink(`t
  * @param {string} example
  */
 function fragmentOf(element, example) {
-  const target = example ? `${kindOf(example)}=${example}` : element.getState();
-  return `#${target}${task(element)}`;
+  const target = example ? `${targetKind(example)}=${example}` : element.getState();
+  return `#${target}${taskSuffix(element)}`;
 }
 
 /**
  * The link suffix that keeps a homework task and the student's name attached, however the cluster has changed.
  * @param {Element} element
  */
-const task = (element) => element.snapshot().task ?? "";
+const taskSuffix = (element) => element.snapshot().task ?? "";
 
 /** @param {string} fragment what the page should open, such as a lesson and its first moment */
 export const fragmentLink = (fragment) => `${pageAddress() ?? thisPage()}#${fragment}`;
@@ -90,7 +91,7 @@ export const fragmentLink = (fragment) => `${pageAddress() ?? thisPage()}#${frag
  * @param {string} options The cluster's options, as an unescaped query string. Empty if only a recording can hold them.
  */
 function tableLink(element, options) {
-  return pageAddress() && options ? `${pageAddress()}?${encodeURI(options)}` : link(element, "");
+  return pageAddress() && options ? `${pageAddress()}?${encodeURI(options)}` : clusterLink(element, "");
 }
 
 /**
@@ -98,8 +99,8 @@ function tableLink(element, options) {
  * @param {Element} element
  * @param {string} example
  */
-function namesOf(element, example) {
-  const given = (element.hasAttribute("full-page") && query().get("names")) || element.getAttribute("names");
+function serverNames(element, example) {
+  const given = (element.hasAttribute("full-page") && queryOptions().get("names")) || element.getAttribute("names");
   return given || (example ? "" : element.snapshot().names.join(", "));
 }
 
@@ -110,7 +111,7 @@ const namesOption = (separator, names) => names && `${separator}names=${encodeUR
 const showsTable = (element) => Boolean(element.shadowRoot?.querySelector(".failures"));
 
 /** @param {string} text */
-const escaped = (text) => text.replaceAll("&", "&amp;");
+const escapeAmpersands = (text) => text.replaceAll("&", "&amp;");
 
 /**
  * The height of a copied iframe in pixels. `crates/page-assets/src/sizes.rs` derives it from the layout's own sizes,
@@ -127,13 +128,13 @@ function frameHeight(element, layout) {
  * @param {Element} element
  * @param {string} example
  */
-function frame(element, example) {
+function iframeHtml(element, example) {
   const table = showsTable(element) ? "&failure-table" : "";
-  const height = frameHeight(element, table ? "failure-table" : kindOf(example));
-  const names = namesOption("&", namesOf(element, example));
+  const height = frameHeight(element, table ? "failure-table" : targetKind(example));
+  const names = namesOption("&", serverNames(element, example));
   const options = `?lang=${element.snapshot().lang}${names}${table}`;
   const page = isOneFile ? pageAddress() : new URL("embed.html", pageAddress());
-  const address = escaped(`${page}${options}${fragmentOf(element, example)}`);
+  const address = escapeAmpersands(`${page}${options}${fragmentOf(element, example)}`);
   const size = `width="100%" height="${height}"`;
   return `<iframe src="${address}" title="Raft Playground" ${size} frameborder="0" loading="lazy"></iframe>`;
 }
@@ -143,19 +144,19 @@ function frame(element, example) {
  * @param {Element} element
  * @param {string} example The open example or puzzle, if the cluster is still that example's.
  */
-export function embedding(element, example) {
+export function describeEmbedding(element, example) {
   /** @type {Record<string, string>} */
-  const history = example
-    ? { [kindOf(example)]: example + task(element) }
-    : { state: element.getState() + task(element) };
-  const names = namesOf(element, example);
+  const content = example
+    ? { [targetKind(example)]: example + taskSuffix(element) }
+    : { state: element.getState() + taskSuffix(element) };
+  const names = serverNames(element, example);
   return {
     scriptAddress: new URL("raft-playground.js", pageAddress()).href,
     /** @type {Record<string, string>} */
-    attributes: { ...history, ...(names && { names }), ...(showsTable(element) && { "failure-table": "" }) },
-    hasTask: Boolean(task(element)),
-    link: link(element, example),
-    frame: isOneFile ? frame(element, example) : undefined,
+    attributes: { ...content, ...(names && { names }), ...(showsTable(element) && { "failure-table": "" }) },
+    hasTask: Boolean(taskSuffix(element)),
+    link: clusterLink(element, example),
+    frame: isOneFile ? iframeHtml(element, example) : undefined,
   };
 }
 
@@ -163,4 +164,9 @@ export function embedding(element, example) {
  * The texts that the Share menu copies.
  * @type {Record<string, (element: Element, example: string) => string>}
  */
-export const texts = { link, table: tableLink, lesson: (_, lesson) => fragmentLink(lesson), frame };
+export const SHARED_TEXTS = {
+  link: clusterLink,
+  table: tableLink,
+  lesson: (_, lesson) => fragmentLink(lesson),
+  frame: iframeHtml,
+};

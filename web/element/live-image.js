@@ -25,7 +25,7 @@ const NARROW_RING_EXTRA = 90;
 let sheet;
 
 export class LiveImage {
-  #address;
+  #originalSrc;
   #box = Object.assign(document.createElement("span"), { className: "raft-figure" });
   #element = /** @type {import("./element.js").RaftPlayground} */ (document.createElement("raft-playground"));
   #button = Object.assign(document.createElement("button"), { type: "button" });
@@ -34,7 +34,9 @@ export class LiveImage {
    * @type {HTMLImageElement | undefined}
    */
   #strip;
+  /** Whether the reader has clicked the figure or pressed a key in it. From then on, its height may change. */
   #isUsed = false;
+  /** The pending animation frame for `#fit`, or 0. */
   #fitRequest = 0;
   // Resizing a box inside its own observer is reported as an error.
   #resizeObserver = new ResizeObserver(() => (this.#fitRequest ||= requestAnimationFrame(() => this.#fit())));
@@ -46,13 +48,13 @@ export class LiveImage {
   constructor(image, holder) {
     this.image = image;
     this.holder = holder;
-    this.#address = image.src;
+    this.#originalSrc = image.src;
   }
 
   /** Whether the page has removed, moved or changed the image. */
   get isOutdated() {
     const isApart = Boolean(this.#box.dataset.fit) && this.holder.previousElementSibling !== this.#box;
-    return isApart || !this.image.isConnected || this.image.src !== this.#address;
+    return isApart || !this.image.isConnected || this.image.src !== this.#originalSrc;
   }
 
   /**
@@ -133,7 +135,7 @@ export class LiveImage {
       box.style.setProperty("--narrow-height", `${element.offsetHeight + NARROW_RING_EXTRA}px`);
     }
 
-    Object.assign(box.style, placeOf(image));
+    Object.assign(box.style, placementStyles(image));
     box.style.setProperty("--ratio", `${width} / ${height}`);
     box.dataset.fit = this.#strip ? "strip" : "scaled";
     this.holder.before(box);
@@ -145,11 +147,11 @@ export class LiveImage {
 
     for (const target of [box, element, image]) this.#resizeObserver.observe(target);
     // Using the figure can change its layout, so let it handle the click first, while the target is under the pointer.
-    box.addEventListener("click", () => setTimeout(() => this.#onUse()), { capture: true, once: true });
-    element.addEventListener("keyup", () => this.#onUse(), { capture: true, once: true });
+    box.addEventListener("click", () => setTimeout(() => this.#onInteraction()), { capture: true, once: true });
+    element.addEventListener("keyup", () => this.#onInteraction(), { capture: true, once: true });
   }
 
-  #onUse() {
+  #onInteraction() {
     const hadFocus = document.activeElement === this.#button;
     const wasStrip = Boolean(this.#strip);
 
@@ -178,10 +180,13 @@ export class LiveImage {
 
     const height = this.#element.offsetHeight;
     if (this.#isUsed) box.style.setProperty("--ratio", `${COLUMN_WIDTH} / ${height}`);
-    // A puzzle is taller than its image.
+    // The height can limit the scale too, because a puzzle is taller than its image. `offsetHeight` is rounded,
+    // so allow for one more pixel.
     const scale = Math.min(width / COLUMN_WIDTH, (box.offsetHeight + 1) / height);
     box.style.setProperty("--scale", String(scale));
-    this.#button.hidden = this.#isUsed || (!this.#strip && scale * COLUMN_WIDTH >= SCALED_WIDTH_MIN);
+
+    const isLargeEnough = scale * COLUMN_WIDTH >= SCALED_WIDTH_MIN;
+    this.#button.hidden = this.#isUsed || (!this.#strip && isLargeEnough);
   }
 }
 
@@ -215,7 +220,7 @@ async function waitUntilShown(element) {
  * The styles that put another box exactly where an image is.
  * @param {HTMLImageElement} image
  */
-function placeOf(image) {
+function placementStyles(image) {
   const { display, float, verticalAlign, maxWidth, marginTop, marginRight, marginBottom, marginLeft } =
     getComputedStyle(image);
   const isInline = display.startsWith("inline");

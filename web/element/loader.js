@@ -1,6 +1,9 @@
 // Loads a build's files from next to the entry script, from the folder that the page names, or from a bundle.
+//
+// File names contain a hash, so callers pass the plain name and `NAMES` translates it. "A bundle" means that the site's
+// own bundler has processed our scripts. Their URLs are then unknown, and only the functions in `IMPORTS` reach them.
 
-import { namedFolder } from "./address.js";
+import { folderFromMeta } from "./address.js";
 import { ENTRY, IMPORTS, NAMES } from "./built.js";
 
 /**
@@ -13,7 +16,13 @@ export let folder;
  * How many times each script has failed to load.
  * @type {Record<string, number>}
  */
-const failures = {};
+const failureCounts = {};
+
+/**
+ * The Trusted Types policy for the worker's URL, created on first use.
+ * @type {{ createScriptURL(address: string): string } | undefined}
+ */
+let workerPolicy;
 
 export class LoadError extends Error {
   /**
@@ -32,53 +41,61 @@ export class LoadError extends Error {
 }
 
 async function findFolder() {
-  folder ??= namedFolder() ?? (await loadScript("folder.js")).default;
+  folder ??= folderFromMeta() ?? (await loadScript("folder.js")).default;
   return folder;
 }
 
 /**
+ * Imports a module, or throws a `LoadError`. Calling it again after a failure makes a new request.
  * @param {string} name The file's name, without its hash.
  * @returns {Promise<any>}
  */
 export async function loadScript(name) {
-  const named = namedFolder();
+  const metaFolder = folderFromMeta();
   const file = NAMES[name];
-  const failed = failures[name] ?? 0;
+  const earlierFailures = failureCounts[name] ?? 0;
   try {
-    const script = named ? import(named + file) : IMPORTS[name]();
+    const script = metaFolder ? import(metaFolder + file) : IMPORTS[name]();
     return await script.catch((reason) => {
-      if (!failed) throw reason;
+      if (!earlierFailures) throw reason;
       // Some browsers never refetch a URL that has failed. Only the error message reveals the URL that a bundler chose.
-      const address = /\bhttps?:\/\/[^\s?]+/.exec(reason)?.[0] ?? (named ?? "./") + file;
-      return import(address + "?again=" + failed);
+      const address = /\bhttps?:\/\/[^\s?]+/.exec(reason)?.[0] ?? (metaFolder ?? "./") + file;
+      return import(address + "?again=" + earlierFailures);
     });
   } catch (reason) {
-    failures[name] = failed + 1;
-    throw new LoadError((named ?? "") + file, reason, await isOutdated());
+    failureCounts[name] = earlierFailures + 1;
+    throw new LoadError((metaFolder ?? "") + file, reason, await isOutdated());
+  }
+}
+
+/**
+ * Fetches a WebAssembly file, or throws a `LoadError`.
+ * @param {string} name The file's name, without its hash.
+ */
+export async function fetchWasm(name) {
+  if (!(await findFolder())) return unpackWasm(name);
+
+  const address = folder + NAMES[name];
+  try {
+    const response = await fetch(address);
+    if (!response.ok) throw response.status;
+    // Many servers return their home page for any unknown URL.
+    if (response.headers.get("content-type")?.includes("html")) throw "it is a web page";
+    return response;
+  } catch (reason) {
+    throw new LoadError(address, reason, await isOutdated());
   }
 }
 
 /**
  * Bundlers do not agree on how to copy a WebAssembly file, so a bundle has it packed into a script.
- * @param {string} name The file's name, without its hash.
+ * @param {string} name
  */
-export async function fetchWasm(name) {
-  if (!(await findFolder())) {
-    const base64 = (await loadScript(name)).default;
-    const gzipped = Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
-    const program = new Blob([gzipped]).stream().pipeThrough(new DecompressionStream("gzip"));
-    return new Response(program, { headers: { "content-type": "application/wasm" } });
-  }
-  const address = folder + NAMES[name];
-  try {
-    const answer = await fetch(address);
-    if (!answer.ok) throw answer.status;
-    // Many servers return their home page for any unknown URL.
-    if (answer.headers.get("content-type")?.includes("html")) throw "it is a web page";
-    return answer;
-  } catch (reason) {
-    throw new LoadError(address, reason, await isOutdated());
-  }
+async function unpackWasm(name) {
+  const base64 = (await loadScript(name)).default;
+  const gzipped = Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
+  const program = new Blob([gzipped]).stream().pipeThrough(new DecompressionStream("gzip"));
+  return new Response(program, { headers: { "content-type": "application/wasm" } });
 }
 
 /**
@@ -89,12 +106,11 @@ export async function fetchWasm(name) {
 export function startWorker(name, policy) {
   if (!folder) throw new Error("A bundled build has no worker script.");
   const address = folder + NAMES[name];
-  trusted ??= /** @type {any} */ (globalThis).trustedTypes?.createPolicy(policy, { createScriptURL: () => address });
-  return new Worker(trusted?.createScriptURL(address) ?? address, { type: "module" });
+  workerPolicy ??= /** @type {any} */ (globalThis).trustedTypes?.createPolicy(policy, {
+    createScriptURL: () => address,
+  });
+  return new Worker(workerPolicy?.createScriptURL(address) ?? address, { type: "module" });
 }
-
-/** @type {{ createScriptURL(address: string): string } | undefined} */
-let trusted;
 
 /**
  * Whether the entry script on the server now refers to different files. The request also refreshes the script in the
@@ -106,8 +122,8 @@ async function isOutdated() {
     ...performance.getEntriesByType("resource").map(({ name }) => name),
   ];
   const entry = loaded.find((address) => address.split("?")[0].endsWith(`/${ENTRY}`));
-  const answer = entry && (await fetch(entry, { cache: "reload" }).catch(() => undefined));
-  if (!answer || !answer.ok || !answer.headers.get("content-type")?.includes("javascript")) return false;
-  const script = await answer.text().catch(() => undefined);
+  const response = entry && (await fetch(entry, { cache: "reload" }).catch(() => undefined));
+  if (!response || !response.ok || !response.headers.get("content-type")?.includes("javascript")) return false;
+  const script = await response.text().catch(() => undefined);
   return Object.values(NAMES).some((file) => script?.includes(file) === false);
 }

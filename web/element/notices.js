@@ -1,6 +1,9 @@
 // Handles the program's notices to its element; see `Notice` in `web.d.ts`.
+//
+// A notice is a name and a detail. It either reports progress, which moves the element through its life cycle, or asks
+// for something that the scripts provide, such as a download or the editor. Any other notice becomes a `raft-` event.
 
-import { keep } from "./address.js";
+import { saveChoice } from "./choices.js";
 import { addEntry } from "./history.js";
 import { LoadError, loadScript } from "./loader.js";
 import { loadTexts } from "./program.js";
@@ -14,19 +17,18 @@ import { editorOf, openClass, openEditor } from "./teaching.js";
  * @param {import("./web.js").Notice} notice
  */
 export function onNotice(instance, [event, detail]) {
-  const { opener, isPage } = instance;
+  const { opener } = instance;
   switch (event) {
     case "shown":
-    case "lang":
-      instance.locale = detail;
-      // An embed must not change the host page's language or title.
-      if (isPage) {
-        document.documentElement.lang = detail.lang;
-        document.title = detail.title;
-      }
-      if (event === "shown") instance.drawn();
-      else editorOf(instance)?.translate(detail.lang);
+      setLocale(instance, detail);
+      instance.onFirstFrame();
       break;
+    case "lang":
+      setLocale(instance, detail);
+      editorOf(instance)?.translate(detail.lang);
+      break;
+
+    // The editor and the class list.
     case "edit":
       openEditor(instance, { example: detail[0], script: detail[1] });
       break;
@@ -39,29 +41,30 @@ export function onNotice(instance, [event, detail]) {
     case "class":
       instance.whenReady(() => openClass(instance));
       break;
+
+    // Files that the program needs.
     case "texts":
       loadLanguage(instance, detail);
       break;
     case "examples":
       loadExamples(instance, detail);
       break;
+
+    // The reader's actions.
     case "share":
       instance.whenReady(() => share(instance, ...detail));
       break;
     case "leaving":
       addEntry(instance, detail);
       break;
-    case "chosen": {
-      const [name, value] = detail;
-      if (isPage) keep(detail);
-      if (name === "trace") opener.hasTrace = false;
-      if (name === "example") opener.example = value;
-      if (name === "example" && value) instance.opened();
+    case "chosen":
+      onChoice(instance, detail);
       break;
-    }
+
+    // The progress of opening an example, a recording or a trace.
     case "opened":
-      opener.opened(detail);
-      instance.opened();
+      opener.onSettled(detail);
+      instance.onContentSettled();
       break;
     case "abandoned":
       opener.abandon();
@@ -73,7 +76,7 @@ export function onNotice(instance, [event, detail]) {
       instance.element.reset();
       break;
     case "busy":
-      instance.busy();
+      instance.onBusy();
       break;
     case "rendered":
       instance.becomeReady();
@@ -82,14 +85,37 @@ export function onNotice(instance, [event, detail]) {
       instance.whenReady(() => instance.dispatch("error", { message: detail }));
       break;
     case "error":
-      opener.opened();
+      opener.onSettled();
       // If the example does not exist, a plain cluster is shown instead.
-      instance.opened();
+      instance.onContentSettled();
       instance.dispatch(event, { message: detail });
       break;
     default:
       // A listener may call the element's methods.
       instance.whenReady(() => instance.dispatch(event, detail));
+  }
+}
+
+/** @type {(instance: Lifecycle, locale: Lifecycle["locale"]) => void} */
+function setLocale(instance, locale) {
+  instance.locale = locale;
+  // An embed must not change the host page's language or title.
+  if (!instance.isPage) return;
+  document.documentElement.lang = locale.lang;
+  document.title = locale.title;
+}
+
+/**
+ * Saves a choice for a reload, and keeps the opener's record of the open content up to date.
+ * @type {(instance: Lifecycle, choice: import("./web.js").Choice) => void}
+ */
+function onChoice(instance, choice) {
+  const [name, value] = choice;
+  if (instance.isPage) saveChoice(choice);
+  if (name === "trace") instance.opener.hasTrace = false;
+  if (name === "example") {
+    instance.opener.example = value;
+    if (value) instance.onContentSettled();
   }
 }
 

@@ -2,22 +2,24 @@
 //
 // An example is built in or packed into a link, a scenario is the text of a `.raft` script, a recording is a history's
 // code (`v1.…`), and a trace is another implementation's event log. The request comes from the element's attributes
-// (`begin` and `reset`), or from a link or a file of the reader's.
+// (`openInitialContent` and `reset`), or from a link or a file of the reader's.
 //
 // Opening takes two steps. This class fetches or unpacks the content and hands it to the playground. The playground
-// later reports the outcome in a notice, for which `notices.js` calls `opened` or `abandon`. Requests can overlap, so
-// they are numbered, and content that arrives after a later request is dropped.
+// later reports the outcome in a notice, for which `notices.js` calls `onSettled` or `abandon`. Requests can overlap,
+// so they are numbered, and content that arrives after a later request is dropped.
 
 import loadingTexts from "texts:loading";
 
-import { keep, linkedExample, linksToTable, originOf, parseLink, query, restored } from "./address.js";
+import { linkedExample, linksToTable, queryOptions } from "./address.js";
+import { saveChoice } from "./choices.js";
 import { guessEncoding } from "./encoding.js";
-import { openAddress } from "./files.js";
 import { addEntry } from "./history.js";
-import { asked } from "./options.js";
-import { exampleOrigin, opened, pack, saved, unpack } from "./scenario.js";
-import { readScript, tooLarge } from "./script-file.js";
+import { parseLink, repairLink } from "./link-parser.js";
+import { requestedContent } from "./options.js";
+import { exampleOrigin, formatScenarioFile, pack, parseScenarioFile, unpack } from "./scenario.js";
+import { downloadScript, tooLarge } from "./script-file.js";
 import { openClass, openEditor } from "./teaching.js";
+import { openTraceUrl } from "./traces.js";
 import { wordsOf } from "./words.js";
 
 /** @typedef {"opened" | "failed" | "abandoned"} Outcome */
@@ -40,12 +42,12 @@ export class Opener {
    * Resolves when `reset` has finished opening its content.
    * @type {Promise<Outcome>}
    */
-  done = Promise.resolve("opened");
+  resetOutcome = Promise.resolve("opened");
   /**
    * Set only while a `reset` is pending.
    * @type {((outcome: Outcome) => void) | undefined}
    */
-  #resolveDone;
+  #resolveReset;
   // Whether the link to the latest recording asks for the failure table.
   #opensTable = false;
   /** @type {{ src: string, text: Promise<string> } | undefined} */
@@ -59,22 +61,26 @@ export class Opener {
     this.#instance = instance;
   }
 
+  get #words() {
+    return wordsOf(this.#instance.locale.lang, loadingTexts);
+  }
+
   /** A full-page element that has been replaced leaves the URL and files to its successor. */
   isInPage() {
     return this.#instance.element.isConnected;
   }
 
   /** Opens content that a newly started playground cannot open by itself. Returns whether there is any. */
-  begin() {
+  openInitialContent() {
     const { element, detachedState, isPage } = this.#instance;
     // A scenario that is too long for a link has no ID to open it by.
-    if (detachedState?.snapshot.example?.id === "") return this.#open(asked(element));
+    if (detachedState?.snapshot.example?.id === "") return this.#openFirstOf(requestedContent(element));
     if (detachedState) {
-      return this.#open({ trace: detachedState.trace, ...parseLink(`#example=${detachedState.example}`) });
+      return this.#openFirstOf({ trace: detachedState.trace, ...parseLink(`#example=${detachedState.example}`) });
     }
 
     const example = isPage && linkedExample();
-    return this.#open({ ...asked(element), ...(example && { example }) });
+    return this.#openFirstOf({ ...requestedContent(element), ...(example && { example }) });
   }
 
   /**
@@ -88,15 +94,15 @@ export class Opener {
     playground.change("highlight", element.getAttribute("highlight") ?? "");
     this.#opensTable = false;
 
-    this.done = new Promise((done) => (this.#resolveDone = done));
-    const wanted = asked(element);
-    if (this.#open(wanted)) return;
+    this.resetOutcome = new Promise((resolve) => (this.#resolveReset = resolve));
+    const wanted = requestedContent(element);
+    if (this.#openFirstOf(wanted)) return;
 
     // Nothing has to be loaded: the cluster starts from a recording or a seed.
     const code = wanted.code ?? element.getAttribute("state");
     const seed = element.getAttribute("seed") ?? "";
     const isValid = code ? playground.change("state", code) : playground.change("seed", seed);
-    this.opened(isValid ? "recording" : undefined);
+    this.onSettled(isValid ? "recording" : undefined);
   }
 
   /** Gives up whatever is still loading, because a script or a link is about to replace the cluster. */
@@ -108,17 +114,17 @@ export class Opener {
   /** Stops waiting for whatever is still loading. */
   abandon() {
     this.#latestRequest++;
-    this.#resolveDone?.("abandoned");
-    this.#resolveDone = undefined;
-    this.#instance.opened();
+    this.#resolveReset?.("abandoned");
+    this.#resolveReset = undefined;
+    this.#instance.onContentSettled();
   }
 
   /** Like `reset`, but synchronous. Returns false unless the attributes' scenario is still open. */
-  rewind() {
+  tryRewind() {
     const { element, playground, mount } = this.#instance;
-    const { src, scenario, example } = asked(element);
+    const { src, scenario, example } = requestedContent(element);
     const asksForScenario = (src || scenario) && !example;
-    const isResetPending = Boolean(this.#resolveDone);
+    const isResetPending = Boolean(this.#resolveReset);
     if (!asksForScenario || isResetPending || !mount?.querySelector(".article")) return false;
     if (!playground?.change("step", "1")) return false;
 
@@ -129,13 +135,13 @@ export class Opener {
 
   /**
    * Starts to open the content that takes precedence. Returns whether there is any.
-   * @param {Partial<ReturnType<typeof asked>>} wanted
+   * @param {Partial<ReturnType<typeof requestedContent>>} wanted
    */
-  #open({ trace, example, src, scenario }) {
-    if (trace) openAddress(trace, this);
-    else if (example) this.goTo(example);
+  #openFirstOf({ trace, example, src, scenario }) {
+    if (trace) openTraceUrl(trace, this);
+    else if (example) this.openExample(example);
     else if (src) this.#openScript(src);
-    else if (scenario) this.scenario(scenario);
+    else if (scenario) this.openScenario(scenario);
     return Boolean(trace || example || src || scenario);
   }
 
@@ -143,7 +149,7 @@ export class Opener {
   #openScript(src) {
     const isLatest = this.#newRequest();
     this.fetchScript(src).then(
-      (text) => isLatest() && this.scenario(text),
+      (text) => isLatest() && this.openScenario(text),
       ({ message }) => isLatest() && this.#instance.playground?.notOpened(message),
     );
   }
@@ -162,40 +168,25 @@ export class Opener {
    */
   fetchScript(src) {
     if (this.#scriptDownload?.src !== src) {
-      this.#scriptDownload = { src, text: this.#download(src) };
+      this.#scriptDownload = { src, text: downloadScript(src, this.#words) };
       this.#scriptDownload.text.catch(() => (this.#scriptDownload = undefined));
     }
     return this.#scriptDownload.text;
-  }
-
-  /** @param {string} src */
-  async #download(src) {
-    const words = wordsOf(this.#instance.locale.lang, loadingTexts);
-    if ((originOf(src, document.baseURI) ?? location.origin) !== location.origin) {
-      throw new Error(words("script_elsewhere", src));
-    }
-    try {
-      const answer = await fetch(src);
-      if (!answer.ok) throw new Error(`${answer.status} ${answer.statusText}`);
-      return await readScript(answer.body ?? new Blob().stream(), words);
-    } catch (cause) {
-      throw new Error(words("script_not_read", src, /** @type {Error} */ (cause).message), { cause });
-    }
   }
 
   /**
    * Called when opening has finished. `kind` is missing if it failed.
    * @param {"example" | "trace" | "recording"} [kind]
    */
-  opened(kind) {
+  onSettled(kind) {
     if (kind) this.#instance.shadow.setUnopened(false);
     if (kind === "trace") this.#startTrace();
     if (kind === "recording") this.#openLinkedTable();
 
-    const resolveDone = this.#resolveDone;
-    this.#resolveDone = undefined;
-    if (resolveDone && kind) this.goToStart();
-    resolveDone?.(kind ? "opened" : "failed");
+    const resolveReset = this.#resolveReset;
+    this.#resolveReset = undefined;
+    if (resolveReset && kind) this.goToStart();
+    resolveReset?.(kind ? "opened" : "failed");
   }
 
   /** Applies the attributes `speed` and `autoplay` to a trace that has just opened. */
@@ -213,7 +204,7 @@ export class Opener {
   /** Goes to the `step` and the time `at` in the attributes, and opens the failure table if requested. */
   goToStart() {
     const { element, playground, isPage } = this.#instance;
-    const urlAsksForTable = isPage && (location.hash ? linksToTable() : query().has("zones"));
+    const urlAsksForTable = isPage && (location.hash ? linksToTable() : queryOptions().has("zones"));
     if (urlAsksForTable || element.hasAttribute("failure-table")) playground?.change("failure-table", "true");
 
     // A figure that is a file or has a poster holds still at its first caption, instead of playing up to it.
@@ -240,7 +231,7 @@ export class Opener {
    * Opens a built-in example, or a scenario that is packed into its ID.
    * @param {import("./web.js").Target} target
    */
-  goTo(target) {
+  openExample(target) {
     const isLatest = this.#newRequest();
     if (exampleOrigin(target.id) === "built-in") this.#instance.playground?.openExample(target);
     else unpack(target.id).then((text) => isLatest() && this.#instance.playground?.playScenario(text, target));
@@ -250,17 +241,17 @@ export class Opener {
    * Opens the link in a text. Returns whether there is one.
    * @param {string} text
    */
-  link(text) {
+  tryOpenLink(text) {
     const { example, code } = parseLink(text);
     if (example) {
-      this.goTo(example);
+      this.openExample(example);
     } else if (code) {
       addEntry(this.#instance);
       // Otherwise a reload would replace the recording with whatever the URL pointed to before.
-      if (this.#instance.isPage) keep(["recording", code]);
-      this.code(code, /[?&]failure-table/.test(restored(text)));
+      if (this.#instance.isPage) saveChoice(["recording", code]);
+      this.openRecording(code, /[?&]failure-table/.test(repairLink(text)));
     }
-    if (example ?? code) this.lesson(text);
+    if (example ?? code) this.openLesson(text);
     return Boolean(example ?? code);
   }
 
@@ -268,8 +259,8 @@ export class Opener {
    * Opens the lesson that a link belongs to, if any.
    * @param {string} link
    */
-  lesson(link) {
-    this.#instance.whenReady(() => this.#instance.playground?.openLesson(`#${restored(link)}`));
+  openLesson(link) {
+    this.#instance.whenReady(() => this.#instance.playground?.openLesson(`#${repairLink(link)}`));
   }
 
   openClass() {
@@ -281,8 +272,8 @@ export class Opener {
    * open, one link among several lines is enough. Returns whether it did.
    * @param {import("./web.js").ClassFile} file
    */
-  classList(file) {
-    const lines = restored(file.text).split(/[\r\n]/);
+  tryOpenClassList(file) {
+    const lines = repairLink(file.text).split(/[\r\n]/);
     const links = lines.flatMap((line) => [...new Set(line.match(LINK_FRAGMENT))]);
 
     const isListOpen = this.#instance.mount?.querySelector("dialog.class[open]");
@@ -298,7 +289,7 @@ export class Opener {
    * Opens a recording.
    * @param {string} code
    */
-  code(code, opensTable = false) {
+  openRecording(code, opensTable = false) {
     this.#opensTable = opensTable;
     this.#instance.whenReady(() => {
       this.cancel();
@@ -316,8 +307,8 @@ export class Opener {
    * Opens a scenario. Its ID is its packed text, so that a link can carry it.
    * @param {string} file The script, perhaps with a first line that names the step to open at.
    */
-  scenario(file) {
-    const { text, step } = opened(file);
+  openScenario(file) {
+    const { text, step } = parseScenarioFile(file);
     const isLatest = this.#newRequest();
     // A scenario that is too long for a link has no ID.
     pack(text)
@@ -330,37 +321,35 @@ export class Opener {
    * @param {string} name
    * @param {import("./image-file.js").Source | undefined} source
    */
-  async image(name, source) {
+  async openImage(name, source) {
     const instance = this.#instance;
     if (!source) {
-      const words = wordsOf(instance.locale.lang, loadingTexts);
-      instance.playground?.notOpened(words("script_not_read", name, words("image_without_script")));
+      instance.playground?.notOpened(this.#words("script_not_read", name, this.#words("image_without_script")));
       return;
     }
 
-    const { text } = opened(source.script);
-    this.scenario(saved(text, source.step === "strip" ? "1" : String(source.step)));
+    const { text } = parseScenarioFile(source.script);
+    this.openScenario(formatScenarioFile(text, source.step === "strip" ? "1" : String(source.step)));
     if (instance.isPage) await openEditor(instance, { script: text });
   }
 
   /** @param {string} name the name of a scenario that is too large to read */
   refuseScenario(name) {
-    const words = wordsOf(this.#instance.locale.lang, loadingTexts);
-    this.#instance.playground?.notOpened(words("script_not_read", name, tooLarge(words).message));
+    this.#instance.playground?.notOpened(this.#words("script_not_read", name, tooLarge(this.#words).message));
   }
 
   /**
    * Lets the program detect the file's type and open it.
    * @param {Omit<import("./web.js").ShortFile, "guess">} file
    */
-  async file(file) {
+  async openShortFile(file) {
     const isLatest = this.#newRequest();
     const guess = await guessEncoding(file.bytes);
     if (isLatest()) this.#instance.playground?.openFile({ ...file, guess });
   }
 
   /** @param {import("./web.js").TraceSource} source */
-  trace(source) {
+  openTrace(source) {
     this.#latestRequest++;
     addEntry(this.#instance);
     this.#instance.playground?.readTrace(source);

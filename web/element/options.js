@@ -1,9 +1,12 @@
 // Works out what an element starts with, from its attributes and, on the full page, from the URL and local storage.
 
-import { REMEMBERED, TOUR, linked, linkedExample, parseLink, query, remembered } from "./address.js";
+import { linkedExample, linkedRecording, queryOptions } from "./address.js";
 import { attributesWith } from "./attributes.js";
 import { CLUSTER_OPTIONS, COMMIT, VERSION } from "./built.js";
-import { followsPage, themeAround } from "./theme.js";
+import { PREFERENCE_KEYS, TOUR_KEY, loadChoice } from "./choices.js";
+import { themeAround } from "./host-colors.js";
+import { parseLink } from "./link-parser.js";
+import { followsPage } from "./theme.js";
 
 // The options in the full page's query string, apart from the language.
 const QUERY_OPTIONS = ["seed", "names", ...CLUSTER_OPTIONS];
@@ -23,15 +26,15 @@ export function readOptions(element, seed) {
   };
 
   for (const name of attributesWith("isOption")) override(name, element.getAttribute(name));
-  const { code, example } = asked(element);
+  const { code, example } = requestedContent(element);
   if (example) delete options.state;
   override("state", code);
 
   if (fullPage) {
     // Only the full page reads its URL and local storage; an embed never does.
-    for (const name of [...REMEMBERED, TOUR]) override(name, remembered(name));
-    for (const name of ["lang", ...QUERY_OPTIONS]) override(name, query().get(name));
-    override("state", linked());
+    for (const name of [...PREFERENCE_KEYS, TOUR_KEY]) override(name, loadChoice(name));
+    for (const name of ["lang", ...QUERY_OPTIONS]) override(name, queryOptions().get(name));
+    override("state", linkedRecording());
   } else {
     // The element can be moved before its history is worth saving. A fixed seed gives it the same history afterwards.
     options.seed ??= seed;
@@ -39,7 +42,7 @@ export function readOptions(element, seed) {
   }
 
   return Object.assign(options, {
-    languages: languages(element),
+    languages: preferredLanguages(element),
     autoplay: element.hasAttribute("autoplay"),
     readonly: element.hasAttribute("readonly"),
     fullPage,
@@ -53,8 +56,8 @@ export function readOptions(element, seed) {
  * @param {HTMLElement} element
  */
 function asksForHistory(element) {
-  const inQuery = [...QUERY_OPTIONS, "trace", "failure-table"].some((name) => query().has(name));
-  const inFragment = Boolean(linked() || linkedExample());
+  const inQuery = [...QUERY_OPTIONS, "trace", "failure-table"].some((name) => queryOptions().has(name));
+  const inFragment = Boolean(linkedRecording() || linkedExample());
   const inAttributes = attributesWith("choosesHistory").some((name) => element.hasAttribute(name));
   return inQuery || inFragment || inAttributes;
 }
@@ -63,7 +66,7 @@ function asksForHistory(element) {
  * The specific history, if any, requested by the attributes or by an inline scenario.
  * @param {HTMLElement} element
  */
-export function asked(element) {
+export function requestedContent(element) {
   const attribute = (/** @type {string} */ name) => element.getAttribute(name) ?? "";
   const state = attribute("state");
   // Either an ID or a whole link.
@@ -73,7 +76,7 @@ export function asked(element) {
   return {
     trace: attribute("trace"),
     src: state ? "" : attribute("src").trim(),
-    scenario: state ? "" : unindented(text ?? ""),
+    scenario: state ? "" : stripIndentation(text ?? ""),
     ...parseLink(link),
   };
 }
@@ -82,14 +85,14 @@ export function asked(element) {
  * Strips the indentation that only serves to line a text up with the surrounding HTML.
  * @param {string} text
  */
-function unindented(text) {
+function stripIndentation(text) {
   const [, indentation] = /^\s*\n([ \t]*)/.exec(text) ?? ["", ""];
   return text.replaceAll(`\n${indentation}`, "\n").trim();
 }
 
 /** @param {HTMLElement} element */
-function languages(element) {
+function preferredLanguages(element) {
   const around = element.parentElement?.closest("[lang]")?.getAttribute("lang");
-  const first = element.hasAttribute("full-page") ? remembered("lang") : around;
+  const first = element.hasAttribute("full-page") ? loadChoice("lang") : around;
   return first ? [first, ...navigator.languages] : [...navigator.languages];
 }

@@ -8,7 +8,7 @@
  * @param {string} text
  */
 export function ask(instance, kind, text) {
-  const playground = instance.running();
+  const playground = instance.requirePlayground();
   try {
     return playground.phrase(kind, text);
   } catch (reason) {

@@ -4,24 +4,24 @@
 // what it needs in advance, and draws its picture when the reader prints.
 
 import { loadScript } from "./loader.js";
-import { asked } from "./options.js";
-import { requested } from "./program.js";
-import { exampleOrigin, opened, unpack } from "./scenario.js";
-import { box } from "./shadow.js";
+import { requestedContent } from "./options.js";
+import { programRequested } from "./program.js";
+import { exampleOrigin, parseScenarioFile, unpack } from "./scenario.js";
+import { createBox } from "./shadow.js";
 import { instances } from "./sheets.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
 /** @type {HTMLElement[]} */
-const sheets = [];
+const printouts = [];
 /** @type {WeakMap<Lifecycle, () => Element | undefined>} */
 const painters = new WeakMap();
 
 export function listenToPrinting() {
-  globalThis.addEventListener?.("afterprint", clear);
+  globalThis.addEventListener?.("afterprint", removePrintouts);
   globalThis.addEventListener?.("beforeprint", () => {
-    clear();
-    instances.forEach(addSheet);
+    removePrintouts();
+    instances.forEach(addPrintout);
   });
 }
 
@@ -36,16 +36,16 @@ export async function prepareToPrint(instance) {
     await Promise.resolve();
   }
   // An author who writes `loading="lazy"` wants no download on this element's account.
-  if (element.getAttribute("loading") === "lazy") await requested;
+  if (element.getAttribute("loading") === "lazy") await programRequested;
   if (instance.isReady || instance.shadow.poster || !element.isConnected) return;
 
   // A trace is read in the background, which only a running playground can do.
-  if (asked(element).trace) {
+  if (requestedContent(element).trace) {
     instance.start();
     return;
   }
   try {
-    painters.set(instance, await painterOf(instance));
+    painters.set(instance, await loadPainter(instance));
   } catch {
     // The element reports the failure when it starts.
     painters.delete(instance);
@@ -56,13 +56,13 @@ export async function prepareToPrint(instance) {
  * Downloads what the element's picture needs, and returns a function that draws it synchronously.
  * @param {Lifecycle} instance
  */
-async function painterOf(instance) {
+async function loadPainter(instance) {
   const { element, locale } = instance;
-  const { example } = asked(element);
+  const { example } = requestedContent(element);
   const isBuiltIn = example && exampleOrigin(example.id) === "built-in";
-  const [web, script] = await Promise.all([instance.load(), isBuiltIn ? "" : scriptOf(instance)]);
+  const [web, script] = await Promise.all([instance.load(), isBuiltIn ? "" : loadScenario(instance)]);
   const library = isBuiltIn && (await loadScript(`examples.${locale.lang}.js`)).default;
-  const file = opened(script || "");
+  const file = parseScenarioFile(script || "");
 
   return () => {
     const step = element.getAttribute("step") || String(example?.step ?? file.step);
@@ -81,29 +81,29 @@ async function painterOf(instance) {
 }
 
 /** @param {Lifecycle} instance */
-function scriptOf({ element, opener }) {
-  const { example, src, scenario } = asked(element);
+function loadScenario({ element, opener }) {
+  const { example, src, scenario } = requestedContent(element);
   if (example) return unpack(example.id);
   return src ? opener.fetchScript(src) : scenario;
 }
 
 /** @param {Lifecycle} instance */
-function addSheet(instance) {
+function addPrintout(instance) {
   // A figure that came from an image prints as that image.
   if (instance.element.closest(".raft-figure")) return;
   try {
     const picture = instance.isReady ? instance.playground?.sheet() : painters.get(instance)?.();
     if (!picture) return;
-    const sheet = box("sheet");
+    const sheet = createBox("sheet");
     sheet.append(picture);
     instance.shadow.addSheet(sheet);
-    sheets.push(sheet);
+    printouts.push(sheet);
   } catch (reason) {
     // This element prints its fallback, and the others still print their pictures.
     console.warn("<raft-playground> cannot be printed:", reason);
   }
 }
 
-function clear() {
-  for (const sheet of sheets.splice(0)) sheet.remove();
+function removePrintouts() {
+  for (const sheet of printouts.splice(0)) sheet.remove();
 }

@@ -12,27 +12,27 @@ let program;
  * The panic message, if the program has crashed. Nothing starts after that.
  * @type {string | undefined}
  */
-export let stopped;
+export let panicMessage;
 /**
  * The crash texts by language, fetched in advance because a crashed program cannot be called.
  * @type {Record<string, string[]>}
  */
-export const stoppedWords = {};
+export const panicTexts = {};
 
 /** @type {(value?: unknown) => void} */
 let onRequest;
 /** Resolves once any element has asked for the program. */
-export const requested = new Promise((resolve) => (onRequest = resolve));
+export const programRequested = new Promise((resolve) => (onRequest = resolve));
 
 export function loadProgram() {
   onRequest();
-  program ??= start();
+  program ??= instantiateProgram();
   // After a failure, the next call tries again.
   program.catch(() => (program = undefined));
   return program;
 }
 
-async function start() {
+async function instantiateProgram() {
   /** @type {[Web, Response, { default: string }]} */
   const [web, wasm, styles] = await Promise.all([
     loadScript("bindings.js"),
@@ -45,8 +45,8 @@ async function start() {
   web.onRender(beforeRender);
   // All elements share the memory, which a panic leaves inconsistent.
   web.onPanic((reason) => {
-    stopped = reason;
-    for (const instance of instances) instance.stopped(reason);
+    panicMessage = reason;
+    for (const instance of instances) instance.onPanic(reason);
   });
   return web;
 }
@@ -58,5 +58,5 @@ async function start() {
 export async function loadTexts(lang) {
   const [web, texts] = await Promise.all([loadProgram(), loadScript(`texts.${lang}.js`)]);
   web.installTexts(lang, texts.default);
-  stoppedWords[lang] ??= web.stoppedWords(lang);
+  panicTexts[lang] ??= web.stoppedWords(lang);
 }

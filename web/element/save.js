@@ -3,7 +3,7 @@
 import { download } from "./download.js";
 import { loadScript } from "./loader.js";
 import { ImagesBlocked, pngOf } from "./raster.js";
-import { exampleOrigin, saved, unpack } from "./scenario.js";
+import { exampleOrigin, formatScenarioFile, unpack } from "./scenario.js";
 
 /**
  * @param {import("./lifecycle.js").Lifecycle} instance
@@ -13,7 +13,7 @@ import { exampleOrigin, saved, unpack } from "./scenario.js";
  */
 export async function save(instance, kind, link, example) {
   const { element } = instance;
-  const playground = instance.running();
+  const playground = instance.requirePlayground();
   if (kind === "svg") {
     download(playground.svg(true), "image/svg+xml", "raft.svg");
   } else if (kind === "png") {
@@ -29,7 +29,7 @@ export async function save(instance, kind, link, example) {
     const [id, step = "1"] = example.split(/&\w+=/);
     const text = example && !element.snapshot().task && (await sourceOf(id).catch(() => undefined));
     const name = exampleOrigin(id) === "custom" ? "example" : id;
-    if (text) download(saved(text, step), "text/plain", `${name}.raft`);
+    if (text) download(formatScenarioFile(text, step), "text/plain", `${name}.raft`);
     else download(`${link}\n${element.getState()}\n`, "text/plain", "raft-playground.txt");
   }
 }

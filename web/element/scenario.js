@@ -17,13 +17,13 @@ export const exampleOrigin = (id) => (id.includes(".") ? "custom" : "built-in");
 
 /**
  * @param {BlobPart} content
- * @param {GenericTransformStream} change
+ * @param {GenericTransformStream} transform
  */
-async function through(content, change) {
+async function transformBytes(content, transform) {
   const chunks = [];
   let bytes = 0;
   /** @type {ReadableStream<Uint8Array<ArrayBuffer>>} */
-  const stream = new Blob([content]).stream().pipeThrough(change);
+  const stream = new Blob([content]).stream().pipeThrough(transform);
   const reader = stream.getReader();
   for (let next = await reader.read(); !next.done; next = await reader.read()) {
     bytes += next.value.length;
@@ -39,21 +39,21 @@ async function through(content, change) {
  */
 export async function pack(text) {
   if (new Blob([text]).size > BYTES_MAX) throw new RangeError("The scenario is too long.");
-  const packed = await through(text, new CompressionStream("deflate-raw"));
-  const letters = btoa(Array.from(packed, (byte) => String.fromCharCode(byte)).join(""));
-  return VERSION + letters.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  const packed = await transformBytes(text, new CompressionStream("deflate-raw"));
+  const encoded = btoa(Array.from(packed, (byte) => String.fromCharCode(byte)).join(""));
+  return VERSION + encoded.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 
 /**
  * Unpacks the scenario from an example ID. Returns undefined if the ID is corrupt.
- * @param {string} name
+ * @param {string} id
  * @returns {Promise<string | undefined>}
  */
-export async function unpack(name) {
+export async function unpack(id) {
   try {
-    const letters = atob(name.slice(VERSION.length).replaceAll("-", "+").replaceAll("_", "/"));
-    const packed = Uint8Array.from(letters, (letter) => letter.charCodeAt(0));
-    const bytes = await through(packed, new DecompressionStream("deflate-raw"));
+    const encoded = atob(id.slice(VERSION.length).replaceAll("-", "+").replaceAll("_", "/"));
+    const packed = Uint8Array.from(encoded, (letter) => letter.charCodeAt(0));
+    const bytes = await transformBytes(packed, new DecompressionStream("deflate-raw"));
     return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {
     return undefined;
@@ -64,7 +64,7 @@ export async function unpack(name) {
  * The scenario in a file, and the step at which it opens.
  * @param {string} file
  */
-export function opened(file) {
+export function parseScenarioFile(file) {
   return { text: file.replace(OPENING_STEP, ""), step: Number(OPENING_STEP.exec(file)?.[1] ?? 1) };
 }
 
@@ -73,4 +73,4 @@ export function opened(file) {
  * @param {string} text
  * @param {string} step
  */
-export const saved = (text, step) => `# Opens at step ${step}.\n${text}`;
+export const formatScenarioFile = (text, step) => `# Opens at step ${step}.\n${text}`;

@@ -1,5 +1,7 @@
 // Reads a figure's `.raft` file, for the `src` attribute and for the command.
 
+import { originOf } from "./link-parser.js";
+
 // `crates/raft-scenario/src/size.rs` has the same limit.
 const MB_MAX = 2;
 
@@ -39,4 +41,22 @@ function encodingOf([first, second]) {
   if (first === 0xff && second === 0xfe) return "utf-16le";
   if (first === 0xfe && second === 0xff) return "utf-16be";
   return "utf-8";
+}
+
+/**
+ * Downloads a scenario from the page's own origin. Throws an error that is worded for the reader.
+ * @param {string} src
+ * @param {import("./words.js").Words} words
+ */
+export async function downloadScript(src, words) {
+  if ((originOf(src, document.baseURI) ?? location.origin) !== location.origin) {
+    throw new Error(words("script_elsewhere", src));
+  }
+  try {
+    const answer = await fetch(src);
+    if (!answer.ok) throw new Error(`${answer.status} ${answer.statusText}`);
+    return await readScript(answer.body ?? new Blob().stream(), words);
+  } catch (cause) {
+    throw new Error(words("script_not_read", src, /** @type {Error} */ (cause).message), { cause });
+  }
 }

@@ -7,22 +7,6 @@ import { COLUMN_WIDTH } from "./built.js";
 import { holdChangeUntilRelease } from "./held-change.js";
 import { sheetsOf } from "./sheets.js";
 
-// The files without which the program cannot start.
-const PROGRAM_FILE = /\/(folder|(bindings|styles|texts\.[\w-]+)-\w+)\.js(\?|$)|\.wasm$/;
-
-/**
- * The Content Security Policy directives needed to allow what has been blocked.
- * @type {Set<string>}
- */
-export const blocked = new Set();
-globalThis.document?.addEventListener("securitypolicyviolation", ({ effectiveDirective, blockedURI }) => {
-  if (blockedURI === "wasm-eval") {
-    blocked.add("script-src 'wasm-unsafe-eval'");
-  } else if (PROGRAM_FILE.test(blockedURI)) {
-    blocked.add(`${effectiveDirective} ${new URL(blockedURI).origin}`);
-  }
-});
-
 // The playground's classes that `height.css` depends on. They are copied to `data-layout`, because `:has()` would
 // restyle everything after each render.
 const SIZING_CLASSES = [
@@ -39,13 +23,13 @@ const SIZING_CLASSES = [
 const POSTER_WIDTH_MIN = 320;
 
 /** @param {string} className */
-export const box = (className) => Object.assign(document.createElement("div"), { className });
+export const createBox = (className) => Object.assign(document.createElement("div"), { className });
 
 export class Shadow {
   #root;
   #slot = document.createElement("slot");
-  #width = box("width");
-  #sizedBox = box("sized-box");
+  #width = createBox("width");
+  #sizedBox = createBox("sized-box");
   #layoutObserver = new MutationObserver(() => this.#copyLayout());
 
   /** @param {HTMLElement} element */
@@ -136,7 +120,7 @@ export class Shadow {
    * @param {() => void} onclick
    */
   showFailure(lines, button, onclick) {
-    const panel = box("failure");
+    const panel = createBox("failure");
     panel.setAttribute("role", "alert");
     panel.append(...lines.map((textContent) => Object.assign(document.createElement("p"), { textContent })));
     panel.append(Object.assign(document.createElement("button"), { textContent: button, onclick }));

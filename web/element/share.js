@@ -3,7 +3,15 @@
 
 import { openClipDialog } from "./clips.js";
 import { openFile } from "./files.js";
-import { currentLink, embeddedTraceLink, fragmentLink, link, pageAddress, texts, traceLink } from "./links.js";
+import {
+  SHARED_TEXTS,
+  clusterLink,
+  currentLink,
+  embeddedTraceLink,
+  fragmentLink,
+  pageAddress,
+  traceLink,
+} from "./links.js";
 import { save, sourceOf } from "./save.js";
 import { copyLater, homeworkLink } from "./teaching.js";
 
@@ -12,20 +20,27 @@ import { copyLater, homeworkLink } from "./teaching.js";
 /**
  * @param {Lifecycle} instance
  * @param {string} kind
- * @param {string} example Depends on the kind. It is usually the open example's step, if exactly that step is shown.
- *   For `trace` it is the trace, for a lesson the end of its link, for homework the puzzle's ID, and for the failure
- *   table the cluster's options. For a clip, a strip or a figure, it is `playing` if the cluster was playing.
+ * @param {string} detail Depends on the kind:
+ *   - a trace: the trace itself
+ *   - a lesson: the end of its link
+ *   - homework: the puzzle's ID
+ *   - the failure table: the cluster's options
+ *   - a clip, a strip or a figure: `playing` if the cluster was playing
+ *   - otherwise: the open example's step, if exactly that step is shown
  */
-export async function share(instance, kind, example) {
-  if (kind in texts) await copyText(instance, kind, example);
-  else if (kind === "homework") await copyHomework(instance, example);
-  else await openOrSave(instance, kind, example);
+export async function share(instance, kind, detail) {
+  if (kind in SHARED_TEXTS) await copyText(instance, kind, detail);
+  else if (kind === "homework") await copyHomework(instance, detail);
+  else await openOrSave(instance, kind, detail);
 }
 
-/** @type {typeof share} */
-async function copyText({ element, playground, opener }, kind, example) {
+/**
+ * Copies a text and reports the outcome. `shared` gets the text only if the reader has to copy it by hand.
+ * @type {typeof share}
+ */
+async function copyText({ element, playground, opener }, kind, detail) {
   const isTrace = kind === "link" && opener.hasTrace;
-  const text = isTrace ? embeddedTraceLink(opener) || traceLink(opener) : texts[kind](element, example);
+  const text = isTrace ? embeddedTraceLink(opener) || traceLink(opener) : SHARED_TEXTS[kind](element, detail);
   if (!text) {
     playground?.shared("", 0);
     return;
@@ -47,22 +62,22 @@ async function copyHomework({ playground }, puzzle) {
 }
 
 /** @type {typeof share} */
-async function openOrSave(instance, kind, example) {
+async function openOrSave(instance, kind, detail) {
   const { element, mount, opener } = instance;
   // The menu only stays open to confirm a copy.
   mount?.querySelectorAll(":popover-open").forEach((menu) => /** @type {HTMLElement} */ (menu).hidePopover());
   if (kind === "clip" || kind === "strip" || kind === "element") {
-    await openClipDialog(instance, kind === "element" ? "figure" : kind, example === "playing");
+    await openClipDialog(instance, kind === "element" ? "figure" : kind, detail === "playing");
   } else if (kind === "full") {
-    open(currentLink(instance, example) || pageAddress(), "_blank", "noopener");
+    open(currentLink(instance, detail) || pageAddress(), "_blank", "noopener");
   } else if (kind === "open") {
     const input = Object.assign(document.createElement("input"), { type: "file" });
     input.addEventListener("change", () => input.files?.[0] && openFile(input.files[0], opener));
     input.click();
   } else if (kind === "lesson-file") {
-    await save(instance, kind, fragmentLink(example), example);
+    await save(instance, kind, fragmentLink(detail), detail);
   } else {
-    const address = kind === "save" ? link(element, example) : "";
-    await save(instance, kind, address, example);
+    const address = kind === "save" ? clusterLink(element, detail) : "";
+    await save(instance, kind, address, detail);
   }
 }

@@ -1,5 +1,8 @@
 // Makes an embed a single tab stop, so that readers don't have to tab through all its buttons. Enter moves the focus
 // inside.
+//
+// The stop is the playground's root. Its controls stay tabbable, so they are skipped by moving the focus: Tab on the
+// root jumps to a marker after the last control, and tabbing backwards into a control jumps to the root.
 
 // Whether the focus is moving because of the Tab key rather than a click or a script.
 let isTabbing = false;
@@ -15,52 +18,91 @@ function noticeTab({ key }) {
  * @param {HTMLElement} mount
  * @param {AbortSignal} signal Removes the listeners.
  */
-export function beOneTabStop(element, mount, signal) {
+export function makeSingleTabStop(element, mount, signal) {
   // Adding the same listener twice has no effect.
   element.ownerDocument.addEventListener("keydown", noticeTab, true);
-  const end = Object.assign(document.createElement("span"), { tabIndex: -1 });
-  mount.after(end);
-  const root = () => /** @type {HTMLElement | null} */ (mount.querySelector(".playground"));
-  const enter = () => {
-    // Focus the first control that accepts the focus. Hidden and disabled ones refuse it.
-    for (const control of mount.querySelectorAll(".playground :is(button, [href], input, [tabindex='0'])")) {
-      /** @type {HTMLElement} */ (control).focus();
-      if (element.shadowRoot?.activeElement === control) return;
-    }
-  };
+  new TabStop(element, mount).attach(signal);
+}
 
-  let isInside = false;
-  let isLeaving = false;
-  const onKey = (/** @type {KeyboardEvent} */ event) => {
-    if (event.target !== root()) return;
+class TabStop {
+  #element;
+  #mount;
+  #endMarker = Object.assign(document.createElement("span"), { tabIndex: -1 });
+  /** Whether the reader has entered the playground, so that Tab moves between its controls. */
+  #isInside = false;
+  /** True only while `#skipControls` focuses the end marker. */
+  #isLeaving = false;
+
+  /**
+   * @param {HTMLElement} element
+   * @param {HTMLElement} mount
+   */
+  constructor(element, mount) {
+    this.#element = element;
+    this.#mount = mount;
+  }
+
+  /** @param {AbortSignal} signal */
+  attach(signal) {
+    const mount = this.#mount;
+    mount.after(this.#endMarker);
+    // Capture, because the playground stops its key events from propagating.
+    mount.addEventListener("keydown", (event) => this.#onKey(event), { signal, capture: true });
+    mount.addEventListener("pointerdown", () => (this.#isInside = true), { signal, capture: true });
+    mount.addEventListener("focusin", (event) => this.#onFocusIn(event), { signal });
+    mount.addEventListener("focusout", () => this.#onFocusOut(), { signal });
+    this.#endMarker.addEventListener("focus", () => this.#onMarkerFocus(), { signal });
+    signal.addEventListener("abort", () => this.#endMarker.remove());
+  }
+
+  /** @returns {HTMLElement | null} */
+  get #root() {
+    return this.#mount.querySelector(".playground");
+  }
+
+  /** @param {KeyboardEvent} event */
+  #onKey(event) {
+    if (event.target !== this.#root) return;
     if (event.key === "Tab" && !event.shiftKey) {
-      // Focus the end marker, so that the browser moves on to whatever follows the element. It is tabbable only
-      // briefly.
-      end.tabIndex = 0;
-      isLeaving = true;
-      end.focus();
-      isLeaving = false;
-      setTimeout(() => (end.tabIndex = -1));
+      this.#skipControls();
     } else if (event.key === "Enter") {
-      isInside = true;
-      enter();
+      this.#isInside = true;
+      this.#focusFirstControl();
       event.preventDefault();
     }
-  };
-  const onFocusIn = (/** @type {FocusEvent} */ { target }) => {
-    if (target === root()) return;
-    if (isTabbing && !isInside) root()?.focus();
-    else isInside = true;
-  };
-  // `focusout` also fires when the focus moves within the element.
-  const onFocusOut = () => setTimeout(() => (isInside &&= element.matches(":focus-within")));
+  }
 
-  // Capture, because the playground stops its key events from propagating.
-  mount.addEventListener("keydown", onKey, { signal, capture: true });
-  mount.addEventListener("pointerdown", () => (isInside = true), { signal, capture: true });
-  mount.addEventListener("focusin", onFocusIn, { signal });
-  mount.addEventListener("focusout", onFocusOut, { signal });
-  // A reader who immediately presses Shift+Tab lands here.
-  end.addEventListener("focus", () => isLeaving || root()?.focus(), { signal });
-  signal.addEventListener("abort", () => end.remove());
+  /** Focuses the end marker, from which the browser moves on to whatever follows. It is tabbable only briefly. */
+  #skipControls() {
+    this.#endMarker.tabIndex = 0;
+    this.#isLeaving = true;
+    this.#endMarker.focus();
+    this.#isLeaving = false;
+    setTimeout(() => (this.#endMarker.tabIndex = -1));
+  }
+
+  /** Tries the controls in order, because hidden and disabled ones refuse the focus. */
+  #focusFirstControl() {
+    for (const control of this.#mount.querySelectorAll(".playground :is(button, [href], input, [tabindex='0'])")) {
+      /** @type {HTMLElement} */ (control).focus();
+      if (this.#element.shadowRoot?.activeElement === control) return;
+    }
+  }
+
+  /** @param {FocusEvent} event */
+  #onFocusIn({ target }) {
+    if (target === this.#root) return;
+    if (isTabbing && !this.#isInside) this.#root?.focus();
+    else this.#isInside = true;
+  }
+
+  /** This also fires when the focus moves within the element, so wait to see where it lands. */
+  #onFocusOut() {
+    setTimeout(() => (this.#isInside &&= this.#element.matches(":focus-within")));
+  }
+
+  /** A reader who presses Shift+Tab right after leaving lands on the marker. */
+  #onMarkerFocus() {
+    if (!this.#isLeaving) this.#root?.focus();
+  }
 }

@@ -70,9 +70,9 @@ function noteRender(records) {
   for (const { target, addedNodes } of records) {
     if (addedNodes.length === 0 || !target.isConnected) continue;
     const parent = /** @type {Element} */ (target);
-    if (!parent.closest("[data-scripted]")) addedNodes.forEach(addParents);
+    if (!parent.closest("[data-scripted]")) addedNodes.forEach(rememberTextParents);
   }
-  for (const [parent, changes] of byParent(records, originals)) {
+  for (const [parent, changes] of groupByParent(records, originals)) {
     originals.get(parent)?.restore(changes);
     originals.delete(parent);
   }
@@ -80,7 +80,7 @@ function noteRender(records) {
 
 /** @param {MutationRecord[]} records */
 function noteTranslation(records) {
-  for (const [parent, changes] of byParent(records, renderedParents)) {
+  for (const [parent, changes] of groupByParent(records, renderedParents)) {
     const original = originals.get(parent) ?? new Original(parent, changes);
     originals.set(parent, original);
     original.noteTranslation(changes);
@@ -192,9 +192,9 @@ class Original {
  * Remembers the parents of all text nodes in a subtree.
  * @param {Node} root
  */
-function addParents(root) {
+function rememberTextParents(root) {
   if (root.nodeType === Node.TEXT_NODE && root.parentNode) renderedParents.add(root.parentNode);
-  for (let child = root.firstChild; child; child = child.nextSibling) addParents(child);
+  for (let child = root.firstChild; child; child = child.nextSibling) rememberTextParents(child);
 }
 
 /**
@@ -202,7 +202,7 @@ function addParents(root) {
  * @param {MutationRecord[]} records
  * @param {{ has(parent: Node): boolean }} wanted
  */
-function byParent(records, wanted) {
+function groupByParent(records, wanted) {
   /** @type {Map<Node, MutationRecord[]>} */
   const groups = new Map();
   for (const record of records) {

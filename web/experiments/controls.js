@@ -1,7 +1,9 @@
 // The settings of an experiment: their sliders, and the attributes that set them.
+//
+// A control with "stops", the values that it can take, is a slider. Any other is a switch, whose value is 0 or 1.
 
 import { html } from "./dom.js";
-import { count, time } from "./numbers.js";
+import { formatCount, formatTime } from "./numbers.js";
 
 /** @import { Control, Settings, Words } from "./types.js" */
 
@@ -18,7 +20,10 @@ export class Controls {
   elements;
   #controls;
   #onChange;
-  /** @type {(() => void)[]} */
+  /**
+   * One function for each input, which makes it show the current settings.
+   * @type {(() => void)[]}
+   */
   #updates = [];
 
   /**
@@ -31,7 +36,7 @@ export class Controls {
     this.#onChange = onChange;
     this.settings = Object.fromEntries(controls.map(({ name, initial }) => [name, initial]));
     this.elements = controls.map((control) =>
-      control.stops ? this.#slider(control, control.stops, words) : this.#switch(control, words),
+      control.stops ? this.#createSlider(control, control.stops, words) : this.#createSwitch(control, words),
     );
     for (const update of this.#updates) update();
   }
@@ -45,6 +50,8 @@ export class Controls {
     const stops = control.stops?.(this.settings) ?? [0, 1];
     const min = stops[0];
     const max = stops[stops.length - 1];
+
+    // A missing attribute restores the initial value, within the current range.
     let value = Math.min(Math.max(control.initial, min), max);
     // A switch is on if its attribute is present.
     if (text !== null) value = control.stops ? Number(text.replace(/ms\s*$/, "")) : 1;
@@ -61,7 +68,9 @@ export class Controls {
    */
   #set(name, value) {
     const settings = { ...this.settings, [name]: value };
+    // A setting that follows this one moves by the same amount.
     for (const other of this.#controls) if (other.follows === name) settings[other.name] += value - this.settings[name];
+
     this.settings = settings;
     for (const update of this.#updates) update();
     this.#onChange();
@@ -72,7 +81,7 @@ export class Controls {
    * @param {(settings: Settings) => number[]} stopsFor
    * @param {Words} words
    */
-  #slider({ name, label, isMs }, stopsFor, words) {
+  #createSlider({ name, label, isMs }, stopsFor, words) {
     const input = html("input", { type: "range", name, "aria-label": words(label) });
     const shown = html("b", { "aria-hidden": "true" });
     /** @type {number[]} */
@@ -84,7 +93,7 @@ export class Controls {
       stops = [...new Set([...stopsFor(this.settings), value])].sort((one, other) => one - other);
       input.max = String(stops.length - 1);
       input.value = String(stops.indexOf(value));
-      shown.textContent = isMs ? time(value) : count(value);
+      shown.textContent = isMs ? formatTime(value) : formatCount(value);
       input.setAttribute("aria-valuetext", shown.textContent);
     });
     return html("label", { class: "slider" }, html("span", {}, words(label)), shown, input);
@@ -94,7 +103,7 @@ export class Controls {
    * @param {Control} control
    * @param {Words} words
    */
-  #switch({ name, label }, words) {
+  #createSwitch({ name, label }, words) {
     const input = html("input", { type: "checkbox", name });
     input.addEventListener("input", () => this.#set(name, Number(input.checked)));
     this.#updates.push(() => (input.checked = Boolean(this.settings[name])));

@@ -36,8 +36,8 @@ export function button(className, words, act) {
 }
 
 /** Renders `*starred*` parts of a text in bold. */
-export const marked = (/** @type {string} */ text) =>
+export const renderMarkup = (/** @type {string} */ text) =>
   text.split("*").map((part, nth) => (nth % 2 ? html("b", {}, part) : part));
 
 /** The same text without markup, for screen readers. */
-export const plain = (/** @type {string} */ text) => text.replaceAll("*", "");
+export const stripMarkup = (/** @type {string} */ text) => text.replaceAll("*", "");

@@ -5,7 +5,7 @@
 // the trial gave up after `run.trialUsMax`. A run is many trials with the same settings. Its curve shows which share of
 // them had a leader after a given time, as in figure 16 of the Raft paper. `types.d.ts` describes the methods.
 
-import { count, time } from "./numbers.js";
+import { formatCount, formatTime } from "./numbers.js";
 import { differs } from "./runs.js";
 
 /** @import { Axis, Experiment, Pair, Point, Published, Run, Series, Settings, Words } from "./types.js" */
@@ -82,7 +82,7 @@ export const downtime = {
     const runSeries = runs.map((run) => measuredSeries(run, runs, words, isNarrow));
 
     /** @type {Axis["ticks"]} */
-    const ticks = [0, 25, 50, 75, 100].map((percent) => [percent / 100, words("percent", count(percent))]);
+    const ticks = [0, 25, 50, 75, 100].map((percent) => [percent / 100, words("percent", formatCount(percent))]);
     return {
       x: timeAxis(runs, words, isNarrow),
       y: { title: words("y_axis"), min: 0, max: 1, ticks },
@@ -96,9 +96,9 @@ export const downtime = {
 
   sentence(run, words, published) {
     const { timeoutMin, timeoutMax, latency } = run.settings;
-    const crashes = count(run.trials.length);
+    const crashes = formatCount(run.trials.length);
     const failed = withoutLeader(run);
-    const wait = time(run.trialUsMax / 1_000);
+    const wait = formatTime(run.trialUsMax / 1_000);
     if (failed === run.trials.length) {
       const result = words("all_failed", crashes, wait);
       if (timeoutMin === timeoutMax) return words("sentences", result, words("no_randomness"));
@@ -109,17 +109,17 @@ export const downtime = {
     const [median, p99, longest] = STATISTICS.map((name) => formatStatistic(run, name, words));
     const paperCurve = publishedFor(run, published);
     const result = failed
-      ? words("some_failed", crashes, count(failed), wait, median)
+      ? words("some_failed", crashes, formatCount(failed), wait, median)
       : words("result", crashes, median, p99, longest);
-    return paperCurve ? words("sentences", result, words("comparison", time(paperCurve.medianMs))) : result;
+    return paperCurve ? words("sentences", result, words("comparison", formatTime(paperCurve.medianMs))) : result;
   },
 
   describe({ trial: { seed, us, terms } }, run, words) {
     return words(
       us === null ? "not_elected" : "elected",
-      count(seed + 1),
-      time((us ?? run.trialUsMax) / 1_000),
-      count(terms),
+      formatCount(seed + 1),
+      formatTime((us ?? run.trialUsMax) / 1_000),
+      formatCount(terms),
     );
   },
 
@@ -134,9 +134,9 @@ export const downtime = {
       const paperCurve = publishedFor(run, published);
       rows.push([
         [formatTimeouts(run.settings), ...distinguishingSettings(run, runs, words)].join(words("comma")),
-        count(run.trials.length),
+        formatCount(run.trials.length),
         ...STATISTICS.map((name) => formatStatistic(run, name, words)),
-        paperCurve ? time(paperCurve.medianMs) : "–",
+        paperCurve ? formatTime(paperCurve.medianMs) : "–",
       ]);
     }
     return rows;
@@ -201,8 +201,8 @@ const withoutLeader = (run) => run.trials.filter((trial) => trial.us === null).l
  */
 function distinguishingSettings({ settings: { servers, latency } }, runs, words) {
   const phrases = [];
-  if (differs(runs, "servers") || servers !== PAPER.servers) phrases.push(words("servers", count(servers)));
-  if (differs(runs, "latency") || latency !== PAPER.latency) phrases.push(words("latency", time(latency)));
+  if (differs(runs, "servers") || servers !== PAPER.servers) phrases.push(words("servers", formatCount(servers)));
+  if (differs(runs, "latency") || latency !== PAPER.latency) phrases.push(words("latency", formatTime(latency)));
   return phrases;
 }
 
@@ -223,7 +223,7 @@ function publishedFor({ settings }, published) {
  */
 function formatStatistic(run, name, words) {
   const us = run.figures[name];
-  return us === null ? words("over", time(run.trialUsMax / 1_000)) : time(us / 1_000);
+  return us === null ? words("over", formatTime(run.trialUsMax / 1_000)) : formatTime(us / 1_000);
 }
 
 /**

@@ -13,7 +13,7 @@ import throughputTexts from "texts:throughput";
 import { LoadError } from "../element/loader.js";
 import { wordsOf } from "../element/words.js";
 import { Controls, attributeOf } from "./controls.js";
-import { button, html, marked, plain } from "./dom.js";
+import { button, html, renderMarkup, stripMarkup } from "./dom.js";
 import { downtime } from "./downtime.js";
 import { legend } from "./legend.js";
 import { Picker } from "./picker.js";
@@ -75,7 +75,7 @@ export class Figure {
     this.#words = words;
     this.#published = published;
 
-    this.#controls = new Controls(experiment.controls, words, () => this.#showSoon());
+    this.#controls = new Controls(experiment.controls, words, () => this.#redrawSoon());
     this.#viewer = new Viewer(host, lang, words);
     this.#picker = new Picker({
       plot: (isNarrow) =>
@@ -96,8 +96,8 @@ export class Figure {
     for (const attribute of experiment.controls.map(attributeOf)) {
       if (host.hasAttribute(attribute)) this.readAttribute(attribute);
     }
-    this.#showTable(false);
-    this.#show();
+    this.#setTableOpen(false);
+    this.#redraw();
   }
 
   /** @returns {Record<"run" | "clear" | "watch" | "table", HTMLButtonElement>} */
@@ -107,7 +107,7 @@ export class Figure {
       run: button("run", words("run"), () => this.#onRunButton()),
       clear: button("", words("clear"), () => this.#clear()),
       watch: button("", words("watch"), () => this.#replayChoice(this.#buttons.watch)),
-      table: button("quiet", words("table"), () => this.#showTable(!this.#table.classList.contains("open"))),
+      table: button("quiet", words("table"), () => this.#setTableOpen(!this.#table.classList.contains("open"))),
     };
     buttons.table.setAttribute("aria-controls", "table");
     return buttons;
@@ -164,11 +164,11 @@ export class Figure {
     this.#failure = "";
     this.#announcement.textContent = this.#words("starting");
     this.#picker.choose(undefined);
-    this.#show();
+    this.#redraw();
 
     const onReport = (/** @type {import("./types.js").Report} */ report) => {
       addReport(run, report);
-      this.#showSoon();
+      this.#redrawSoon();
     };
     try {
       await runJob(this.#experiment.job(settings), onReport, running.signal);
@@ -200,7 +200,7 @@ export class Figure {
     if (run.state === "running") run.state = "stopped";
     this.#runs = this.#measuredRuns();
 
-    const curve = this.#show().find((one) => one.run === run);
+    const curve = this.#redraw().find((one) => one.run === run);
     if (curve && !this.#picker.choice) this.#picker.choose({ run, point: this.#experiment.typical(curve.points) });
     this.#announcement.textContent = this.#result.textContent;
   }
@@ -211,8 +211,8 @@ export class Figure {
     this.#failure = "";
     this.#viewer.close();
     this.#buttons.run.focus();
-    this.#showTable(false);
-    this.#show();
+    this.#setTableOpen(false);
+    this.#redraw();
   }
 
   /** @param {HTMLElement} opener The control with which the reader asked for the replay. */
@@ -226,7 +226,7 @@ export class Figure {
     );
     const trial = { code: point.trial.code, slowdown: this.#experiment.slowdown(point, run), caption };
 
-    if (this.#failure) this.#showSoon();
+    if (this.#failure) this.#redrawSoon();
     this.#failure = "";
     this.#viewer.open(trial, opener).catch((reason) => this.#fail(reason));
   }
@@ -236,12 +236,12 @@ export class Figure {
     return this.#runs.filter((run) => run.trials.length);
   }
 
-  #showSoon() {
-    this.#redrawTimer ??= setTimeout(() => this.#show(), REDRAW_MS);
+  #redrawSoon() {
+    this.#redrawTimer ??= setTimeout(() => this.#redraw(), REDRAW_MS);
   }
 
   /** Updates the whole figure and returns the curves. */
-  #show() {
+  #redraw() {
     clearTimeout(this.#redrawTimer);
     this.#redrawTimer = undefined;
 
@@ -255,13 +255,13 @@ export class Figure {
     this.#buttons.clear.disabled = this.#buttons.table.disabled = !runs.length;
     this.#progress.value = last ? last.trials.length / last.planned : 0;
 
-    this.#result.replaceChildren(...marked(this.#failure || this.#sentence(last)));
+    this.#result.replaceChildren(...renderMarkup(this.#failure || this.#describeRun(last)));
     this.#result.className = last ? `result run-${last.color}` : "result";
 
     this.#table.replaceChildren();
     if (runs.length > 0) {
       const rows = this.#experiment.table(runs, this.#words, this.#published);
-      this.#table.append(table(rows, this.#words("caption")));
+      this.#table.append(createTable(rows, this.#words("caption")));
     }
 
     const curves = runs.map((run) => ({ run, points: this.#experiment.points(run) }));
@@ -270,7 +270,7 @@ export class Figure {
   }
 
   /** @param {Run | undefined} run */
-  #sentence(run) {
+  #describeRun(run) {
     if (!run) return this.#words("invitation");
     if (!run.trials.length) return this.#words("starting");
     const result = this.#experiment.sentence(run, this.#words, this.#published);
@@ -280,23 +280,29 @@ export class Figure {
   #showChoice() {
     const { choice, element } = this.#picker;
     const description = choice ? this.#experiment.describe(choice.point, choice.run, this.#words) : this.#words("hint");
-    this.#choiceText.replaceChildren(...marked(description));
+    this.#choiceText.replaceChildren(...renderMarkup(description));
     this.#choiceText.className = choice ? `run-${choice.run.color}` : "";
     this.#buttons.watch.disabled = !choice;
 
-    for (const [name, value] of Object.entries({ "aria-valuetext": plain(description), "aria-describedby": "keys" })) {
+    for (const [name, value] of Object.entries({
+      "aria-valuetext": stripMarkup(description),
+      "aria-describedby": "keys",
+    })) {
       if (choice) element.setAttribute(name, value);
       else element.removeAttribute(name);
     }
   }
 
   /** @param {boolean} isOpen */
-  #showTable(isOpen) {
+  #setTableOpen(isOpen) {
     this.#table.classList.toggle("open", isOpen);
     this.#buttons.table.setAttribute("aria-expanded", String(isOpen));
   }
 
-  /** @param {Run} run */
+  /**
+   * A run's settings for `raft-result`. A control without stops is a switch, whose value becomes a boolean.
+   * @param {Run} run
+   */
   #publicSettings({ settings }) {
     return Object.fromEntries(
       this.#experiment.controls.map(({ name, stops }) => [name, stops ? settings[name] : Boolean(settings[name])]),
@@ -307,7 +313,7 @@ export class Figure {
   #fail(reason) {
     this.#isOutdated = reason instanceof LoadError && reason.isOutdated;
     this.#announcement.textContent = this.#failure = this.#words("failed", String(reason));
-    this.#show();
+    this.#redraw();
     this.#dispatch("error", { message: String(reason) });
   }
 
@@ -324,7 +330,7 @@ export class Figure {
  * @param {string[][]} rows
  * @param {string} title
  */
-function table([head, ...rows], title) {
+function createTable([head, ...rows], title) {
   const body = rows.map(([name, ...cells]) =>
     html("tr", {}, html("th", { scope: "row" }, name), ...cells.map((cell) => html("td", {}, cell))),
   );

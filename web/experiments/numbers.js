@@ -1,10 +1,10 @@
 // Formats the numbers in the experiments' texts.
 
 /** @param {number} value */
-export const count = (value) => value.toLocaleString("en");
+export const formatCount = (value) => value.toLocaleString("en");
 
 /** A time with its unit: whole milliseconds as in `cargo xtask figure16`, or seconds. */
-export function time(/** @type {number} */ ms) {
+export function formatTime(/** @type {number} */ ms) {
   /** @type {(value: number, maximumFractionDigits: number) => string} */
   const rounded = (value, maximumFractionDigits) =>
     value.toLocaleString("en", { maximumFractionDigits, roundingMode: "halfEven" });
@@ -12,4 +12,4 @@ export function time(/** @type {number} */ ms) {
 }
 
 /** Writes per second, rounded to the trials' precision. */
-export const rate = (/** @type {number} */ value) => count(Number(value.toFixed(value < 10 ? 1 : 0)));
+export const rate = (/** @type {number} */ value) => formatCount(Number(value.toFixed(value < 10 ? 1 : 0)));

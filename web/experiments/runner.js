@@ -24,8 +24,10 @@ export async function runJob(job, onReport, signal) {
   program.catch(() => (program = undefined));
   const compiled = await program;
   if (signal.aborted) return;
-  hasWorkers &&= await runInWorker(compiled, job, onReport, signal);
+
+  if (hasWorkers) hasWorkers = await runInWorker(compiled, job, onReport, signal);
   if (hasWorkers) return;
+
   for await (const report of reports(compiled, job, SLICE_MS)) {
     if (signal.aborted) return;
     onReport(report);

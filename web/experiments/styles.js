@@ -15,6 +15,7 @@ const THUMB = `
 
 export const sheet = new CSSStyleSheet();
 sheet.replaceSync(`
+  /* Undo the text styles inherited from the host page. */
   .figure, .below {
     font: 14px/20px system-ui, sans-serif; font-variant-numeric: tabular-nums; text-align: left; direction: ltr;
     letter-spacing: normal; word-spacing: normal; white-space: normal;
@@ -44,6 +45,7 @@ sheet.replaceSync(`
   button.run:focus-visible { outline-color: ${HUES[0]} }
   button.quiet { min-height: 28px; padding: 0 4px; border: 0; font-size: 13px; text-decoration: underline }
 
+  /* The settings, the Run button and its progress bar */
   .controls {
     display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); grid-auto-rows: 48px; gap: 2px 16px;
     font-size: 13px;
@@ -70,6 +72,7 @@ sheet.replaceSync(`
   progress::-moz-progress-bar { background: ${HUES[0]} }
   .running progress { visibility: visible }
 
+  /* The result, the chart, its legend and the chosen trial */
   .result { min-height: 84px; margin-block: 10px 4px; font-size: 15px; line-height: 21px; overflow-wrap: anywhere }
   .chart {
     position: relative; border-radius: 4px;
@@ -83,6 +86,7 @@ sheet.replaceSync(`
   .legend svg { width: 18px; height: 10px; margin-right: 6px }
   .chosen { min-height: 60px; border-top: 1px solid ${ink(10)} }
 
+  /* Below the figure: the table of results and the replay */
   .table { display: none; margin-top: 12px; overflow-x: auto }
   .table.open { display: block }
   table { width: 100%; border-collapse: collapse; color: inherit; font: inherit; font-size: 13px; line-height: 17px }

@@ -3,7 +3,7 @@
 // Each trial counts the writes that a cluster completes in `run.trialUsMax` at one loss rate. A run has several trials
 // for each loss rate, all with the same settings. `types.d.ts` describes the methods.
 
-import { count, rate, time } from "./numbers.js";
+import { formatCount, formatTime, rate } from "./numbers.js";
 import { differs } from "./runs.js";
 
 /** @import { Axis, Experiment, Pair, Point, Run, Words } from "./types.js" */
@@ -61,16 +61,18 @@ export const throughput = {
     const named = line.find(([loss]) => loss === NAMED_LOSS_PERCENT);
     if (!named) return words("lossless", rate(lossless));
     const halved = halvedAt(line);
-    const result = words("result", rate(lossless), words("percent", count(NAMED_LOSS_PERCENT)), rate(named[1]));
-    return halved === null ? result : words("sentences", result, words("halved", words("percent", count(halved))));
+    const result = words("result", rate(lossless), words("percent", formatCount(NAMED_LOSS_PERCENT)), rate(named[1]));
+    return halved === null
+      ? result
+      : words("sentences", result, words("halved", words("percent", formatCount(halved))));
   },
 
   describe: ({ at: [loss, writes], trial }, _, words) =>
     words(
       trial.terms === 0 ? "without_election" : "with_elections",
-      words("percent", count(loss)),
+      words("percent", formatCount(loss)),
       rate(writes),
-      count(trial.terms),
+      formatCount(trial.terms),
     ),
 
   slowdown: (_, { settings }) => Math.round(Math.min(REPLAYED_FLIGHT_MS / settings.latency, SLOWDOWN_MAX)),
@@ -82,7 +84,7 @@ export const throughput = {
     const cell = (/** @type {number | undefined} */ writes) => (writes === undefined ? "–" : rate(writes));
     return [
       [words("x_axis"), ...names],
-      ...losses.map((loss) => [words("percent", count(loss)), ...lines.map((line) => cell(line.get(loss)))]),
+      ...losses.map((loss) => [words("percent", formatCount(loss)), ...lines.map((line) => cell(line.get(loss)))]),
     ];
   },
 
@@ -116,9 +118,9 @@ function seriesOf(run, runs, words) {
  */
 function describeSettings({ settings }, words) {
   return {
-    clients: words("clients", count(settings.clients)),
-    servers: words("servers", count(settings.servers)),
-    latency: words("latency", time(settings.latency)),
+    clients: words("clients", formatCount(settings.clients)),
+    servers: words("servers", formatCount(settings.servers)),
+    latency: words("latency", formatTime(settings.latency)),
     clientsLose: settings.clientsLose ? words("clients_lose") : words("servers_lose"),
   };
 }
@@ -166,7 +168,7 @@ function lossAxis(words, isNarrow) {
   /** @type {Axis["ticks"]} */
   const ticks = [];
   for (let loss = 0; loss <= LOSS_PERCENT_MAX; loss += 10) {
-    ticks.push([loss, isNarrow && loss % 20 ? "" : words("percent", count(loss))]);
+    ticks.push([loss, isNarrow && loss % 20 ? "" : words("percent", formatCount(loss))]);
   }
   return { title: words("x_axis"), min: 0, max: LOSS_PERCENT_MAX, ticks };
 }
@@ -182,6 +184,6 @@ function writesAxis(highest, words) {
   const step = decade * ([1, 2, 5].find((digit) => AXIS_STEPS_MAX * digit * decade >= highest) ?? 10);
   const steps = Math.ceil(highest / step);
   /** @type {Axis["ticks"]} */
-  const ticks = Array.from({ length: steps + 1 }, (_, nth) => [nth * step, count(nth * step)]);
+  const ticks = Array.from({ length: steps + 1 }, (_, nth) => [nth * step, formatCount(nth * step)]);
   return { title: words("y_axis"), min: 0, max: steps * step, ticks };
 }

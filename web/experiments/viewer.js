@@ -1,6 +1,8 @@
 // Replays a trial in the <raft-playground> named by `for`, or in a new one below the chart.
 
-import { button, html, marked } from "./dom.js";
+import { button, html, renderMarkup } from "./dom.js";
+
+/** @typedef {{ code: string, slowdown: number, caption: string }} Trial */
 
 // These attributes would override `state` or seek away from its moment.
 const OTHER_HISTORIES = ["example", "puzzle", "scenario", "trace", "at"];
@@ -35,24 +37,21 @@ export class Viewer {
   }
 
   /**
-   * @param {{ code: string, slowdown: number, caption: string }} trial
+   * @param {Trial} trial
    * @param {HTMLElement} opener
    */
-  async open({ code, slowdown, caption }, opener) {
+  async open(trial, opener) {
     if (!customElements.get("raft-playground")) await loadPlayground();
     this.#opener = opener;
 
     const root = /** @type {Document | ShadowRoot} */ (this.#host.getRootNode());
     const named = root.getElementById(this.#host.getAttribute("for") ?? "");
-    if (named?.localName === "raft-playground") {
-      // Remove `state` first, so that reopening the same trial restarts it.
-      for (const name of [...OTHER_HISTORIES, "state"]) named.removeAttribute(name);
-      named.setAttribute("speed", String(slowdown));
-      named.setAttribute("state", code);
-      reveal(named);
-      return;
-    }
+    if (named?.localName === "raft-playground") replayIn(named, trial);
+    else this.#replayBelowChart(trial);
+  }
 
+  /** @param {Trial} trial */
+  #replayBelowChart({ code, slowdown, caption }) {
     const playground = document.createElement("raft-playground");
     const attributes = {
       state: code,
@@ -61,18 +60,28 @@ export class Viewer {
       loading: "eager",
     };
     for (const [name, value] of Object.entries(attributes)) playground.setAttribute(name, value);
-    const words = html("p", { tabindex: "-1" }, ...marked(caption));
+
+    const description = html("p", { tabindex: "-1" }, ...renderMarkup(caption));
     const close = button("", this.#words("close"), () => this.close());
-    this.element.replaceChildren(html("div", { class: "row" }, words, close), playground);
-    words.focus({ preventScroll: true });
-    reveal(this.element);
-    playInSight(playground);
+    this.element.replaceChildren(html("div", { class: "row" }, description, close), playground);
+    description.focus({ preventScroll: true });
+    scrollToElement(this.element);
+    playWhenVisible(playground);
   }
 
   close() {
     if (this.element.matches(":focus-within")) this.#opener?.focus();
     this.element.replaceChildren();
   }
+}
+
+/** @type {(playground: Element, trial: Trial) => void} */
+function replayIn(playground, { code, slowdown }) {
+  // Remove `state` first, so that reopening the same trial restarts it.
+  for (const name of [...OTHER_HISTORIES, "state"]) playground.removeAttribute(name);
+  playground.setAttribute("speed", String(slowdown));
+  playground.setAttribute("state", code);
+  scrollToElement(playground);
 }
 
 async function loadPlayground() {
@@ -87,7 +96,7 @@ async function loadPlayground() {
  * Plays once the playground is visible. Calling `play` off screen would make it run without waiting for its reader.
  * @param {HTMLElement} element
  */
-function playInSight(element) {
+function playWhenVisible(element) {
   const playground = /** @type {HTMLElement & { ready: Promise<unknown>, play(): void }} */ (element);
   const sight = new IntersectionObserver(
     (entries) => {
@@ -105,7 +114,7 @@ function playInSight(element) {
 }
 
 /** @param {Element} element */
-function reveal(element) {
+function scrollToElement(element) {
   const isCalm = matchMedia("(prefers-reduced-motion: reduce)").matches;
   element.scrollIntoView({ block: "nearest", behavior: isCalm ? "instant" : "smooth" });
 }

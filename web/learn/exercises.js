@@ -9,30 +9,30 @@
 //
 // This script counts the guesses in `data-turn`, and puts the outcome in `data-verdict`.
 
-import { all, filled, playgroundOf, sceneOf, sentencesOf, truths } from "./parts.js";
+import { evaluateConditions, fillPlaceholders, playgroundOf, queryAll, sceneOf, sentencesOf } from "./parts.js";
 import { noteDone, showProgress } from "./progress.js";
 
 export function attachExerciseListeners() {
   showProgress();
-  for (const exercise of all(document, ".exercise[data-run]")) {
-    const choices = all(exercise, ":scope > button");
+  for (const exercise of queryAll(document, ".exercise[data-run]")) {
+    const choices = queryAll(exercise, ":scope > button");
     for (const choice of choices) {
       choice.ariaPressed = "false";
       choice.addEventListener("click", () => guess(exercise, choices, choice));
     }
   }
 
-  for (const exercise of all(document, ".exercise[data-needs]")) offer(exercise, false);
+  for (const exercise of queryAll(document, ".exercise[data-needs]")) offer(exercise, false);
   document.addEventListener("raft-change", updateOffers);
 
   // A section without an exercise is done once the reader has run one of its commands.
-  for (const word of all(document, "section:not(:has(.exercise)) .text [commandfor]")) {
+  for (const word of queryAll(document, "section:not(:has(.exercise)) .text [commandfor]")) {
     word.addEventListener("click", () => noteDone(word.closest("section")?.id ?? ""));
   }
 
   for (const name of ["raft-solved", "raft-result"]) {
     document.addEventListener(name, (event) => {
-      const [exercise] = all(sceneOf(event.target), `.exercise[data-event="${name}"]`);
+      const [exercise] = queryAll(sceneOf(event.target), `.exercise[data-event="${name}"]`);
       if (exercise) judgeEvent(exercise, /** @type {CustomEvent} */ (event).detail);
     });
   }
@@ -44,7 +44,7 @@ export function attachExerciseListeners() {
  * @param {Event} event
  */
 async function updateOffers({ target }) {
-  for (const exercise of all(sceneOf(target), ".exercise[data-needs]:not([data-turn])")) {
+  for (const exercise of queryAll(sceneOf(target), ".exercise[data-needs]:not([data-turn])")) {
     const isReady = await playgroundOf(exercise)
       ?.holds(exercise.dataset.needs ?? "")
       .catch(() => true);
@@ -54,7 +54,7 @@ async function updateOffers({ target }) {
 
 /** @param {Event} event A figure's change. */
 async function judgeGoal({ target }) {
-  const [exercise] = all(sceneOf(target), ".exercise[data-goal]");
+  const [exercise] = queryAll(sceneOf(target), ".exercise[data-goal]");
   if (!exercise) return;
   const isMet = playgroundOf(exercise)?.holds(exercise.dataset.goal ?? "");
   if (await isMet?.catch(() => false)) showVerdict(exercise, "solved");
@@ -67,7 +67,7 @@ async function judgeGoal({ target }) {
  * @param {boolean} isReady
  */
 function offer(exercise, isReady) {
-  for (const choice of all(exercise, ":scope > button")) choice.toggleAttribute("disabled", !isReady);
+  for (const choice of queryAll(exercise, ":scope > button")) choice.toggleAttribute("disabled", !isReady);
   showVerdict(exercise, isReady ? "open" : "early");
 }
 
@@ -92,7 +92,7 @@ async function guess(exercise, choices, chosen) {
 
   try {
     await playground.command(exercise.dataset.run ?? "");
-    const isTrue = await truths(playground, choices);
+    const isTrue = await evaluateConditions(playground, choices);
     const [answer, ...others] = choices.filter((_, index) => isTrue[index]);
     if (!answer || others.length) {
       showVerdict(exercise, "unclear");
@@ -132,9 +132,9 @@ function judgeEvent(exercise, detail) {
  * @param {Record<string, unknown>} [values]
  */
 function showVerdict(exercise, verdict, values = {}) {
-  const [output] = all(exercise, "output");
+  const [output] = queryAll(exercise, "output");
   const sentence = sentencesOf(document.querySelector("#verdicts")).find(({ className }) => className === verdict);
-  const text = filled(sentence, values);
+  const text = fillPlaceholders(sentence, values);
   if (output.textContent !== text) output.textContent = text;
   exercise.dataset.verdict = verdict;
   if (["right", "wrong", "solved"].includes(verdict)) noteDone(exercise.closest("section")?.id ?? "");

@@ -1,7 +1,10 @@
 // Keeps text in sync with its figure: shows the first sentence whose condition holds, and highlights the stages
 // reached.
+//
+// Sentences and stages have their condition in `data-if`, in the scenario language. A figure's own sentences come
+// first, followed by the page's general ones in `#usual`.
 
-import { all, filled, listed, sceneOf, sentencesOf, truths } from "./parts.js";
+import { evaluateConditions, fillPlaceholders, joinNames, queryAll, sceneOf, sentencesOf } from "./parts.js";
 
 /** @typedef {import("./parts.js").Playground} Playground */
 
@@ -9,25 +12,27 @@ export function followFigures() {
   // Listen on the document: a listener on the element would load it before the reader scrolls near.
   for (const name of ["raft-ready", "raft-change"]) {
     document.addEventListener(name, ({ target }) => {
-      if (sceneOf(target)?.querySelector("figcaption")) describe(/** @type {Playground} */ (target));
+      if (sceneOf(target)?.querySelector("figcaption")) updateCaption(/** @type {Playground} */ (target));
     });
   }
 }
 
 /** @param {Playground} playground */
-async function describe(playground) {
+async function updateCaption(playground) {
   const scene = sceneOf(playground);
   const sentences = [scene?.querySelector("figcaption template") ?? null, document.querySelector("#usual")]
     .flatMap(sentencesOf)
     .filter(({ dataset }) => !dataset.layer || playground.layers?.split(" ").includes(dataset.layer));
-  const stages = all(scene, ".stages li");
-  // If the conditions cannot be evaluated, show no sentence rather than a stale one.
-  const ask = (/** @type {HTMLElement[]} */ parts) => truths(playground, parts).catch(() => [false]);
-  const [isTrue, isPassed] = await Promise.all([ask(sentences), ask(stages)]);
+  const stages = queryAll(scene, ".stages li");
 
-  const [output] = all(scene, "figcaption output");
-  const text = filled(sentences[isTrue.indexOf(true)], values(playground.snapshot()));
+  // If the conditions cannot be evaluated, show no sentence rather than a stale one.
+  const evaluate = (/** @type {HTMLElement[]} */ parts) => evaluateConditions(playground, parts).catch(() => [false]);
+  const [isTrue, isPassed] = await Promise.all([evaluate(sentences), evaluate(stages)]);
+
+  const [output] = queryAll(scene, "figcaption output");
+  const text = fillPlaceholders(sentences[isTrue.indexOf(true)], placeholderValues(playground.snapshot()));
   if (output.textContent !== text) output.textContent = text;
+
   for (const [index, stage] of stages.entries()) {
     stage.classList.toggle("passed", Boolean(isPassed[index]));
     stage.ariaCurrent = index === isPassed.lastIndexOf(true) ? "step" : null;
@@ -38,14 +43,19 @@ async function describe(playground) {
  * The values for a sentence's placeholders.
  * @param {import("../npm/index.js").Snapshot} snapshot
  */
-function values({ servers, leader: id }) {
+function placeholderValues({ servers, leader: id }) {
   const running = servers.filter(({ role }) => role !== "crashed");
   const leader = servers.find((server) => server.id === id);
-  const names = (/** @type {typeof servers} */ some) => listed(some.map(({ name }) => name));
+  const names = (/** @type {typeof servers} */ some) => joinNames(some.map(({ name }) => name));
+
   // Candidates can be in different terms. A sentence names one term, so it only lists the latest election's candidates.
   const candidates = running.filter(({ role }) => role === "candidate");
   const election = Math.max(0, ...candidates.map(({ term }) => term));
+
   const write = leader?.log.findLast(({ label }) => label.startsWith("x="));
+  /** @param {(typeof servers)[number]["log"][number]} entry */
+  const isDurableCopy = ({ index, term, durable }) => durable && index === write?.index && term === write.term;
+
   return {
     leader: leader?.name,
     term: leader?.term,
@@ -55,8 +65,6 @@ function values({ servers, leader: id }) {
     up: running.length,
     x: leader?.state.x,
     holders: running.filter(({ state }) => state.x !== undefined).length,
-    copies: servers.filter(({ log }) =>
-      log.some(({ index, term, durable }) => durable && index === write?.index && term === write.term),
-    ).length,
+    copies: servers.filter(({ log }) => log.some(isDurableCopy)).length,
   };
 }

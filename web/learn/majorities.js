@@ -1,6 +1,6 @@
 // The figure about two majorities. Group A is fixed, and the reader moves servers into and out of group B.
 
-import { all, filled, listed, sentencesOf } from "./parts.js";
+import { fillPlaceholders, joinNames, queryAll, sentencesOf } from "./parts.js";
 import { noteDone } from "./progress.js";
 
 /** @typedef {{ x: number, y: number }} Point */
@@ -9,9 +9,9 @@ import { noteDone } from "./progress.js";
 const REACH = 42;
 
 export function followMajorities() {
-  for (const figure of all(document, ".majorities")) {
+  for (const figure of queryAll(document, ".majorities")) {
     figure.querySelector("svg")?.setAttribute("role", "group");
-    for (const server of all(figure, ".server")) {
+    for (const server of queryAll(figure, ".server")) {
       const toggle = () => {
         server.classList.toggle("in-b");
         draw(figure);
@@ -32,23 +32,36 @@ export function followMajorities() {
 
 /** @param {HTMLElement} figure */
 function draw(figure) {
-  const [servers, members, shared] = [".server", ".in-b", ".in-a.in-b"].map((selector) => all(figure, selector));
+  const servers = queryAll(figure, ".server");
+  const members = queryAll(figure, ".in-b");
   for (const server of servers) server.setAttribute("aria-checked", String(members.includes(server)));
+
   const centers = members.map(centerOf);
   figure.querySelector(".group-b path")?.setAttribute("d", outline(centers));
-  if (centers.length) {
-    // A lone server would hide the label, so the label moves toward the middle of the ring.
-    const share = centers.length === 1 ? 0.5 : 1 / centers.length;
-    const [x, y] = /** @type {const} */ (["x", "y"]).map(
-      (axis) => share * centers.reduce((sum, center) => sum + center[axis], 0),
-    );
+  if (centers.length > 0) {
+    const { x, y } = labelPosition(centers);
     figure.querySelector(".group-b text")?.setAttribute("transform", `translate(${x} ${y})`);
   }
 
-  const name = members.length > servers.length / 2 ? "shared" : "too-few";
-  const sentence = sentencesOf(figure.querySelector("template")).find(({ className }) => className === name);
-  const names = shared.map((server) => server.querySelector("text")?.textContent ?? "");
-  all(figure, "output")[0].textContent = filled(sentence, { size: members.length, shared: listed(names) });
+  const outcome = members.length > servers.length / 2 ? "shared" : "too-few";
+  const sentence = sentencesOf(figure.querySelector("template")).find(({ className }) => className === outcome);
+  const inBoth = queryAll(figure, ".in-a.in-b").map((server) => server.querySelector("text")?.textContent ?? "");
+  queryAll(figure, "output")[0].textContent = fillPlaceholders(sentence, {
+    size: members.length,
+    shared: joinNames(inBoth),
+  });
+}
+
+/**
+ * The average of the centers. A lone server would hide the label, so it then moves halfway to the ring's middle.
+ * @param {Point[]} centers
+ */
+function labelPosition(centers) {
+  const weight = centers.length === 1 ? 0.5 : 1 / centers.length;
+  return {
+    x: weight * centers.reduce((sum, { x }) => sum + x, 0),
+    y: weight * centers.reduce((sum, { y }) => sum + y, 0),
+  };
 }
 
 /**
@@ -65,16 +78,34 @@ function centerOf(server) {
  * @param {Point[]} centers in clockwise order
  */
 function outline(centers) {
-  const arcTo = (/** @type {string} */ point) => `A${REACH} ${REACH} 0 0 1 ${point}`;
+  if (centers.length === 0) return "";
   if (centers.length === 1) {
-    const [top, bottom] = [-REACH, REACH].map((offset) => `${centers[0].x} ${centers[0].y + offset}`);
+    const [{ x, y }] = centers;
+    const top = `${x} ${y - REACH}`;
+    const bottom = `${x} ${y + REACH}`;
     return `M${top}${arcTo(bottom)}${arcTo(top)}Z`;
   }
-  const sides = centers.map((from, index) => {
-    const to = centers[(index + 1) % centers.length];
-    const scale = REACH / Math.hypot(to.x - from.x, to.y - from.y);
-    return [from, to].map(({ x, y }) => `${x + (to.y - from.y) * scale} ${y - (to.x - from.x) * scale}`);
-  });
-  const strokes = sides.map(([, end], index) => `L${end}${arcTo(sides[(index + 1) % sides.length][0])}`);
-  return sides.length ? `M${sides[0][0]}${strokes.join("")}Z` : "";
+
+  // Straight sides between neighbors alternate with arcs around the servers.
+  const next = (/** @type {number} */ index) => (index + 1) % centers.length;
+  const sides = centers.map((center, index) => sideBetween(center, centers[next(index)]));
+  const strokes = sides.map(({ end }, index) => `L${end}${arcTo(sides[next(index)].start)}`);
+  return `M${sides[0].start}${strokes.join("")}Z`;
 }
+
+/**
+ * The line between two centers, moved outward at a right angle by `REACH`.
+ * @type {(from: Point, to: Point) => { start: string, end: string }}
+ */
+function sideBetween(from, to) {
+  const scale = REACH / Math.hypot(to.x - from.x, to.y - from.y);
+  const shiftX = (to.y - from.y) * scale;
+  const shiftY = (from.x - to.x) * scale;
+  return { start: `${from.x + shiftX} ${from.y + shiftY}`, end: `${to.x + shiftX} ${to.y + shiftY}` };
+}
+
+/**
+ * A short clockwise arc in an SVG path.
+ * @param {string} point
+ */
+const arcTo = (point) => `A${REACH} ${REACH} 0 0 1 ${point}`;

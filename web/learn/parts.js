@@ -6,7 +6,8 @@
  * @param {ParentNode | null | undefined} root
  * @param {string} selector
  */
-export const all = (root, selector) => /** @type {HTMLElement[]} */ ([...(root?.querySelectorAll(selector) ?? [])]);
+export const queryAll = (root, selector) =>
+  /** @type {HTMLElement[]} */ ([...(root?.querySelectorAll(selector) ?? [])]);
 
 /**
  * The scene of an element: a text, its figure and its exercise.
@@ -21,14 +22,15 @@ export const playgroundOf = (part) => sceneOf(part)?.querySelector("raft-playgro
  * The sentences in a `<template>`.
  * @param {Element | null} template
  */
-export const sentencesOf = (template) => all(template instanceof HTMLTemplateElement ? template.content : null, "span");
+export const sentencesOf = (template) =>
+  queryAll(template instanceof HTMLTemplateElement ? template.content : null, "span");
 
 /**
  * Fills in a sentence's `{name}` placeholders.
  * @param {Element | undefined} sentence
  * @param {Record<string, unknown>} values
  */
-export const filled = (sentence, values) =>
+export const fillPlaceholders = (sentence, values) =>
   sentence?.textContent?.replace(/\{(\w+)\}/g, (_, name) => String(values[name] ?? "")) ?? "";
 
 /**
@@ -36,8 +38,8 @@ export const filled = (sentence, values) =>
  * @param {Playground} playground
  * @param {HTMLElement[]} parts
  */
-export const truths = (playground, parts) =>
+export const evaluateConditions = (playground, parts) =>
   Promise.all(parts.map(({ dataset }) => playground.holds(dataset.if ?? "")));
 
 /** @param {string[]} names */
-export const listed = (names) => names.join(document.documentElement.lang.startsWith("zh") ? "、" : ", ");
+export const joinNames = (names) => names.join(document.documentElement.lang.startsWith("zh") ? "、" : ", ");

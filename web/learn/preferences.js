@@ -1,10 +1,10 @@
 // Shares the playground's theme and language with the tutorial and the comparison. This script blocks rendering, so
 // that the other theme never flashes.
 
-import { keep, remembered } from "../element/address.js";
+import { loadChoice, saveChoice } from "../element/choices.js";
 
 function showTheme() {
-  document.documentElement.dataset.theme = remembered("theme") ?? "auto";
+  document.documentElement.dataset.theme = loadChoice("theme") ?? "auto";
 }
 
 showTheme();
@@ -14,5 +14,5 @@ for (const name of ["storage", "pageshow"]) addEventListener(name, showTheme);
 // Only the language link counts as a choice. Following someone's link to a page in another language does not.
 document.addEventListener("click", ({ target }) => {
   const link = target instanceof Element ? target.closest("a[hreflang]") : null;
-  if (link instanceof HTMLAnchorElement) keep(["lang", link.hreflang]);
+  if (link instanceof HTMLAnchorElement) saveChoice(["lang", link.hreflang]);
 });

@@ -1,7 +1,7 @@
 // Ticks off a section in the table of contents once the reader has done its exercise, or run a figure if it has no
 // exercise. Progress is shared between the two languages.
 
-import { all, sentencesOf } from "./parts.js";
+import { queryAll, sentencesOf } from "./parts.js";
 
 const KEY = "raft-playground-learned";
 
@@ -17,7 +17,7 @@ export function showProgress() {
   const label = sentencesOf(document.querySelector("#verdicts")).find(
     ({ className }) => className === "done",
   )?.textContent;
-  for (const item of all(document, "nav li:not(:has(.tick))")) {
+  for (const item of queryAll(document, "nav li:not(:has(.tick))")) {
     if (!done.has(item.querySelector("a")?.hash.slice(1) ?? "")) continue;
     item.append(
       Object.assign(document.createElement("span"), {

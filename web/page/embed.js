@@ -1,8 +1,15 @@
 // The playground in a frame: reads its options from the URL, reports its height to the parent page, and accepts that
 // page's calls. `web/element/frame.js` is the other end.
+//
+// Messages between the windows are objects under the key `raftPlayground`. The frame posts `loaded`, the parent asks to
+// `connect`, and the frame either refuses or hands over a message port. Calls and events then travel over that port.
 
-import { originOf } from "../element/address.js";
+import { originOf } from "../element/link-parser.js";
 import { METHODS } from "../element/methods.js";
+
+// The playground shrinks to fit a lower frame, down to this share of its preferred height. Below that, the frame
+// scrolls.
+const SHRINK_MIN = 0.68;
 
 const element = /** @type {import("../element/element.js").RaftPlayground} */ (
   document.createElement("raft-playground")
@@ -12,35 +19,45 @@ const elementClass = /** @type {{ observedAttributes: string[] }} */ (
   /** @type {unknown} */ (customElements.get("raft-playground"))
 );
 const attributes = [...elementClass.observedAttributes, "autoplay"];
-for (const name of attributes) {
-  const value = query.get(name);
-  if (value !== null) element.setAttribute(name, value);
-}
-// A link to a moment, an example or a trace works here, too.
-if (location.hash) element.setAttribute(location.hash.startsWith("#trace=") ? "trace" : "state", location.href);
-if (location.hash.includes("&failure-table")) element.setAttribute("failure-table", "");
-element.setAttribute("loading", "eager");
+
+/** @type {MessagePort | undefined} */
+let parentPort;
+
+setAttributesFromUrl();
 const whenReady = new Promise((resolve) => element.addEventListener("raft-ready", resolve));
 document.body.append(element);
+keepReportingHeight();
+addEventListener("message", onConnectRequest);
+// Parent pages read the height from every message, so include it here too.
+parent.postMessage({ raftPlayground: { loaded: true, height: fitIntoFrame() } }, "*");
 
-// The playground shrinks to fit a lower frame, down to this share of its preferred height. Below that, the frame
-// scrolls.
-const SHRINK_MIN = 0.68;
+function setAttributesFromUrl() {
+  for (const name of attributes) {
+    const value = query.get(name);
+    if (value !== null) element.setAttribute(name, value);
+  }
+  // A link to a moment, an example or a trace works here, too.
+  if (location.hash) element.setAttribute(location.hash.startsWith("#trace=") ? "trace" : "state", location.href);
+  if (location.hash.includes("&failure-table")) element.setAttribute("failure-table", "");
+  element.setAttribute("loading", "eager");
+}
+
+function keepReportingHeight() {
+  // The height is not sensitive, so any origin can receive it.
+  const reportHeight = () => parent.postMessage({ raftPlayground: { height: fitIntoFrame() } }, "*");
+  // Resizing an element from within its own observer's callback would be reported as an error.
+  new ResizeObserver(() => setTimeout(reportHeight)).observe(element);
+  new MutationObserver(reportHeight).observe(element, { attributeFilter: attributes });
+  addEventListener("resize", reportHeight);
+}
 
 /** Fits the playground into the frame, and returns the height that it would prefer. */
-function fit() {
+function fitIntoFrame() {
   element.style.height = "";
   const preferred = Math.ceil(element.getBoundingClientRect().height);
   if (innerHeight < preferred && innerHeight >= SHRINK_MIN * preferred) element.style.height = `${innerHeight}px`;
   return preferred;
 }
-
-// The height is not sensitive, so any origin can receive it.
-const reportHeight = () => parent.postMessage({ raftPlayground: { height: fit() } }, "*");
-// Resizing an element from within its own observer's callback would be reported as an error.
-new ResizeObserver(() => setTimeout(reportHeight)).observe(element);
-new MutationObserver(reportHeight).observe(element, { attributeFilter: attributes });
-addEventListener("resize", reportHeight);
 
 /**
  * Whether a page can control the playground: it must be same-origin, or its origin must be listed in the URL.
@@ -52,7 +69,7 @@ function mayControl(origin) {
 }
 
 /** @param {{ method: string, args: unknown[] }} call */
-async function carryOut({ method, args }) {
+async function callMethod({ method, args }) {
   await element.ready;
   if (method === "ready") return undefined;
   const isAllowed = METHODS.includes(method) && (!method.endsWith("Attribute") || attributes.includes(String(args[0])));
@@ -60,26 +77,22 @@ async function carryOut({ method, args }) {
   return Reflect.get(element, method).apply(element, args);
 }
 
-/** @type {MessagePort | undefined} */
-let port;
-
-addEventListener("message", ({ source, origin, data }) => {
-  if (source !== parent || !data?.raftPlayground?.connect || port) return;
-  const to = origin === "null" ? "*" : origin;
+/** @param {MessageEvent} message */
+function onConnectRequest({ source, origin, data }) {
+  if (source !== parent || !data?.raftPlayground?.connect || parentPort) return;
+  const targetOrigin = origin === "null" ? "*" : origin;
   if (!mayControl(origin)) {
     const refused = `${origin} is not allowed to control this playground: add origin=${origin} to the frame's URL.`;
     console.error(refused);
-    parent.postMessage({ raftPlayground: { refused, height: fit() } }, to);
+    parent.postMessage({ raftPlayground: { refused, height: fitIntoFrame() } }, targetOrigin);
     return;
   }
 
   const { port1, port2 } = new MessageChannel();
-  port = port1;
+  parentPort = port1;
   serveParent(port1);
-  parent.postMessage({ raftPlayground: { height: fit() } }, to, [port2]);
-});
-// Parent pages read the height from every message, so include it here too.
-parent.postMessage({ raftPlayground: { loaded: true, height: fit() } }, "*");
+  parent.postMessage({ raftPlayground: { height: fitIntoFrame() } }, targetOrigin, [port2]);
+}
 
 /**
  * Answers the parent page's calls, and forwards the element's events to it.
@@ -87,7 +100,7 @@ parent.postMessage({ raftPlayground: { loaded: true, height: fit() } }, "*");
  */
 function serveParent(port) {
   port.onmessage = ({ data: { id, ...call } }) =>
-    carryOut(call).then(
+    callMethod(call).then(
       (result) => port.postMessage({ id, result }),
       (error) => port.postMessage({ id, error }),
     );

@@ -14,14 +14,14 @@ import editorTexts from "texts:editor";
 
 import { download } from "../element/download.js";
 import { keepOffline } from "../element/offline.js";
-import { opened, pack } from "../element/scenario.js";
+import { pack, parseScenarioFile } from "../element/scenario.js";
 import { wordsOf } from "../element/words.js";
 import { button, html } from "../experiments/dom.js";
 import css from "./editor.css";
-import { newDraft, openDraft, setOpenDraft, storeDraft, storedDrafts, titleOf } from "./editor/drafts.js";
+import { loadOpenDraft, newDraft, setOpenDraft, storeDraft, storedDrafts, titleOf } from "./editor/drafts.js";
 import exampleEn from "./editor/example.en.raft";
 import exampleZh from "./editor/example.zh.raft";
-import { language } from "./editor/language.js";
+import { scenarioLanguage } from "./editor/language.js";
 import { markPlayedLine, markRemarks, playedLine, rangeOf } from "./editor/marks.js";
 import puzzleEn from "./editor/puzzle.en.raft";
 import puzzleZh from "./editor/puzzle.zh.raft";
@@ -87,11 +87,11 @@ export class Editor {
    * @param {string} [source] The script for what the page shows. If missing, the draft from before a reload opens.
    */
   open(lang, source) {
-    const text = source && opened(source).text.replace(/\r\n?/g, "\n");
+    const text = source && parseScenarioFile(source).text.replace(/\r\n?/g, "\n");
     // If a draft of this script was left with a mistake in it, resume that draft.
     const draft = text
       ? (storedDrafts().find(({ playable }) => playable === text) ?? newDraft(text))
-      : openDraft(this.#page.storageKey);
+      : loadOpenDraft(this.#page.storageKey);
     if (!draft) return;
 
     this.#lang = lang;
@@ -195,7 +195,7 @@ export class Editor {
       lineNumbers({ domEventHandlers: { click: (_, { from }) => this.#select(from) } }),
       lintGutter(),
       history(),
-      language(this.#page.completions),
+      scenarioLanguage(this.#page.completions),
       playedLine,
       // Tab accepts a completion if there is one, and otherwise moves the focus.
       keymap.of([{ key: "Tab", run: acceptCompletion }, ...defaultKeymap, ...historyKeymap]),

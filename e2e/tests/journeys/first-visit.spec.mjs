@@ -11,6 +11,7 @@ journey("a first visit, through the first steps and the tour", async ({ page, st
   expect((await visitor.snapshot()).playing, "the cluster starts by itself").toBe(true);
   await expect(visitor.host.locator(".first-steps h2")).toContainText(t("first_steps.purpose"));
   await expect(visitor.host.locator(".first-steps a:visible")).toBeInViewport();
+
   await stop("the first screen");
   await takeFirstSteps(visitor, stop);
   await lookAround(visitor, stop);
@@ -22,7 +23,10 @@ journey("a first visit, through the first steps and the tour", async ({ page, st
 async function takeFirstSteps(visitor, stop) {
   const guide = visitor.host.locator(".first-steps");
   const steps = guide.locator("li button");
-  const [crashStep, writeStep, partitionStep, rewindStep] = [0, 1, 2, 3].map((index) => steps.nth(index));
+  const crashStep = steps.nth(0);
+  const writeStep = steps.nth(1);
+  const partitionStep = steps.nth(2);
+  const rewindStep = steps.nth(3);
 
   await visitor.speedUp();
   await expect(guide).toContainText(t("headline.in_every_log", "x=1", ANY));
@@ -95,6 +99,7 @@ async function lookAround(visitor, stop) {
   await visitor.openTab(t("controls.what_happened"));
   await visitor.host.locator(".story .ask").nth(1).click();
   await expect(visitor.host.locator(".event-details")).toBeVisible();
+
   await stop("why something happened");
   await visitor.page.keyboard.press("Escape");
   await visitor.openTab(t("controls.first_steps"));

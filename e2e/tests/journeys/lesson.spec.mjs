@@ -48,7 +48,7 @@ journey("a lesson with a custom scenario is prepared, presented and reloaded", a
  */
 async function prepareLesson(lecturer, stop) {
   const { page } = lecturer;
-  const keep = async (nth, title) => {
+  const keepMoment = async (nth, title) => {
     await lecturer.openLessonMenu();
     await lecturer.button(t("lesson.keep")).click();
     await expect(lecturer.host.getByLabel(t("lesson.title_of", nth))).toBeFocused();
@@ -66,12 +66,12 @@ async function prepareLesson(lecturer, stop) {
   await expect.poll(() => lecturer.history(), "a reload keeps the cluster").toBe(prepared);
 
   // These letters are shortcuts outside the field.
-  await keep(1, "x w f 宕机");
+  await keepMoment(1, "x w f 宕机");
   await lecturer.closeMenu();
 
   await lecturer.openFile("slow.raft", SCENARIO);
   await expect(lecturer.guide).toContainText("What about S3?");
-  await keep(2, "A slow disk");
+  await keepMoment(2, "A slow disk");
   await lecturer.host.getByLabel(t("lesson.note_of", 2)).click();
   await page.keyboard.type("Who has to wait?");
   await lecturer.button(t("lesson.earlier")).last().click();
@@ -82,7 +82,8 @@ async function prepareLesson(lecturer, stop) {
 
 /** Steps through both moments in lecture mode, with the keys of a presenter's remote. */
 async function presentLesson(hall, prepared, stop) {
-  const [lesson, root] = [".lesson", ".playground"].map((part) => hall.host.locator(part));
+  const lesson = hall.host.locator(".lesson");
+  const root = hall.host.locator(".playground");
   const press = (key) => hall.page.keyboard.press(key);
   /** A long text needs an extra key press before the next step. */
   const pressUntil = (key, part, text) =>

@@ -94,6 +94,7 @@ journey("an operator asks how many servers one site can lose", async ({ page, st
   await operator.item(t("zones.question")).click();
   const table = operator.host.locator(".failures");
   await expect(table).toContainText(t("zones.survives_servers", 2));
+
   await table.getByLabel(t("zones.layout")).fill("4");
   await page.keyboard.press("Enter");
   await expect(table).toContainText(t("zones.even_voters", 4, 3, 3, 5));

@@ -87,6 +87,7 @@ async function writePuzzle(teacher, stop) {
   for (const name of [t("share.link"), t("share.element"), t("share.frame")]) {
     await expect(teacher.item(name)).toContainText(t("share.link_has_solution"));
   }
+
   await stop("the warnings in Share");
   expect(await teacher.copy(t("lesson.homework_link")), "the menu gives the same link").toBe(task);
   return task;
@@ -98,6 +99,7 @@ async function solvePuzzle(student, stop) {
   await expect(
     student.guide.getByRole("button", { name: anyOf(t("practice.hint"), t("practice.show_solution")) }),
   ).toHaveCount(0);
+
   await student.speedUp();
   await student.shape(1).click();
   await student.openShare();

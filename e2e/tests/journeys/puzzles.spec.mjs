@@ -7,12 +7,12 @@ import { journey, Visitor } from "./journey.mjs";
 journey("three puzzles in a row", async ({ page, stop, stranger }) => {
   const student = await Visitor.arrive(page);
   const { guide } = student;
-  const solve = async (moves) => {
+  const playUntilSolved = async (moves) => {
     await student.button(t("controls.play")).click();
     await expect(guide).toContainText(t("practice.solved_in", moves));
     await stop(`a solution of length ${moves}`);
   };
-  const next = async (title) => {
+  const openNextPuzzle = async (title) => {
     await guide.getByRole("button", { name: startingWith(t("practice.next_puzzle")) }).click();
     await expect(guide).toContainText(title);
     await stop(title);
@@ -26,44 +26,51 @@ journey("three puzzles in a row", async ({ page, stop, stranger }) => {
     t("ring.timeout_in", /\d+/),
   );
   await stop("the first puzzle");
+
+  // W would write a value, which this puzzle does not allow.
   await page.keyboard.press("w");
   await expect(guide).toContainText(t("practice.not_allowed", t("practice.write")));
   await student.button(t("practice.hint")).click();
   await stop("a hint");
+
   await student.shape(1).click();
   // After a reload, the move still counts as the student's own, not as a link's.
   await page.reload();
   await expect(guide).toContainText(inOrder(t("practice.moves", 1, 1), "Make S3 the leader", t("examples.to_play")));
-  await solve(1);
+  await playUntilSolved(1);
   await expect(guide.getByRole("img", { name: t("first_steps.done") })).toBeAttached();
   const link = await student.copy(t("practice.copy_solution"));
   await stop("a copied solution");
 
-  await next("A tie");
+  await openNextPuzzle("A tie");
   await student.shape(1).click({ button: "right" });
   await expect(student.host.getByRole("menuitem")).toHaveText([
     t("server.show_details"),
     startingWith(t("server.time_out")),
   ]);
+
   await stop("the menu of a server");
   await student.closeMenu();
   for (const server of [1, 2, 3]) await student.timeOut(server);
-  await solve(3);
+  await playUntilSolved(3);
 
-  await next("Two links are enough");
+  await openNextPuzzle("Two links are enough");
   await clickLink(student, 1, 2);
   await clickLink(student, 3, 4);
   await expect(guide).toContainText(anyOf(t("practice.dead_end"), t("practice.dead_end_after", ANY)));
+
   await stop("a dead end");
   await guide.getByRole("button", { name: t("practice.undo_move") }).click();
   await clickLink(student, 1, 5);
-  await solve(2);
-  await next(t("practice.puzzle_of", 4, 16));
+  await playUntilSolved(2);
+  await openNextPuzzle(t("practice.puzzle_of", 4, 16));
 
   const friend = await Visitor.arrive(await stranger(), link);
   await expect(friend.guide).toContainText(inOrder(t("practice.solved_in", 1), t("practice.link_checked")));
   await expect(friend.page).toHaveURL(link);
   await stop("a solution from a link", friend.page);
+
+  // The same moves do not count for another puzzle.
   await friend.page.goto(link.replace("next-in-line", "a-tie"));
   await expect(friend.guide).toContainText(t("practice.link_does_not_count", t("practice.other_start")));
 

@@ -41,6 +41,7 @@ journey("a trace is dropped, shared, and opened from its link", async ({ page, s
   await expectViolation(colleague);
   await colleague.page.reload();
   await expectViolation(colleague);
+
   await stop("the trace from its link", colleague.page);
   await colleague.button(t("trace.close")).click();
   await expect(colleague.page).not.toHaveURL(/#trace=/);

@@ -84,7 +84,7 @@ journey("the end of the tutorial, with its rules, experiments and questions", as
 async function arrive(page, isPhone) {
   const lang = isPhone ? "zh" : "en";
   if (lang === "zh") needsChineseFont();
-  await open(page, LANGUAGES[lang].file);
+  await openPage(page, LANGUAGES[lang].file);
   await new Playground(page.locator("#one")).ready();
   return lang;
 }
@@ -212,7 +212,7 @@ async function measure(page, labels) {
 }
 
 /** Opens the tutorial with its stories sped up, and keeps the promise of each element's latest command. */
-async function open(page, file) {
+async function openPage(page, file) {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(file);
   await page.evaluate(async () => {

@@ -48,30 +48,72 @@ const BLANK = /^(|[-–—/]+|0|n\/a|none|null|unknown|anonymous|无|匿名|[(�
 const CLOCK = /\d{1,2}:\d\d(:\d\d)?/g;
 
 /**
+ * Classifies each column: first by its heading, and then, where that says nothing, by its values.
  * @param {string[][]} rows The students' rows.
  * @param {string[] | undefined} headings
  * @returns {Kind[]}
  */
-export function kindsOf(rows, headings) {
+export function classifyColumns(rows, headings) {
   const columns = (headings ?? rows[0]).map((_, column) =>
     rows.map((cells) => cells[column].trim()).filter((text) => !isBlank(text)),
   );
-  const kinds = columns.map((texts, column) => kindOf(texts, headings?.[column] ?? ""));
-  // Microsoft Forms numbers its responses under "ID", and puts their start times in the next column.
-  const isCounter = /^id$/i.test(headings?.[0].trim() ?? "") && kinds[1] === "time";
-  if (isCounter && !columns[0].some((text) => ID.test(text)) && new Set(columns[0]).size === rows.length) {
-    kinds[0] = "other";
-  }
+  const kinds = columns.map((texts, column) => classifyColumn(texts, headings?.[column] ?? ""));
+  if (startsWithCounter(headings, kinds, columns[0], rows.length)) kinds[0] = "other";
 
-  // Under an unknown heading, the values decide, unless another heading has already named the addresses or the IDs.
-  return columns.map((texts, column) => {
-    if (kinds[column]) return kinds[column];
-    if (!kinds.includes("email") && texts.every((text) => EMAIL.exec(text)?.[0] === text)) return "email";
-    const isVaried = new Set(texts).size > texts.length / 2;
-    if (!kinds.includes("id") && isVaried && texts.every((text) => ID.test(text))) return "id";
-    const names = texts.filter((text) => mayBeName(text) && /^\p{L}/u.test(text));
-    return !headings && names.length > rows.length / 2 ? "name" : "other";
-  });
+  const table = { knownKinds: kinds, hasHeadings: Boolean(headings), rowCount: rows.length };
+  return columns.map((texts, column) => kinds[column] ?? guessKindFromValues(texts, table));
+}
+
+/**
+ * A heading counts only if the values fit it.
+ * @param {string[]} texts
+ * @param {string} heading
+ * @returns {Kind | undefined}
+ */
+function classifyColumn(texts, heading) {
+  if (texts.length === 0) return "empty";
+  const kind = kindOfHeading(heading);
+
+  // One student may have pasted a link in place of a name or an ID.
+  const strayLinksMax = kind && ["id", "email", "name", "group"].includes(kind) ? texts.length / 2 : 0;
+  if (texts.filter((text) => linksIn(text).length > 0).length > strayLinksMax) return "link";
+  if (texts.every(isTimestamp)) return "time";
+  if (kind === "link" || (kind === "email" && !texts.some((text) => EMAIL.test(text)))) return "other";
+
+  // Zoom's "User Name" is a full name, which two students can share. A login has no spaces.
+  const fullNames = texts.filter((text) => /\p{L} \p{L}/u.test(text));
+  if (kind === "id" && /name/i.test(heading) && fullNames.length > texts.length / 2) return "name";
+  return kind;
+}
+
+/**
+ * Microsoft Forms numbers its responses under "ID", and puts their start times in the next column.
+ * @param {string[] | undefined} headings
+ * @param {(Kind | undefined)[]} kinds
+ * @param {string[]} firstColumn
+ * @param {number} rowCount
+ */
+function startsWithCounter(headings, kinds, firstColumn, rowCount) {
+  if (!/^id$/i.test(headings?.[0].trim() ?? "") || kinds[1] !== "time") return false;
+  return !firstColumn.some((text) => ID.test(text)) && new Set(firstColumn).size === rowCount;
+}
+
+/**
+ * Under an unknown heading, the values decide, unless another heading has already named the addresses or the IDs.
+ * @param {string[]} texts
+ * @param {{ knownKinds: (Kind | undefined)[], hasHeadings: boolean, rowCount: number }} table
+ * @returns {Kind}
+ */
+function guessKindFromValues(texts, { knownKinds, hasHeadings, rowCount }) {
+  const areEmails = texts.every((text) => EMAIL.exec(text)?.[0] === text);
+  if (areEmails && !knownKinds.includes("email")) return "email";
+
+  const isVaried = new Set(texts).size > texts.length / 2;
+  const areIds = isVaried && texts.every((text) => ID.test(text));
+  if (areIds && !knownKinds.includes("id")) return "id";
+
+  const names = texts.filter((text) => mayBeName(text) && /^\p{L}/u.test(text));
+  return !hasHeadings && names.length > rowCount / 2 ? "name" : "other";
 }
 
 /**
@@ -84,6 +126,7 @@ export function proposedColumns(kinds) {
 }
 
 /**
+ * The indexes of the columns that have any of the wanted kinds.
  * @param {Kind[]} kinds
  * @param {Kind[]} wanted
  */
@@ -107,23 +150,3 @@ export const isBlank = (text) => BLANK.test(text.trim());
  * @param {string} text
  */
 export const isTimestamp = (text) => text.search(CLOCK) >= 0 && /\d/.test(text.replace(CLOCK, ""));
-
-/**
- * A heading counts only if the values fit it.
- * @param {string[]} texts
- * @param {string} heading
- * @returns {Kind | undefined}
- */
-function kindOf(texts, heading) {
-  if (texts.length === 0) return "empty";
-  const kind = kindOfHeading(heading);
-  // One student may have pasted a link in place of a name or an ID.
-  const strayLinksMax = kind && ["id", "email", "name", "group"].includes(kind) ? texts.length / 2 : 0;
-  if (texts.filter((text) => linksIn(text).length > 0).length > strayLinksMax) return "link";
-  if (texts.every(isTimestamp)) return "time";
-  if (kind === "link" || (kind === "email" && !texts.some((text) => EMAIL.test(text)))) return "other";
-  // Zoom's "User Name" is a full name, which two students can share. A login has no spaces.
-  const fullNames = texts.filter((text) => /\p{L} \p{L}/u.test(text));
-  if (kind === "id" && /name/i.test(heading) && fullNames.length > texts.length / 2) return "name";
-  return kind;
-}

@@ -20,6 +20,9 @@ const ENCODINGS = [
   "macintosh",
 ];
 
+/** A scenario with a goal is a puzzle. */
+const GOAL_HEADING = /^(goal|目标)\s*[:：]/im;
+
 /**
  * A menu of the teacher's own puzzles and the built-in ones.
  * @param {import("../../element/web.js").Grader} grader
@@ -29,28 +32,36 @@ const ENCODINGS = [
  * @param {(link: string) => void} onPick
  */
 export function homeworkMenu(grader, lang, words, homeworkLink, onPick) {
-  const drafts = storedDrafts().filter(({ playable }) => /^(goal|目标)\s*[:：]/im.test(playable));
+  const drafts = storedDrafts().filter(({ playable }) => GOAL_HEADING.test(playable));
   const own = drafts.map((draft) => ({
     title: titleOf(draft, lang.startsWith("zh")),
     link: () => homeworkLink(draft.playable),
   }));
   const builtIn = grader.puzzles().map(([id, title]) => ({ title, link: async () => `#puzzle=${id}` }));
-  const group = (/** @type {string} */ name, /** @type {{ title: string }[]} */ puzzles) =>
-    puzzles.length > 0
-      ? [html("optgroup", { label: words(name) }, ...puzzles.map(({ title }) => html("option", {}, title)))]
-      : [];
+
   const menu = html(
     "select",
     { "aria-label": words("pick") },
     html("option", {}, words("pick")),
-    ...group("own", own),
-    ...group("built_in", builtIn),
+    ...optionGroup(words("own"), own),
+    ...optionGroup(words("built_in"), builtIn),
   );
   menu.addEventListener("change", async () => {
+    // The first option is only the prompt.
     const puzzle = [...own, ...builtIn][menu.selectedIndex - 1];
     onPick(puzzle ? await puzzle.link() : "");
   });
   return menu;
+}
+
+/**
+ * An `<optgroup>` for the puzzles, or nothing if there are none.
+ * @type {(label: string, puzzles: { title: string }[]) => HTMLElement[]}
+ */
+function optionGroup(label, puzzles) {
+  if (puzzles.length === 0) return [];
+  const options = puzzles.map(({ title }) => html("option", {}, title));
+  return [html("optgroup", { label }, ...options)];
 }
 
 /**

@@ -2,10 +2,10 @@
 // captures the sender as `name`. If the message begins on the same line, it is captured as `message`.
 
 import { LINK_MARK } from "./links.js";
-import { trimmed } from "./names.js";
+import { trimSeparators } from "./names.js";
 
 const { raw } = String;
-const pattern = (/** @type {string} */ source) => new RegExp(`^${source}$`, "i");
+const wholeLine = (/** @type {string} */ source) => new RegExp(`^${source}$`, "i");
 
 const WEEKDAY = raw`(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?\b|(?:星期|周)[一二三四五六日天]`;
 const DAY = `(?:today|yesterday|今天|昨天|${WEEKDAY})`;
@@ -21,48 +21,48 @@ const WHATSAPP_TIME = raw`\[${DATE},? ${CLOCK}\]|\[${CLOCK}, ${DATE}\]|${DATE},?
 const ZOOM_NAMES = `(?<name>[^:：${LINK_MARK}]+) to [^:：${LINK_MARK}]+?`;
 
 /** [24/12/2026, 20:15] Ann: Hello */
-const WHATSAPP = pattern(`(?:${WHATSAPP_TIME}) ${NAME}${MESSAGE}`);
+const WHATSAPP = wholeLine(`(?:${WHATSAPP_TIME}) ${NAME}${MESSAGE}`);
 /** Ann, [24.12.2026 20:15] */
-const TELEGRAM = pattern(raw`${NAME}, \[[^\]]*\d:\d\d[^\]]*\](?:${MESSAGE})?`);
+const TELEGRAM = wholeLine(raw`${NAME}, \[[^\]]*\d:\d\d[^\]]*\](?:${MESSAGE})?`);
 /** Ann — Today at 8:15 PM */
-const DISCORD = pattern(raw`${NAME} — (?:\S+ ){0,2}${CLOCK}`);
+const DISCORD = wholeLine(raw`${NAME} — (?:\S+ ){0,2}${CLOCK}`);
 /** Ann [8:15 PM] */
-const SLACK = pattern(raw`${NAME}(?: ?:[\w+-]+:)?(?: {2}| \[)${TIME}\]?`);
+const SLACK = wholeLine(raw`${NAME}(?: ?:[\w+-]+:)?(?: {2}| \[)${TIME}\]?`);
 /** Ann 2026/12/24 20:15 */
-const WECHAT = pattern(`${NAME}[:：]? ${DATE} ${CLOCK}`);
+const WECHAT = wholeLine(`${NAME}[:：]? ${DATE} ${CLOCK}`);
 /** 2026-12-24 20:15:03 Ann */
-const QQ = pattern(raw`\[?${DATE} ${CLOCK}\]? (?!- |[ap]m )${NAME}`);
+const QQ = wholeLine(raw`\[?${DATE} ${CLOCK}\]? (?!- |[ap]m )${NAME}`);
 /** Ann <ann@example.org> */
-const GMAIL = pattern(raw`(?<name>[^:：<>${LINK_MARK}]+<\S+@\S+>)(?: +${TIME}.*)?`);
+const GMAIL = wholeLine(raw`(?<name>[^:：<>${LINK_MARK}]+<\S+@\S+>)(?: +${TIME}.*)?`);
 /** From: Ann */
-const MAIL = pattern(`(?:from|发件人) *[:：] *${NAME}(?<message> ${LINK_MARK}.*)?`);
+const MAIL = wholeLine(`(?:from|发件人) *[:：] *${NAME}(?<message> ${LINK_MARK}.*)?`);
 /** Name: Ann, Link: … */
-export const FORM = pattern(`(?:name|姓名) *[:：] *${NAME}(?:[ ,，]+(?<message>[^ ,，]+[:：].*|${LINK_MARK}.*))?`);
+export const FORM = wholeLine(`(?:name|姓名) *[:：] *${NAME}(?:[ ,，]+(?<message>[^ ,，]+[:：].*|${LINK_MARK}.*))?`);
 /** by Ann - Thursday, 24 December 2026, 8:15 PM */
-const MOODLE = pattern(`by ${NAME} - ${DAY}, .*${CLOCK}`);
+const MOODLE = wholeLine(`by ${NAME} - ${DAY}, .*${CLOCK}`);
 /** [20:15] <Ann> Hello */
-const IRC = pattern(raw`\[?${TIME}\]? <${NAME}>(?<message>.*)`);
+const IRC = wholeLine(raw`\[?${TIME}\]? <${NAME}>(?<message>.*)`);
 const ZOOM = [
   // 20:15:03 From Ann to Everyone: Hello
-  pattern(`${TIME} +From ${ZOOM_NAMES}${MESSAGE}`),
+  wholeLine(`${TIME} +From ${ZOOM_NAMES}${MESSAGE}`),
   // 20:15:03 From Ann : Hello
-  pattern(raw`\d\d:\d\d:\d\d +(?:From )?${NAME}:(?<message> .*)?`),
+  wholeLine(raw`\d\d:\d\d:\d\d +(?:From )?${NAME}:(?<message> .*)?`),
   // Ann to Everyone 8:15 PM
-  pattern(raw`(?:From )?${NAME} to (?:Everyone|(?:Me|You) ?\(.*\)):? +${CLOCK}`),
+  wholeLine(raw`(?:From )?${NAME} to (?:Everyone|(?:Me|You) ?\(.*\)):? +${CLOCK}`),
 ];
 
 /** Lines that only a program writes. */
 export const HEADERS = [MAIL, GMAIL, ...ZOOM, MOODLE, IRC, WHATSAPP, TELEGRAM, DISCORD, SLACK, WECHAT, QQ];
 /** Lines that a student could also have typed, such as "done 7:30". */
 export const LOOSE_HEADERS = [
-  pattern(raw`${NAME}[ ,:：(-]+${TIME}\)? *(?:${MESSAGE})?`),
-  pattern(raw`[[(]?${TIME}(?:[\])] ?| )(?:- )?${NAME}${MESSAGE}`),
-  pattern(raw`\[${TIME}\] ${NAME}`),
+  wholeLine(raw`${NAME}[ ,:：(-]+${TIME}\)? *(?:${MESSAGE})?`),
+  wholeLine(raw`[[(]?${TIME}(?:[\])] ?| )(?:- )?${NAME}${MESSAGE}`),
+  wholeLine(raw`\[${TIME}\] ${NAME}`),
 ];
 /** Headers without a time: "> Ann:" from Telegram on macOS, and "Ann:" from WeChat on a phone. */
-export const COLON_HEADERS = [pattern(`> ${NAME}:`), pattern(`${NAME}:`), pattern(`${NAME}：`)];
+export const COLON_HEADERS = [wholeLine(`> ${NAME}:`), wholeLine(`${NAME}:`), wholeLine(`${NAME}：`)];
 /** Slack and WeChat can put the time below the name. */
-export const ONLY_TIME = pattern(raw`(?::[\w+-]+: *)?${TIME}`);
+export const ONLY_TIME = wholeLine(raw`(?::[\w+-]+: *)?${TIME}`);
 /** Words that come before a time without being a name. */
 const NOT_A_NAME = /(^| )(at|by|on|is|around|before|after|until|since|Due|due|[Dd]eadline|Sent|Date)$|截止|时间|日期/;
 
@@ -72,23 +72,23 @@ export const ATTRIBUTIONS = [
   raw`Am .*\d.* schrieb (?<name>.+?):`,
   raw`On .*\d, (?<name>.+?) wrote:`,
   raw`(?<name>.+?) ?于 ?\d{4}.*写道[:：]`,
-].map(pattern);
+].map(wholeLine);
 
 /**
  * Whether a line is a header that can have a comma or a tab, which makes a chat look like a table.
  * @param {{ text: string }} line
  */
-export const isHeaderWithSeparator = ({ text }) => Boolean(headerIn(text, [WHATSAPP, TELEGRAM, IRC, ...ZOOM]));
+export const isHeaderWithSeparator = ({ text }) => Boolean(parseHeader(text, [WHATSAPP, TELEGRAM, IRC, ...ZOOM]));
 
 /**
  * Parses a line with the first pattern that finds a name in it.
  * @param {string} text
  * @param {RegExp[]} patterns
  */
-export function headerIn(text, patterns) {
+export function parseHeader(text, patterns) {
   for (const pattern of patterns) {
     const { name, message = "" } = pattern.exec(text)?.groups ?? {};
-    if (name && !NOT_A_NAME.test(name)) return { name: trimmed(name), message: message.trim(), pattern };
+    if (name && !NOT_A_NAME.test(name)) return { name: trimSeparators(name), message: message.trim(), pattern };
   }
   return undefined;
 }

@@ -1,9 +1,10 @@
 // Finds the links to students' work in a text, whatever mail and chat programs have done to them.
 
-import { restored } from "../../element/address.js";
+import { repairLink } from "../../element/link-parser.js";
 
 /** @typedef {(link: string) => boolean} IsWhole whether a link can be decoded to its end */
 
+/** Captures what a fragment opens (a puzzle, an example or a recording), and the `&` fields after that. */
 const LINK = /#((?:puzzle|example)=[\w.-]*|v\d+\.[\w-]*)((?:&[\w.=-]*)*)/g;
 const KNOWN_FIELD = /^(v\d|step=|at=|lesson=|by=)/;
 /** A URL, or only its fragment. */
@@ -12,6 +13,9 @@ export const ADDRESS = /(?:https?:\/\/|file:\/\/|(?:#|%23)(?=puzzle|example|v\d)
 export const LINK_MARK = "\uFFFC";
 /** The next piece of a link after a line break, possibly quoted in a reply. */
 const PIECE = /(?:[ \t]*\r?\n[ \t>]*| )((?:&amp;|[\w.:/?=&%#~+-])+)/y;
+/** The text breaks off inside a field's name, or inside `&amp;`. */
+const ENDS_IN_FIELD_NAME = /&[a-z]*\d?;?$/;
+const NEW_URL = /^(https?|file):/i;
 /** Enough for a link of 4,000 characters in a narrow window. */
 const PIECES_MAX = 100;
 
@@ -20,7 +24,7 @@ const PIECES_MAX = 100;
  * @param {string} text
  */
 export function linksIn(text) {
-  return [...restored(text).matchAll(LINK)].map(([, target, fields]) => {
+  return [...repairLink(text).matchAll(LINK)].map(([, target, fields]) => {
     const parts = [target, ...fields.split("&").filter((field) => KNOWN_FIELD.test(field))];
     return parts.map((part) => part.replace(/\.+$/, "")).join("&");
   });
@@ -30,7 +34,7 @@ export function linksIn(text) {
  * Whether a text has a link with moves. A puzzle without moves is just the assignment.
  * @param {string} text
  */
-export const isWork = (text) => linksIn(text).some((link) => /(^|&)v\d+\./.test(link));
+export const hasMoves = (text) => linksIn(text).some((link) => /(^|&)v\d+\./.test(link));
 
 /**
  * Rejoins links that were broken over lines. The next line may just as well begin with a student's name, so a piece is
@@ -39,17 +43,17 @@ export const isWork = (text) => linksIn(text).some((link) => /(^|&)v\d+\./.test(
  * @param {IsWhole} isWhole
  * @param {() => Promise<void>} checkpoint Yields so that the page stays responsive.
  */
-export async function withLinksJoined(text, isWhole, checkpoint) {
+export async function joinBrokenLinks(text, isWhole, checkpoint) {
   let joined = "";
-  let done = 0;
+  let copiedUpTo = 0;
   for (const { 0: address, index } of text.matchAll(ADDRESS)) {
-    if (index < done) continue;
+    if (index < copiedUpTo) continue;
     await checkpoint();
-    const { whole, end } = completed(text, address, index + address.length, isWhole);
-    joined += text.slice(done, index) + whole;
-    done = end;
+    const { whole, end } = joinPieces(text, address, index + address.length, isWhole);
+    joined += text.slice(copiedUpTo, index) + whole;
+    copiedUpTo = end;
   }
-  return joined + text.slice(done);
+  return joined + text.slice(copiedUpTo);
 }
 
 /**
@@ -59,24 +63,26 @@ export async function withLinksJoined(text, isWhole, checkpoint) {
  * @param {number} end
  * @param {IsWhole} isWhole
  */
-function completed(text, address, end, isWhole) {
-  const decodedFields = (/** @type {string} */ candidate) => {
+function joinPieces(text, address, end, isWhole) {
+  const countDecodedFields = (/** @type {string} */ candidate) => {
     const [link] = linksIn(candidate);
     return link && isWhole(link) ? link.split("&").length : 0;
   };
-  let best = { whole: address, end, fields: decodedFields(address) };
+
+  // Append one piece after another, and remember the candidate that decodes to the most fields.
+  let best = { whole: address, end, fields: countDecodedFields(address) };
   let candidate = address;
   PIECE.lastIndex = end;
   for (let count = 0; count < PIECES_MAX; count++) {
     const piece = PIECE.exec(text)?.[1];
-    if (!piece || /^(https?|file):/i.test(piece)) break;
+    if (!piece || NEW_URL.test(piece)) break;
     // A link that is already complete can only be continued by another field.
     const isComplete = best.fields > 0 && candidate === best.whole;
-    const beginsField = /&[a-z]*\d?;?$/.test(candidate) || piece.startsWith("&");
+    const beginsField = ENDS_IN_FIELD_NAME.test(candidate) || piece.startsWith("&");
     if (isComplete && !beginsField) break;
 
     candidate += piece;
-    const fields = decodedFields(candidate);
+    const fields = countDecodedFields(candidate);
     if (fields > best.fields) best = { whole: candidate, end: PIECE.lastIndex, fields };
   }
   return best;

@@ -1,10 +1,11 @@
 // Parses the text that a teacher pastes into rows, one for each student or link.
 
-import { linesOf, readChat } from "./chat.js";
+import { readChat } from "./chat.js";
 import { isKnownHeading } from "./columns.js";
 import { isHeaderWithSeparator } from "./headers.js";
-import { withLinksJoined } from "./links.js";
-import { messagesIn } from "./senders.js";
+import { parseLines } from "./lines.js";
+import { joinBrokenLinks } from "./links.js";
+import { splitMessages } from "./senders.js";
 import { readTable } from "./table.js";
 
 /**
@@ -33,15 +34,17 @@ import { readTable } from "./table.js";
 export async function readList(pasted, isWhole, checkpoint = async () => {}) {
   // Chat programs insert invisible characters where a long link may wrap.
   const visible = pasted.replace(/[\u200b\u200e\u200f\u202a-\u202e\u2060\ufeff\u00ad]/g, "").replace(/\r\n?/g, "\n");
-  const text = await withLinksJoined(visible, isWhole, checkpoint);
+  const text = await joinBrokenLinks(visible, isWhole, checkpoint);
   await checkpoint();
 
-  const lines = linesOf(text.trim());
+  const lines = parseLines(text.trim());
   const table = lines.some(isHeaderWithSeparator) ? undefined : readTable(text);
   if (table?.headings?.some(isKnownHeading)) return table;
 
   // Messages such as "Sorry, <link>" look like rows too, but in a chat, there are several and each has a sender.
-  const withLinks = messagesIn(lines).filter((message) => message.lines.some(({ addresses }) => addresses.length > 0));
+  const withLinks = splitMessages(lines).filter((message) =>
+    message.lines.some(({ addresses }) => addresses.length > 0),
+  );
   const isChat = withLinks.length > 1 && withLinks.every(({ sender }) => sender);
   if (table && !isChat) return table;
   return { headings: undefined, isChat: true, kinds: ["name", "link"], rows: readChat(lines), titleRows: 0 };

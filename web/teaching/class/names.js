@@ -16,6 +16,18 @@ const TITLES = [
   /^(作业|满分|可能的分数|合计|总计|总?平均|(共|[已未]交)\s*\d|导出|截止|链接$)|课程|名单|第.{1,3}[周次章]|作业(\s*\d|提交|收集)|统计表|汇总/,
 ];
 
+/** A lowercase word, perhaps followed by a punctuation mark. */
+const LOWERCASE_WORD = /^\p{Ll}+\P{L}?$/u;
+const STARTS_WITH_CAPITAL = /^\p{Lu}/u;
+const LETTER_OR_DIGIT = /[\p{L}\d]/u;
+/** Marks that no name has, a final question mark, or a comma before two lowercase words. */
+const SENTENCE_PUNCTUATION = /[!！？。，#[【]|--|[\w ]\?$|, \p{Ll}+ \p{Ll}/u;
+const ACCENTS_EMAILS_AND_IDS = /\p{M}|\S+@\S+|[a-z]*\d+/gu;
+/** A run of Chinese characters, or a run of other letters. */
+const NAME_PART = /\p{sc=Han}+|[^\P{L}\p{sc=Han}]+/gu;
+const OUTER_SEPARATORS = /^(?:[\s,，:：;；|—~]|- )+|[\s,，:：;；|—-]+$/g;
+const SPACE_BESIDE_CHINESE = / (?=\p{sc=Han})|(?<=\p{sc=Han}) /gu;
+
 /**
  * Whether a text begins a title or a total.
  * @param {string} text
@@ -27,14 +39,17 @@ export const isTitle = (text) => TITLES.some((pattern) => pattern.test(text));
  * @param {string} text
  */
 export function mayBeName(text) {
-  const all = text.split(" ");
-  const words = all.filter((word) => !PARTICLE.test(word));
+  if (!LETTER_OR_DIGIT.test(text) || SENTENCE_PUNCTUATION.test(text)) return false;
+  const words = text.split(" ");
+  const parts = words.filter((word) => !PARTICLE.test(word));
+  if (parts.length > WORDS_MAX) return false;
+  // Without an initial capital, the case of the other words says nothing.
+  if (!STARTS_WITH_CAPITAL.test(text)) return true;
+
   // One part of a name may have been typed in lowercase, in the middle or after a particle.
-  const lowercase = words.slice(1).filter((word) => /^\p{Ll}+\P{L}?$/u.test(word));
-  const endsInLowercase = lowercase.includes(all[all.length - 1]) && !PARTICLE.test(all[all.length - 2]);
-  const isSentence = /^\p{Lu}/u.test(text) && (lowercase.length > 1 || endsInLowercase);
-  const hasPunctuation = /[!！？。，#[【]|--|[\w ]\?$|, \p{Ll}+ \p{Ll}/u.test(text);
-  return /[\p{L}\d]/u.test(text) && !hasPunctuation && words.length <= WORDS_MAX && !isSentence;
+  const lowercase = parts.slice(1).filter((word) => LOWERCASE_WORD.test(word));
+  const endsInLowercase = lowercase.includes(words[words.length - 1]) && !PARTICLE.test(words[words.length - 2]);
+  return lowercase.length <= 1 && !endsInLowercase;
 }
 
 /**
@@ -50,40 +65,38 @@ export const isDamaged = (name) => /[\ufffd?]|\d[.,]\d+E\+\d/.test(name);
  * @param {string} one
  * @param {string} other
  */
-export function differ(one, other) {
-  const [fewer, more] = [one, other].map(partsOf).sort((first, second) => first.length - second.length);
-  const isInitial = (/** @type {string} */ short, /** @type {string} */ long) =>
-    /^[a-z]$/.test(short) && long.startsWith(short);
-  const isShared = (/** @type {string} */ part) =>
-    more.some((other) => other === part || isInitial(other, part) || isInitial(part, other));
-  return ![one, other].some(isDamaged) && !fewer.every(isShared) && fewer.join("") !== more.join("");
+export function namesDiffer(one, other) {
+  if (isDamaged(one) || isDamaged(other)) return false;
+  const [shorter, longer] = [one, other].map(partsOf).sort((first, second) => first.length - second.length);
+  // "Xiao Ming" and "Xiaoming" differ only in their spaces.
+  if (shorter.join("") === longer.join("")) return false;
+  return !shorter.every((part) => longer.some((candidate) => partsMatch(part, candidate)));
 }
+
+/** @type {(one: string, other: string) => boolean} */
+const partsMatch = (one, other) => one === other || isInitialOf(one, other) || isInitialOf(other, one);
+
+/** @type {(initial: string, part: string) => boolean} */
+const isInitialOf = (initial, part) => /^[a-z]$/.test(initial) && part.startsWith(initial);
 
 /** @param {string} name */
 function partsOf(name) {
-  const plain = name
-    .normalize("NFKD")
-    .toLowerCase()
-    .replace(/\p{M}|\S+@\S+|[a-z]*\d+/gu, "");
-  return plain.match(/\p{sc=Han}+|[^\P{L}\p{sc=Han}]+/gu) ?? [];
+  const plain = name.normalize("NFKD").toLowerCase().replace(ACCENTS_EMAILS_AND_IDS, "");
+  return plain.match(NAME_PART) ?? [];
 }
 
 /**
  * Removes the punctuation that separates a name from the text next to it.
  * @param {string} text
  */
-export const trimmed = (text) => text.replace(/^(?:[\s,，:：;；|—~]|- )+|[\s,，:：;；|—-]+$/g, "");
+export const trimSeparators = (text) => text.replace(OUTER_SEPARATORS, "");
 
 /**
  * Ignores the spaces that align Chinese names, but not those that tell "Xi An" from "Xian". Folds only ASCII case,
  * because in a wrong encoding the case of other letters can distinguish names.
  * @param {string} text
  */
-export function normalized(text) {
-  const spaced = text
-    .normalize("NFKC")
-    .trim()
-    .replace(/\s+/g, " ")
-    .replace(/ (?=\p{sc=Han})|(?<=\p{sc=Han}) /gu, "");
+export function normalizeName(text) {
+  const spaced = text.normalize("NFKC").trim().replace(/\s+/g, " ").replace(SPACE_BESIDE_CHINESE, "");
   return spaced.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
 }

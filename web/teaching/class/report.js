@@ -16,14 +16,32 @@ const NAMES_MAX = 3;
  * @param {boolean} hasHomework
  * @param {Words} words
  */
-export function summary({ titleRows }, results, hasHomework, words) {
+export function summarize({ titleRows }, results, hasHomework, words) {
   const counted = results.filter(({ status }) => status === "counted");
-  const withVerdict = (/** @type {string} */ verdict) => counted.filter(({ grade }) => grade?.verdict === verdict);
-  const solvedIn = (/** @type {Result[]} */ some) =>
-    some.filter(({ grade }) => grade?.verdict === "solved" || grade?.verdict === "unconfirmed").length;
   const puzzles = hasHomework ? [] : puzzlesIn(counted);
+  const sentences = describeSpecialCases(results, counted, titleRows, words);
 
-  /** @type {[string, Result[]][]} */
+  if (puzzles.length <= 1)
+    return [words("total_solved", countSolved(counted), counted.length), ...sentences].join(" · ");
+  const total = words("total_of_puzzles", countSolved(counted), counted.length, puzzles.length);
+  const groups = puzzles.map((own) =>
+    words("total_of_puzzle", own[0].grade?.puzzle ?? "", countSolved(own), own.length),
+  );
+  return [[total, ...sentences].join(" · "), ...groups].join("\n");
+}
+
+/** @param {Result[]} results */
+const countSolved = (results) =>
+  results.filter(({ grade }) => grade?.verdict === "solved" || grade?.verdict === "unconfirmed").length;
+
+/**
+ * One phrase for each kind of row that the teacher should know about, with the number of such rows.
+ * @type {(results: Result[], counted: Result[], titleRows: number, words: Words) => string[]}
+ */
+function describeSpecialCases(results, counted, titleRows, words) {
+  const withVerdict = (/** @type {string} */ verdict) => counted.filter(({ grade }) => grade?.verdict === verdict);
+
+  /** @type {[textName: string, rows: Result[]][]} */
   const remarks = [
     ["total_unconfirmed", withVerdict("unconfirmed")],
     ["total_other_puzzle", withVerdict("different")],
@@ -38,13 +56,10 @@ export function summary({ titleRows }, results, hasHomework, words) {
     ["total_unclear", results.filter(({ status }) => status === "unclear")],
   ];
   const sentences = remarks.filter(([, rows]) => rows.length > 0).map(([name, rows]) => words(name, rows.length));
+
   const skipped = titleRows + results.filter(({ status }) => status === "remark").length;
   if (skipped > 0) sentences.push(words("total_remarks", skipped));
-
-  if (puzzles.length <= 1) return [words("total_solved", solvedIn(counted), counted.length), ...sentences].join(" · ");
-  const total = words("total_of_puzzles", solvedIn(counted), counted.length, puzzles.length);
-  const groups = puzzles.map((own) => words("total_of_puzzle", own[0].grade?.puzzle ?? "", solvedIn(own), own.length));
-  return [[total, ...sentences].join(" · "), ...groups].join("\n");
+  return sentences;
 }
 
 /**
@@ -54,13 +69,13 @@ export function summary({ titleRows }, results, hasHomework, words) {
  * @param {Words} words
  * @returns {{ headings: string[], rows: string[][], pastedColumns: number }}
  */
-export function report(list, results, words) {
+export function buildReport(list, results, words) {
   const pasted = list.headings ?? columnNames(list, words);
   /** @type {[string, (result: Result) => string | undefined][]} */
   const columns = [
     ["result", ({ grade, status }) => (status === "remark" ? "" : words(grade?.verdict ?? "no_link"))],
     ["moves", ({ grade }) => grade?.moves?.toString()],
-    ["note", (result) => note(result, words)],
+    ["note", (result) => writeNote(result, words)],
     ["name_in_link", ({ grade }) => grade?.name],
     ["answer", ({ grade }) => grade?.answer],
     ["puzzle", ({ grade }) => grade?.puzzle],
@@ -87,7 +102,7 @@ export const columnNames = ({ headings, isChat, kinds }, words) =>
  * @param {Result} result
  * @param {Words} words
  */
-function note({ row, grade, name, status, submissions, hasOtherName, twins, names, hasNamesake }, words) {
+function writeNote({ row, grade, name, status, submissions, hasOtherName, twins, names, hasNamesake }, words) {
   if (status === "remark") return words("remark");
   const twinNames = twins.map((twin) => twin.name || "?");
   const sentences = [

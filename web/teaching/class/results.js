@@ -1,8 +1,11 @@
 // Combines a list with the grades of its links, counting each student once and finding links that are alike.
+//
+// Every row gets a `Result`, with the grade of its best link. The results are grouped by student, and each student's
+// best one is counted. Finally, notes point out what the teacher should check. A link's "signature" is the name in it.
 
 import { columnsOf, isBlank } from "./columns.js";
-import { differ, normalized } from "./names.js";
-import { identityOf, studentsOf } from "./students.js";
+import { namesDiffer, normalizeName } from "./names.js";
+import { groupByStudent, identityOf } from "./students.js";
 
 /** @typedef {import("../../element/web.js").Grade} Grade */
 /** @typedef {import("./list.js").List} List */
@@ -38,14 +41,17 @@ export function resultsOf(list, identifying, grades, hasHomework) {
   const entries = results
     .filter(({ status }) => status === "repeat")
     .map((result) => ({ result, identity: identityOf(result.row.cells, list.kinds, identifying) }));
-  const students = studentsOf(entries).map((own) => own.map(({ result }) => result));
+  const students = groupByStudent(entries).map((studentResults) => studentResults.map(({ result }) => result));
 
   const hasSeveralPuzzles = !hasHomework && puzzlesIn(results).length > 1;
-  for (const own of students) {
-    const submissions = hasSeveralPuzzles ? groupsOf(own, ({ grade }) => grade?.puzzle) : [own];
+  for (const studentResults of students) {
+    const submissions = hasSeveralPuzzles ? groupBy(studentResults, ({ grade }) => grade?.puzzle) : [studentResults];
     submissions.forEach(countBest);
   }
-  addNotes(students, list.kinds);
+
+  noteDifferingNames(students, list.kinds);
+  noteNamesakes(students, list.kinds);
+  noteTwins(students);
   return results;
 }
 
@@ -54,7 +60,7 @@ export function resultsOf(list, identifying, grades, hasHomework) {
  * @param {Result[]} results
  */
 export const puzzlesIn = (results) =>
-  groupsOf(results, ({ grade }) => grade?.puzzle).filter(([first]) => first.grade?.puzzle);
+  groupBy(results, ({ grade }) => grade?.puzzle).filter(([first]) => first.grade?.puzzle);
 
 /**
  * @param {Row} row
@@ -63,21 +69,23 @@ export const puzzlesIn = (results) =>
  * @returns {Result}
  */
 function resultOf(row, { kinds, isChat }, grades) {
-  const [link] = row.isRemark ? [] : row.links.toSorted((one, other) => compare(grades.get(one), grades.get(other)));
+  const [link] = row.isRemark
+    ? []
+    : row.links.toSorted((one, other) => compareGrades(grades.get(one), grades.get(other)));
   const grade = link ? grades.get(link) : undefined;
-  const signed = grade?.name ?? "";
+  const signature = grade?.name ?? "";
 
   const known = columnsOf(kinds, "id", "email", "name");
   const columns = known.length > 0 ? known : columnsOf(kinds, "group", "other");
   const texts = columns.map((column) => row.cells[column].trim()).filter((text) => !isBlank(text));
-  const name = texts.join(" ") || signed;
+  const name = texts.join(" ") || signature;
 
   // A student's row is a repeat until `countBest` picks it.
   /** @type {Result["status"]} */
   let status = "repeat";
   if (row.isRemark) status = "remark";
   else if (isChat && !name) status = "unclear";
-  return { row, grade, link, name, status, submissions: 1, hasOtherName: differ(name, signed), twins: [] };
+  return { row, grade, link, name, status, submissions: 1, hasOtherName: namesDiffer(name, signature), twins: [] };
 }
 
 /**
@@ -86,57 +94,79 @@ function resultOf(row, { kinds, isChat }, grades) {
  * @param {Result[]} results
  */
 function useSignatures(results) {
-  for (const alike of groupsOf(results, ({ grade }) => grade?.name)) {
-    const signed = alike[0].grade?.name;
-    const mayBeCopy = alike.some(({ name }) => name !== alike[0].name);
-    for (const result of alike) {
+  for (const sameSignature of groupBy(results, ({ grade }) => grade?.name)) {
+    const signature = sameSignature[0].grade?.name;
+    const mayBeCopy = sameSignature.some(({ name }) => name !== sameSignature[0].name);
+    for (const result of sameSignature) {
       const { row, hasOtherName } = result;
       const isWrongGuess = row.isGuess && hasOtherName && !mayBeCopy;
-      if (signed && (!row.cells[0] || isWrongGuess)) {
-        Object.assign(result, { name: signed, hasOtherName: false, row: { ...row, cells: row.cells.with(0, signed) } });
+      const [sender, ...otherCells] = row.cells;
+      if (signature && (!sender || isWrongGuess)) {
+        result.name = signature;
+        result.hasOtherName = false;
+        result.row = { ...row, cells: [signature, ...otherCells] };
       }
     }
   }
 }
 
-/** @param {Result[]} own One student's results. */
-function countBest(own) {
-  const [best] = own.toSorted((one, other) => compare(one.grade, other.grade));
+/** @param {Result[]} studentResults One student's results. */
+function countBest(studentResults) {
+  const [best] = studentResults.toSorted((one, other) => compareGrades(one.grade, other.grade));
   best.status = "counted";
-  for (const result of own) result.submissions = own.length;
+  for (const result of studentResults) result.submissions = studentResults.length;
 }
 
-/**
- * Notes what the teacher should check: a student with several names, and students who share a name or a run.
- * @param {Result[][]} students Each student's results.
- * @param {List["kinds"]} kinds
- */
-function addNotes(students, kinds) {
-  const nameOf = (/** @type {Result} */ { row }) => identityOf(row.cells, kinds, columnsOf(kinds, "name")).name;
-  const entries = students.flatMap((own, student) => own.map((result) => ({ result, student })));
+/** @type {(students: Result[][], kinds: List["kinds"]) => void} */
+function noteDifferingNames(students, kinds) {
+  for (const studentResults of students) {
+    const names = [...new Set(studentResults.map((result) => bareName(result, kinds)).filter(Boolean))];
+    const hasConflict = names.some((one) => names.some((other) => namesDiffer(one, other)));
+    if (!hasConflict) continue;
+    for (const result of studentResults) result.names = names;
+  }
+}
 
-  for (const own of students) {
-    const names = [...new Set(own.map(nameOf).filter(Boolean))];
-    if (!names.some((one) => names.some((other) => differ(one, other)))) continue;
-    for (const result of own) result.names = names;
+/** @type {(students: Result[][], kinds: List["kinds"]) => void} */
+function noteNamesakes(students, kinds) {
+  for (const sameName of groupAcrossStudents(students, (result) => normalizeName(bareName(result, kinds)))) {
+    const isShared = new Set(sameName.map(({ student }) => student)).size > 1;
+    for (const { result } of sameName) result.hasNamesake = isShared;
   }
-  for (const alike of groupsOf(entries, ({ result }) => normalized(nameOf(result)) || result)) {
-    for (const { result, student } of alike) result.hasNamesake = alike.some((other) => other.student !== student);
-  }
-  for (const alike of groupsOf(entries, ({ result }) => result.grade?.run || result)) {
-    const onePerStudent = groupsOf(alike, ({ student }) => student).map(([first]) => first);
-    for (const { result, student } of alike) {
+}
+
+/** @param {Result[][]} students */
+function noteTwins(students) {
+  for (const sameRun of groupAcrossStudents(students, ({ grade }) => grade?.run)) {
+    const onePerStudent = groupBy(sameRun, ({ student }) => student).map(([first]) => first);
+    for (const { result, student } of sameRun) {
       result.twins = onePerStudent.filter((twin) => twin.student !== student).map((twin) => twin.result);
     }
   }
 }
 
 /**
+ * Groups all results by a key, each with its student's index. A result without a key is in a group of its own.
+ * @param {Result[][]} students Each student's results.
+ * @param {(result: Result) => unknown} keyOf
+ */
+function groupAcrossStudents(students, keyOf) {
+  const entries = students.flatMap((studentResults, student) => studentResults.map((result) => ({ result, student })));
+  return groupBy(entries, ({ result }) => keyOf(result) || result);
+}
+
+/**
+ * The name in a row, without IDs and email addresses.
+ * @type {(result: Result, kinds: List["kinds"]) => string}
+ */
+const bareName = ({ row }, kinds) => identityOf(row.cells, kinds, columnsOf(kinds, "name")).name;
+
+/**
  * Sorts the better grade first.
  * @param {Grade | undefined} one
  * @param {Grade | undefined} other
  */
-const compare = (one, other) =>
+const compareGrades = (one, other) =>
   VERDICTS.indexOf(other?.verdict) - VERDICTS.indexOf(one?.verdict) || (one?.moves ?? 0) - (other?.moves ?? 0);
 
 /**
@@ -145,7 +175,7 @@ const compare = (one, other) =>
  * @param {(item: T) => unknown} keyOf
  * @returns {T[][]}
  */
-function groupsOf(items, keyOf) {
+function groupBy(items, keyOf) {
   const groups = new Map();
   for (const item of items) {
     const key = keyOf(item);

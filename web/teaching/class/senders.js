@@ -4,11 +4,11 @@
 // Some headers can only have been written by a program, and always count. Others, such as "Ann 7:30", look like what a
 // student might type ("done 7:30"), so they count only where they fit the rest of the chat.
 
-import { ATTRIBUTIONS, COLON_HEADERS, FORM, HEADERS, LOOSE_HEADERS, ONLY_TIME, headerIn } from "./headers.js";
+import { ATTRIBUTIONS, COLON_HEADERS, FORM, HEADERS, LOOSE_HEADERS, ONLY_TIME, parseHeader } from "./headers.js";
 import { LINK_MARK } from "./links.js";
 import { isTitle, mayBeName } from "./names.js";
 
-/** @typedef {import("./chat.js").Line} Line */
+/** @typedef {import("./lines.js").Line} Line */
 /**
  * @typedef {object} Message
  * @property {string} sender
@@ -24,30 +24,30 @@ const BARE_TIME = /^\d+:\d\d$/;
  * @param {Line[]} lines
  * @returns {Message[]} The first has no sender, and holds the lines above the first header.
  */
-export function messagesIn(lines) {
+export function splitMessages(lines) {
   /** @type {Message[]} */
   const messages = [{ sender: "", lines: [] }];
   // The current message at each quote level.
-  const open = [messages[0]];
-  const begin = (/** @type {Message} */ message, /** @type {number} */ depth) => {
+  const messageAtDepth = [messages[0]];
+  const beginMessage = (/** @type {Message} */ message, /** @type {number} */ depth) => {
     messages.push(message);
-    open.length = depth;
-    open.push(message);
+    messageAtDepth.length = depth;
+    messageAtDepth.push(message);
   };
 
   for (const [nth, line] of lines.entries()) {
-    const author = headerIn(line.text, ATTRIBUTIONS);
-    const header = headerAt(lines, nth, open[0]);
+    const author = parseHeader(line.text, ATTRIBUTIONS);
+    const header = headerAt(lines, nth, messageAtDepth[0]);
     if (author) {
       // An email copied from a browser loses its quote markers, so the next line tells the level.
       const depth = lines.slice(nth + 1).find(({ text }) => text)?.depth ?? 0;
-      begin({ sender: author.name, header: author.pattern, lines: [], isQuoted: true }, depth);
+      beginMessage({ sender: author.name, header: author.pattern, lines: [], isQuoted: true }, depth);
     } else if (header) {
       const firstLines = header.message ? [{ ...line, text: header.message }] : [];
-      begin({ sender: header.name, header: header.pattern, lines: firstLines }, 0);
+      beginMessage({ sender: header.name, header: header.pattern, lines: firstLines }, 0);
     } else if (!ONLY_TIME.test(line.text)) {
-      if (!open[line.depth]) begin({ sender: "", lines: [], isQuoted: true }, line.depth);
-      open[line.depth].lines.push(line);
+      if (!messageAtDepth[line.depth]) beginMessage({ sender: "", lines: [], isQuoted: true }, line.depth);
+      messageAtDepth[line.depth].lines.push(line);
     }
   }
   return messages;
@@ -61,24 +61,45 @@ export function messagesIn(lines) {
  */
 function headerAt(lines, nth, current) {
   const { text, depth } = lines[nth];
-  const next = lines[nth + 1];
-  if (!text || ONLY_TIME.test(text) || (depth > 0 && next?.depth !== 0)) return undefined;
-  const isFirst = !current.header;
-  const isAfterGap = !lines[nth - 1]?.text;
+  if (!text || ONLY_TIME.test(text)) return undefined;
+  // Telegram's "> Ann:" looks quoted, but the message below it does not. No other quoted line is a header.
+  if (depth > 0 && lines[nth + 1]?.depth !== 0) return undefined;
 
-  const certain = headerIn(text, isFirst || current.header === FORM ? [FORM, ...HEADERS] : HEADERS);
+  // Inside a chat or an email, "Name: Ann" is part of the message.
+  const isFirst = !current.header;
+  const certain = parseHeader(text, isFirst || current.header === FORM ? [FORM, ...HEADERS] : HEADERS);
   if (certain && depth === 0) return certain;
   // A message has at least one line.
   if (!isFirst && current.lines.length === 0) return undefined;
 
-  if (next && ONLY_TIME.test(next.text) && depth === 0 && !text.includes(LINK_MARK)) {
-    const pattern = BARE_TIME.test(next.text) && !next.isIndented ? BARE_TIME : ONLY_TIME;
-    const isFollowUp = pattern === BARE_TIME && current.header !== BARE_TIME;
-    if (isFirst || isAfterGap || (mayBeName(text) && !isFollowUp)) return { name: text, message: "", pattern };
-  }
+  const nameLine = nameAboveTime(lines, nth, current);
+  if (nameLine) return nameLine;
 
-  const loose = depth > 0 ? headerIn(`> ${text}`, COLON_HEADERS) : headerIn(text, [...LOOSE_HEADERS, ...COLON_HEADERS]);
+  const loose =
+    depth > 0 ? parseHeader(`> ${text}`, COLON_HEADERS) : parseHeader(text, [...LOOSE_HEADERS, ...COLON_HEADERS]);
   return loose && fitsChat(loose, lines, nth, current) ? loose : undefined;
+}
+
+/**
+ * Recognizes a header of two lines: the sender's name, and the time below it.
+ * @param {Line[]} lines
+ * @param {number} nth
+ * @param {Message} current
+ */
+function nameAboveTime(lines, nth, current) {
+  const { text, depth } = lines[nth];
+  const next = lines[nth + 1];
+  if (!next || !ONLY_TIME.test(next.text) || depth > 0 || text.includes(LINK_MARK)) return undefined;
+
+  const pattern = BARE_TIME.test(next.text) && !next.isIndented ? BARE_TIME : ONLY_TIME;
+  const header = { name: text, message: "", pattern };
+  const isFirst = !current.header;
+  const isAfterGap = !lines[nth - 1]?.text;
+  if (isFirst || isAfterGap) return header;
+
+  // Unless this chat's headers have bare times, such a time only separates two messages from the same sender.
+  const isFollowUp = pattern === BARE_TIME && current.header !== BARE_TIME;
+  return mayBeName(text) && !isFollowUp ? header : undefined;
 }
 
 /**
@@ -92,8 +113,10 @@ function fitsChat({ name, pattern }, lines, nth, current) {
   const isAfterGap = !lines[nth - 1]?.text;
   const hasTime = LOOSE_HEADERS.includes(pattern);
   if (pattern === current.header && isAfterGap) return true;
+
   if (!mayBeName(name) || isTitle(name)) return false;
   if (!current.header) return hasTime || !isListOfNames(lines);
+
   // Without times, a chat has an empty line either before every header or before none.
   if (pattern === current.header) return hasTime || lines.every((line) => line.text);
   // A header in another style needs a time, or a ":" after Chinese, where a student would have typed "：".
@@ -106,4 +129,4 @@ function fitsChat({ name, pattern }, lines, nth, current) {
  */
 const isListOfNames = (lines) =>
   lines.filter(({ text }) => text.indexOf(LINK_MARK) > 0).length >
-  lines.filter(({ text }) => headerIn(text, COLON_HEADERS)).length;
+  lines.filter(({ text }) => parseHeader(text, COLON_HEADERS)).length;

@@ -2,7 +2,7 @@
 // for a row that has neither.
 
 import { EMAIL, isBlank } from "./columns.js";
-import { differ, isDamaged, normalized } from "./names.js";
+import { isDamaged, namesDiffer, normalizeName } from "./names.js";
 
 /**
  * What a row's checked columns say about its student. Rows are matched by keys. A key is an ID, an email address or a
@@ -28,19 +28,20 @@ export function identityOf(cells, kinds, checked) {
     checked
       .filter((column) => wanted.includes(kinds[column]))
       .map((column) => (isBlank(cells[column]) ? "" : cells[column].trim()));
-  const comparable = (text = "") => (isDamaged(text) ? "" : normalized(text));
+  const comparable = (text = "") => (isDamaged(text) ? "" : normalizeName(text));
 
   const label = textsOf("name").join(" ");
   const ids = [...textsOf("id"), ID_IN_NAME.exec(label)?.[1]].map(comparable);
   const emails = [...textsOf("email"), label].map((text) => comparable(EMAIL.exec(text)?.[0]));
   const name = label.replace(ID_IN_NAME, "").replace(EMAIL, "").replace("<>", "").trim();
-  const others = textsOf("group", "time", "other").map(normalized).join("\t").trimEnd();
+  const others = textsOf("group", "time", "other").map(normalizeName).join("\t").trimEnd();
 
   // IDs from different columns never match.
   const identifiers = [...ids.map((id, column) => id && `${column}:${id}`), ...emails].filter(Boolean);
   const keys = identifiers.map((identifier) => `${identifier}\n${others}`);
+
   // If no ID, email address or name is checked, the other columns take the place of the name.
-  const matchedName = textsOf("id", "email", "name").length > 0 ? normalized(name) : others;
+  const matchedName = textsOf("id", "email", "name").length > 0 ? normalizeName(name) : others;
   const isLegible = !checked.some((column) => isDamaged(cells[column]));
   return { ids, name, keys, nameKey: matchedName && isLegible ? `${matchedName}\n${others}` : "" };
 }
@@ -51,20 +52,15 @@ export function identityOf(cells, kinds, checked) {
  * @param {Row[]} rows
  * @returns {Row[][]}
  */
-export function studentsOf(rows) {
+export function groupByStudent(rows) {
   /** @type {Map<string, Set<Row[]>>} */
   const studentsByKey = new Map();
-  const studentsWith = (/** @type {string} */ key) => [...(studentsByKey.get(key) ?? [])];
   const students = new Set();
 
   // The rows with the most keys go first, since they tell which IDs, email addresses and names belong together.
   for (const row of rows.toSorted((one, other) => other.identity.keys.length - one.identity.keys.length)) {
     const { keys, nameKey } = row.identity;
-    let matches = keys.length > 0 ? keys.flatMap(studentsWith) : studentsWith(nameKey);
-    // A name that several students share does not say whose row this is, so it matches only rows without keys.
-    if (keys.length === 0 && matches.length > 1) matches = matches.filter(([first]) => !first.identity.keys.length);
-    const student = matches.find((own) => !own.some(({ identity }) => areTwoPeople(identity, row.identity))) ?? [];
-
+    const student = findStudent(row.identity, studentsByKey) ?? [];
     student.push(row);
     students.add(student);
     for (const key of [...keys, nameKey].filter(Boolean)) {
@@ -75,11 +71,29 @@ export function studentsOf(rows) {
 }
 
 /**
+ * The rows so far of the student with this identity, if there are any.
+ * @template {{ identity: Identity }} Row
+ * @param {Identity} identity
+ * @param {Map<string, Set<Row[]>>} studentsByKey
+ */
+function findStudent(identity, studentsByKey) {
+  const hasOnlyName = identity.keys.length === 0;
+  const keys = hasOnlyName ? [identity.nameKey] : identity.keys;
+  let candidates = keys.flatMap((key) => [...(studentsByKey.get(key) ?? [])]);
+
+  // A name that several students share does not say whose row this is, so it matches only rows without keys.
+  if (hasOnlyName && candidates.length > 1) {
+    candidates = candidates.filter(([firstRow]) => firstRow.identity.keys.length === 0);
+  }
+  return candidates.find((rows) => !rows.some((row) => areTwoPeople(row.identity, identity)));
+}
+
+/**
  * Students can share an address, for example by handing in from a friend's account.
  * @param {Identity} one
  * @param {Identity} other
  */
 function areTwoPeople(one, other) {
   const hasOtherId = one.ids.some((id, column) => id && other.ids[column] && id !== other.ids[column]);
-  return hasOtherId && differ(one.name, other.name);
+  return hasOtherId && namesDiffer(one.name, other.name);
 }

@@ -19,7 +19,7 @@ export const newDraft = (text) => ({ id: crypto.getRandomValues(new Uint32Array(
  * @returns {Draft[]}
  */
 export function storedDrafts() {
-  const drafts = read(() => localStorage.getItem(KEY));
+  const drafts = tryReadJson(() => localStorage.getItem(KEY));
   return Array.isArray(drafts) ? drafts.filter(isDraft) : [];
 }
 
@@ -33,15 +33,15 @@ export function storeDraft(before, changes) {
   const hasForked = stored.some(({ id, text }) => id === before.id && text !== before.text);
   const draft = { ...before, ...changes, id: hasForked ? newDraft("").id : before.id };
   const drafts = [draft, ...stored.filter(({ id }) => id !== draft.id)].slice(0, DRAFTS_MAX);
-  return { draft, isStored: write(() => localStorage.setItem(KEY, JSON.stringify(drafts))) };
+  return { draft, isStored: tryWrite(() => localStorage.setItem(KEY, JSON.stringify(drafts))) };
 }
 
 /**
  * The draft that was open in this tab before a reload.
  * @param {string} key
  */
-export function openDraft(key) {
-  const draft = read(() => sessionStorage.getItem(key));
+export function loadOpenDraft(key) {
+  const draft = tryReadJson(() => sessionStorage.getItem(key));
   return isDraft(draft) ? draft : undefined;
 }
 
@@ -50,7 +50,7 @@ export function openDraft(key) {
  * @param {Draft | undefined} draft
  */
 export function setOpenDraft(key, draft) {
-  write(() => (draft ? sessionStorage.setItem(key, JSON.stringify(draft)) : sessionStorage.removeItem(key)));
+  tryWrite(() => (draft ? sessionStorage.setItem(key, JSON.stringify(draft)) : sessionStorage.removeItem(key)));
 }
 
 /**
@@ -58,9 +58,8 @@ export function setOpenDraft(key, draft) {
  * @param {boolean} isChinese
  */
 export function titleOf({ text }, isChinese) {
-  const [english, chinese] = [/^\s*title\s*[:：](.*)/im, /^\s*[标標][题題]\s*[:：](.*)/m].map((heading) =>
-    heading.exec(text)?.[1].trim(),
-  );
+  const english = /^\s*title\s*[:：](.*)/im.exec(text)?.[1].trim();
+  const chinese = /^\s*[标標][题題]\s*[:：](.*)/m.exec(text)?.[1].trim();
   return (isChinese ? chinese || english : english || chinese) ?? "";
 }
 
@@ -76,7 +75,7 @@ function isDraft(draft) {
  * @param {() => string | null} get
  * @returns {unknown}
  */
-function read(get) {
+function tryReadJson(get) {
   try {
     return JSON.parse(get() ?? "null");
   } catch {
@@ -85,7 +84,7 @@ function read(get) {
 }
 
 /** @param {() => void} set */
-function write(set) {
+function tryWrite(set) {
   try {
     set();
     return true;

@@ -5,40 +5,44 @@ import { autocompletion } from "@codemirror/autocomplete";
 import { HighlightStyle, StreamLanguage, indentService, indentUnit, syntaxHighlighting } from "@codemirror/language";
 import { tags } from "@lezer/highlight";
 
+/** A keyword that is followed by free text. */
 const PROSE =
   /^(title|text|description|question|answer|keywords|hint|learned|say|ask|标题|说明|问题|回答|关键词|提示|收获|说|问)\s*[:：]/i;
 /** The name of a setting, or of another line in the header. */
 const HEADING = /^([a-z -]+|目标)(?=[:：])|^(log|term|vote|zone|timeouts) of\b/i;
 /** The beginning of a step. */
 export const STEP = /^(at|when|then|after|solution)\b|^\+/i;
+const KEYWORD = /^(expect|choice|goal|look at)\b/i;
+const SERVER_OR_CLIENT = /^[sc]\d+\b/i;
+const WORD = /^[\w-]+/;
 export const INDENT = "    ";
 
 /** @typedef {{ isProse: boolean, proseIndent: number }} State prose goes on in the lines that are indented further */
 
-const scenario = StreamLanguage.define({
+const tokenizer = StreamLanguage.define({
   /** @returns {State} */
   startState: () => ({ isProse: false, proseIndent: 0 }),
   languageData: { commentTokens: { line: "#" } },
   token(stream, state) {
+    // `sol` means "start of line".
     if (stream.sol()) state.isProse &&= stream.indentation() > state.proseIndent;
     if (state.isProse) {
       stream.skipToEnd();
       return "string";
     }
+
     if (stream.eatSpace()) return null;
     if (stream.match(/^#.*/)) return "comment";
     if (stream.match(PROSE)) {
       Object.assign(state, { isProse: true, proseIndent: stream.indentation() });
       return "keyword";
     }
-    if (
-      stream.match(/^(expect|choice|goal|look at)\b/i) ||
-      (stream.sol() && (stream.match(STEP) || stream.match(HEADING)))
-    ) {
-      return "keyword";
-    }
-    if (stream.match(/^[sc]\d+\b/i)) return "variableName";
-    if (!stream.match(/^[\w-]+/)) stream.next();
+    if (stream.match(KEYWORD)) return "keyword";
+    if (stream.sol() && (stream.match(STEP) || stream.match(HEADING))) return "keyword";
+    if (stream.match(SERVER_OR_CLIENT)) return "variableName";
+
+    // Skip a plain word, or any other character.
+    if (!stream.match(WORD)) stream.next();
     return null;
   },
 });
@@ -57,17 +61,21 @@ const indentation = indentService.of((context, position) => {
 });
 
 /** @param {typeof import("../../element/web.js").completions} completions */
-export function language(completions) {
+export function scenarioLanguage(completions) {
   /** @type {import("@codemirror/autocomplete").CompletionSource} */
   const complete = ({ state, pos, explicit }) => {
-    const [replaces, words] = completions(state.sliceDoc(0, pos));
-    const typed = replaces ? [...state.sliceDoc(state.doc.lineAt(pos).from, pos)].slice(-replaces).join("") : "";
+    // The parser says how many characters before the cursor a completion replaces. It counts code points.
+    const [replacedCount, words] = completions(state.sliceDoc(0, pos));
+    const beforeCursor = [...state.sliceDoc(state.doc.lineAt(pos).from, pos)];
+    const typed = replacedCount ? beforeCursor.slice(-replacedCount).join("") : "";
+
     // After a finished word, Enter must start a new line rather than accept a completion.
     const isFinished = !typed || words.some((word) => word.toLowerCase() === typed.toLowerCase());
     if (words.length === 0 || (isFinished && !explicit)) return null;
+
     const options = words.map((word) => ({ label: word, apply: word.endsWith(":") ? `${word} ` : word }));
     return { from: pos - typed.length, options, filter: false };
   };
   const completion = autocompletion({ override: [complete], icons: false });
-  return [scenario, syntaxHighlighting(colors), indentUnit.of(INDENT), indentation, completion];
+  return [tokenizer, syntaxHighlighting(colors), indentUnit.of(INDENT), indentation, completion];
 }

@@ -7,6 +7,7 @@ import { button, html } from "../../experiments/dom.js";
 import { INDENT, STEP } from "./language.js";
 import sections from "./syntax.json";
 
+/** @typedef {import("@codemirror/state").EditorState} EditorState */
 /** @typedef {import("@codemirror/view").EditorView} EditorView */
 
 /**
@@ -35,11 +36,7 @@ export function cheatSheet(view, lang) {
  * @param {string} kind where the line belongs: in the head, as a step, inside a step, or in place of a condition
  */
 function insert(view, text, kind) {
-  const { from, to } = view.state.selection.main;
-  const changes =
-    kind === "condition"
-      ? { from, to, insert: text }
-      : newLine(view.state, kind === "action" ? INDENT + text : text, kind === "head");
+  const changes = changeFor(view.state, text, kind);
   view.dispatch({
     changes,
     selection: { anchor: changes.from + changes.insert.length },
@@ -49,20 +46,34 @@ function insert(view, text, kind) {
   view.focus();
 }
 
+/** @type {(state: EditorState, text: string, kind: string) => { from: number, to: number, insert: string }} */
+function changeFor(state, text, kind) {
+  if (kind === "condition") {
+    const { from, to } = state.selection.main;
+    return { from, to, insert: text };
+  }
+
+  const indented = kind === "action" ? INDENT + text : text;
+  const line = state.doc.line(lineToInsertAfter(state, kind));
+  // A blank line is filled instead.
+  if (!line.text.trim()) return { from: line.from, to: line.to, insert: indented };
+  return { from: line.to, to: line.to, insert: `\n${indented}` };
+}
+
 /**
- * Adds a header line to the end of the header, and any other line below the cursor. If the cursor is in the header,
- * such a line goes to the end of the script instead.
- * @param {import("@codemirror/state").EditorState} state
- * @param {string} text
- * @param {boolean} isForHead
+ * A header line goes to the end of the header, and any other line below the cursor. If the cursor is in the header,
+ * such a line goes to the end of the script instead. Lines are numbered from 1.
+ * @type {(state: EditorState, kind: string) => number}
  */
-function newLine({ doc, selection }, text, isForHead) {
+function lineToInsertAfter({ doc, selection }, kind) {
   const lines = doc.toJSON();
   const firstStep = lines.findIndex((line) => STEP.test(line));
-  const head = firstStep < 0 ? lines : lines.slice(0, firstStep);
-  const current = doc.lineAt(selection.main.head).number;
-  const inScript = current > head.length ? current : doc.lines;
-  const inHead = Math.max(head.findLastIndex((line) => /^\s*[^#\s]/.test(line)) + 1, 1);
-  const { from, to, text: above } = doc.line(isForHead ? inHead : inScript);
-  return above.trim() ? { from: to, to, insert: `\n${text}` } : { from, to, insert: text };
+  const header = firstStep < 0 ? lines : lines.slice(0, firstStep);
+  if (kind === "head") {
+    const lastSetting = header.findLastIndex((line) => line.trim() && !line.trim().startsWith("#"));
+    return Math.max(lastSetting + 1, 1);
+  }
+
+  const cursorLine = doc.lineAt(selection.main.head).number;
+  return cursorLine > header.length ? cursorLine : doc.lines;
 }
