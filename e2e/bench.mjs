@@ -36,7 +36,7 @@ const percentile = (values, share) => values.toSorted((a, b) => a - b)[Math.floo
 const measurements = {
   arriving: measureArrival,
   playing: measurePlayback,
-  load: measureUnderLoad,
+  load: countCrowdedMessages,
   crowded: measureCrowdedPlayback,
   reading: measureTutorial,
   seeking: measureSeeking,
@@ -140,7 +140,7 @@ async function measureCrowdedPlayback() {
 /**
  * Whether `crowded` gets 50 to 100 messages. The count is the same on every machine, so `cargo xtask test` checks it.
  */
-async function measureUnderLoad() {
+async function countCrowdedMessages() {
   const page = await openPage(urlOf(dist, CROWDED));
   const inFlight = await playCrowded(page);
   await page.context().close();
