@@ -12,7 +12,7 @@ use crate::session::{Moment, Position};
 const SAME_ACTION_US: u64 = 20_000;
 /// A clip without stops has at most this many captions and lasts at most this long.
 const STEPS_MAX: usize = 6;
-const MS_MAX: u64 = 30_000;
+const DURATION_MS_MAX: u64 = 30_000;
 /// More commands than fit into such a clip. Looking at the rest of a long script would take many seconds.
 const COMMANDS_MAX: usize = 200;
 /// How far an action's consequences are followed, in election timeouts. The longest timeout is twice the shortest.
@@ -45,11 +45,11 @@ impl Script {
 impl Clip {
     /// The range of the whole example, including the action that leads to its first stop. If that is too long, the
     /// range covers only the stretch that leads to the reader's current stop.
-    pub(super) fn whole_example(&mut self, script: &Script, reached: usize) -> Range {
+    pub(super) fn example_range(&mut self, script: &Script, reached: usize) -> Range {
         let times: Vec<u64> = self.stops.iter().map(|stop| stop.at_us).collect();
         let last = times.len() - 1;
         let whole = if last == 0 {
-            let all = self.whole_script(script);
+            let all = self.script_range(script);
             times[0].min(*all.start())..=times[0].max(*all.end())
         } else {
             let before_first = self.stops[0].pose.step.unwrap_or(0).saturating_sub(1);
@@ -65,29 +65,31 @@ impl Clip {
     }
 
     /// The range from the first command to the consequences of the last one that a clip could reach.
-    pub(super) fn whole_script(&mut self, script: &Script) -> Range {
-        let us = |command: Option<&Moment>| command.map_or(0, |command| command.at.0);
-        let commands = us(script.commands.first())..=us(script.commands.iter().take(COMMANDS_MAX).next_back());
-        self.consequences(commands, script.timeout_us)
+    pub(super) fn script_range(&mut self, script: &Script) -> Range {
+        let reachable = &script.commands[..script.commands.len().min(COMMANDS_MAX)];
+        let first_us = reachable.first().map_or(0, |command| command.at.0);
+        let last_us = reachable.last().map_or(0, |command| command.at.0);
+        let commands = first_us..=last_us;
+        self.range_until_settled(commands, script.timeout_us)
     }
 
     /// The range of the last action before `now` that had any effect, including its consequences. Falls back to the
     /// first election.
-    pub(super) fn last_action(&mut self, script: &Script, now: Moment) -> Range {
+    pub(super) fn last_action_range(&mut self, script: &Script, now: Moment) -> Range {
         for action in script.actions_until(now.step.saturating_sub(1)).take(ACTIONS_MAX) {
-            let range = self.consequences(action, script.timeout_us);
-            if !self.steps(&range).is_empty() {
+            let range = self.range_until_settled(action, script.timeout_us);
+            if !self.collect_steps(&range).is_empty() {
                 return range;
             }
         }
-        self.consequences(0..=0, script.timeout_us)
+        self.range_until_settled(0..=0, script.timeout_us)
     }
 
     /// The range of the steps that led up to `now_us`, filled up with later steps if there are too few.
-    pub(super) fn steps_around(&mut self, now_us: u64) -> Option<Range> {
+    pub(super) fn range_around(&mut self, now_us: u64) -> Option<Range> {
         let mut times = self.times_before(now_us, STEPS_MAX);
         times.extend(self.times_after(now_us, STEPS_MAX - times.len()));
-        Some(self.shortened(*times.first()?..=*times.last()?, &times))
+        Some(self.shorten_range(*times.first()?..=*times.last()?, &times))
     }
 
     /// How long a range takes to play with the default look; `None` if it is too long.
@@ -97,7 +99,7 @@ impl Clip {
     }
 
     /// The range from the first command until the cluster has settled after the last one.
-    fn consequences(&mut self, commands: Range, timeout_us: u64) -> Range {
+    fn range_until_settled(&mut self, commands: Range, timeout_us: u64) -> Range {
         let (first_us, last_us) = commands.into_inner();
         let ahead = last_us..=last_us + TIMEOUTS_AHEAD * timeout_us;
         // The cluster has settled once it has been quiet for longer than the longest election timeout.
@@ -108,7 +110,7 @@ impl Clip {
         };
 
         let times: Vec<u64> = self
-            .steps(&(first_us..=settled))
+            .collect_steps(&(first_us..=settled))
             .iter()
             .map(|step| step.at_us)
             .collect();
@@ -120,13 +122,13 @@ impl Clip {
             [.., last] if has_workload => last + timeout_us / 10,
             _ => settled,
         };
-        self.shortened(first_us..=end, &times)
+        self.shorten_range(first_us..=end, &times)
     }
 
     /// Drops steps from the end of a range until it is short enough.
-    fn shortened(&mut self, range: Range, times: &[u64]) -> Range {
+    fn shorten_range(&mut self, range: Range, times: &[u64]) -> Range {
         let (from, to) = range.into_inner();
-        let mut fits = |end: u64| self.duration_ms(&(from..=end)).is_some_and(|ms| ms <= MS_MAX);
+        let mut fits = |end: u64| self.duration_ms(&(from..=end)).is_some_and(|ms| ms <= DURATION_MS_MAX);
         if fits(to) {
             return from..=to;
         }

@@ -46,6 +46,14 @@ struct Frame {
     delay_ms: u64,
 }
 
+/// What one frame shows.
+pub(super) struct FrameContent<'a> {
+    pub(super) position: Position,
+    pub(super) step: &'a Step,
+    /// Whether the cluster has moved on from what the step's caption describes.
+    pub(super) is_past: bool,
+}
+
 impl Film {
     /// `steps` must not be empty. `servers` is the number of servers at the end of the clip.
     pub(super) fn new(
@@ -55,38 +63,7 @@ impl Film {
         look: Look,
         servers: usize,
     ) -> Result<Film, Text> {
-        let mut frames = Vec::new();
-        for (nth, step) in steps.iter().enumerate() {
-            let frame = |position, delay_ms| Frame {
-                position,
-                step: nth,
-                delay_ms,
-            };
-            let moving = |from, to| {
-                times(from, to, step.at_us, motion)
-                    .into_iter()
-                    .map(|us| frame(Position::at(us), FRAME_MS))
-            };
-
-            let next = steps.get(nth + 1);
-            let before: Vec<Frame> = moving(step.at_us, step.pose.us).collect();
-            // The first of these would repeat the pose.
-            let mut after: Vec<Frame> = moving(step.pose.us, next.map_or(end_us, |next| next.at_us))
-                .skip(1)
-                .collect();
-            if next.is_none() && end_us > step.pose.us {
-                after.push(frame(Position::at(end_us), FRAME_MS));
-            }
-
-            let moving_ms = (before.len() + after.len()) as u64 * FRAME_MS;
-            frames.extend(before);
-            frames.push(frame(step.pose, hold_ms(step, &look, moving_ms)));
-            frames.extend(after);
-        }
-        if let Some(last) = frames.last_mut() {
-            last.delay_ms += REST_MS;
-        }
-
+        let frames = plan_frames(&steps, end_us, motion, &look);
         let seconds = frames.iter().map(|frame| frame.delay_ms).sum::<u64>().div_ceil(1_000);
         if seconds > SECONDS_MAX {
             return Err(words::too_long(seconds, SECONDS_MAX));
@@ -122,12 +99,51 @@ impl Film {
         self.layout.area
     }
 
-    /// A frame's moment, its step, and whether the cluster has moved on from what the step's caption describes.
-    pub(super) fn frame(&self, nth: usize) -> Option<(Position, &Step, bool)> {
+    pub(super) fn frame(&self, nth: usize) -> Option<FrameContent<'_>> {
         let frame = self.frames.get(nth)?;
         let step = &self.steps[frame.step];
-        Some((frame.position, step, step.is_stop && frame.position != step.pose))
+        Some(FrameContent {
+            position: frame.position,
+            step,
+            is_past: step.is_stop && frame.position != step.pose,
+        })
     }
+}
+
+fn plan_frames(steps: &[Step], end_us: u64, motion: &Motion, look: &Look) -> Vec<Frame> {
+    let mut frames = Vec::new();
+    for (nth, step) in steps.iter().enumerate() {
+        let frame = |position, delay_ms| Frame {
+            position,
+            step: nth,
+            delay_ms,
+        };
+        let moving = |from, to| {
+            frame_times(from, to, step.at_us, motion)
+                .into_iter()
+                .map(|us| frame(Position::at(us), FRAME_MS))
+        };
+
+        let next = steps.get(nth + 1);
+        let before: Vec<Frame> = moving(step.at_us, step.pose.us).collect();
+        // The first of these would repeat the pose.
+        let mut after: Vec<Frame> = moving(step.pose.us, next.map_or(end_us, |next| next.at_us))
+            .skip(1)
+            .collect();
+        if next.is_none() && end_us > step.pose.us {
+            after.push(frame(Position::at(end_us), FRAME_MS));
+        }
+
+        let moving_ms = (before.len() + after.len()) as u64 * FRAME_MS;
+        frames.extend(before);
+        frames.push(frame(step.pose, hold_ms(step, look, moving_ms)));
+        frames.extend(after);
+    }
+    if let Some(last) = frames.last_mut() {
+        last.delay_ms += REST_MS;
+    }
+
+    frames
 }
 
 /// How long the picture holds still at a step's pose, if the step's moving frames take `moving_ms`.
@@ -141,7 +157,7 @@ fn hold_ms(step: &Step, look: &Look, moving_ms: u64) -> u64 {
 
 /// The frame times from `from` until just before `to`. Playback also slows down just after `step_us`, so that the
 /// step's effect can be seen.
-fn times(from: u64, to: u64, step_us: u64, motion: &Motion) -> Vec<u64> {
+fn frame_times(from: u64, to: u64, step_us: u64, motion: &Motion) -> Vec<u64> {
     let slow_us = (motion.flight_us / FLIGHT_FRAMES).max(1);
     let mut times = Vec::new();
     let mut us = from;

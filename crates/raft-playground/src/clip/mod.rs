@@ -5,7 +5,9 @@
 //!
 //! A [`Clip`] has its own copy of the history, so the page can keep playing while it is drawn. `steps` finds the
 //! moments that get a caption, `motion` finds the times at which there is something to watch, and `film` turns both
-//! into frames. `defaults` chooses the range, and `poster` draws a single step.
+//! into frames. `defaults` chooses the range, `poster` draws a single step, and `strip` draws several.
+//!
+//! A *step* is a caption with its moment. A *stop* is a step that was chosen in advance, like an example's captions.
 
 mod defaults;
 mod film;
@@ -13,6 +15,7 @@ mod motion;
 mod poster;
 mod sequence;
 mod steps;
+mod strip;
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -26,12 +29,13 @@ use crate::model::example::{Example, OpenExample};
 use crate::model::{Highlight, Scene, prose};
 use crate::palette::Theme;
 use crate::picture::svg::{Colors, Element};
-use crate::picture::{self, Arrangement, Caption, Still, sheet, strip};
+use crate::picture::{Arrangement, Caption, Still, sheet};
 use crate::session::{Player, Position, Session};
 use crate::view::Layers;
 use defaults::Script;
+use film::FrameContent;
 use motion::Motion;
-use steps::{Step, sentences};
+use steps::{Step, join_sentences};
 
 /// A stretch of cluster time, in microseconds.
 pub type Range = RangeInclusive<u64>;
@@ -62,7 +66,7 @@ pub struct Clip {
     /// The example's captions, or the events that led to a trace's violation.
     stops: Vec<Step>,
     /// The range to draw unless the reader chooses another.
-    default: Range,
+    default_range: Range,
     /// What was on screen, and at which time.
     shown_scene: Rc<Scene>,
     shown_us: u64,
@@ -80,18 +84,18 @@ impl Clip {
             timeout_us: session.world().settings().election_timeout_us_min,
         };
         let scene = session.scene();
-        clip.default = match scene.example.as_ref().zip(clip.example.as_ref()) {
-            Some(_) if clip.stops.is_empty() => clip.whole_script(&script),
-            Some((open, _)) => clip.whole_example(&script, open.reached),
-            None => clip.last_action(&script, now),
+        clip.default_range = match scene.example.as_ref().zip(clip.example.as_ref()) {
+            Some(_) if clip.stops.is_empty() => clip.script_range(&script),
+            Some((open, _)) => clip.example_range(&script, open.reached),
+            None => clip.last_action_range(&script, now),
         };
 
         // Leave out whatever happens before the example's start.
         if let Some(open) = &scene.example
             && clip.example.is_some()
-            && clip.default.contains(&open.example.start_us)
+            && clip.default_range.contains(&open.example.start_us)
         {
-            clip.default = open.example.start_us..=*clip.default.end();
+            clip.default_range = open.example.start_us..=*clip.default_range.end();
         }
         clip
     }
@@ -110,7 +114,7 @@ impl Clip {
             stops: captioned
                 .map(|(nth, stop)| Step::of_stop(nth, stop, locale.names))
                 .collect(),
-            default: session.now_us()..=session.now_us(),
+            default_range: session.now_us()..=session.now_us(),
             shown_scene: Rc::clone(&scene),
             shown_us: session.now_us(),
             locale,
@@ -134,20 +138,28 @@ impl Clip {
             stops: violation
                 .map(|violation| Step::of_violation(violation, locale))
                 .unwrap_or_default(),
-            default: 0..=end_us,
+            default_range: 0..=end_us,
             shown_scene: Rc::clone(&scene),
             shown_us: now_us,
             locale,
         };
 
-        let causes = (clip.stops.first().zip(clip.stops.last())).map(|(first, last)| first.at_us..=last.at_us);
-        let causes = causes.filter(|range| range.start() < range.end() && clip.duration_ms(range).is_some());
-        clip.default = causes.or_else(|| clip.steps_around(now_us)).unwrap_or(0..=end_us);
+        clip.default_range = clip
+            .range_of_stops()
+            .or_else(|| clip.range_around(now_us))
+            .unwrap_or(0..=end_us);
         clip
     }
 
+    /// The range from the first stop to the last, unless it is a single moment or too long to play.
+    fn range_of_stops(&mut self) -> Option<Range> {
+        let range = self.stops.first()?.at_us..=self.stops.last()?.at_us;
+        let is_playable = range.start() < range.end() && self.duration_ms(&range).is_some();
+        is_playable.then_some(range)
+    }
+
     pub fn default_range(&self) -> Range {
-        self.default.clone()
+        self.default_range.clone()
     }
 
     /// The default range with one or both ends overridden. If the given end passes the other one, the other one moves
@@ -169,7 +181,7 @@ impl Clip {
         let before = self.times_before(from, CHOICES);
         let after = self.times_after(to, CHOICES);
         let reach = before.first().copied().unwrap_or(from)..=after.last().copied().unwrap_or(to);
-        let steps = self.steps(&reach);
+        let steps = self.collect_steps(&reach);
 
         let mut choices: Vec<(u64, String)> = (self.stops.iter().chain(&steps))
             .map(|step| (step.at_us, step.text()))
@@ -194,10 +206,14 @@ impl Clip {
 
     /// Draws a frame. Drawing frames in order is fastest.
     pub fn frame(&mut self, film: &Film, nth: usize) -> Option<Element> {
-        let (position, step, is_past) = film.frame(nth)?;
+        let FrameContent {
+            position,
+            step,
+            is_past,
+        } = film.frame(nth)?;
         let still = Still {
             size: film.area(),
-            ..self.still(&film.look)
+            ..self.still_settings(&film.look)
         };
         let caption = Caption {
             spans: &step.caption,
@@ -209,7 +225,7 @@ impl Clip {
         let stop = if is_past { None } else { step.example_stop };
         let mut scene = self.scene_at_stop(position, stop);
         // A paused picture moves its messages apart, which would make them jerk from frame to frame.
-        let is_moving = film.frame(nth + 1).is_some_and(|(next, ..)| next.us != position.us);
+        let is_moving = film.frame(nth + 1).is_some_and(|next| next.position.us != position.us);
         Rc::make_mut(&mut scene).playing = is_moving && position.us != step.pose.us;
         Some(sheet::frame(
             &still,
@@ -217,57 +233,6 @@ impl Clip {
             position.us,
             film.look.has_captions.then_some(&caption),
             film.layout,
-        ))
-    }
-
-    /// Draws a strip with one numbered still per step.
-    pub fn strip(&mut self, range: &Range, look: &Look) -> Result<Element, Text> {
-        Motion::survey(&mut *self.player, range)?;
-        if look.is_sequence {
-            return Ok(self.sequence_of_range(range, look));
-        }
-        let mut steps = self.main_steps(range);
-        if steps.first().is_none_or(|first| !first.is_stop) {
-            steps.insert(0, self.start(range, look.layers));
-        }
-        // The last step's picture may not show all of its consequences yet.
-        if let Some(last) = steps.last_mut().filter(|last| !last.is_stop) {
-            last.pose.us = last.pose.us.max(*range.end());
-        }
-        self.draw_strip(&steps, None, look)
-    }
-
-    /// Draws a strip of exactly the example's captions, however far apart they are.
-    pub fn strip_of_example(&mut self, look: &Look) -> Result<Element, Text> {
-        if self.stops.is_empty() {
-            self.strip(&self.default_range(), look)
-        } else {
-            self.draw_strip(&self.stops.clone(), self.title().as_deref(), look)
-        }
-    }
-
-    fn draw_strip(&mut self, steps: &[Step], heading: Option<&str>, look: &Look) -> Result<Element, Text> {
-        if steps.len() > STILLS_MAX {
-            return Err(words::too_many_stills(steps.len() as u64, STILLS_MAX as u64));
-        }
-        let panels: Vec<strip::Panel> = (steps.iter())
-            .map(|step| strip::Panel {
-                scene: self.scene_at_stop(step.pose, step.example_stop),
-                now_us: step.pose.us,
-                caption: if look.has_captions {
-                    step.caption.clone()
-                } else {
-                    Vec::new()
-                },
-            })
-            .collect();
-        let width = look.width.unwrap_or(picture::poster::WIDTH);
-        Ok(strip::draw(
-            &self.still(look),
-            panels,
-            width,
-            heading,
-            &self.describe(steps),
         ))
     }
 
@@ -282,7 +247,7 @@ impl Clip {
         captions.extend(steps.iter().take(STILLS_MAX).map(Step::text));
         // The opening step is captioned with the title.
         captions.dedup();
-        sentences(captions, self.locale)
+        join_sentences(captions, self.locale)
     }
 
     /// The target of a link to the start of a range. A link to a trace cannot specify a moment.
@@ -326,7 +291,7 @@ impl Clip {
         scene
     }
 
-    fn still(&self, look: &Look) -> Still {
+    fn still_settings(&self, look: &Look) -> Still {
         Still {
             size: Still::SIZE,
             arrangement: look.arrangement,

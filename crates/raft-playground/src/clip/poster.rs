@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::steps::{Step, sentences};
+use super::steps::{Step, join_sentences};
 use super::{Clip, Look};
 use crate::model::Scene;
 use crate::model::prose::{self, Span};
@@ -53,7 +53,7 @@ impl Clip {
             step: step.unwrap_or(0),
             still: Still {
                 colors: Colors::Flat(look.theme),
-                ..self.still(look)
+                ..self.still_settings(look)
             },
             scene,
             now_us,
@@ -85,7 +85,7 @@ impl Clip {
         if is_untouched
             && scene.example.is_none()
             && scene.trace.is_none()
-            && let Some(later) = self.first_leader()
+            && let Some(later) = self.find_first_commit()
         {
             return later;
         }
@@ -102,23 +102,21 @@ impl Clip {
     /// A puzzle's task, the description of a scenario without captions, or else the headline.
     fn lone_caption(&self, scene: &Scene, layers: Layers) -> Option<Vec<Span>> {
         let task = scene.current_stop().filter(|stop| !stop.is_end).map(|stop| &stop.text);
-        match task
-            .or(self.example.as_ref().map(|example| &example.text))
-            .filter(|text| !text.is_empty())
-        {
-            Some(text) => Some(prose::spans(text, self.locale.names)),
-            None if scene.trace.is_some() => {
+        let description = self.example.as_ref().map(|example| &example.text);
+        match task.or(description) {
+            Some(text) if !text.is_empty() => Some(prose::spans(text, self.locale.names)),
+            _ if scene.trace.is_some() => {
                 Some(vec![Span::words(scene.latest_news()?.what.whole_sentence(self.locale))])
             }
-            None => {
+            _ => {
                 let Headline { main, detail } = headline(scene, layers);
                 let texts = [main].into_iter().chain(detail).map(|text| text.text(self.locale));
-                Some(vec![Span::words(sentences(texts, self.locale))])
+                Some(vec![Span::words(join_sentences(texts, self.locale))])
             }
         }
     }
 
-    fn first_leader(&mut self) -> Option<(Rc<Scene>, u64)> {
+    fn find_first_commit(&mut self) -> Option<(Rc<Scene>, u64)> {
         let times = (0..SEARCH_US).step_by(SEARCH_STEP_US as usize);
         let mut moments = times.map(|us| (self.scene_at(Position::at(us)), us));
         moments.find(|(scene, _)| scene.logs.iter().all(|log| log.commit_index > 0))

@@ -102,7 +102,7 @@ impl Clip {
 
     pub(super) fn sequence_of_range(&mut self, range: &Range, look: &Look) -> Element {
         match self.example {
-            Some(_) if *range == self.default => self.sequence(None, look),
+            Some(_) if *range == self.default_range => self.sequence(None, look),
             _ => {
                 let plot = Plot {
                     from_us: *range.start(),

@@ -70,12 +70,12 @@ impl Step {
                 is_stop: true,
                 ..Step::of_text(
                     causes[0].at_us,
-                    joined(causes.iter().map(|cause| cause.what.text(locale)), locale),
+                    join_clauses(causes.iter().map(|cause| cause.what.text(locale)), locale),
                 )
             })
             .collect();
         if let Some(last) = steps.last_mut() {
-            last.caption = vec![Span::words(sentences(
+            last.caption = vec![Span::words(join_sentences(
                 [last.text(), violation.headline.text(locale)],
                 locale,
             ))];
@@ -97,11 +97,11 @@ impl Step {
 
 impl Clip {
     /// The stops in a range and the lines between them, in order.
-    pub(super) fn steps(&mut self, range: &Range) -> Vec<Step> {
+    pub(super) fn collect_steps(&mut self, range: &Range) -> Vec<Step> {
         let stops: Vec<Step> = (self.stops.iter().filter(|stop| range.contains(&stop.at_us)))
             .cloned()
             .collect();
-        let lines = self.lines(range, usize::MAX);
+        let lines = self.read_important_lines(range, usize::MAX);
         let mut steps = Vec::new();
         let mut rest = &lines[..];
         for stop in stops {
@@ -120,23 +120,23 @@ impl Clip {
 
     /// The steps of a film. Only a few of the lines between two stops are kept.
     pub(super) fn film_steps(&mut self, range: &Range, layers: Layers) -> Vec<Step> {
-        let mut steps = self.steps(range);
+        let mut steps = self.collect_steps(range);
         if steps.iter().filter(|step| step.is_stop).count() > 1 {
             let runs = steps.chunk_by(|one, next| !one.is_stop && !next.is_stop);
-            steps = runs.flat_map(abridged).cloned().collect();
+            steps = runs.flat_map(keep_main_lines).cloned().collect();
         }
         if steps
             .first()
             .is_none_or(|step| !step.is_stop || step.at_us > *range.start())
         {
-            steps.insert(0, self.start(range, layers));
+            steps.insert(0, self.opening_step(range, layers));
         }
         steps
     }
 
     /// The steps that summarize a range: its stops and its last step, or all of its steps if there are too few stops.
     pub(super) fn main_steps(&mut self, range: &Range) -> Vec<Step> {
-        let mut steps = self.steps(range);
+        let mut steps = self.collect_steps(range);
         let stops = steps.iter().filter(|step| step.is_stop).count();
         if stops > 1 {
             let last = steps.pop();
@@ -148,7 +148,7 @@ impl Clip {
 
     /// An opening step that shows the cluster just before a range, captioned with the example's title or else a
     /// summary.
-    pub(super) fn start(&mut self, range: &Range, layers: Layers) -> Step {
+    pub(super) fn opening_step(&mut self, range: &Range, layers: Layers) -> Step {
         let us = range.start().saturating_sub(1);
         let text = self.title().unwrap_or_else(|| {
             let scene = self.scene_at(Position::at(us));
@@ -160,7 +160,11 @@ impl Clip {
 
     /// The times of the last `count` lines up to a time.
     pub(super) fn times_before(&mut self, us: u64, count: usize) -> Vec<u64> {
-        let mut times: Vec<u64> = self.lines(&(0..=us), count).iter().map(|line| line.at_us).collect();
+        let mut times: Vec<u64> = self
+            .read_important_lines(&(0..=us), count)
+            .iter()
+            .map(|line| line.at_us)
+            .collect();
         times.dedup();
         times.split_off(times.len().saturating_sub(count))
     }
@@ -175,7 +179,7 @@ impl Clip {
         // The story can only be read backward, so look ahead in chunks of increasing length.
         while times.len() < count && from <= end_us {
             let to = (from + length).min(end_us);
-            times.extend(self.steps(&(from..=to)).iter().map(|step| step.at_us));
+            times.extend(self.collect_steps(&(from..=to)).iter().map(|step| step.at_us));
             from = to + 1;
             length *= 2;
         }
@@ -211,12 +215,12 @@ impl Clip {
                 .iter()
                 .any(|line| matches!(line.kind, StoryKind::Crashed | StoryKind::Elected)),
             pose: Position::at(last_us + POSE_US.min(room_us)),
-            ..Step::of_text(group[0].at_us, joined(texts, self.locale))
+            ..Step::of_text(group[0].at_us, join_clauses(texts, self.locale))
         }
     }
 
     /// The important lines in a range, oldest first. Stops reading backward once it has found `count` of them.
-    fn lines(&mut self, range: &Range, count: usize) -> Vec<Story> {
+    fn read_important_lines(&mut self, range: &Range, count: usize) -> Vec<Story> {
         let mut lines: Vec<Story> = Vec::new();
         let mut us = *range.end();
         for _ in 0..SCENES_MAX {
@@ -258,7 +262,7 @@ impl Clip {
 
 /// Shortens the lines between two stops. Keeps the first line, which replaces the earlier stop's caption, the last
 /// line, which leads to the next stop, and the first few crashes and elections.
-fn abridged(lines: &[Step]) -> Vec<&Step> {
+fn keep_main_lines(lines: &[Step]) -> Vec<&Step> {
     const TURNING_POINTS_MAX: usize = 2;
     let [first, inner @ .., last] = lines else {
         return lines.iter().collect();
@@ -271,13 +275,13 @@ fn abridged(lines: &[Step]) -> Vec<&Step> {
 }
 
 /// Joins clauses about the same moment into one caption.
-fn joined(clauses: impl Iterator<Item = String>, locale: Locale) -> String {
+fn join_clauses(clauses: impl Iterator<Item = String>, locale: Locale) -> String {
     let caption = clauses.reduce(|one, next| words::and_then(&one, &next).text(locale));
     caption.unwrap_or_default()
 }
 
 /// Joins captions into running text, adding a period to each one that lacks it.
-pub(super) fn sentences(captions: impl IntoIterator<Item = String>, locale: Locale) -> String {
+pub(super) fn join_sentences(captions: impl IntoIterator<Item = String>, locale: Locale) -> String {
     let finished = |caption: String| {
         if caption.ends_with(['.', '?', '!', '。', '？', '！', '”', '"']) {
             caption

@@ -32,15 +32,15 @@ impl Barriers {
         if !links.iter().any(LinkView::is_cut) {
             return Barriers::default();
         }
-        let mut group = groups(ring.spec.servers, links);
+        let mut group_of = group_servers(ring.spec.servers, links);
         // Empty seats get no walls of their own.
-        group.resize(ring.seats.len(), group[ring.spec.servers - 1]);
-        let walls = walls(ring, &group);
+        group_of.resize(ring.seats.len(), group_of[ring.spec.servers - 1]);
+        let walls = walls_between(ring, &group_of);
         let is_walled =
-            |link: &&LinkView| !walls.is_empty() && group[link.a as usize - 1] != group[link.b as usize - 1];
+            |link: &&LinkView| !walls.is_empty() && group_of[link.a as usize - 1] != group_of[link.b as usize - 1];
         let unwalled = links.iter().filter(|link| link.is_cut() && !is_walled(link));
         Barriers {
-            on_links: unwalled.map(|link| barrier(ring, link)).collect(),
+            on_links: unwalled.map(|link| barrier_on(ring, link)).collect(),
             walls,
         }
     }
@@ -63,22 +63,22 @@ impl Barriers {
 }
 
 /// For each server, the lowest index among the servers that it is directly or indirectly connected to.
-fn groups(servers: usize, links: &[LinkView]) -> Vec<usize> {
-    let mut group: Vec<usize> = (0..servers).collect();
+fn group_servers(servers: usize, links: &[LinkView]) -> Vec<usize> {
+    let mut group_of: Vec<usize> = (0..servers).collect();
     for link in links.iter().filter(|link| !(link.cut_a_to_b && link.cut_b_to_a)) {
-        let (a, b) = (group[link.a as usize - 1], group[link.b as usize - 1]);
-        for member in group.iter_mut().filter(|member| **member == a.max(b)) {
+        let (a, b) = (group_of[link.a as usize - 1], group_of[link.b as usize - 1]);
+        for member in group_of.iter_mut().filter(|member| **member == a.max(b)) {
             *member = a.min(b);
         }
     }
-    group
+    group_of
 }
 
 /// The walls between the groups. There are none unless each group's servers are neighbors.
-fn walls(ring: &Ring, group: &[usize]) -> Vec<Curve> {
-    let servers = group.len();
+fn walls_between(ring: &Ring, group_of: &[usize]) -> Vec<Curve> {
+    let servers = group_of.len();
     let hub = ring.hub();
-    let borders = (0..servers).filter(|&nth| group[nth] != group[(nth + 1) % servers]);
+    let borders = (0..servers).filter(|&nth| group_of[nth] != group_of[(nth + 1) % servers]);
     let gap = |nth: usize| {
         ring.seats[nth]
             .center
@@ -86,17 +86,17 @@ fn walls(ring: &Ring, group: &[usize]) -> Vec<Curve> {
     };
     let gaps: Vec<Point> = borders.map(gap).collect();
     // Each group has one server whose index is its label. A group that is scattered around the ring adds extra gaps.
-    if gaps.len() != (0..servers).filter(|&nth| group[nth] == nth).count() {
+    if gaps.len() != (0..servers).filter(|&nth| group_of[nth] == nth).count() {
         return Vec::new();
     }
 
-    let outside = |gap: Point| extended(ring, gap, hub.direction(gap));
+    let outside = |gap: Point| extend_outward(ring, gap, hub.direction(gap));
     match gaps[..] {
         [gap, _] if servers == 2 => {
             let across = ring.center(1).direction(ring.center(2)).right();
             vec![Curve::straight(
-                extended(ring, gap, across),
-                extended(ring, gap, across * -1.0),
+                extend_outward(ring, gap, across),
+                extend_outward(ring, gap, across * -1.0),
             )]
         }
         [one, other] => {
@@ -109,7 +109,7 @@ fn walls(ring: &Ring, group: &[usize]) -> Vec<Curve> {
 }
 
 /// Moves a point outward for a little more than a server's reach, or until a label or the frame is in the way.
-fn extended(ring: &Ring, from: Point, direction: Point) -> Point {
+fn extend_outward(ring: &Ring, from: Point, direction: Point) -> Point {
     /// The side of the square around the point that must be free.
     const CLEARANCE: f64 = 16.0;
     const STEPS: u32 = 12;
@@ -128,7 +128,7 @@ fn extended(ring: &Ring, from: Point, direction: Point) -> Point {
         .unwrap_or(from + direction * DISTANCE_MIN)
 }
 
-fn barrier(ring: &Ring, link: &LinkView) -> Barrier {
+fn barrier_on(ring: &Ring, link: &LinkView) -> Barrier {
     let (from, to) = if link.cut_a_to_b {
         (link.a, link.b)
     } else {
@@ -138,7 +138,8 @@ fn barrier(ring: &Ring, link: &LinkView) -> Barrier {
     let [start, end] = ring.link(from, to);
     // Opposite servers' links all cross at the hub, where a barrier would seem to belong to all of them.
     let is_diameter = ring.seats.len() > 2 && start.toward(end, 0.5).distance(ring.hub()) < 1.0;
-    let share = if is_one_way || is_diameter { 0.66 } else { 0.5 };
+    const OFF_CENTER: f64 = 0.66;
+    let share = if is_one_way || is_diameter { OFF_CENTER } else { 0.5 };
     Barrier {
         from,
         to,

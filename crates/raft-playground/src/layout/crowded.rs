@@ -1,10 +1,10 @@
 //! The ring's fallback layout, for when there are too many servers or too little room to give each server a card.
 
-use super::seating::{directions, empty, room};
+use super::seating::{ring_without_seats, seat_directions, seating_area};
 use super::{Card, Detail, Point, Rect, Ring, RingSpec, Seat};
 
 /// A ring for any number of servers, labeled only with their names. A name that would overlap another is omitted.
-pub(super) fn crowded(spec: RingSpec) -> Ring {
+pub(super) fn crowded_ring(spec: RingSpec) -> Ring {
     const NAME_WIDTH: f64 = 104.0;
     const NAME_HEIGHT: f64 = 15.0;
     /// The area that is drawn at a scale of 1.
@@ -13,9 +13,9 @@ pub(super) fn crowded(spec: RingSpec) -> Ring {
     let scale = (spec.width / DESIGN_WIDTH)
         .min(spec.height / DESIGN_HEIGHT)
         .clamp(0.1, 1.3);
-    let mut ring = empty(spec, Detail::Mini, scale);
-    let room = room(&ring);
-    let directions = directions(ring.spec.seats(), false);
+    let mut ring = ring_without_seats(spec, Detail::Mini, scale);
+    let room = seating_area(&ring);
+    let directions = seat_directions(ring.spec.seats(), false);
 
     // Seat the servers on a circle that leaves room for the names around it.
     let orbit = f64::min(room.width / 2.0 - NAME_WIDTH, room.height / 2.0 - NAME_HEIGHT) - ring.reach - 2.0;

@@ -89,14 +89,14 @@ impl Font {
     pub fn width(self, text: &str) -> f64 {
         let hundredths = text
             .chars()
-            .map(|letter| f64::from(self.advance(letter).unwrap_or(UNKNOWN)));
+            .map(|letter| f64::from(self.letter_width(letter).unwrap_or(UNKNOWN)));
         hundredths.sum::<f64>() * self.size() / 100.0
     }
 
     /// The width that a text needs whichever font draws it, if nothing squeezes it.
     pub fn width_in_any_font(self, text: &str) -> f64 {
         let hundredths = text.chars().map(|letter| {
-            let own = self.advance(letter).unwrap_or(UNKNOWN);
+            let own = self.letter_width(letter).unwrap_or(UNKNOWN);
             let fallback = match letter {
                 ' '..='~' if !self.is_code => FALLBACK[letter as usize - ' ' as usize],
                 _ => 0,
@@ -108,7 +108,7 @@ impl Font {
 
     /// Whether [`Font::width`] is exact for a text rather than an upper bound.
     pub fn knows(self, text: &str) -> bool {
-        text.chars().all(|letter| self.advance(letter).is_some())
+        text.chars().all(|letter| self.letter_width(letter).is_some())
     }
 
     /// Truncates a text to a width, with an ellipsis.
@@ -168,7 +168,7 @@ impl Font {
     }
 
     /// A letter's width in hundredths of an em, if it is known.
-    fn advance(self, letter: char) -> Option<u8> {
+    fn letter_width(self, letter: char) -> Option<u8> {
         let widths = if self.is_bold { &BOLD } else { &REGULAR };
         match letter {
             ' '..='~' if self.is_code => Some(60),
@@ -195,7 +195,9 @@ pub fn break_lines(
     for (letter, font) in letters {
         if letter.is_whitespace() && letter != NO_BREAK_SPACE {
             // A run of whitespace becomes one space, and none at the start of a line.
-            line.extend(line.last().is_some_and(|&(last, _)| last != ' ').then_some((' ', font)));
+            if line.last().is_some_and(|&(last, _)| last != ' ') {
+                line.push((' ', font));
+            }
             continue;
         }
         line.push((letter, font));
@@ -205,7 +207,10 @@ pub fn break_lines(
             lines.push(line.drain(..end.unwrap_or(line.len() - 1)).collect());
         }
     }
-    lines.extend((!line.is_empty()).then_some(line));
+    if !line.is_empty() {
+        lines.push(line);
+    }
+
     for line in &mut lines {
         line.pop_if(|(letter, _)| *letter == ' ');
     }

@@ -12,17 +12,24 @@ use crate::model::Actor;
 pub struct Route {
     pub curve: Curve,
     /// Where the curve leaves the sender and where it reaches the destination.
-    pub line: [f64; 2],
+    pub line: CurveRange,
     /// The stretch on which the message touches neither end.
-    pub clear: [f64; 2],
+    pub clear: CurveRange,
     /// Where the message's center is when it is sent and when it arrives.
-    pub travel: [f64; 2],
+    pub travel: CurveRange,
+}
+
+/// A part of a curve, between two parameters from 0 to 1.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct CurveRange {
+    pub start: f64,
+    pub end: f64,
 }
 
 impl Route {
     /// The curve parameter once this share of the flight has passed.
     pub fn parameter(&self, share: f64) -> f64 {
-        self.travel[0] + (self.travel[1] - self.travel[0]) * share
+        self.travel.start + (self.travel.end - self.travel.start) * share
     }
 }
 

@@ -4,11 +4,13 @@
 //! A route is found in two stages: choose a curve from the sender's center to the receiver's, and then find the part of
 //! it on which the message touches neither. Choosing a client's curve is expensive, so the ring caches its routes.
 
-use super::{Curve, Detail, Point, Rect, Ring, Route};
+use super::{Curve, CurveRange, Detail, Point, Rect, Ring, Route};
 use crate::model::Actor;
 
 /// How far a lane's control points are from its link. In the middle, two signs can pass each other.
 const LANE: f64 = 13.0;
+/// The same distance for a lane whose oncoming traffic runs on the link itself.
+const INNER_LANE: f64 = 1.7 * LANE;
 /// How far the control points of a client's curve can move sideways, in multiples of a server's reach.
 const BENDS: [f64; 7] = [0.0, 1.0, -1.0, 2.0, -2.0, 4.0, -4.0];
 /// Getting around a wall can take these too.
@@ -33,27 +35,27 @@ impl Ring {
         }
 
         // A client's route depends on the walls, so their ends are part of its key in the cache.
-        let is_of_client = from.server().and(to.server()).is_none();
+        let is_of_client = from.server().is_none() || to.server().is_none();
         let obstacles = if is_of_client { walls } else { &[] };
         let wall_ends = obstacles
             .iter()
-            .flat_map(|wall| [wall.0[0], wall.0[3]])
+            .flat_map(|&Curve([start, _, _, end])| [start, end])
             .map(|end| [end.x, end.y].map(|at| at as i16));
         *routes.entry((from, to, size, wall_ends.collect())).or_insert_with(|| {
-            let ends = [self.end(from), self.end(to)];
+            let ends = [self.endpoint(from), self.endpoint(to)];
             let size = size.map(f64::from);
             match from.server().zip(to.server()) {
-                Some((from, to)) => trimmed(self.lane(from, to), ends, size, HEAD_START),
-                None => trimmed(self.client_curve(ends, size, walls), ends, size, 0.0),
+                Some((from, to)) => route_along(self.lane_curve(from, to), ends, size, HEAD_START),
+                None => route_along(self.client_curve(ends, size, walls), ends, size, 0.0),
             }
         })
     }
 
     /// The route of a message that stops at a point on its link instead of reaching its receiver.
     pub fn route_until(&self, from: Actor, point: Point, (width, height): (f64, f64)) -> Route {
-        let start = self.end(from);
-        let ends = [start, End::Circle(point, 3.0)];
-        trimmed(
+        let start = self.endpoint(from);
+        let ends = [start, Endpoint::Circle(point, 3.0)];
+        route_along(
             Curve::straight(start.center(), point),
             ends,
             [width, height],
@@ -61,28 +63,33 @@ impl Ring {
         )
     }
 
-    fn end(&self, actor: Actor) -> End {
+    fn endpoint(&self, actor: Actor) -> Endpoint {
         match actor {
-            Actor::Server(server) => End::Circle(self.center(server), self.reach - 2.0),
-            Actor::Client(client) => End::Box(self.client(client).or(self.clients.last().copied()).unwrap_or_default()),
-            Actor::Operator | Actor::Cluster => End::Circle(self.hub(), 0.0),
+            Actor::Server(server) => Endpoint::Circle(self.center(server), self.reach - 2.0),
+            Actor::Client(client) => {
+                Endpoint::Box(self.client(client).or(self.clients.last().copied()).unwrap_or_default())
+            }
+            Actor::Operator | Actor::Cluster => Endpoint::Circle(self.hub(), 0.0),
         }
     }
 
-    fn lane(&self, from: u64, to: u64) -> Curve {
+    fn lane_curve(&self, from: u64, to: u64) -> Curve {
         // Between neighbors in a small ring, the outer lane is the link itself, because the cards are on that side.
-        let offset = match self.seats.len() as u64 {
-            ..=3 => LANE,
-            _ if self.detail == Detail::Full => LANE,
-            servers if from % servers + 1 == to => 1.7 * LANE,
-            servers if to % servers + 1 == from => 0.0,
-            _ => LANE,
+        let seats = self.seats.len() as u64;
+        let is_tight = seats > 3 && self.detail != Detail::Full;
+        let next_clockwise = |server: u64| server % seats + 1;
+        let offset = if is_tight && to == next_clockwise(from) {
+            INNER_LANE
+        } else if is_tight && from == next_clockwise(to) {
+            0.0
+        } else {
+            LANE
         };
         Curve::straight(self.center(from), self.center(to)).bent([offset; 2])
     }
 
     /// Tries every pair of bends for the two control points, and returns the cheapest curve.
-    fn client_curve(&self, [start, end]: [End; 2], size: [f64; 2], walls: &[Curve]) -> Curve {
+    fn client_curve(&self, [start, end]: [Endpoint; 2], size: [f64; 2], walls: &[Curve]) -> Curve {
         let servers = self
             .seats
             .iter()
@@ -95,17 +102,18 @@ impl Ring {
         let offsets = || BENDS.iter().chain(wide).map(|bend| bend * self.reach);
         let bends = offsets().flat_map(|first| offsets().map(move |second| [first, second]));
         let curves = bends.map(|bend| Curve::straight(start.center(), end.center()).bent(bend));
-        let cheapest = curves
+        let (_, cheapest) = curves
             .map(|curve| (self.curve_cost(&curve, [start, end], size, &obstacles, walls), curve))
-            .min_by(|one, other| one.0.total_cmp(&other.0));
-        cheapest.expect("there are bends").1
+            .min_by(|(one, _), (other, _)| one.total_cmp(other))
+            .expect("there are bends");
+        cheapest
     }
 
     /// A curve's length, plus penalties for what the message would cover on its way and for each wall that it crosses.
     fn curve_cost(
         &self,
         curve: &Curve,
-        [start, end]: [End; 2],
+        [start, end]: [Endpoint; 2],
         [width, height]: [f64; 2],
         obstacles: &[Rect],
         walls: &[Curve],
@@ -117,7 +125,9 @@ impl Ring {
         /// Sticking out of the frame is this many times as bad as covering something.
         const OVERHANG: f64 = 4.0;
 
-        let boxes = samples().step_by(2).map(|t| Rect::around(curve.at(t), width, height));
+        let boxes = sample_parameters()
+            .step_by(2)
+            .map(|t| Rect::around(curve.at(t), width, height));
         let under_way = boxes.filter(|&message| !start.touches(message) && !end.touches(message));
         let covered = |message| {
             let overlaps = obstacles.iter().map(|obstacle| obstacle.overlap(message));
@@ -132,50 +142,56 @@ impl Ring {
 
 /// The start or end of a route.
 #[derive(Clone, Copy)]
-enum End {
+enum Endpoint {
     Circle(Point, f64),
     Box(Rect),
 }
 
-impl End {
+impl Endpoint {
     fn center(self) -> Point {
         match self {
-            End::Circle(center, _) => center,
-            End::Box(rect) => rect.center(),
+            Endpoint::Circle(center, _) => center,
+            Endpoint::Box(rect) => rect.center(),
         }
     }
 
     fn touches(self, rect: Rect) -> bool {
         match self {
-            End::Circle(center, radius) => rect.distance(center) < radius,
-            End::Box(own) => own.grown(2.0).overlaps(rect.grown(0.01)),
+            Endpoint::Circle(center, radius) => rect.distance(center) < radius,
+            Endpoint::Box(own) => own.grown(2.0).overlaps(rect.grown(0.01)),
         }
     }
 }
 
-fn samples() -> impl Iterator<Item = f64> {
+fn sample_parameters() -> impl Iterator<Item = f64> {
     (0..=STEPS).map(|step| f64::from(step) / f64::from(STEPS))
 }
 
 /// Finds the part of a curve on which a message is clear of both ends.
-fn trimmed(curve: Curve, ends: [End; 2], size: [f64; 2], head_start: f64) -> Route {
+fn route_along(curve: Curve, ends: [Endpoint; 2], size: [f64; 2], head_start: f64) -> Route {
     const POINT_SIZE: [f64; 2] = [0.0, 0.0];
-    let [first, last] = clear_stretch(curve, ends, size, ARRIVAL_GAP);
+    let clear = clear_stretch(curve, ends, size, ARRIVAL_GAP);
     Route {
         curve,
         line: clear_stretch(curve, ends, POINT_SIZE, 0.0),
-        clear: [first, last],
-        travel: [first + (last - first) * head_start, last],
+        clear,
+        travel: CurveRange {
+            start: clear.start + (clear.end - clear.start) * head_start,
+            ..clear
+        },
     }
 }
 
 /// The curve parameters at which a box has left `start`, and at which it is still `gap` short of `end`.
-fn clear_stretch(curve: Curve, [start, end]: [End; 2], [width, height]: [f64; 2], gap: f64) -> [f64; 2] {
+fn clear_stretch(curve: Curve, [start, end]: [Endpoint; 2], [width, height]: [f64; 2], gap: f64) -> CurveRange {
     let message = |t| Rect::around(curve.at(t), width, height);
-    let first = samples().find(|&t| !start.touches(message(t))).unwrap_or(0.5);
-    let last = samples()
+    let first = sample_parameters().find(|&t| !start.touches(message(t))).unwrap_or(0.5);
+    let last = sample_parameters()
         .take_while(|&t| !end.touches(message(t).moved(curve.direction(t) * gap)))
         .last();
     // Between close neighbors, a message may be too large to move at all.
-    [first, last.unwrap_or(0.5).max(first)]
+    CurveRange {
+        start: first,
+        end: last.unwrap_or(0.5).max(first),
+    }
 }

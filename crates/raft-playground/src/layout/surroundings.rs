@@ -3,6 +3,8 @@
 //! The servers and their cards must already have their places. A *spot* is a rectangle that a label could take, and it
 //! is *free* if it overlaps nothing that has been placed. Clients and the warning take spots along the picture's edge,
 //! while other labels take the free spot nearest to what they name.
+//!
+//! The *hub* is the ring's center, and a server's *reach* is the radius that encloses its shape and timer.
 
 use super::ring::{MARGIN, neighbors};
 use super::{Point, Rect, Ring, ZoneSpec};
@@ -60,7 +62,7 @@ impl Ring {
         /// The room for a message, from the client's edge to a server's center, in multiples of a server's reach.
         const ROOM_MIN: f64 = 2.4;
         let size = self.metrics().client;
-        let room = |spot: &Rect| {
+        let server_distance = |spot: &Rect| {
             self.seats
                 .iter()
                 .map(|seat| spot.distance(seat.center))
@@ -68,14 +70,22 @@ impl Ring {
         };
         let spots: Vec<Rect> = self
             .spots_along_edge(size)
-            .filter(|&spot| self.is_outside(spot))
+            .filter(|&spot| self.is_free_and_off_links(spot))
             .collect();
-        let roomy = || spots.iter().filter(|spot| room(spot) >= ROOM_MIN * self.reach);
-        let best = roomy()
-            .find(|spot| self.has_clear_path_to_hub(spot.center()))
-            .or_else(|| roomy().next());
-        best.or_else(|| spots.iter().max_by(|one, other| room(one).total_cmp(&room(other))))
-            .copied()
+        let roomy = || {
+            spots
+                .iter()
+                .filter(|spot| server_distance(spot) >= ROOM_MIN * self.reach)
+        };
+        if let Some(&spot) = roomy().find(|spot| self.has_clear_path_to_hub(spot.center())) {
+            return Some(spot);
+        }
+        if let Some(&spot) = roomy().next() {
+            return Some(spot);
+        }
+        spots
+            .into_iter()
+            .max_by(|one, other| server_distance(one).total_cmp(&server_distance(other)))
     }
 
     /// Whether the straight line from a point to the hub passes every server and label with a margin.
@@ -188,11 +198,12 @@ impl Ring {
 
     /// A free place for a client of this size, preferably in the top left corner.
     pub(super) fn free_at_edge(&self, size: (f64, f64)) -> Option<Rect> {
-        self.spots_along_edge(size).find(|&spot| self.is_outside(spot))
+        self.spots_along_edge(size)
+            .find(|&spot| self.is_free_and_off_links(spot))
     }
 
     /// Whether a spot is free and clear of the links.
-    fn is_outside(&self, spot: Rect) -> bool {
+    fn is_free_and_off_links(&self, spot: Rect) -> bool {
         self.is_free(spot)
             && neighbors(&self.seats).all(|(from, to)| !spot.grown(EDGE_LINK_CLEARANCE).is_crossed_by(from, to))
     }

@@ -135,7 +135,7 @@ impl Grader {
                 verdict: GradeVerdict::Ungraded,
                 ..Grade::default()
             },
-            None => self.invalid(&words::link_damaged()),
+            None => self.invalid_grade(&words::link_damaged()),
         };
         match HandIn::in_link(link) {
             Some(Ok(hand_in)) => {
@@ -154,13 +154,13 @@ impl Grader {
                 ExampleOrigin::BuiltIn => words::no_puzzle(),
                 ExampleOrigin::Custom => words::link_damaged(),
             };
-            return self.invalid(&why);
+            return self.invalid_grade(&why);
         };
         let title = puzzle.title.to_string();
         let Some(code) = proof else {
             return Grade {
                 puzzle: title,
-                ..self.invalid(&words::no_moves())
+                ..self.invalid_grade(&words::no_moves())
             };
         };
 
@@ -182,7 +182,7 @@ impl Grader {
             AttemptResult::Solved { moves } => graded(GradeVerdict::Unconfirmed, Some(moves)),
             _ if has_other_task => graded(GradeVerdict::Different, None),
             AttemptResult::Open { moves } => graded(GradeVerdict::Unsolved, Some(moves)),
-            AttemptResult::Void(why) => self.invalid(&why),
+            AttemptResult::Void(why) => self.invalid_grade(&why),
         };
 
         let start = Instant(puzzle.stops.first().map_or(0, |task| task.us));
@@ -193,7 +193,7 @@ impl Grader {
         self.library.find(id).or_else(|| self.custom_puzzle(id))
     }
 
-    fn invalid(&self, why: &Text) -> Grade {
+    fn invalid_grade(&self, why: &Text) -> Grade {
         Grade {
             reason: why.text(self.lang),
             ..Grade::default()

@@ -76,7 +76,7 @@ impl Lesson {
             return Err(LinkError::Damaged);
         }
         // The hash is right, so a text that cannot be read comes from a newer version.
-        read(records).ok_or(LinkError::Newer)
+        parse_records(records).ok_or(LinkError::Newer)
     }
 }
 
@@ -93,7 +93,7 @@ pub(super) fn field_in<'a>(text: &'a str, field: &str) -> Option<&'a str> {
     Some(rest.split(|letter| !is_part(letter)).next()?.trim_end_matches('.'))
 }
 
-fn read(text: &str) -> Option<Lesson> {
+fn parse_records(text: &str) -> Option<Lesson> {
     let mut records = records::read(text);
     let head = records.next()?;
     let moment = |record: Vec<String>| {

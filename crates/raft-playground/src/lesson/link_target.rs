@@ -1,4 +1,10 @@
 //! What a moment shows: anything that a link to the page can open.
+//!
+//! A link's fragment has one of three forms, where a *code* is a recording as text:
+//!
+//! - `CODE`
+//! - `example=ID&step=N`, optionally followed by `&at=MICROSECONDS`
+//! - `puzzle=ID`, optionally followed by `&CODE`
 
 use std::fmt;
 use std::rc::Rc;
@@ -72,10 +78,6 @@ impl LinkTarget {
 
     /// Parses what [`Display`](fmt::Display) writes. Only URL-safe characters are accepted.
     pub(super) fn read(text: &str) -> Option<LinkTarget> {
-        let word = |word: &str| {
-            let is_safe = |letter: u8| letter.is_ascii_alphanumeric() || b"-_.".contains(&letter);
-            (!word.is_empty() && word.bytes().all(is_safe)).then(|| Rc::<str>::from(word))
-        };
         // A link that a student hands in can also name a question or the failure table, which are not part of the
         // moment.
         let mut parts = text
@@ -83,9 +85,9 @@ impl LinkTarget {
             .filter(|part| !part.starts_with("question=") && *part != "failure-table");
         let first = parts.next()?;
         let target = match first.split_once('=') {
-            None => LinkTarget::Recording(word(first).filter(|code| Code::decode(code).is_ok())?),
+            None => LinkTarget::Recording(url_safe(first).filter(|code| Code::decode(code).is_ok())?),
             Some(("example", id)) => LinkTarget::Example {
-                id: word(id)?,
+                id: url_safe(id)?,
                 step: parts.next()?.strip_prefix("step=")?.parse::<usize>().ok()?.max(1),
                 us: match parts.next() {
                     Some(at) => Some(at.strip_prefix("at=")?.parse().ok()?),
@@ -93,9 +95,9 @@ impl LinkTarget {
                 },
             },
             Some(("puzzle", id)) => LinkTarget::Puzzle {
-                id: word(id)?,
+                id: url_safe(id)?,
                 proof: match parts.next() {
-                    Some(code) => Some(word(code)?),
+                    Some(code) => Some(url_safe(code)?),
                     None => None,
                 },
             },
@@ -103,6 +105,12 @@ impl LinkTarget {
         };
         parts.next().is_none().then_some(target)
     }
+}
+
+/// The text, if it is nonempty and needs no escaping in a URL.
+fn url_safe(text: &str) -> Option<Rc<str>> {
+    let is_safe = |letter: u8| letter.is_ascii_alphanumeric() || b"-_.".contains(&letter);
+    (!text.is_empty() && text.bytes().all(is_safe)).then(|| text.into())
 }
 
 /// Formats the target as a link's fragment.

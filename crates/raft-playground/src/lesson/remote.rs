@@ -140,14 +140,15 @@ impl Remote<'_> {
     }
 
     /// The open example, if the keys step through it.
-    fn guided(&self) -> Option<&OpenExample> {
-        let open = self.open.filter(|open| !open.has_left);
-        open.filter(|open| self.has_audience || open.kind == ExampleKind::Plain)
+    fn guided_example(&self) -> Option<&OpenExample> {
+        let open = self.open?;
+        let may_step = self.has_audience || open.kind == ExampleKind::Plain;
+        (may_step && !open.has_left).then_some(open)
     }
 
     /// The open example's next caption, or else the first caption of its variant with the rule on.
     fn next_caption(&self) -> Option<NextCaption> {
-        let OpenExample { example, reached, .. } = self.guided()?;
+        let OpenExample { example, reached, .. } = self.guided_example()?;
         let has_captions = example.puzzle().is_none_or(|puzzle| puzzle.has_solution);
         if has_captions && *reached < example.stops.len() {
             return Some(NextCaption {
@@ -164,7 +165,7 @@ impl Remote<'_> {
 
     /// Navigates to the previous caption, but never to one before the step at which the moment begins.
     fn previous_caption(&self, begin: Option<(&Rc<str>, usize)>) -> Option<Navigation> {
-        let open = self.guided()?;
+        let open = self.guided_example()?;
         let begin = begin.filter(|(id, _)| **id == open.example.id).map(|(_, step)| step);
         // On the way to the next caption, going back returns to the caption that was just left.
         let step = if open.is_running {
@@ -188,7 +189,7 @@ impl Remote<'_> {
     }
 
     fn next_example(&self) -> Option<Navigation> {
-        let id = &self.guided()?.example.id;
+        let id = &self.guided_example()?.example.id;
         let library = self.library?;
         let next = match library.course_that_ends_with(id) {
             Some(_) => library.find(TOUR),
@@ -198,7 +199,7 @@ impl Remote<'_> {
     }
 
     fn previous_example(&self) -> Option<Navigation> {
-        let previous = self.library?.before(&self.guided()?.example.id)?;
+        let previous = self.library?.before(&self.guided_example()?.example.id)?;
         (!previous.has_goals()).then(|| Navigation::end_of(previous.with_rule.clone().unwrap_or(previous)))
     }
 

@@ -22,6 +22,24 @@ enum Key {
     Back,
 }
 
+/// The most real time that one frame can advance.
+const LONG_FRAME_US: u64 = 250_000;
+
+/// What the class sees.
+#[derive(Debug, PartialEq)]
+struct Screen {
+    /// The index of the lesson's current moment, if a lesson is open.
+    moment: Option<usize>,
+    target: LinkTarget,
+}
+
+fn at_moment(nth: usize, target: LinkTarget) -> Screen {
+    Screen {
+        moment: Some(nth),
+        target,
+    }
+}
+
 /// Stands in for the page during a class: it holds the session and the lesson, and applies each navigation.
 struct Class {
     session: Session,
@@ -71,7 +89,7 @@ impl Class {
         let mut ticks = 0..20_000;
         while self.open_example().is_some_and(|open| open.is_running) {
             ticks.next().expect("the example reaches its next caption");
-            self.session.tick(250_000);
+            self.session.tick(LONG_FRAME_US);
         }
         let open = self.open_example();
         let seen = self
@@ -98,20 +116,23 @@ impl Class {
         self.navigate(step)
     }
 
-    /// The index of the lesson's current moment, and a link to what is on screen.
-    fn shown(&mut self) -> (Option<usize>, LinkTarget) {
+    fn screen(&mut self) -> Screen {
         let open = self.open_example();
-        (
-            self.progress.as_ref().map(LessonProgress::nth),
-            LinkTarget::of(&self.session, open.as_ref()),
-        )
+        Screen {
+            moment: self.progress.as_ref().map(LessonProgress::nth),
+            target: LinkTarget::of(&self.session, open.as_ref()),
+        }
+    }
+
+    fn progress(&self) -> &LessonProgress {
+        self.progress.as_ref().expect("a lesson is open")
     }
 
     /// Everything shown while pressing the key until it has no effect.
-    fn walk(&mut self, key: Key) -> Vec<(Option<usize>, LinkTarget)> {
-        let mut shown = vec![self.shown()];
+    fn press_until_end(&mut self, key: Key) -> Vec<Screen> {
+        let mut shown = vec![self.screen()];
         while self.press(key) {
-            shown.push(self.shown());
+            shown.push(self.screen());
             assert!(shown.len() < 200, "navigation loops: {shown:?}");
         }
         shown

@@ -13,23 +13,23 @@ pub(crate) fn entry(entry: &Entry<kv::Command>) -> Rc<str> {
     match &entry.payload {
         Payload::NoOp => NO_OP_LABEL.into(),
         Payload::Command(command) => write(&command.write),
-        Payload::Configuration(configuration) => members(configuration).into(),
+        Payload::Configuration(configuration) => configuration_label(configuration).into(),
     }
 }
 
 /// Formats a configuration as `{1–3}`, as `{1–3}+{4}` with a learner, or as `{1–3}→{1,2,4}` in joint consensus.
-fn members(configuration: &Configuration) -> String {
-    let mut label = set(configuration.voters());
+fn configuration_label(configuration: &Configuration) -> String {
+    let mut label = id_set_label(configuration.voters());
     if configuration.is_joint() {
-        label = set(configuration.outgoing()) + "→" + &label;
+        label = id_set_label(configuration.outgoing()) + "→" + &label;
     }
     if !configuration.learners().is_empty() {
-        label = label + "+" + &set(configuration.learners());
+        label = label + "+" + &id_set_label(configuration.learners());
     }
     label
 }
 
-fn set(members: &[NodeId]) -> String {
+fn id_set_label(members: &[NodeId]) -> String {
     // The label must be short, and the end must be visible: configurations often differ only in their last member.
     let runs = members.chunk_by(|one, next| one.0 + 1 == next.0);
     let runs = runs.map(|run| match run {
@@ -77,7 +77,9 @@ pub(crate) fn request_to_leader(command: &Command) -> Option<Text> {
             Change::AddVoter(id) => story::add_voter(id.0),
             Change::AddLearner(id) => story::add_learner(id.0),
             Change::Remove(id) => story::remove_member(id.0),
-            Change::Replace(configuration) => story::replace_members(&members(&configuration.leave_joint())),
+            Change::Replace(configuration) => {
+                story::replace_members(&configuration_label(&configuration.leave_joint()))
+            }
         }),
         Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. } => {
             Some(story::transfer_leadership(to.0))
@@ -126,7 +128,7 @@ pub(crate) fn entry_name(entry: &Entry<kv::Command>) -> Arg {
     match &entry.payload {
         Payload::NoOp => messages::no_op().into(),
         Payload::Command(command) => write(&command.write).into(),
-        Payload::Configuration(configuration) => messages::members(&members(configuration)).into(),
+        Payload::Configuration(configuration) => messages::members(&configuration_label(configuration)).into(),
     }
 }
 
@@ -167,9 +169,9 @@ mod tests {
     fn a_configuration_is_named_by_its_members() {
         let cluster = |ids: &[u64]| Configuration::new(ids.iter().copied().map(NodeId));
         let three = cluster(&[1, 2, 3]);
-        assert_eq!(members(&three), "{1–3}");
-        assert_eq!(members(&three.with_learner(NodeId(4))), "{1–3}+{4}");
-        assert_eq!(members(&three.joint_with(&cluster(&[1, 5]))), "{1–3}→{1,5}");
-        assert_eq!(members(&cluster(&[1, 2, 4, 5, 6, 8])), "{1,2,4–6,8}");
+        assert_eq!(configuration_label(&three), "{1–3}");
+        assert_eq!(configuration_label(&three.with_learner(NodeId(4))), "{1–3}+{4}");
+        assert_eq!(configuration_label(&three.joint_with(&cluster(&[1, 5]))), "{1–3}→{1,5}");
+        assert_eq!(configuration_label(&cluster(&[1, 2, 4, 5, 6, 8])), "{1,2,4–6,8}");
     }
 }

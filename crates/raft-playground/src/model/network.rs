@@ -2,11 +2,15 @@
 //!
 //! Both turn into ordinary simulator commands, so they are included in recordings.
 
-use playground_text::{Text, cluster, controls};
+mod dials;
+
+use playground_text::{Text, cluster};
 use raft_core::NodeId;
-use raft_sim::{Command, DiskConfig, NetworkConfig};
+use raft_sim::Command;
 
 use crate::model::label;
+
+pub use dials::{Dial, Setting};
 
 /// A partition from the menu.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -51,30 +55,30 @@ impl Preset {
             return None;
         }
         let groups = self.groups(servers, leader.unwrap_or(1));
-        let (sign, commands) = match (self, &*groups) {
-            (Preset::Bridge, [near, _, far]) => {
-                let directions = near.iter().flat_map(|&a| far.iter().map(move |&b| (a, b)));
-                (
-                    " – ",
-                    healed_first(directions.flat_map(|(a, b)| [cut(a, b), cut(b, a)])),
-                )
-            }
-            (Preset::LeaderDeaf, [leader, others]) => {
-                let directions = leader
-                    .iter()
-                    .flat_map(|&to| others.iter().map(move |&from| cut(from, to)));
-                (" → ", healed_first(directions))
-            }
-            _ => {
-                let groups = groups.clone();
-                (" | ", vec![Command::Partition { groups }])
-            }
+        let separator = match self {
+            Preset::Bridge => " – ",
+            Preset::LeaderDeaf => " → ",
+            _ => " | ",
         };
         Some(Plan {
             name: self.name(leader),
-            groups: label::groups(&groups, sign),
-            commands,
+            groups: label::groups(&groups, separator),
+            commands: self.commands(groups),
         })
+    }
+
+    /// A bridge and a deaf leader are not partitions, so their links are cut one by one.
+    fn commands(self, groups: Vec<Vec<NodeId>>) -> Vec<Command> {
+        match (self, &*groups) {
+            (Preset::Bridge, [near, _bridge, far]) => {
+                let links = near.iter().flat_map(|&a| far.iter().map(move |&b| (a, b)));
+                replace_cuts_with(links.flat_map(|(a, b)| [cut(a, b), cut(b, a)]))
+            }
+            (Preset::LeaderDeaf, [leader, others]) => {
+                replace_cuts_with(others.iter().map(|&from| cut(from, leader[0])))
+            }
+            _ => vec![Command::Partition { groups }],
+        }
     }
 
     fn servers_min(self) -> u64 {
@@ -123,7 +127,7 @@ pub(crate) fn cut(from: NodeId, to: NodeId) -> Command {
 }
 
 /// Heals all links first, so that no earlier cuts remain.
-fn healed_first(cuts: impl Iterator<Item = Command>) -> Vec<Command> {
+fn replace_cuts_with(cuts: impl Iterator<Item = Command>) -> Vec<Command> {
     std::iter::once(Command::HealAll).chain(cuts).collect()
 }
 
@@ -140,169 +144,4 @@ pub fn partition_of_sides(sides: &[bool]) -> Option<Command> {
         .iter()
         .all(|group| !group.is_empty())
         .then_some(Command::Partition { groups })
-}
-
-/// A slider for a link or disk parameter.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Dial {
-    LatencyMin,
-    LatencyMax,
-    /// The share of messages that are lost.
-    Loss,
-    /// The share of messages that arrive twice.
-    Duplication,
-    /// The share of messages that are delayed, so that later ones overtake them.
-    Reordering,
-    /// The longest time that a disk write takes. The shortest is half as long.
-    Disk,
-}
-
-/// A slider with its current value.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Setting {
-    pub dial: Dial,
-    /// In microseconds, or millionths for shares of messages.
-    pub value: u64,
-    /// The value for the other direction of a link, if it differs.
-    pub back: Option<u64>,
-}
-
-const MS_STOPS: [u64; 17] = [0, 1, 2, 4, 5, 10, 15, 20, 30, 50, 75, 100, 150, 200, 300, 500, 1_000];
-const PERCENT_STOPS: [u64; 11] = [0, 1, 2, 5, 10, 20, 30, 50, 70, 90, 100];
-
-impl Dial {
-    pub const ALL: [Dial; 6] = [
-        Dial::LatencyMin,
-        Dial::LatencyMax,
-        Dial::Loss,
-        Dial::Duplication,
-        Dial::Reordering,
-        Dial::Disk,
-    ];
-
-    /// The sliders that apply to links.
-    pub const LINK: [Dial; 5] = [
-        Dial::LatencyMin,
-        Dial::LatencyMax,
-        Dial::Loss,
-        Dial::Duplication,
-        Dial::Reordering,
-    ];
-
-    /// Whether the slider's value is a time in microseconds rather than a share in millionths.
-    pub(crate) fn is_time(self) -> bool {
-        matches!(self, Dial::LatencyMin | Dial::LatencyMax | Dial::Disk)
-    }
-
-    /// The slider's positions in milliseconds or percent, and the factor that converts them to microseconds or
-    /// millionths.
-    fn stops(self) -> (&'static [u64], u64) {
-        if self.is_time() {
-            (&MS_STOPS, 1_000)
-        } else {
-            (&PERCENT_STOPS, 10_000)
-        }
-    }
-
-    /// Reads the slider's value from the link's or the disk's settings.
-    pub(crate) fn of(self, link: &NetworkConfig, disk: &DiskConfig) -> u64 {
-        match self {
-            Dial::LatencyMin => link.latency_us_min,
-            Dial::LatencyMax => link.latency_us_max,
-            Dial::Loss => link.loss_ppm,
-            Dial::Duplication => link.duplication_ppm,
-            Dial::Reordering => link.reordering_ppm,
-            Dial::Disk => disk.write_us_max,
-        }
-    }
-
-    /// Sets the value on the link or the disk. The minimum latency never exceeds the maximum.
-    pub(crate) fn change(self, value: u64, link: &mut NetworkConfig, disk: &mut DiskConfig) {
-        match self {
-            Dial::LatencyMin => {
-                link.latency_us_min = value;
-                link.latency_us_max = link.latency_us_max.max(value);
-            }
-            Dial::LatencyMax => {
-                link.latency_us_max = value;
-                link.latency_us_min = link.latency_us_min.min(value);
-            }
-            Dial::Loss => link.loss_ppm = value,
-            Dial::Duplication => link.duplication_ppm = value,
-            Dial::Reordering => link.reordering_ppm = value,
-            Dial::Disk => {
-                *disk = DiskConfig {
-                    write_us_min: value / 2,
-                    write_us_max: value,
-                }
-            }
-        }
-    }
-
-    /// Formats a value in milliseconds or percent, such as `2.5`.
-    pub(crate) fn write(self, value: u64) -> String {
-        let unit = self.stops().1;
-        let whole = (value / unit).to_string();
-        let rest = value % unit;
-        if rest == 0 {
-            return whole;
-        }
-        // Adding the unit keeps the leading zeros of the fraction.
-        let digits = (unit + rest).to_string();
-        whole + "." + digits[1..].trim_end_matches('0')
-    }
-
-    /// Parses the output of [`Dial::write`]. Returns `None` if the text is not a number or is too large.
-    pub(crate) fn read(self, text: &str) -> Option<u64> {
-        let (stops, unit) = self.stops();
-        let (whole, fraction) = text.trim().split_once('.').unwrap_or((text.trim(), "0"));
-        let number = |text: &str| {
-            let is_number = text.bytes().all(|byte| byte.is_ascii_digit());
-            if is_number { text.parse::<u64>().ok() } else { None }
-        };
-        let digits = unit.ilog10() as usize;
-        if fraction.len() > digits {
-            return None;
-        }
-        let fraction = number(&format!("{fraction:0<digits$}"))?;
-        let value = number(whole)?.checked_mul(unit)?.checked_add(fraction)?;
-        (value <= stops.last()? * unit).then_some(value)
-    }
-
-    /// The index of the last position.
-    pub fn last_stop(self) -> usize {
-        self.stops().0.len() - 1
-    }
-
-    /// The value at a position of the slider.
-    pub fn value(self, stop: usize) -> u64 {
-        let (stops, unit) = self.stops();
-        stops[stop.min(stops.len() - 1)] * unit
-    }
-
-    /// The position nearest to a value.
-    pub fn stop(self, value: u64) -> usize {
-        let stops = 0..=self.last_stop();
-        stops.min_by_key(|&stop| self.value(stop).abs_diff(value)).unwrap_or(0)
-    }
-
-    /// A value with its unit.
-    pub fn amount(self, value: u64) -> Text {
-        if self.is_time() {
-            controls::milliseconds(value)
-        } else {
-            cluster::percent(value)
-        }
-    }
-
-    pub fn name(self) -> Text {
-        match self {
-            Dial::LatencyMin => cluster::latency_min(),
-            Dial::LatencyMax => cluster::latency_max(),
-            Dial::Loss => cluster::loss(),
-            Dial::Duplication => cluster::duplication(),
-            Dial::Reordering => cluster::reordering(),
-            Dial::Disk => cluster::disk_write(),
-        }
-    }
 }

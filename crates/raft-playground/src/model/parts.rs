@@ -55,7 +55,8 @@ impl PartSet {
         let mut shown = PartSet(0);
         for word in text.split([' ', ',']).filter(|word| !word.is_empty()) {
             let known = PartSet::NAMES.into_iter().find(|(name, _)| *name == word);
-            shown.0 |= known.ok_or_else(|| problems::bad_part(word))?.1.0;
+            let (_, part) = known.ok_or_else(|| problems::bad_part(word))?;
+            shown.0 |= part.0;
         }
         if text.split([' ', ',']).any(|word| word == "all") {
             return Ok(PartSet::ALL);

@@ -2,6 +2,10 @@
 //!
 //! A [`Scene`] is plain data, built from a session or a trace. Its larger parts are behind `Rc`s, and a part that has
 //! not changed is shared with the previous scene, so that scenes are cheap to clone and to compare.
+//!
+//! An *example* is a recorded history with captions, and a *stop* is the moment at which one of them appears.
+
+mod equality;
 
 use std::rc::Rc;
 
@@ -25,6 +29,8 @@ use super::{
     Activity, Cast, ClientView, Lane, Layers, LinkView, LogRow, Mark, MessageView, Presentation, Property, Selection,
     ServerView, SometimesProperty, Story, Symbol, Target,
 };
+
+pub(crate) use equality::are_equal;
 
 #[derive(Clone, Debug, Default, Eq)]
 pub struct Scene {
@@ -52,6 +58,7 @@ pub struct Scene {
     pub story_before: u64,
     /// The safety properties in the order of the paper, then liveness.
     pub properties: Rc<[Property]>,
+    /// The milestones that a history can reach, such as a change of leader.
     pub seen: Rc<[SometimesProperty]>,
     /// One lane per server, in the order of `servers`.
     pub lanes: Rc<[Lane]>,
@@ -103,98 +110,6 @@ pub struct Scene {
     pub sequence: Option<Rc<Sequence>>,
 }
 
-impl PartialEq for Scene {
-    fn eq(&self, other: &Scene) -> bool {
-        /// The builder reuses these parts while they are equal, so comparing pointers is enough.
-        fn is_same<T>(one: &Option<Rc<T>>, other: &Option<Rc<T>>) -> bool {
-            one.as_ref().map(Rc::as_ptr) == other.as_ref().map(Rc::as_ptr)
-        }
-        // Every field is listed, so that a new one cannot be left out of the comparison.
-        let Scene {
-            servers,
-            activity,
-            links,
-            zones,
-            situation,
-            settings,
-            cluster,
-            messages,
-            requests,
-            clients,
-            logs,
-            story,
-            story_before,
-            properties,
-            seen,
-            lanes,
-            marks,
-            next_write,
-            next_read,
-            leader,
-            leaders,
-            selection,
-            can_go_back,
-            marked,
-            menu,
-            details,
-            undo,
-            first_steps,
-            example,
-            practice,
-            trace,
-            playing,
-            slowdown_milli,
-            is_paced,
-            is_away,
-            span_us,
-            future_us,
-            branches,
-            branch_list,
-            sequence,
-        } = self;
-        *cluster == other.cluster
-            && *story_before == other.story_before
-            && *next_write == other.next_write
-            && *next_read == other.next_read
-            && *leader == other.leader
-            && *selection == other.selection
-            && *can_go_back == other.can_go_back
-            && *marked == other.marked
-            && is_same(menu, &other.menu)
-            && *details == other.details
-            && *undo == other.undo
-            && *first_steps == other.first_steps
-            && *example == other.example
-            && *practice == other.practice
-            && *trace == other.trace
-            && *playing == other.playing
-            && *slowdown_milli == other.slowdown_milli
-            && *is_paced == other.is_paced
-            && *is_away == other.is_away
-            && *span_us == other.span_us
-            && *future_us == other.future_us
-            && *branches == other.branches
-            && is_same(branch_list, &other.branch_list)
-            && is_same(sequence, &other.sequence)
-            && are_equal(servers, &other.servers)
-            && are_equal(links, &other.links)
-            && are_equal(zones, &other.zones)
-            && *activity == other.activity
-            && *situation == other.situation
-            && are_equal(settings, &other.settings)
-            && are_equal(messages, &other.messages)
-            && are_equal(requests, &other.requests)
-            && are_equal(clients, &other.clients)
-            && are_equal(logs, &other.logs)
-            && are_equal(story, &other.story)
-            && are_equal(properties, &other.properties)
-            && are_equal(seen, &other.seen)
-            && are_equal(lanes, &other.lanes)
-            && are_equal(marks, &other.marks)
-            && are_equal(leaders, &other.leaders)
-    }
-}
-
 impl Scene {
     /// The story's latest newsworthy line, or else its latest line.
     pub fn latest_news(&self) -> Option<&Story> {
@@ -211,9 +126,11 @@ impl Scene {
     pub fn current_stop(&self) -> Option<&Stop> {
         let attempt = self.practice.as_ref().and_then(|practice| practice.attempt.as_ref());
         let has_moved = attempt.is_some_and(|attempt| attempt.outcome != AttemptResult::Open { moves: 0 });
-        let open = self.example.as_ref();
-        open.filter(|open| !open.has_left && !open.is_running && !has_moved)?
-            .stop()
+        let open = self.example.as_ref()?;
+        if open.has_left || open.is_running || has_moved {
+            return None;
+        }
+        open.stop()
     }
 
     /// The current caption's notes. They describe one moment, so they go as soon as time moves on.
@@ -349,27 +266,4 @@ impl Scene {
         };
         self.in_flight().find(|message| message.id == id)
     }
-
-    /// Whether two scenes differ only in what is animated: messages in flight, timers and the [`Activity`].
-    pub fn differs_in_motion_only(&self, other: &Scene) -> bool {
-        let mut servers = self.servers.iter().zip(other.servers.iter());
-        if self.servers.len() != other.servers.len()
-            || !servers.all(|(server, other)| server.differs_in_motion_only(other))
-        {
-            return false;
-        }
-        let with_others_motion = Scene {
-            servers: other.servers.clone(),
-            activity: other.activity.clone(),
-            messages: other.messages.clone(),
-            requests: other.requests.clone(),
-            ..self.clone()
-        };
-        *other == with_others_motion
-    }
-}
-
-/// Compares pointers first: most parts are shared with the last scene, and `==` would still compare every element.
-pub(crate) fn are_equal<T: PartialEq>(some: &Rc<[T]>, others: &Rc<[T]>) -> bool {
-    Rc::ptr_eq(some, others) || some == others
 }

@@ -97,6 +97,7 @@ const FIELDS: [(&[&str], &[&str]); 7] = [
 ];
 const QUOTES: [char; 3] = ['"', '“', '”'];
 const LABEL_LETTERS_MAX: usize = 80;
+const CLIENT_NUMBER_MAX: u64 = 16;
 
 impl SequenceOptions {
     /// Parses a list such as `c1 = application, AppendEntries = MsgApp`.
@@ -139,7 +140,7 @@ impl SequenceOptions {
         let (_, label) = self
             .labels
             .iter()
-            .rfind(|(what, _)| client_or_operator(what) == Some(actor))?;
+            .rfind(|(renamed, _)| client_or_operator(renamed) == Some(actor))?;
         Some(unquoted(label))
     }
 
@@ -147,30 +148,30 @@ impl SequenceOptions {
     /// could then not be told apart.
     pub fn message_label(&self, from: Actor, kind: MessageKind) -> Option<&str> {
         use MessageKind as M;
-        let shared = |word| self.label(word).filter(|label| tells_outcome(label));
+        let borrow_label = |word| self.label(word).filter(|label| tells_outcome(label));
         match kind {
             M::VoteRequest => self.label("requestvote"),
             M::VoteGranted => self.label("vote"),
-            M::VoteDenied => self.label("denial").or(shared("vote")),
+            M::VoteDenied => self.label("denial").or(borrow_label("vote")),
             M::PreVoteRequest => self.label("requestprevote"),
             M::PreVoteGranted => self.label("prevote"),
-            M::PreVoteDenied => shared("prevote"),
+            M::PreVoteDenied => borrow_label("prevote"),
             M::Entries(_) => self.label("appendentries").or(self.label("entries")),
             M::Heartbeat => self.label("heartbeat"),
             M::Accepted => self.label("acknowledgement"),
-            M::Rejected => self.label("rejection").or(shared("acknowledgement")),
+            M::Rejected => self.label("rejection").or(borrow_label("acknowledgement")),
             M::Snapshot => self.label("snapshot"),
             M::SnapshotReceived => self.label("snapshot acknowledgement"),
             M::TimeoutNow => self.label("timeoutnow"),
             M::Request if from == Actor::Operator => self.label("command"),
             M::Request => self.label("request"),
             M::Answer => self.label("answer"),
-            M::RequestRejected => shared("answer"),
+            M::RequestRejected => borrow_label("answer"),
         }
     }
 
-    fn label(&self, what: &str) -> Option<&str> {
-        let (_, label) = self.labels.iter().rfind(|(known, _)| &**known == what)?;
+    fn label(&self, renamed: &str) -> Option<&str> {
+        let (_, label) = self.labels.iter().rfind(|(known, _)| &**known == renamed)?;
         Some(label)
     }
 }
@@ -178,15 +179,16 @@ impl SequenceOptions {
 /// Parses one pair such as `c1 = application`.
 fn parse_label(pair: &str) -> Result<Label, Text> {
     let unknown = || problems::bad_label(pair.trim(), &KINDS.join(", "));
-    let (what, label) = pair.split_once(['=', '＝']).ok_or_else(unknown)?;
-    let what = what.trim().to_lowercase();
+    let (renamed, label) = pair.split_once(['=', '＝']).ok_or_else(unknown)?;
+    let renamed = renamed.trim().to_lowercase();
     let label = label.trim();
-    let is_known = client_or_operator(&what).is_some() || KINDS.iter().any(|kind| kind.eq_ignore_ascii_case(&what));
+    let is_known =
+        client_or_operator(&renamed).is_some() || KINDS.iter().any(|kind| kind.eq_ignore_ascii_case(&renamed));
     if !is_known || !(1..=LABEL_LETTERS_MAX).contains(&label.chars().count()) {
         return Err(unknown());
     }
-    check_fields(&what, label)?;
-    Ok((what.into(), label.into()))
+    check_fields(&renamed, label)?;
+    Ok((renamed.into(), label.into()))
 }
 
 /// The client or the operator that a word in lower case names.
@@ -195,7 +197,9 @@ fn client_or_operator(word: &str) -> Option<Actor> {
         return Some(Actor::Operator);
     }
     let number = word.strip_prefix('c')?.parse().ok()?;
-    (1..=16).contains(&number).then_some(Actor::Client(number))
+    (1..=CLIENT_NUMBER_MAX)
+        .contains(&number)
+        .then_some(Actor::Client(number))
 }
 
 /// Whether a label is all that its arrow says, because it is in quotes or names fields.

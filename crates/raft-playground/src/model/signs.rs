@@ -3,10 +3,10 @@
 use playground_text::{Text, logs, ring};
 
 use super::label::NO_OP_LABEL;
-use super::{DiskState, LinkView, LogRow, Membership, MessageKind, Role, Scene, ServerView, VoteState};
+use super::{DiskState, LinkView, LogEntry, LogRow, Membership, MessageKind, Role, Scene, ServerView, VoteState};
 
 /// How many entries at the end of each log count as visible.
-const ENTRIES: usize = 12;
+const VISIBLE_ENTRIES: usize = 12;
 
 /// A symbol that appears in the ring or in the logs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -65,7 +65,7 @@ impl Sign {
             Sign::Role(role) => role.name_in_full(),
             Sign::Term => ring::legend_term(),
             Sign::Timer => ring::legend_timer(),
-            Sign::Message(kind) => message(kind),
+            Sign::Message(kind) => message_meaning(kind),
             Sign::Vote(VoteState::Granted) => ring::legend_counted(),
             Sign::Vote(VoteState::Denied) => ring::legend_vote_denied(),
             Sign::Vote(VoteState::Pending) => ring::legend_vote_pending(),
@@ -100,7 +100,7 @@ impl Sign {
     }
 }
 
-fn message(kind: MessageKind) -> Text {
+fn message_meaning(kind: MessageKind) -> Text {
     match kind {
         MessageKind::VoteRequest => ring::legend_vote_request(),
         MessageKind::VoteGranted => ring::legend_vote_granted(),
@@ -135,7 +135,7 @@ impl Scene {
         self.add_tally_signs(&mut signs);
         signs.extend((!self.clients.is_empty()).then_some(Sign::Client));
         self.add_link_signs(&mut signs);
-        signs.extend(self.servers.iter().flat_map(unusual));
+        signs.extend(self.servers.iter().flat_map(condition_signs));
         deduplicated(signs)
     }
 
@@ -149,9 +149,9 @@ impl Scene {
         ];
         let has_role = |role: &Role| self.servers.iter().any(|server| server.role == *role);
         signs.extend(roles.into_iter().filter(has_role).map(Sign::Role));
-        let any = |has_sign: fn(&ServerView) -> bool, sign| self.servers.iter().any(has_sign).then_some(sign);
-        signs.extend(any(|server| server.role != Role::Crashed, Sign::Term));
-        signs.extend(any(|server| server.timer.is_some(), Sign::Timer));
+        let sign_if_any = |has_sign: fn(&ServerView) -> bool, sign| self.servers.iter().any(has_sign).then_some(sign);
+        signs.extend(sign_if_any(|server| server.role != Role::Crashed, Sign::Term));
+        signs.extend(sign_if_any(|server| server.timer.is_some(), Sign::Timer));
     }
 
     fn add_message_signs(&self, latest: &[MessageKind], signs: &mut Vec<Sign>) {
@@ -176,15 +176,18 @@ impl Scene {
     }
 
     fn add_link_signs(&self, signs: &mut Vec<Sign>) {
-        let any = |has_sign: fn(&LinkView) -> bool, sign| self.links.iter().any(has_sign).then_some(sign);
-        signs.extend(any(|link| link.cut_a_to_b && link.cut_b_to_a, Sign::Wall));
-        signs.extend(any(LinkView::is_cut, Sign::LinkCut));
-        signs.extend(any(|link| link.has_own_settings && !link.is_cut(), Sign::LinkSetAlone));
+        let sign_if_any = |has_sign: fn(&LinkView) -> bool, sign| self.links.iter().any(has_sign).then_some(sign);
+        signs.extend(sign_if_any(|link| link.cut_a_to_b && link.cut_b_to_a, Sign::Wall));
+        signs.extend(sign_if_any(LinkView::is_cut, Sign::LinkCut));
+        signs.extend(sign_if_any(
+            |link| link.has_own_settings && !link.is_cut(),
+            Sign::LinkSetAlone,
+        ));
     }
 
     /// The signs in the visible part of the logs.
     fn log_signs(&self) -> Vec<Sign> {
-        deduplicated(self.logs.iter().flat_map(in_log))
+        deduplicated(self.logs.iter().flat_map(signs_in_log))
     }
 }
 
@@ -199,7 +202,7 @@ fn deduplicated(signs: impl IntoIterator<Item = Sign>) -> Vec<Sign> {
     kept
 }
 
-fn unusual(server: &ServerView) -> impl Iterator<Item = Sign> {
+fn condition_signs(server: &ServerView) -> impl Iterator<Item = Sign> {
     let is_crashed = server.role == Role::Crashed;
     let signs = [
         server.paused.then_some(Sign::Paused),
@@ -215,31 +218,26 @@ fn unusual(server: &ServerView) -> impl Iterator<Item = Sign> {
     signs.into_iter().flatten()
 }
 
-fn in_log(row: &LogRow) -> impl Iterator<Item = Sign> {
-    let first = row.last_index() + 1 - row.entries.len().min(ENTRIES) as u64;
-    let entries: Vec<_> = row.entries.latest(ENTRIES).collect();
-    let any = |has_sign: &dyn Fn(u64, &super::LogEntry) -> bool, sign| {
-        let mut entries = (first..).zip(&entries);
-        entries.any(|(index, entry)| has_sign(index, entry)).then_some(sign)
-    };
+fn signs_in_log(row: &LogRow) -> impl Iterator<Item = Sign> {
+    let first = row.last_index() + 1 - row.entries.len().min(VISIBLE_ENTRIES) as u64;
+    let entries: Vec<_> = row.entries.latest(VISIBLE_ENTRIES).collect();
+    let indexes = first..first + entries.len() as u64;
+    let any_entry = |test: fn(&LogEntry) -> bool| entries.iter().any(test);
+    let lag = row.lag();
+
     let signs = [
-        any(&|_, entry| entry.committed && entry.durable, Sign::Committed),
-        any(
-            &|_, entry| !entry.committed && entry.durable && !row.crashed,
-            Sign::Uncommitted,
-        ),
-        any(&|_, _| row.crashed, Sign::Kept),
-        any(&|_, entry| !entry.durable, Sign::NotDurable),
-        any(&|index, _| index == row.commit_index, Sign::CommitIndex),
-        any(&|_, entry| &*entry.label == NO_OP_LABEL, Sign::NoOp),
-        any(
-            &|index, _| row.lag().is_some_and(|lag| lag.match_index == index),
-            Sign::MatchIndex,
-        ),
-        row.lag().is_some().then_some(Sign::NextIndex),
-        any(&|index, _| row.differs(index), Sign::Differs),
-        any(&|index, _| index <= row.snapshot_index, Sign::InSnapshot),
-        any(&|_, entry| entry.is_copy, Sign::Copy),
+        any_entry(|entry| entry.committed && entry.durable).then_some(Sign::Committed),
+        (!row.crashed && any_entry(|entry| !entry.committed && entry.durable)).then_some(Sign::Uncommitted),
+        (row.crashed && !entries.is_empty()).then_some(Sign::Kept),
+        any_entry(|entry| !entry.durable).then_some(Sign::NotDurable),
+        indexes.contains(&row.commit_index).then_some(Sign::CommitIndex),
+        any_entry(|entry| &*entry.label == NO_OP_LABEL).then_some(Sign::NoOp),
+        lag.is_some_and(|lag| indexes.contains(&lag.match_index))
+            .then_some(Sign::MatchIndex),
+        lag.is_some().then_some(Sign::NextIndex),
+        indexes.clone().any(|index| row.differs(index)).then_some(Sign::Differs),
+        (!entries.is_empty() && first <= row.snapshot_index).then_some(Sign::InSnapshot),
+        any_entry(|entry| entry.is_copy).then_some(Sign::Copy),
     ];
     signs.into_iter().flatten()
 }

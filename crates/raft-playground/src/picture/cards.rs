@@ -3,11 +3,14 @@
 //! The layout fixes the card's rows, and this module fills them. The title gives the server's role and vote, and shares
 //! its row with the tally. The note's row holds the author's note if there is one, and otherwise a note on what the
 //! server is doing. [`Picture::title`] returns the parts that rarely change; [`Picture::draw_cards`] draws the rest.
+//!
+//! A *tally* is a row of dots, or *pips*, that counts votes or copies toward a majority. The *tray* is the row that
+//! shows the end of the log. *Wordings* are alternative texts, of which the first that fits is drawn.
 
 use playground_text::{picture, ring};
 
 use super::pips::Pips;
-use super::servers::{SIZE_MIN, not_on_disk};
+use super::servers::{FONT_SIZE_MIN, not_on_disk_underline};
 use super::shape::{Label, Shape};
 use super::{Clock, Mark, Picture};
 use crate::layout::{Detail, Font, Point, Rect};
@@ -29,14 +32,14 @@ impl Picture {
         let title = self.title_label(server);
         let is_volatile = server.vote_is_volatile && self.layers.shown_vote(server).is_some();
         let underline = match &title {
-            Some(title) if is_volatile => Some(not_on_disk(title.bounds(), MUTED)),
+            Some(title) if is_volatile => Some(not_on_disk_underline(title.bounds(), MUTED)),
             _ => None,
         };
         let labels = self
             .name_label(server)
             .into_iter()
             .chain(title)
-            .chain(self.authors_note(server));
+            .chain(self.authors_note_labels(server));
         labels.map(Shape::Label).chain(underline).collect()
     }
 
@@ -57,32 +60,32 @@ impl Picture {
             };
             let counter = self.counter(scene, server, clock);
             if let Some((counter, row)) = counter.as_ref().zip(self.tally_row(server)) {
-                Pips::new(&counter.tally, row).draw(self.color(server.term).line, marks);
+                Pips::new(&counter.tally, row).draw(self.term_color(server.term).line, marks);
             }
             if card.note.height > 0.0
                 && server.note.is_none()
-                && let Some(note) = self.note(scene, server, counter, clock)
+                && let Some(note) = self.choose_note(scene, server, counter, clock)
             {
                 let glyph = self.note_glyph(&note, card.note.width);
-                let x = self.line_x(server, card.note, glyph.size().0);
+                let x = self.text_center_x(server, card.note, glyph.width());
                 marks.push(Mark::stamp(glyph, Point::new(x, card.note.center().y)));
             }
         }
     }
 
     fn has_tally_row(&self, server: &ServerView) -> bool {
-        let counts = !server.votes.is_empty() || server.role == Role::Leader && !server.hides_tally;
-        counts && self.ring.detail > Detail::Mini && !self.is_title_replaced(server)
+        let is_counting = !server.votes.is_empty() || server.role == Role::Leader && !server.hides_tally;
+        is_counting && self.ring.detail > Detail::Mini && !self.is_title_replaced(server)
     }
 
     /// The row for a title and its tally. Without a tray to be centered on, it is the end that is nearest to the
     /// server.
-    fn heading(&self, server: &ServerView, row: Rect) -> Rect {
+    fn title_and_tally_row(&self, server: &ServerView, row: Rect) -> Rect {
         if self.tray(server.id).is_some() {
             return row;
         }
         let width = row.width.min(HEADING_EMS * self.ring.metrics().title.size());
-        let x = within(row, self.ring.center(server.id).x, width);
+        let x = clamp_to_row(row, self.ring.center(server.id).x, width);
         Rect::around(Point::new(x, row.center().y), width, row.height)
     }
 
@@ -92,7 +95,7 @@ impl Picture {
             return None;
         }
         let card = self.ring.seat(server.id).card?;
-        let row = self.heading(server, card.title);
+        let row = self.title_and_tally_row(server, card.title);
         let left = self
             .title_label(server)
             .map_or(row.left, |title| title.bounds().right() + GAP);
@@ -100,19 +103,17 @@ impl Picture {
     }
 
     fn name_label(&self, server: &ServerView) -> Option<Label> {
-        let row = self
-            .ring
-            .seat(server.id)
-            .card
-            .map(|card| card.name)
-            .filter(|row| row.height > 0.0)?;
-        let name = self.words(&server.name);
+        let row = self.ring.seat(server.id).card?.name;
+        if row.height <= 0.0 {
+            return None;
+        }
+        let name = self.localize(&server.name);
         let font = self
             .ring
             .metrics()
             .name
-            .shrunk_for(&name, NAME_SHARE * row.width, SIZE_MIN);
-        Some(self.line(server, row, &name, font, INK))
+            .shrunk_for(&name, NAME_SHARE * row.width, FONT_SIZE_MIN);
+        Some(self.fit_label(server, row, &name, font, INK))
     }
 
     /// The lines of the author's note. The smallest cards have no room for any.
@@ -145,29 +146,32 @@ impl Picture {
         self.note_lines(server).len() > lines_beside_title
     }
 
-    fn authors_note(&self, server: &ServerView) -> Vec<Label> {
+    fn authors_note_labels(&self, server: &ServerView) -> Vec<Label> {
         let Some(card) = self.ring.seat(server.id).card else {
             return Vec::new();
         };
         let lines = self.note_lines(server);
         // The row for each line. Two lines must read downward, whichever of the two rows is on top.
-        let rows = match lines.len() {
-            _ if !self.is_title_replaced(server) => [card.note, card.title],
-            2 if card.note.top < card.title.top => [card.note, card.title],
-            _ => [card.title, card.note],
+        let is_note_row_on_top = card.note.top < card.title.top;
+        let begins_in_note_row = !self.is_title_replaced(server) || (lines.len() == 2 && is_note_row_on_top);
+        let rows = if begins_in_note_row {
+            [card.note, card.title]
+        } else {
+            [card.title, card.note]
         };
+
         let font = self.ring.metrics().note.with_weight(true);
         let color = if server.role == Role::Crashed { BAD } else { INK };
         lines
             .iter()
             .zip(rows)
-            .map(|(text, row)| self.line(server, row, text, font, color))
+            .map(|(text, row)| self.fit_label(server, row, text, font, color))
             .collect()
     }
 
-    fn line(&self, server: &ServerView, row: Rect, text: &str, font: Font, color: Shade) -> Label {
+    fn fit_label(&self, server: &ServerView, row: Rect, text: &str, font: Font, color: Shade) -> Label {
         let text = font.abridged(text, row.width);
-        let center = Point::new(self.line_x(server, row, font.width(&text)), row.center().y);
+        let center = Point::new(self.text_center_x(server, row, font.width(&text)), row.center().y);
         Label::new(text, center, font, color)
     }
 
@@ -179,23 +183,27 @@ impl Picture {
         let (is_bold, color) = match server.role {
             Role::Follower => (false, MUTED),
             Role::Crashed => (true, BAD),
-            Role::Leader | Role::Candidate | Role::PreCandidate => (true, self.color(server.term).line),
+            Role::Leader | Role::Candidate | Role::PreCandidate => (true, self.term_color(server.term).line),
         };
 
         let has_tally = self.has_tally_row(server);
-        let row = if has_tally { self.heading(server, row) } else { row };
+        let row = if has_tally {
+            self.title_and_tally_row(server, row)
+        } else {
+            row
+        };
         let width_max = if has_tally {
             row.width * TITLE_SHARE_MAX
         } else {
             row.width
         };
         let wordings = self.title_wordings(server);
-        let font = self
-            .ring
-            .metrics()
-            .title
-            .with_weight(is_bold)
-            .shrunk_for(wordings.last()?, width_max, SIZE_MIN);
+        let font =
+            self.ring
+                .metrics()
+                .title
+                .with_weight(is_bold)
+                .shrunk_for(wordings.last()?, width_max, FONT_SIZE_MIN);
         let text = font.fitting(wordings, width_max);
 
         // Beside a tally, the title ends just left of the row's middle, unless it is too long for that.
@@ -203,7 +211,7 @@ impl Picture {
         let x = if has_tally {
             (row.center().x - GAP - half).max(row.left + half)
         } else {
-            self.line_x(server, row, 2.0 * half)
+            self.text_center_x(server, row, 2.0 * half)
         };
         Some(Label {
             halo: Some(STAGE),
@@ -213,13 +221,13 @@ impl Picture {
 
     /// The horizontal center of a line of text. The text is centered on the server's log or tally if there is one, and
     /// otherwise stays as close to the server as possible.
-    fn line_x(&self, server: &ServerView, row: Rect, width: f64) -> f64 {
+    fn text_center_x(&self, server: &ServerView, row: Rect, width: f64) -> f64 {
         let x = if self.tray(server.id).is_some() || self.has_tally_row(server) {
-            self.heading(server, row).center().x
+            self.title_and_tally_row(server, row).center().x
         } else {
             self.ring.center(server.id).x
         };
-        within(row, x, width)
+        clamp_to_row(row, x, width)
     }
 
     /// The possible titles, in order of preference. The caller takes the first one that fits.
@@ -227,28 +235,28 @@ impl Picture {
         let role = self
             .layers
             .shows_title(server.role)
-            .then(|| self.words(&server.title()));
+            .then(|| self.localize(&server.title()));
         let vote = match self.ring.detail {
             Detail::Mini => None,
             _ => self.layers.shown_vote(server),
         };
-        let vote = vote.map(|candidate| self.words(&ring::voted_for(candidate)));
+        let vote = vote.map(|candidate| self.localize(&ring::voted_for(candidate)));
         // A vote for a server with a long name may not fit at all.
         let role_alone = if vote.is_some() { role.clone() } else { None };
 
         // If the name fits neither inside the server nor in a row of its own, the title has to carry it.
         let is_named = self.ring.detail > Detail::Mini || self.ring.name_room().is_some();
         let wordings = if is_named {
-            let whole = joined(role.clone(), vote.clone());
+            let whole = join_title_parts(role.clone(), vote.clone());
             // If both parts don't fit, drop the role, which the shape shows anyway.
             [whole, vote.or(role), self.short_title(server).or(role_alone)]
         } else {
             // Similar names usually differ at the end.
-            let name = self.words(&server.name);
+            let name = self.localize(&server.name);
             let font = self.ring.metrics().title.with_weight(true);
             let width_max = self.ring.seat(server.id).card.map_or(0.0, |card| card.title.width);
             let abridged = font.abridged(&name, width_max);
-            [joined(Some(name), role), Some(abridged), role_alone]
+            [join_title_parts(Some(name), role), Some(abridged), role_alone]
         };
         wordings.into_iter().flatten().collect()
     }
@@ -261,12 +269,12 @@ impl Picture {
             Role::Candidate => server.role.word(),
             _ => return None,
         };
-        Some(self.words(&word))
+        Some(self.localize(&word))
     }
 }
 
 /// Joins the parts of a title that are present.
-fn joined(first: Option<String>, second: Option<String>) -> Option<String> {
+fn join_title_parts(first: Option<String>, second: Option<String>) -> Option<String> {
     first
         .into_iter()
         .chain(second)
@@ -274,6 +282,6 @@ fn joined(first: Option<String>, second: Option<String>) -> Option<String> {
 }
 
 /// The position nearest to `x` at which something of this width can be centered inside a row.
-pub(super) fn within(row: Rect, x: f64, width: f64) -> f64 {
+pub(super) fn clamp_to_row(row: Rect, x: f64, width: f64) -> f64 {
     x.min(row.right() - width / 2.0).max(row.left + width / 2.0)
 }

@@ -36,7 +36,7 @@ impl Picture {
         let width_max = place.width - PADDING;
         let name = self.client_name(client, width_max + 2.0);
         let has_two_lines = place.height > TWO_LINES_EMS * font.size();
-        if has_two_lines && let Some((wordings, color)) = self.status(client) {
+        if has_two_lines && let Some((wordings, color)) = self.status_wordings(client) {
             let status = Glyph::plain_text(font.fitting(wordings, width_max), font, color);
             let half_line = Point::new(0.0, font.size() * HALF_LINE_EMS);
             marks.push(Mark::stamp(name, place.center() - half_line));
@@ -58,28 +58,28 @@ impl Picture {
         };
         let names = names
             .iter()
-            .map(|name| self.words(name))
+            .map(|name| self.localize(name))
             .chain([format!("C{}", client.id)]);
         let font = self.ring.metrics().note.with_weight(true);
         Glyph::plain_text(font.fitting(names, width_max), font, INK)
     }
 
     /// The wordings and the color of a client's status line.
-    fn status(&self, client: &ClientView) -> Option<(Vec<String>, Shade)> {
+    fn status_wordings(&self, client: &ClientView) -> Option<(Vec<String>, Shade)> {
         if let Some(server) = client.refused_by {
-            return Some((vec![self.words(&words::refused_by(server))], BAD));
+            return Some((vec![self.localize(&words::refused_by(server))], BAD));
         }
         let Some(answer) = client.shown_answer() else {
             let wordings = [words::waiting_for(&client.call.as_ref()?.label), words::waiting()];
-            return Some((wordings.map(|text| self.words(&text)).into(), MUTED));
+            return Some((wordings.map(|text| self.localize(&text)).into(), MUTED));
         };
 
         let wording = |(is_roomy, width_max)| {
             let answer = self.answer_words(answer, is_roomy, width_max);
             match client.flaw {
-                Some(Flaw::Stale) => self.words(&words::stale(&answer)),
-                Some(Flaw::Wrong) => self.words(&words::wrong(&answer)),
-                Some(Flaw::Lost) => self.words(&words::lost(&answer)),
+                Some(Flaw::Stale) => self.localize(&words::stale(&answer)),
+                Some(Flaw::Wrong) => self.localize(&words::wrong(&answer)),
+                Some(Flaw::Lost) => self.localize(&words::lost(&answer)),
                 None => answer,
             }
         };

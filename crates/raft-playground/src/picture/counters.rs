@@ -3,6 +3,8 @@
 //! A card has room for one [`Counter`]. A candidate counts votes, and a leader counts the copies of an entry. A count
 //! that has just succeeded can stay while its effect plays, so that the reader sees the majority. A tally has one group
 //! of voters, or two during a joint configuration: the old voters and the new ones.
+//!
+//! An *effect* is a brief emphasis after an event such as an election. A *stranded* leader cannot reach a majority.
 
 use playground_text::{Text, picture as words, ring};
 
@@ -54,7 +56,7 @@ impl Picture {
         let activity = &scene.activity;
         let is_own = |copies: &&Copies| copies.leader == server.id;
         let copies = activity.copies.iter().find(is_own)?;
-        let has_just = |kind: EffectKind| {
+        let is_effect_playing = |kind: EffectKind| {
             let mut effects = activity.effects_at(clock.now_us);
             !copies.is_stranded && effects.any(|(effect, _)| effect.server == server.id && effect.kind == kind)
         };
@@ -62,18 +64,15 @@ impl Picture {
         // If copies are hidden, the leader keeps showing its votes.
         if !self.layers.has(Layers::COPIES) {
             let votes = copies.winning_votes.clone()?;
-            if !has_just(EffectKind::Elected) {
-                return Some(votes_cast(scene, server, votes));
+            if !is_effect_playing(EffectKind::Elected) {
+                return Some(counter_with_late_votes(scene, server, votes));
             }
             return Some(Counter::of_votes(server, votes));
         }
 
         // An entry that has just been committed takes precedence over the next one.
-        if let Some(commit) = activity
-            .commits
-            .iter()
-            .find(is_own)
-            .filter(|commit| has_just(EffectKind::Committed { index: commit.index }))
+        if let Some(commit) = activity.commits.iter().find(is_own)
+            && is_effect_playing(EffectKind::Committed { index: commit.index })
         {
             return Some(Counter {
                 tally: commit.tally.clone(),
@@ -85,7 +84,7 @@ impl Picture {
         // A new leader shows its votes until the effect ends or another server's copy counts.
         let mut marks = copies.tally.groups.iter().flat_map(|group| &group.marks);
         let has_replies = marks.any(|mark| mark.from != server.id && mark.state == VoteState::Granted);
-        if has_just(EffectKind::Elected)
+        if is_effect_playing(EffectKind::Elected)
             && !has_replies
             && let Some(votes) = &copies.winning_votes
         {
@@ -94,7 +93,7 @@ impl Picture {
 
         let is_settled = copies.outlook == Outlook::Committed && !copies.is_stranded;
         let mut note = self.copies_note(scene, server, copies);
-        if is_settled && !has_just(EffectKind::Committed { index: copies.index }) {
+        if is_settled && !is_effect_playing(EffectKind::Committed { index: copies.index }) {
             note.color = MUTED;
         }
         Some(Counter {
@@ -174,7 +173,7 @@ fn candidate_counter(scene: &Scene, server: &ServerView, tally: Tally) -> Counte
 
 /// A while after the election, the tally includes the votes that came too late to matter, because the voters' titles
 /// show them.
-fn votes_cast(scene: &Scene, leader: &ServerView, mut tally: Tally) -> Counter {
+fn counter_with_late_votes(scene: &Scene, leader: &ServerView, mut tally: Tally) -> Counter {
     let has_voted = |voter: u64| {
         let voter = &scene.servers[voter as usize - 1];
         voter.term == leader.term && voter.voted_for == Some(leader.id)
@@ -203,14 +202,13 @@ fn votes_note(server: &ServerView, tally: &Tally) -> Note {
     if is_saving_vote(server) {
         return Note::new(INK, [words::saving_vote(), ring::writing_own_vote()]);
     }
-    let (count, needed) = tally
-        .groups
-        .first()
-        .map_or((0, 0), |group| (group.count(), group.needed));
-    let outcome = success_color(server);
+    let first_group = tally.groups.first();
+    let count = first_group.map_or(0, TallyGroup::count);
+    let needed = first_group.map_or(0, |group| group.needed);
+    let won_color = success_color(server);
     match (server.role, &tally.groups[..]) {
-        (Role::Leader, [_, _]) => Note::new(outcome, [words::won_both()]),
-        (Role::Leader, _) => Note::new(outcome, [words::won(count)]),
+        (Role::Leader, [_, _]) => Note::new(won_color, [words::won_both()]),
+        (Role::Leader, _) => Note::new(won_color, [words::won(count)]),
         (_, [old, new]) => joint_note(old, new),
         (Role::PreCandidate, _) => Note::new(INK, [words::pre_votes(count, needed)]),
         _ => Note::new(INK, [words::votes(count, needed)]),

@@ -37,7 +37,7 @@ impl Picture {
     fn barrier_label(&self, barrier: &Barrier, barriers: &[Barrier], placed: &[Label]) -> Option<Label> {
         const GAP: f64 = 6.0;
         let font = self.ring.metrics().note.with_weight(true);
-        let text = self.words(&if barrier.is_one_way {
+        let text = self.localize(&if barrier.is_one_way {
             words::cut_one_way(barrier.from, barrier.to)
         } else {
             words::cut()
@@ -70,7 +70,7 @@ impl Picture {
         if self.ring.detail == Detail::Mini {
             return None;
         }
-        let text = self.words(&words::partition());
+        let text = self.localize(&words::partition());
         let font = self.ring.metrics().note.with_weight(true);
         let (width, height) = (font.width(&text), font.size());
 

@@ -3,11 +3,11 @@
 //!
 //! Most of them are drawn at a server's *tray*, the box beside it that shows the end of its log.
 
-use super::logs::Columns;
-use super::messages::lost_message;
+use super::columns::Columns;
+use super::message_glyphs::lost_message;
 use super::shape::Pen;
 use super::{Clock, Mark, Picture, has_heavy_workload};
-use crate::layout::{Point, Rect};
+use crate::layout::{Card, Point, Rect};
 use crate::model::{Effect, EffectKind, EntryState, EntryView, MessageView, Role, Scene};
 use crate::palette::{BAD, GOOD, Shade};
 use crate::view::Layers;
@@ -15,11 +15,18 @@ use crate::view::Layers;
 /// With reduced motion, an effect is frozen at this progress.
 const CALM_PROGRESS: f64 = 0.3;
 /// An effect fades out during this final share of its duration.
-const FADE: f64 = 0.18;
+const FADE_SHARE: f64 = 0.18;
+/// The space between overwritten entries.
+const GAP: f64 = 2.0;
+const OVERWRITTEN_OPACITY: f64 = 0.7;
 
 impl Picture {
     /// The effects that are currently visible, each with its progress from 0 to 1.
-    pub(super) fn effects<'a>(&self, scene: &'a Scene, clock: Clock) -> impl Iterator<Item = (&'a Effect, f64)> {
+    pub(super) fn visible_effects<'a>(
+        &self,
+        scene: &'a Scene,
+        clock: Clock,
+    ) -> impl Iterator<Item = (&'a Effect, f64)> {
         let layers = self.layers;
         let entries_slide =
             scene.playing && !clock.is_calm && layers.has(Layers::ENTRIES) && !has_heavy_workload(scene);
@@ -31,8 +38,9 @@ impl Picture {
     /// Draws what effects add besides their notes: a frame around a committed entry, overwritten entries and lost
     /// messages.
     pub(super) fn draw_effects(&self, scene: &Scene, columns: &Columns, clock: Clock, marks: &mut Vec<Mark>) {
+        // The places that overwritten entries have been moved to.
         let mut taken = Vec::new();
-        for (effect, progress) in self.effects(scene, clock) {
+        for (effect, progress) in self.visible_effects(scene, clock) {
             let mut drawn = Vec::new();
             match effect.kind {
                 // One emphasis at a time: the author's comes first.
@@ -52,7 +60,7 @@ impl Picture {
                 EffectKind::Lost { from } => drawn.push(Mark::stamp(lost_message(), self.halfway(from, effect.server))),
                 _ => {}
             }
-            let opacity = ((1.0 - progress) / FADE).min(1.0);
+            let opacity = ((1.0 - progress) / FADE_SHARE).min(1.0);
             marks.extend(drawn.into_iter().map(|mark| mark.faded(opacity)));
         }
     }
@@ -82,37 +90,48 @@ impl Picture {
         };
 
         // Line the entries up where they were in the tray.
-        // The log may have become shorter, so the last entries can be beyond the columns.
-        let mut left = first.left;
-        let place = |(index, entry)| {
-            let width = columns.slot(tray, index).map(|slot| slot.width);
-            let width = width.unwrap_or_else(|| self.column_width(entry, columns));
-            left += width + 2.0;
-            (Rect::new(left - width - 2.0, first.top, width, first.height), entry)
-        };
-        let slots: Vec<_> = old
-            .map(place)
-            .take_while(|(slot, _)| slot.right() <= tray.right())
-            .collect();
+        let mut slots = Vec::new();
+        let mut next_left = first.left;
+        for (index, entry) in old {
+            let width = match columns.slot(tray, index) {
+                Some(slot) => slot.width,
+                // The log has become shorter, so this index no longer has a column.
+                None => self.column_width(entry, columns),
+            };
+            next_left += width + GAP;
+            let slot = Rect::new(next_left - width - GAP, first.top, width, first.height);
+            if slot.right() > tray.right() {
+                break;
+            }
+            slots.push((slot, entry));
+        }
         let block = Rect {
             width: slots.last().map_or(first, |(last, _)| *last).right() - first.left,
             ..first
         };
 
         // Move them as one block to a free spot near the tray.
-        let near = block.center() + Point::new(0.0, card.open_side() * (tray.height + card.indexes.height + 2.0));
-        let spot = self
-            .ring
-            .free_spot(near, block.width, block.height, 3.0 * self.ring.reach);
-        // On a link, they would look like a message. The card's note says what has happened anyway.
-        let is_free = |spot: &Rect| !self.ring.is_on_link(*spot) && !taken.iter().any(|other| other.overlaps(*spot));
-        let Some(spot) = spot.filter(is_free) else { return };
-        taken.push(spot.grown(4.0));
+        let Some(spot) = self.spot_near_tray(block, card, taken) else {
+            return;
+        };
+        taken.push(spot.grown(2.0 * GAP));
         let offset = spot.center() - block.center();
         for (place, entry) in slots.iter().map(|(slot, entry)| (slot.moved(offset), entry)) {
-            marks.push(Mark::stamp(self.entry_in(place, entry, columns), place.center()).faded(0.7));
+            marks.push(Mark::stamp(self.entry_glyph(place, entry, columns), place.center()).faded(OVERWRITTEN_OPACITY));
             marks.push(Mark::plate(place, place.height / 6.0, None, Some(Pen::new(BAD, 1.8))));
         }
+    }
+
+    /// A free spot for a `block` of entries, preferably on the side of the tray that faces away from the card's title.
+    fn spot_near_tray(&self, block: Rect, card: Card, taken: &[Rect]) -> Option<Rect> {
+        let shift = card.open_side() * (card.log.height + card.indexes.height + GAP);
+        let near = block.center() + Point::new(0.0, shift);
+        let distance_max = 3.0 * self.ring.reach;
+        let spot = self.ring.free_spot(near, block.width, block.height, distance_max)?;
+
+        // On a link, the entries would look like a message. The card's note says what has happened anyway.
+        let is_free = !self.ring.is_on_link(spot) && !taken.iter().any(|other| other.overlaps(spot));
+        is_free.then_some(spot)
     }
 }
 

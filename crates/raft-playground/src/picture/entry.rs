@@ -16,20 +16,23 @@ use crate::view::Layers;
 /// The total padding on the two sides of a label.
 const PADDING: f64 = 5.6;
 /// The width and height of a message whose entries have no room for words.
-const SIGN: [f64; 2] = [12.0, 14.0];
+const WORDLESS_SIZE: [f64; 2] = [12.0, 14.0];
 /// How far the next entry of a batch peeks out from behind the first.
 const STACK_OFFSET: f64 = 3.0;
 /// The room for a write's label within a phrase.
 const WRITE_NAME_WIDTH_MAX: f64 = 64.0;
 
+/// An entry's box and text, without a position.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Chip {
     /// The lines of text: none, just the command, or the command above its term.
     pub(super) lines: Vec<(String, Font)>,
+    /// The width and height.
     pub(super) size: [Tenths; 2],
     /// The term's line and fill colors.
     pub(super) colors: [Shade; 2],
     pub(super) state: EntryState,
+    /// Whether the leader has another entry at this index. A red flag on the corner shows that.
     pub(super) differs: bool,
     /// Whether more entries follow this one in the same message.
     pub(super) is_stack: bool,
@@ -38,7 +41,7 @@ pub struct Chip {
 impl Picture {
     /// An entry at its natural width, but no wider than `width_max`.
     pub(super) fn chip(&self, entry: &EntryView, detail: Detail, names_term: bool, width_max: f64) -> Chip {
-        let color = self.color(entry.term);
+        let color = self.term_color(entry.term);
         let mut lines = self.chip_lines(entry, detail, names_term);
         for (text, font) in &mut lines {
             *text = font.abridged(text, width_max - PADDING);
@@ -68,37 +71,39 @@ impl Picture {
         let metrics = detail.metrics();
         let small = Font::regular(metrics.note.size().min(12.0));
         let has_term = entry.term > 0 && self.layers.has(Layers::TERMS);
+        if detail == Detail::Mini {
+            return Vec::new();
+        }
+        if let Some(change) = entry.change {
+            let text = self.localize(&change.text());
+            return split_in_two(&text).map(|line| (line.to_owned(), small)).collect();
+        }
+
         let mut lines = match (&*entry.label, detail) {
-            (_, Detail::Mini) => Vec::new(),
             ("", Detail::Full) if has_term => {
                 vec![
-                    (self.words(&words::term_word()), small),
+                    (self.localize(&words::term_word()), small),
                     (entry.term.to_string(), metrics.entry),
                 ]
             }
-            ("", _) if has_term => vec![(self.words(&words::term_in_short(entry.term)), metrics.entry)],
+            ("", _) if has_term => vec![(self.localize(&words::term_in_short(entry.term)), metrics.entry)],
             ("", _) => Vec::new(),
-            (NO_OP_LABEL, _) => vec![(self.words(&controls::no_op()), small)],
+            (NO_OP_LABEL, _) => vec![(self.localize(&controls::no_op()), small)],
             (label, _) => vec![(label.to_owned(), metrics.entry)],
         };
-        if let Some(change) = entry.change
-            && detail > Detail::Mini
-        {
-            lines = in_two_lines(&self.words(&change.text()))
-                .map(|line| (line.to_owned(), small))
-                .collect();
-        } else if names_term && has_term && detail > Detail::Mini && !entry.label.is_empty() {
+        if names_term && has_term && !entry.label.is_empty() {
             let term = if detail == Detail::Full {
                 ring::term
             } else {
                 words::term_in_short
             };
-            lines.push((self.words(&term(entry.term)), Font::regular(small.size() - 1.0)));
+            lines.push((self.localize(&term(entry.term)), Font::regular(small.size() - 1.0)));
         }
         lines
     }
 
-    /// The first of `count` entries in a message. Its color is enough to show its term.
+    /// The first of `count` entries in a message. Its color is enough to show its term. With `is_sign`, it is a small
+    /// block without words.
     pub(super) fn chip_in_flight(&self, entry: &EntryView, count: u64, is_sign: bool) -> Chip {
         let detail = if is_sign {
             Detail::Mini
@@ -108,12 +113,12 @@ impl Picture {
         let mut chip = self.chip(entry, detail, false, detail.metrics().card_width / 2.0);
         chip.is_stack = count > 1;
         match chip.lines[..] {
-            [] => chip.size = SIGN.map(tenths),
+            [] => chip.size = WORDLESS_SIZE.map(tenths),
             [(_, font)] if chip.is_stack => {
                 // A second line counts the other entries.
-                let more = self.words(&words::more(count - 1));
+                let more = self.localize(&words::more(count - 1));
                 let small = Font::regular(font.size() - 1.0);
-                let width = chip.size().0.max(small.width(&more) + PADDING);
+                let width = chip.width().max(small.width(&more) + PADDING);
                 let height = 2.0 * font.size() + 3.0;
                 chip.size = [width, height].map(tenths);
                 chip.lines.push((more, small));
@@ -127,10 +132,12 @@ impl Picture {
     pub(super) fn entry_name(&self, entry: Option<&EntryView>, index: u64) -> String {
         match entry.map_or((None, ""), |entry| (entry.change, &*entry.label)) {
             // The change is only half done when this entry is committed.
-            (Some(MemberChange::Replace { .. } | MemberChange::EnterJoint), _) => self.words(&words::the_joint_entry()),
-            (Some(_), _) => self.words(&words::the_change()),
-            (None, "") => self.words(&words::entry(index)),
-            (None, NO_OP_LABEL) => self.words(&controls::no_op()),
+            (Some(MemberChange::Replace { .. } | MemberChange::EnterJoint), _) => {
+                self.localize(&words::the_joint_entry())
+            }
+            (Some(_), _) => self.localize(&words::the_change()),
+            (None, "") => self.localize(&words::entry(index)),
+            (None, NO_OP_LABEL) => self.localize(&controls::no_op()),
             (None, label) => self.write_name(label),
         }
     }
@@ -141,7 +148,7 @@ impl Picture {
 }
 
 /// Splits a label at its space or, if it has none and is long, in the middle.
-fn in_two_lines(label: &str) -> impl Iterator<Item = &str> {
+fn split_in_two(label: &str) -> impl Iterator<Item = &str> {
     let letters = label.chars().count();
     let middle = match label.char_indices().nth(letters / 2) {
         Some((at, _)) if letters > 3 => at,
@@ -176,6 +183,10 @@ impl Chip {
 
     pub(super) fn size(&self) -> (f64, f64) {
         (self.size[0].get(), self.size[1].get())
+    }
+
+    pub(super) fn width(&self) -> f64 {
+        self.size[0].get()
     }
 
     pub(super) fn widened(self, width: f64) -> Chip {
@@ -226,14 +237,14 @@ pub(super) fn entry_box(bounds: Rect, state: EntryState, colors: [Shade; 2]) -> 
         colors
     };
     let pen = Pen::new(line, 1.3);
-    let (ground, pen, ink) = match state {
+    let (background, pen, ink) = match state {
         EntryState::Committed => (line, Some(pen), PANEL),
         EntryState::Uncommitted => (fill, Some(pen.with(Dash::Dashed)), INK),
         EntryState::NotDurable | EntryState::CommittedElsewhere => (PANEL, Some(pen.with(Dash::Dotted)), MUTED),
         EntryState::Kept => (fill, None, MUTED),
         EntryState::Unknown => (fill, Some(Pen::new(line, 1.0)), INK),
     };
-    let mut shapes = vec![Shape::path(outline(bounds), Some(ground), pen)];
+    let mut shapes = vec![Shape::path(outline(bounds), Some(background), pen)];
     if pen.is_none() {
         // A hairline keeps the entry visible in forced-colors mode, where every fill becomes the background.
         shapes.push(Shape::stroked(outline(bounds), Pen::new(line, 1.0)).faded(0.35));

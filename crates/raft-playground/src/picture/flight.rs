@@ -9,24 +9,24 @@
 use super::Mark;
 use super::glyph::Glyph;
 use super::shape::{self, Dash, Pen};
-use crate::layout::{Curve, Point, Rect, Route, share};
+use crate::layout::{Curve, CurveRange, Point, Rect, Route, share};
 use crate::model::MessageView;
 use crate::palette::{LINK, MUTED, Shade};
 
 /// The length of an arrowhead.
-const ARROWHEAD: f64 = 7.0;
+const ARROWHEAD_LENGTH: f64 = 7.0;
 /// How much of the shaft shows between a message and its arrowhead.
-const SHAFT: f64 = 4.0;
+const SHAFT_LENGTH: f64 = 4.0;
 /// How much longer the shaft is when it has to clear the back of a stack of entries.
 const STACK_CLEARANCE: f64 = 3.0;
 /// The space around an icon, which has no outline.
 const ICON_CLEARANCE: f64 = 1.5;
-const ROUTINE_ARROWHEAD: f64 = 5.0;
+const ROUTINE_ARROWHEAD_LENGTH: f64 = 5.0;
 const ROUTINE_OPACITY: f64 = 0.65;
 /// The maximum distance that a message is assumed to have moved since the user aimed at it.
-const STRETCH_MAX: f64 = 36.0;
+const AIM_LAG_MAX: f64 = 36.0;
 /// The shares of that distance at which the message is compared with the pointer.
-const STRETCH_SAMPLES: [f64; 4] = [0.0, 0.33, 0.67, 1.0];
+const AIM_LAG_SAMPLES: [f64; 4] = [0.0, 0.33, 0.67, 1.0];
 /// Dragging can stretch a message's flight time by at most this factor.
 const SLOWDOWN_MAX: f64 = 20.0;
 
@@ -38,7 +38,7 @@ pub struct Flight<'a> {
     /// The color of the trail and the arrowhead.
     pub(super) color: Shade,
     /// The curve parameter at which a paused picture has placed the message.
-    pub(super) resting: Option<f64>,
+    pub(super) paused_t: Option<f64>,
 }
 
 impl Flight<'_> {
@@ -51,8 +51,8 @@ impl Flight<'_> {
     pub fn distance(&self, point: Point, now_us: u64, moved_us: u64) -> f64 {
         let current = self.at(now_us);
         let earlier = self.at(now_us.saturating_sub(moved_us));
-        let stretch = current.direction(earlier) * current.distance(earlier).min(STRETCH_MAX);
-        let distances = STRETCH_SAMPLES.map(|share| self.glyph.bounds(current + stretch * share).distance(point));
+        let stretch = current.direction(earlier) * current.distance(earlier).min(AIM_LAG_MAX);
+        let distances = AIM_LAG_SAMPLES.map(|share| self.glyph.bounds(current + stretch * share).distance(point));
         distances.into_iter().fold(f64::INFINITY, f64::min)
     }
 
@@ -84,8 +84,8 @@ impl Flight<'_> {
         } else {
             Pen::new(MUTED, 1.2)
         };
-        let [from, to] = self.route.line;
-        let route = is_selected.then(|| Mark::curve(self.route.curve.between(from, to), pen.with(Dash::Dotted)));
+        let CurveRange { start, end } = self.route.line;
+        let route = is_selected.then(|| Mark::curve(self.route.curve.between(start, end), pen.with(Dash::Dotted)));
         let ring = Mark::plate(self.glyph.bounds(self.at(now_us)).grown(4.0), 10.0, None, Some(pen));
         route.into_iter().chain([ring]).collect()
     }
@@ -93,7 +93,7 @@ impl Flight<'_> {
     /// The curve parameter at which the message is drawn.
     pub(super) fn parameter(&self, now_us: u64) -> f64 {
         let flown = share(now_us, self.message.sent_us, self.message.ends_us());
-        self.resting.unwrap_or(self.route.parameter(flown))
+        self.paused_t.unwrap_or(self.route.parameter(flown))
     }
 
     /// The boxes of the message and of its arrowhead at a point of a curve.
@@ -110,7 +110,7 @@ impl Flight<'_> {
     /// there.
     pub(super) fn trail(&self, now_us: u64) -> impl Iterator<Item = Mark> {
         let curve = self.route.curve;
-        let [start, end] = self.route.line;
+        let CurveRange { start, end } = self.route.line;
         let t = self.parameter(now_us);
         let pen = Pen::new(self.color, 1.3);
         let behind = Mark::curve(curve.between(start, t), pen);
@@ -151,9 +151,9 @@ impl Flight<'_> {
     /// The arrowhead's tip and its two back corners, for a message at `t`.
     fn arrowhead(&self, curve: Curve, t: f64) -> [Point; 3] {
         let length = if self.message.is_routine() {
-            ROUTINE_ARROWHEAD
+            ROUTINE_ARROWHEAD_LENGTH
         } else {
-            ARROWHEAD
+            ARROWHEAD_LENGTH
         };
         let direction = curve.direction(t);
         // The back of a stack sticks out at the top right.
@@ -162,9 +162,9 @@ impl Flight<'_> {
             // It has no shaft, so its arrowhead touches it.
             -ICON_CLEARANCE
         } else if is_stack && direction.x > direction.y {
-            SHAFT + STACK_CLEARANCE
+            SHAFT_LENGTH + STACK_CLEARANCE
         } else {
-            SHAFT
+            SHAFT_LENGTH
         };
         let to_edge = self.distance_to_clear_glyph(direction, length);
         shape::arrowhead(curve.at(t) + direction * (to_edge + gap + length), direction, length)

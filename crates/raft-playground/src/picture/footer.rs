@@ -2,17 +2,18 @@
 //!
 //! The warning takes the first of these places that the layout has: the line about the voters, a red plate at the
 //! picture's edge, or the key's place. In the smallest pictures, a tally can also take the key's place.
+//!
+//! The *key* explains the picture's symbols. A *tally* counts votes or copies, with one dot or *pip* for each voter.
 
 use playground_text::{Text, picture as words};
 
 use super::counters::Counter;
 use super::glyph::Glyph;
-use super::key::Key;
 use super::pips::Pips;
 use super::{Clock, Mark, Picture};
-use crate::layout::{Detail, FOOTER_ROW, Font, Point, Rect, Ring};
+use crate::layout::{Detail, FOOTER_ROW, Point, Rect, Ring};
 use crate::model::zones::Quorum;
-use crate::model::{LogRow, Membership, Role, Scene, ServerView, Symbol, TallyGroup};
+use crate::model::{Membership, Role, Scene, ServerView, TallyGroup};
 use crate::palette::{BAD, INK, PANEL};
 use crate::view::Layers;
 
@@ -40,24 +41,23 @@ pub(super) fn shows_voters(scene: &Scene, layers: Layers) -> bool {
 impl Picture {
     pub(super) fn draw_footer(&self, scene: &Scene, clock: Clock, marks: &mut Vec<Mark>) {
         let Some(footer) = self.ring.footer else { return };
-        let warning = self.warning(scene, footer.width);
+        let warning = self.warning_glyph(scene, footer.width);
         if self.ring.spec.has_status {
             let row = Rect {
                 height: FOOTER_ROW,
                 ..footer
             };
-            marks.extend(
-                warning
-                    .or_else(|| self.voters(scene, row.width))
-                    .map(|line| Mark::stamp(line, row.center())),
-            );
+            if let Some(line) = warning.or_else(|| self.voters_glyph(scene, row.width)) {
+                marks.push(Mark::stamp(line, row.center()));
+            }
         } else if warning.is_some()
             && let Some((place, quorum)) = self.ring.warning.zip(scene.situation.quorum)
         {
             self.draw_warning_plate(place, quorum, marks);
         } else if let Some(warning) = warning {
             // It has no place of its own, and matters more than the key.
-            return marks.push(Mark::stamp(warning, footer.center()));
+            marks.push(Mark::stamp(warning, footer.center()));
+            return;
         }
 
         match self.footer_counter(scene, clock) {
@@ -71,12 +71,13 @@ impl Picture {
         const HALF_LINE_EMS: f64 = 0.55;
         let font = self.ring.metrics().note;
         let half_line = Point::new(0.0, HALF_LINE_EMS * font.size());
-        let line = |text: Text, font| Glyph::plain_text(self.words(&text), font, PANEL);
+        let line = |text: Text, font| Glyph::plain_text(self.localize(&text), font, PANEL);
         let heading = line(words::majority_lost(), font.with_weight(true));
         marks.push(Mark::plate(place, RADIUS, Some(BAD), None));
         // There is no room to say whose count it is.
         if quorum.counted_by.is_some() {
-            return marks.push(Mark::stamp(heading, place.center()));
+            marks.push(Mark::stamp(heading, place.center()));
+            return;
         }
         let count = line(words::connected(quorum.connected, quorum.needed), font);
         marks.extend([
@@ -85,31 +86,39 @@ impl Picture {
         ]);
     }
 
-    fn warning(&self, scene: &Scene, width_max: f64) -> Option<Glyph> {
+    fn warning_glyph(&self, scene: &Scene, width_max: f64) -> Option<Glyph> {
         let is_shown = self.layers.has(Layers::QUORUM) && !scene.is_asking();
-        let quorum = scene.situation.quorum.filter(|quorum| is_shown && !quorum.is_met())?;
+        let quorum = scene.situation.quorum?;
+        if !is_shown || quorum.is_met() {
+            return None;
+        }
+
         let font = self.ring.metrics().title.with_weight(true);
         let wordings = quorum.warning();
-        let text = font.fitting(wordings.map(|text| self.words(&text)), width_max);
+        let text = font.fitting(wordings.map(|text| self.localize(&text)), width_max);
         Some(Glyph::plain_text(text, font, BAD))
     }
 
     /// The line about the voters, if the picture has one.
     pub fn voters_line(&self, scene: &Scene) -> Option<Text> {
-        let groups = scene.activity.electorate.groups.iter();
-        let sizes: Vec<(u64, u64)> = groups.map(|(voters, needed)| (voters.len() as u64, *needed)).collect();
-        let counts_learners = scene
-            .activity
-            .electorate
-            .groups
+        // The line would give away the answer if the reader is asked whether the remaining servers are enough.
+        let is_spoiler = scene.is_asking() && scene.situation.shortage.is_some();
+        if !shows_voters(scene, self.layers) || is_spoiler {
+            return None;
+        }
+
+        // There is one group of voters, or an old and a new one during joint consensus.
+        let groups = &scene.activity.electorate.groups;
+        let sizes: Vec<(u64, u64)> = groups
+            .iter()
+            .map(|(voters, needed)| (voters.len() as u64, *needed))
+            .collect();
+        let counts_learners = groups
             .iter()
             .flat_map(|(voters, _)| voters)
             .filter_map(|&id| scene.servers.get(id as usize - 1))
             .any(|server| server.membership == Membership::Learner);
         let text = match sizes[..] {
-            _ if !shows_voters(scene, self.layers) => return None,
-            // The reader is asked whether the remaining servers are enough.
-            _ if scene.is_asking() && scene.situation.shortage.is_some() => return None,
             [(members, needed)] if counts_learners => words::members_and_quorum(members, needed),
             [(voters, needed)] if needed == voters / 2 + 1 => words::voters(voters, needed),
             [(voters, needed)] => words::voters_and_quorum(voters, needed),
@@ -122,11 +131,11 @@ impl Picture {
         })
     }
 
-    fn voters(&self, scene: &Scene, width_max: f64) -> Option<Glyph> {
+    fn voters_glyph(&self, scene: &Scene, width_max: f64) -> Option<Glyph> {
         let text = self.voters_line(scene)?;
         let font = self.ring.metrics().title;
         Some(Glyph::plain_text(
-            font.shortened(&self.words(&text), width_max),
+            font.shortened(&self.localize(&text), width_max),
             font,
             INK,
         ))
@@ -153,12 +162,12 @@ impl Picture {
         let row = key_area(&self.ring);
         let font = self.ring.metrics().title.with_weight(true);
         // The name gets at most a quarter of the row, the pips a third, and the note the rest.
-        let name = Glyph::text(font.shortened(&self.words(&server.name), row.width / 4.0), font, INK);
+        let name = Glyph::text(font.shortened(&self.localize(&server.name), row.width / 4.0), font, INK);
         let pips_width = (Pips::length(&tally) * PIP_PITCH).min(row.width / 3.0);
-        let note = self.note_glyph(&note, row.width - name.size().0 - pips_width - 2.0 * GAP);
+        let note = self.note_glyph(&note, row.width - name.width() - pips_width - 2.0 * GAP);
 
         // Center the three side by side.
-        let widths = [name.size().0, pips_width, note.size().0];
+        let widths = [name.width(), pips_width, note.width()];
         let mut left = row.center().x - (widths.iter().sum::<f64>() + 2.0 * GAP) / 2.0;
         let [name_at, pips_at, note_at] = widths.map(|width| {
             left += width + GAP;
@@ -168,28 +177,7 @@ impl Picture {
                 ..row
             }
         });
-        Pips::new(&tally, pips_at).draw(self.color(server.term).line, marks);
+        Pips::new(&tally, pips_at).draw(self.term_color(server.term).line, marks);
         marks.extend([Mark::stamp(name, name_at.center()), Mark::stamp(note, note_at.center())]);
-    }
-
-    /// The key for log tables without a ring.
-    pub(super) fn table_key(&self, scenes: &[&Scene], row: Rect) -> Vec<Mark> {
-        let is_shown = |log: &&LogRow| !scenes[0].presentation().omissions.hides_row(log.server);
-        let logs = || scenes.iter().flat_map(|scene| scene.logs.iter()).filter(is_shown);
-        let has_commits = self.layers.has(Layers::COMMITS);
-        let has_conflict = logs().any(|log| (log.first_index..=log.last_index()).any(|index| log.differs(index)));
-        let symbols = [
-            (has_commits && logs().any(LogRow::has_committed)).then_some(Symbol::Committed),
-            (has_commits && logs().any(LogRow::has_uncommitted)).then_some(Symbol::Uncommitted),
-            (has_conflict && self.layers.has(Layers::DETAILS)).then_some(Symbol::Differs),
-            logs().any(|log| log.crashed).then_some(Symbol::Kept),
-        ];
-        let key = Key {
-            symbols: symbols.into_iter().flatten().collect(),
-            absent: Vec::new(),
-            has_routine_replies: false,
-            lang: self.locale.lang,
-        };
-        key.marks(row, Font::regular(13.0))
     }
 }

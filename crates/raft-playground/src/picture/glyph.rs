@@ -92,6 +92,11 @@ impl Glyph {
         }
     }
 
+    pub(super) fn width(&self) -> f64 {
+        let (width, _) = self.size();
+        width
+    }
+
     pub fn has_text(&self) -> bool {
         match self {
             Glyph::Text { text, .. } | Glyph::Pill(Pill { text, .. }) => !text.is_empty(),
@@ -128,7 +133,7 @@ impl Glyph {
             Glyph::Entry(ref chip) => chip.shapes(),
             Glyph::Pill(ref pill) => pill.shapes(),
             Glyph::Icon { icon, size, color } => vec![icon.shape(Point::ORIGIN, size.get(), color)],
-            Glyph::Pip { state, size, color } => pip(state, size.get(), color),
+            Glyph::Pip { state, size, color } => pip_shapes(state, size.get(), color),
         }
     }
 }
@@ -188,7 +193,7 @@ impl Pill {
     }
 }
 
-fn pip(state: VoteState, size: f64, color: Shade) -> Vec<Shape> {
+fn pip_shapes(state: VoteState, size: f64, color: Shade) -> Vec<Shape> {
     let disc = |radius| shape::circle(Point::ORIGIN, radius);
     match state {
         VoteState::Granted => vec![

@@ -6,13 +6,13 @@
 
 use playground_text::{Lang, Text, logs, picture as words};
 
-use super::Mark;
 use super::entry::Chip;
 use super::glyph::{Glyph, Plate};
-use super::messages::{kind_glyph, lost_message, routine_reply};
+use super::message_glyphs::{kind_glyph, lost_message, routine_reply};
 use super::shape::Pen;
+use super::{Mark, Picture};
 use crate::layout::{FOOTER_ROW, Font, Point, Rect, SERVERS_MAX, tenths};
-use crate::model::{EntryState, MessageKind, Scene, Symbol, VoteState};
+use crate::model::{EntryState, LogRow, MessageKind, Scene, Symbol, VoteState};
 use crate::palette::{INK, MUTED, NO_TERM, WIRE};
 use crate::view::{Layers, layer_of};
 
@@ -23,6 +23,7 @@ const TIMER_SIZE: f64 = 13.0;
 const TIMER_RADIUS: f64 = 5.5;
 /// The share of a full circle that the sample timer shows.
 const TIMER_SHARE: f64 = 0.7;
+const TIMER_PEN: Pen = Pen::new(NO_TERM.line, 2.4);
 const SIGN_FONT: Font = Font::regular(10.0);
 
 #[derive(Clone, Debug, PartialEq)]
@@ -82,7 +83,7 @@ impl Key {
     pub(super) fn width(&self, font: Font) -> f64 {
         self.symbols
             .iter()
-            .map(|&symbol| self.item(symbol, Wording::Short, font).width() + BETWEEN_ITEMS)
+            .map(|&symbol| self.build_item(symbol, Wording::Short, font).width() + BETWEEN_ITEMS)
             .sum()
     }
 
@@ -94,7 +95,7 @@ impl Key {
         let mut marks = Vec::new();
         for (nth, row) in rows.into_iter().enumerate() {
             let mut left = Point::new(
-                area.center().x - width_of(&row) / 2.0,
+                area.center().x - row_width(&row) / 2.0,
                 area.top + (nth as f64 + 0.5) * height,
             );
             for item in row {
@@ -112,16 +113,16 @@ impl Key {
         for wording in [Wording::Long, Wording::Short] {
             for step in STEPS / 2..=STEPS {
                 let width = area.width * f64::from(step) / f64::from(STEPS);
-                let rows = self.rows(Rect { width, ..area }, wording, font);
-                if rows.iter().flatten().count() == self.present().count() {
+                let rows = self.fill_rows(Rect { width, ..area }, wording, font);
+                if rows.iter().flatten().count() == self.present_symbols().count() {
                     return rows;
                 }
             }
         }
-        self.rows(area, Wording::Short, font)
+        self.fill_rows(area, Wording::Short, font)
     }
 
-    fn present(&self) -> impl Iterator<Item = Symbol> {
+    fn present_symbols(&self) -> impl Iterator<Item = Symbol> {
         self.symbols
             .iter()
             .copied()
@@ -129,20 +130,23 @@ impl Key {
     }
 
     /// Fills the rows in order. The items that don't fit into the last row are left out.
-    fn rows(&self, area: Rect, wording: Wording, font: Font) -> Vec<Vec<Item>> {
-        let mut items = self.present().map(|symbol| self.item(symbol, wording, font)).peekable();
+    fn fill_rows(&self, area: Rect, wording: Wording, font: Font) -> Vec<Vec<Item>> {
+        let mut items = self
+            .present_symbols()
+            .map(|symbol| self.build_item(symbol, wording, font))
+            .peekable();
         // The small excess keeps a rounding error from costing a row.
         let row_count = (area.height / FOOTER_ROW + 0.01) as usize;
         let mut rows = vec![Vec::new(); row_count];
         for row in &mut rows {
-            while let Some(item) = items.next_if(|item| width_of(row) + BETWEEN_ITEMS + item.width() <= area.width) {
+            while let Some(item) = items.next_if(|item| row_width(row) + BETWEEN_ITEMS + item.width() <= area.width) {
                 row.push(item);
             }
         }
         rows
     }
 
-    fn item(&self, symbol: Symbol, wording: Wording, font: Font) -> Item {
+    fn build_item(&self, symbol: Symbol, wording: Wording, font: Font) -> Item {
         let mut glyphs = self.signs(symbol, wording, font);
         let meaning = self.meaning(symbol, wording).text(self.lang);
         glyphs.push(Glyph::plain_text(meaning, font, MUTED));
@@ -246,6 +250,29 @@ impl Key {
     }
 }
 
+impl Picture {
+    /// The key for log tables without a ring.
+    pub(super) fn table_key(&self, scenes: &[&Scene], row: Rect) -> Vec<Mark> {
+        let is_shown = |log: &&LogRow| !scenes[0].presentation().omissions.hides_row(log.server);
+        let logs = || scenes.iter().flat_map(|scene| scene.logs.iter()).filter(is_shown);
+        let has_commits = self.layers.has(Layers::COMMITS);
+        let has_conflict = logs().any(|log| (log.first_index..=log.last_index()).any(|index| log.differs(index)));
+        let symbols = [
+            (has_commits && logs().any(LogRow::has_committed)).then_some(Symbol::Committed),
+            (has_commits && logs().any(LogRow::has_uncommitted)).then_some(Symbol::Uncommitted),
+            (has_conflict && self.layers.has(Layers::DETAILS)).then_some(Symbol::Differs),
+            logs().any(|log| log.crashed).then_some(Symbol::Kept),
+        ];
+        let key = Key {
+            symbols: symbols.into_iter().flatten().collect(),
+            absent: Vec::new(),
+            has_routine_replies: false,
+            lang: self.locale.lang,
+        };
+        key.marks(row, Font::regular(13.0))
+    }
+}
+
 /// The messages whose signs stand for a symbol.
 fn message_kinds(symbol: Symbol) -> &'static [MessageKind] {
     use MessageKind as M;
@@ -276,45 +303,34 @@ impl Item {
         let widths = self
             .glyphs
             .iter()
-            .map(|glyph| glyph.size().0)
+            .map(Glyph::width)
             .chain(self.has_timer.then_some(TIMER_SIZE));
         widths.map(|width| width + GAP).sum::<f64>() - GAP
     }
 
     /// Draws the item from left to right. `left` is the middle of its left edge.
     fn draw(&self, mut left: Point, marks: &mut Vec<Mark>) {
-        let mut advance = |width: f64| {
-            let center = left + Point::new(width / 2.0, 0.0);
-            left.x += width + GAP;
-            center
-        };
         if self.has_timer {
-            marks.push(
-                Mark::arc(
-                    advance(TIMER_SIZE),
-                    TIMER_RADIUS,
-                    TIMER_SHARE,
-                    Pen::new(NO_TERM.line, 2.4),
-                )
-                .faded(0.7),
-            );
+            let center = left + Point::new(TIMER_SIZE / 2.0, 0.0);
+            marks.push(Mark::arc(center, TIMER_RADIUS, TIMER_SHARE, TIMER_PEN).faded(0.7));
+            left.x += TIMER_SIZE + GAP;
         }
-        marks.extend(
-            self.glyphs
-                .iter()
-                .map(|glyph| Mark::stamp(glyph.clone(), advance(glyph.size().0))),
-        );
+        for glyph in &self.glyphs {
+            let width = glyph.width();
+            marks.push(Mark::stamp(glyph.clone(), left + Point::new(width / 2.0, 0.0)));
+            left.x += width + GAP;
+        }
     }
 }
 
-fn width_of(row: &[Item]) -> f64 {
+fn row_width(row: &[Item]) -> f64 {
     row.iter().map(|item| item.width() + BETWEEN_ITEMS).sum::<f64>() - BETWEEN_ITEMS
 }
 
 #[cfg(test)]
 mod tests {
     use super::super::footer::key_area;
-    use super::super::{Picture, key_font};
+    use super::super::key_font;
     use super::*;
     use crate::session::{Action, Session};
     use crate::view::library;

@@ -6,6 +6,7 @@
 
 mod cards;
 mod clients;
+mod columns;
 mod counters;
 mod cut_labels;
 mod effects;
@@ -19,6 +20,7 @@ mod key;
 mod legend;
 mod logs;
 mod mark;
+mod message_glyphs;
 mod messages;
 mod network;
 mod note;
@@ -26,6 +28,7 @@ mod notes;
 mod paragraph;
 mod pips;
 pub mod poster;
+mod rules;
 mod seats;
 pub mod sequence;
 mod servers;
@@ -47,9 +50,10 @@ pub use glyph::Glyph;
 pub use legend::{Sample, sample};
 pub use mark::Mark;
 pub use network::BarrierTarget;
+pub use rules::rules_still;
 pub use shape::{Dash, Label, Pen, Shape};
 pub use sheet::Caption;
-pub use still::{Arrangement, Still, rules_still};
+pub use still::{Arrangement, Still};
 pub use table::{CELL_HEIGHT, LARGE_CELL_HEIGHT, SPAN_HEIGHT, height as table_height};
 
 use crate::layout::{Font, NAME_FONT_MIN, Ring, RingSpec, ZoneSpec};
@@ -122,7 +126,7 @@ impl Picture {
         // gets the widths of both forms, and the form is chosen afterward.
         let short_key = key.without_message_signs();
         let key_widths = [key.width(KEY_FONT), short_key.width(KEY_FONT)];
-        let ring = Ring::new(spec(scene, size, layers, locale, key_widths));
+        let ring = Ring::new(ring_spec(scene, size, layers, locale, key_widths));
         let shown_key = if ring.has_words() { &short_key } else { &key };
         let marks = shown_key.marks(footer::key_area(&ring), key_font(&ring));
         Picture {
@@ -141,7 +145,7 @@ impl Picture {
     pub fn updated(&self, scene: &Scene, size: (f64, f64), layers: Layers, locale: impl Into<Locale>) -> Picture {
         let locale = scene.locale(locale);
         let fits = Key::new(scene, layers, locale.lang) == self.key.source
-            && spec(scene, size, layers, locale, self.ring.spec.key_widths) == self.ring.spec;
+            && ring_spec(scene, size, layers, locale, self.ring.spec.key_widths) == self.ring.spec;
         if fits {
             Picture {
                 layers,
@@ -160,17 +164,17 @@ impl Picture {
 
     /// Everything that moves, from back to front. Logs and labels come after the messages, so they stay on top.
     pub fn marks(&self, scene: &Scene, clock: Clock) -> Vec<Mark> {
-        let labels = self.labels(scene, clock);
+        let labels = self.label_marks(scene, clock);
         let mut marks = Vec::new();
         self.draw_timers(scene, clock, &mut marks);
-        self.draw_flights(scene, &self.flights_among(scene, &labels, clock), clock, &mut marks);
+        self.draw_flights(scene, &self.flights_avoiding(scene, &labels, clock), clock, &mut marks);
         marks.extend(labels);
         marks
     }
 
     /// The marks around the ring: cards, clients and the footer.
-    fn labels(&self, scene: &Scene, clock: Clock) -> Vec<Mark> {
-        let columns = self.columns(scene);
+    fn label_marks(&self, scene: &Scene, clock: Clock) -> Vec<Mark> {
+        let columns = self.choose_columns(scene);
         let mut marks = Vec::new();
         self.draw_trays(scene, &columns, &mut marks);
         self.draw_logs(scene, &columns, clock, &mut marks);
@@ -182,12 +186,12 @@ impl Picture {
         marks
     }
 
-    fn words(&self, text: &Text) -> String {
+    fn localize(&self, text: &Text) -> String {
         text.text(self.locale)
     }
 
     /// Without the "terms" layer, everything has the first term's color.
-    fn color(&self, term: u64) -> TermColor {
+    fn term_color(&self, term: u64) -> TermColor {
         term_color(if self.layers.has(Layers::TERMS) { term } else { 1 })
     }
 }
@@ -203,7 +207,13 @@ fn has_heavy_workload(scene: &Scene) -> bool {
 }
 
 /// Everything that the layout depends on. Equal specs give equal rings, which [`Picture::updated`] relies on.
-fn spec(scene: &Scene, (width, height): (f64, f64), layers: Layers, locale: Locale, key_widths: [f64; 2]) -> RingSpec {
+fn ring_spec(
+    scene: &Scene,
+    (width, height): (f64, f64),
+    layers: Layers,
+    locale: Locale,
+    key_widths: [f64; 2],
+) -> RingSpec {
     let zone = |zone: &ZoneView| ZoneSpec {
         first: zone.first,
         last: zone.last,

@@ -49,7 +49,7 @@ impl Picture {
     pub fn barriers(&self, links: &[LinkView]) -> Vec<Shape> {
         let Barriers { walls, on_links } = Barriers::new(&self.ring, links);
         let thickness = self.ring.radius * WALL_THICKNESS;
-        let mut shapes: Vec<Shape> = walls.iter().flat_map(|&curve| wall(curve, thickness)).collect();
+        let mut shapes: Vec<Shape> = walls.iter().flat_map(|&curve| wall_shapes(curve, thickness)).collect();
 
         // When there are many barriers and no wall, emphasize the links that still work.
         let is_tangle = walls.is_empty() && on_links.len() > 2 && 2 * on_links.len() >= links.len();
@@ -72,7 +72,12 @@ impl Picture {
                 let line = shape::polyline(self.ring.link(from, to));
                 shapes.push(Shape::stroked(line, Pen::new(BAD, 1.3).with(Dash::Dashed)).faded(0.6));
             }
-            shapes.extend(barrier(at, self.link_direction(from, to), is_one_way, self.ring.radius));
+            shapes.extend(barrier_shapes(
+                at,
+                self.link_direction(from, to),
+                is_one_way,
+                self.ring.radius,
+            ));
         }
 
         shapes.extend(self.wall_label(&walls).map(Shape::Label));
@@ -109,11 +114,9 @@ impl Picture {
                 .iter()
                 .map(|&server| shape::polyline([self.ring.center(server); 2])),
         );
-        Shape::stroked(
-            band,
-            Pen::new(if zone.is_down { BAD } else { MUTED }, 2.0 * self.ring.reach + 4.0),
-        )
-        .faded(0.13)
+        let color = if zone.is_down { BAD } else { MUTED };
+        let thickness = 2.0 * self.ring.reach + 4.0;
+        Shape::stroked(band, Pen::new(color, thickness)).faded(0.13)
     }
 
     /// The name of the zone with index `nth`, which is repeated beside each server that has joined it.
@@ -123,25 +126,18 @@ impl Picture {
         };
         let font = self.ring.metrics().title.with_weight(true);
         let color = if zone.is_down { BAD } else { INK };
-        let beside = |&server: &u64| {
-            self.ring.free_spot(
-                self.ring.center(server),
-                place.width,
-                place.height,
-                self.ring.reach + place.width,
-            )
+        let distance_max = self.ring.reach + place.width;
+        let mut places = vec![*place];
+        for &server in &zone.newcomers {
+            let near = self.ring.center(server);
+            places.extend(self.ring.free_spot(near, place.width, place.height, distance_max));
+        }
+
+        let label = |place: Rect| Label {
+            halo: Some(STAGE),
+            ..Label::new(name.clone(), place.center(), font, color)
         };
-        let label = |place: Rect| {
-            Shape::Label(Label {
-                halo: Some(STAGE),
-                ..Label::new(name.clone(), place.center(), font, color)
-            })
-        };
-        [*place]
-            .into_iter()
-            .chain(zone.newcomers.iter().filter_map(beside))
-            .map(label)
-            .collect()
+        places.into_iter().map(label).map(Shape::Label).collect()
     }
 
     pub(super) fn link_direction(&self, from: u64, to: u64) -> Point {
@@ -150,7 +146,7 @@ impl Picture {
 }
 
 /// A wall with a row of bricks: a thick line, and the joints across it in the background's color.
-pub(super) fn wall(curve: Curve, thickness: f64) -> [Shape; 2] {
+pub(super) fn wall_shapes(curve: Curve, thickness: f64) -> [Shape; 2] {
     const STEPS: u32 = 240;
     let brick_length = 1.7 * thickness;
     let mut joints = String::new();
@@ -171,7 +167,7 @@ pub(super) fn wall(curve: Curve, thickness: f64) -> [Shape; 2] {
 }
 
 /// A bar across a link that runs in `direction`. If only that direction is cut, an arrow points into the bar.
-pub(super) fn barrier(at: Point, direction: Point, is_one_way: bool, radius: f64) -> Vec<Shape> {
+pub(super) fn barrier_shapes(at: Point, direction: Point, is_one_way: bool, radius: f64) -> Vec<Shape> {
     let mut shapes = vec![Shape::stroked(
         bar_path(at, direction, radius),
         Pen::new(BAD, radius * BAR_THICKNESS),

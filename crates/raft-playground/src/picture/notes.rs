@@ -28,13 +28,13 @@ impl Picture {
 
     pub(super) fn note_glyph(&self, note: &Note, width_max: f64) -> Glyph {
         let font = self.ring.metrics().note;
-        let text = font.fitting(note.wordings.iter().map(|wording| self.words(wording)), width_max);
+        let text = font.fitting(note.wordings.iter().map(|wording| self.localize(wording)), width_max);
         Glyph::text(text, font, note.color)
     }
 
     /// The most important thing to say about a server. A card has room for only one note, so the first that applies
     /// wins.
-    pub(super) fn note(
+    pub(super) fn choose_note(
         &self,
         scene: &Scene,
         server: &ServerView,
@@ -43,7 +43,7 @@ impl Picture {
     ) -> Option<Note> {
         let counter = if server.paused { None } else { counter };
         let effects = self
-            .effects(scene, clock)
+            .visible_effects(scene, clock)
             .filter(|(effect, _)| effect.server == server.id);
         let event = effects
             .filter_map(|(effect, _)| self.event_note(&effect.kind, server, counter.as_ref()))

@@ -7,8 +7,8 @@ use std::rc::Rc;
 
 use super::paragraph::Paragraph;
 use super::shape::{self, Pen, Shape};
-use super::sheet::{key, key_height, placed};
-use super::still::image;
+use super::sheet::{key_height, place_still, table_key_elements};
+use super::still::svg_root;
 use super::svg::Element;
 use super::{Arrangement, Still, table};
 use crate::layout::{Font, Point, Rect};
@@ -83,7 +83,7 @@ impl Poster {
     /// The image for an article's column.
     pub fn draw(&self) -> Element {
         let height = self.height();
-        self.root(height).containing(self.content(WIDTH, height))
+        self.root(height).containing(self.draw_content(WIDTH, height))
     }
 
     /// The image with a second layout, which browsers show if a page narrows the image to a phone's column but keeps
@@ -104,8 +104,8 @@ impl Poster {
             Element::new("style").with_text(rule),
             Element::new("g")
                 .with("class", "wide")
-                .containing(self.content(WIDTH, height)),
-            narrow.containing(self.content(PHONE_WIDTH_MAX, height)),
+                .containing(self.draw_content(WIDTH, height)),
+            narrow.containing(self.draw_content(PHONE_WIDTH_MAX, height)),
         ])
     }
 
@@ -120,27 +120,33 @@ impl Poster {
 
     fn root(&self, height: f64) -> Element {
         let whole = Rect::new(0.0, 0.0, WIDTH, height);
-        image(whole, 1.0, self.still.colors, self.still.locale)
+        svg_root(whole, 1.0, self.still.colors, self.still.locale)
             .containing([Element::new("title").with_text(self.description())])
     }
 
     /// The smallest height that is enough for every caption, both in an article and on a phone.
     fn height(&self) -> f64 {
         let ring = RingHeights::of(self.scene.seats());
-        let on_phone = |caption: &Vec<Span>| Paragraph::live_height(caption, FONT, PHONE_WIDTH_MIN - 2.0 * MARGIN);
-        let on_phone: Vec<f64> = self.captions.iter().map(on_phone).collect();
-        let with_choices =
-            (on_phone.iter().zip(&self.choice_counts)).map(|(height, &count)| height + count as f64 * CHOICE_HEIGHT);
+        let phone_text_width = PHONE_WIDTH_MIN - 2.0 * MARGIN;
+        let on_phone: Vec<f64> = self
+            .captions
+            .iter()
+            .map(|caption| Paragraph::live_height(caption, FONT, phone_text_width))
+            .collect();
+        let with_choices = on_phone
+            .iter()
+            .zip(&self.choice_counts)
+            .map(|(height, &count)| height + count as f64 * CHOICE_HEIGHT);
         let in_article = self.caption_height(WIDTH);
-        let needs = [
+        let required_heights = [
             // In an article: the full ring with up to two lines, and the smallest ring with the longest caption.
             self.picture_height(ring.wide) + in_article.min(CAPTION_HEIGHT),
             self.picture_height(ring.wide_min) + in_article,
             // On a phone: the smallest ring with the longest caption, and the squeezed ring with a question's choices.
-            self.picture_height(ring.narrow_min) + room_for(on_phone.iter().copied()),
+            self.picture_height(ring.narrow_min) + caption_room(on_phone.iter().copied()),
             self.picture_height(ring.squeezed) + with_choices.fold(0.0, f64::max),
         ];
-        (needs.into_iter().fold(0.0, f64::max) + ROW_HEIGHT).round()
+        (required_heights.into_iter().fold(0.0, f64::max) + ROW_HEIGHT).round()
     }
 
     /// The height of everything above the caption.
@@ -157,11 +163,15 @@ impl Poster {
     }
 
     fn caption_height(&self, width: f64) -> f64 {
-        room_for(self.captions.iter().map(|caption| paragraph(caption, width).height()))
+        caption_room(
+            self.captions
+                .iter()
+                .map(|caption| wrap_caption(caption, width).height()),
+        )
     }
 
     /// Lays the poster out from the bottom up: the title's row, the caption, and the picture in the remaining room.
-    fn content(&self, width: f64, height: f64) -> Vec<Element> {
+    fn draw_content(&self, width: f64, height: f64) -> Vec<Element> {
         let colors = self.still.colors;
         let whole = Rect::new(0.0, 0.0, width, height);
         let room = whole.height - ROW_HEIGHT - self.caption_height(width);
@@ -178,7 +188,7 @@ impl Poster {
             Some(PANEL),
             Some(Pen::new(EDGE, 1.0)),
         );
-        let (picture, _) = placed(&still, &self.scene, self.now_us, Point::new(INSET, INSET), room - INSET);
+        let (picture, _) = place_still(&still, &self.scene, self.now_us, Point::new(INSET, INSET), room - INSET);
         let key_row = Rect::new(
             INSET,
             table::height(self.scene.table_rows()),
@@ -187,15 +197,15 @@ impl Poster {
         );
 
         let mut content = vec![Element::of(&frame, colors), picture];
-        content.extend(key(&still, &[&self.scene], key_row));
+        content.extend(table_key_elements(&still, &[&self.scene], key_row));
         if let Some(caption) = self.captions.get(self.step) {
-            content.extend(paragraph(caption, width).elements(Point::new(MARGIN, caption_top + 3.0), INK, colors));
+            content.extend(wrap_caption(caption, width).elements(Point::new(MARGIN, caption_top + 3.0), INK, colors));
         }
-        content.push(self.title(width, whole.height - ROW_HEIGHT / 2.0));
+        content.push(self.draw_title(width, whole.height - ROW_HEIGHT / 2.0));
         content
     }
 
-    fn title(&self, width: f64, y: f64) -> Element {
+    fn draw_title(&self, width: f64, y: f64) -> Element {
         // The rest of the width is for a wider font.
         let title = SMALL_FONT.shortened(&self.title, 0.8 * width);
         let fill = self.still.colors.of(MUTED);
@@ -203,12 +213,12 @@ impl Poster {
     }
 }
 
-fn paragraph(caption: &[Span], poster_width: f64) -> Paragraph {
+fn wrap_caption(caption: &[Span], poster_width: f64) -> Paragraph {
     Paragraph::new(caption, FONT, poster_width - 2.0 * MARGIN)
 }
 
 /// The room that every one of these captions fits into.
-fn room_for(heights: impl Iterator<Item = f64>) -> f64 {
+fn caption_room(heights: impl Iterator<Item = f64>) -> f64 {
     heights
         .map(|height| (height + 6.0).max(CAPTION_HEIGHT))
         .fold(0.0, f64::max)

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use playground_text::{picture, story};
 
 use super::Picture;
-use super::cards::within;
-use super::servers::SIZE_MIN;
+use super::cards::clamp_to_row;
+use super::servers::FONT_SIZE_MIN;
 use super::shape::{self, Dash, Pen, Shape};
 use crate::layout::{Card, Detail, Font, Point, Rect};
 use crate::model::Scene;
@@ -18,9 +18,9 @@ impl Picture {
         for (server, seat) in (1..).zip(&self.ring.seats).skip(self.ring.spec.servers) {
             let pen = Pen::new(WIRE, 1.2).with(Dash::Dotted);
             shapes.push(Shape::stroked(shape::circle(seat.center, self.ring.radius), pen));
-            let name = self.words(&story::server(server));
+            let name = self.localize(&story::server(server));
             if let Some(room) = self.ring.name_room() {
-                let font = self.ring.metrics().title.shrunk_for(&name, room, SIZE_MIN);
+                let font = self.ring.metrics().title.shrunk_for(&name, room, FONT_SIZE_MIN);
                 shapes.push(Shape::text(name.clone(), seat.center, font, MUTED));
             }
             if let Some(card) = seat.card
@@ -38,7 +38,7 @@ impl Picture {
         let mut write = |row: Rect, text: &str, font: Font, color| {
             if row.height > 0.0 {
                 let text = font.abridged(text, row.width);
-                let x = within(row, self.ring.center(server).x, font.width(&text));
+                let x = clamp_to_row(row, self.ring.center(server).x, font.width(&text));
                 shapes.push(Shape::text(text, Point::new(x, row.center().y), font, color));
             }
         };
@@ -53,7 +53,7 @@ impl Picture {
             }
         } else {
             let row = if card.log.height > 0.0 { card.log } else { card.title };
-            write(row, &self.words(&picture::not_added_yet()), font, MUTED);
+            write(row, &self.localize(&picture::not_added_yet()), font, MUTED);
         }
         shapes
     }

@@ -2,6 +2,8 @@
 //!
 //! A server is drawn in three layers. The *body* at the back shows its role by shape and its term by color. The timer
 //! is an arc around the body. The *face* in front has the words and badges, so that passing messages never hide them.
+//!
+//! `radius` is the radius of a follower's circle. The larger `reach` encloses any role's shape and its timer.
 
 use playground_text::{picture, ring as words};
 
@@ -14,7 +16,7 @@ use crate::palette::{BAD, INK, LINK, MUTED, PANEL, STAGE, Shade, TermColor};
 use crate::view::Layers;
 
 /// The smallest font size to which text is shrunk to make it fit.
-pub(super) const SIZE_MIN: f64 = 12.0;
+pub(super) const FONT_SIZE_MIN: f64 = 12.0;
 /// The positions of the badges, as shares of a turn from the top.
 const ACTIVITY_BADGE: f64 = 0.15;
 const DISK_BADGE: f64 = 0.28;
@@ -26,13 +28,16 @@ const CROWN_SIZE: f64 = 0.52;
 /// The distance from the top of the text to the crown's center.
 const CROWN_RISE: f64 = 0.24;
 const FOLLOWER_TIMER_RADIUS: f64 = 1.14;
+const VALUE_WIDTH_MAX: f64 = 1.7;
+/// The term is lower down in the shape, where there is less room.
+const TERM_WIDTH_MAX: f64 = 1.6;
 
 impl Picture {
     /// A server's shape, centered on the origin.
     pub fn server(&self, server: &ServerView) -> Vec<Shape> {
         let radius = self.ring.radius;
         let reach = self.ring.reach;
-        let mut shapes = vec![body(
+        let mut shapes = vec![body_shape(
             server.role,
             server.membership,
             self.server_color(server),
@@ -97,7 +102,10 @@ impl Picture {
         if let Some((text, font)) = subtitle {
             let center = next_row(font.size());
             if server.term_is_volatile && server.value.is_none() {
-                shapes.push(not_on_disk(Rect::around(center, font.width(&text), font.size()), ink));
+                shapes.push(not_on_disk_underline(
+                    Rect::around(center, font.width(&text), font.size()),
+                    ink,
+                ));
             }
             shapes.push(Shape::text(text, center, font, ink));
         }
@@ -146,13 +154,13 @@ impl Picture {
     /// A server's name and its font, if the name fits inside the shape. Otherwise, the name goes on the card.
     pub(super) fn name_inside(&self, server: &ServerView) -> Option<(String, Font)> {
         let metrics = self.ring.metrics();
-        let name = self.words(&server.name);
+        let name = self.localize(&server.name);
         let font = if server.value.is_some() {
             metrics.title
         } else {
             metrics.name
         };
-        let font = font.shrunk_for(&name, 0.9 * self.ring.name_room()?, SIZE_MIN);
+        let font = font.shrunk_for(&name, 0.9 * self.ring.name_room()?, FONT_SIZE_MIN);
         Some((name, font))
     }
 
@@ -162,26 +170,19 @@ impl Picture {
         if server.role == Role::Crashed || server.term == 0 && server.status.is_some() {
             return None;
         }
-        let wordings = match &server.value {
-            Some(pair) => vec![
-                pair.to_string(),
-                pair.split_once('=').map_or(&**pair, |(_, value)| value).to_owned(),
-            ],
-            None if self.layers.has(Layers::TERMS) && !self.layers.has(Layers::VALUES) => {
-                [words::term(server.term), picture::term_in_short(server.term)]
-                    .map(|wording| self.words(&wording))
-                    .into()
-            }
-            None => return None,
-        };
-        // The term is lower down in the shape, where there is less room.
-        let (font, width_max) = match server.value {
-            Some(_) => (metrics.name, 1.7 * self.ring.radius),
-            None => (metrics.note, 1.6 * self.ring.radius),
-        };
-        // "term 10" gets a little smaller, so that it does not become "T10" beside "term 9".
-        let font = font.shrunk_for(&wordings[0], width_max, SIZE_MIN - 1.0);
-        Some((font.fitting(wordings, width_max), font))
+
+        if let Some(pair) = &server.value {
+            // If "x=1" does not fit, "1" may.
+            let value = pair.split_once('=').map_or(&**pair, |(_, value)| value);
+            let wordings = [pair.to_string(), value.to_owned()];
+            return Some(fit_subtitle(wordings, metrics.name, VALUE_WIDTH_MAX * self.ring.radius));
+        }
+        if !self.layers.has(Layers::TERMS) || self.layers.has(Layers::VALUES) {
+            return None;
+        }
+        let wordings = [words::term(server.term), picture::term_in_short(server.term)];
+        let wordings = wordings.map(|wording| self.localize(&wording));
+        Some(fit_subtitle(wordings, metrics.note, TERM_WIDTH_MAX * self.ring.radius))
     }
 
     fn server_color(&self, server: &ServerView) -> TermColor {
@@ -191,13 +192,20 @@ impl Picture {
                 fill: PANEL,
             }
         } else {
-            self.color(server.term)
+            self.term_color(server.term)
         }
     }
 }
 
+/// Shrinks the font a little before it resorts to the short wording, so that "term 10" does not become "T10" beside
+/// "term 9".
+fn fit_subtitle([long, short]: [String; 2], font: Font, width_max: f64) -> (String, Font) {
+    let font = font.shrunk_for(&long, width_max, FONT_SIZE_MIN - 1.0);
+    (font.fitting([long, short], width_max), font)
+}
+
 /// The outline that shows a role: a solid hexagon for a leader, a diamond for a candidate, and otherwise a circle.
-pub(super) fn body(role: Role, membership: Membership, color: TermColor, radius: f64, reach: f64) -> Shape {
+pub(super) fn body_shape(role: Role, membership: Membership, color: TermColor, radius: f64, reach: f64) -> Shape {
     let circle = shape::circle(Point::ORIGIN, radius);
     let pen = Pen::new(color.line, 1.8);
     let diamond = || shape::rounded_polygon(&regular_polygon(4, reach), reach * 0.4);
@@ -219,7 +227,7 @@ pub(super) fn body(role: Role, membership: Membership, color: TermColor, radius:
 }
 
 /// The line under a value that a crash would lose. It is dotted like an entry that is not on disk.
-pub(super) fn not_on_disk(text: Rect, color: Shade) -> Shape {
+pub(super) fn not_on_disk_underline(text: Rect, color: Shade) -> Shape {
     let ends = [text.left + 2.0, text.right() - 2.0].map(|x| Point::new(x, text.bottom() + 0.5));
     Shape::stroked(shape::polyline(ends), Pen::new(color, 1.2).with(Dash::Dotted))
 }

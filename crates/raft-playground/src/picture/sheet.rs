@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::paragraph::Paragraph;
 use super::shape::{self, Pen, Shape};
-use super::still::{ground, image, mark};
+use super::still::{background, mark_element, svg_root};
 use super::svg::Element;
 use super::{Arrangement, Picture, Still, table};
 use crate::layout::{Font, Point, Rect, tenths};
@@ -97,16 +97,16 @@ pub fn frame(still: &Still, scene: &Rc<Scene>, now_us: u64, caption: Option<&Cap
     }
     // The outline sets the clip apart from a page of the same color.
     shapes.push(outline(whole.grown(-0.5)));
-    let (picture, _) = placed(still, scene, now_us, Point::ORIGIN, layout.caption_top);
+    let (picture, _) = place_still(still, scene, now_us, Point::ORIGIN, layout.caption_top);
     let key_row = Rect::new(
         MARGIN / 2.0,
         layout.caption_top - KEY_HEIGHT - MARGIN / 2.0,
         whole.width - MARGIN,
         KEY_HEIGHT,
     );
-    image(whole, layout.scale, colors, still.locale)
-        .containing([ground(whole, PANEL, colors), picture])
-        .containing(key(still, &[scene], key_row))
+    svg_root(whole, layout.scale, colors, still.locale)
+        .containing([background(whole, PANEL, colors), picture])
+        .containing(table_key_elements(still, &[scene], key_row))
         .containing(lines)
         .containing(shapes.iter().map(|shape| Element::of(shape, colors)))
 }
@@ -120,16 +120,22 @@ pub(super) fn key_height(arrangement: Arrangement, layers: Layers) -> f64 {
     }
 }
 
-pub(super) fn key(still: &Still, scenes: &[&Scene], row: Rect) -> Vec<Element> {
+pub(super) fn table_key_elements(still: &Still, scenes: &[&Scene], row: Rect) -> Vec<Element> {
     if key_height(still.arrangement, still.layers) == 0.0 {
         return Vec::new();
     }
     let marks = Picture::new(scenes[0], Still::SIZE, still.layers, still.locale).table_key(scenes, row);
-    marks.iter().map(|item| mark(item, still.colors)).collect()
+    marks.iter().map(|item| mark_element(item, still.colors)).collect()
 }
 
 /// Returns a still as a group whose top left corner is at `corner`, together with its height.
-pub(super) fn placed(still: &Still, scene: &Rc<Scene>, now_us: u64, corner: Point, height_max: f64) -> (Element, f64) {
+pub(super) fn place_still(
+    still: &Still,
+    scene: &Rc<Scene>,
+    now_us: u64,
+    corner: Point,
+    height_max: f64,
+) -> (Element, f64) {
     let (content, frame, scale) = still.content(scene, now_us);
     let scale = scale.min(height_max / frame.height);
     let left = corner.x + (still.size.0 - frame.width * scale) / 2.0;

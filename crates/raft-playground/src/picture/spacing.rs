@@ -7,7 +7,8 @@
 //! During playback, messages pass each other instead, because dodging would make them jerk.
 
 use super::flight::Flight;
-use crate::layout::{Barriers, Curve, Rect, Ring};
+use super::network::BAR_HALF_LENGTH;
+use crate::layout::{Barriers, Curve, CurveRange, Rect, Ring};
 
 /// The number of places along a route that are tried.
 const PLACES: u32 = 32;
@@ -35,30 +36,30 @@ pub(super) fn spread(
     barriers: &Barriers,
     now_us: u64,
 ) -> Vec<usize> {
-    let due: Vec<f64> = flights.iter().map(|flight| flight.parameter(now_us)).collect();
-    let mut board = Board {
+    let true_t: Vec<f64> = flights.iter().map(|flight| flight.parameter(now_us)).collect();
+    let mut search = Search {
         flights,
         ring,
         labels,
         barriers,
-        due,
+        true_t,
         places: vec![None; flights.len()],
     };
     let order = placing_order(flights);
     for _ in 0..ROUNDS_MAX {
         for &nth in &order {
-            board.places[nth] = Some(board.best_place(nth));
+            search.places[nth] = Some(search.best_place(nth));
         }
-        if board.conflicts(COVERS_SIGN).is_empty() {
+        if search.conflicts(COVERS_SIGN).is_empty() {
             break;
         }
     }
 
-    let conflicts = board.conflicts(COVERS_TEXT);
-    let places = board.places;
+    let conflicts = search.conflicts(COVERS_TEXT);
+    let places = search.places;
     for (flight, place) in flights.iter_mut().zip(places.into_iter().flatten()) {
         flight.route.curve = place.curve;
-        flight.resting = Some(place.t);
+        flight.paused_t = Some(place.t);
     }
     conflicts
 }
@@ -70,20 +71,24 @@ fn placing_order(flights: &[Flight]) -> Vec<usize> {
         let Flight {
             message, glyph, route, ..
         } = &flights[nth];
-        let [first, last] = route.clear.map(|t| route.curve.at(t));
-        (!glyph.has_text(), message.is_routine(), first.distance(last) as u64)
+        let free_length = route
+            .curve
+            .at(route.clear.start)
+            .distance(route.curve.at(route.clear.end));
+        // Messages with words come first, then those that are not routine, then those with little room.
+        (!glyph.has_text(), message.is_routine(), free_length as u64)
     });
     order
 }
 
-/// The state of the search. `flights`, `due` and `places` have one element per message, in the same order.
-struct Board<'a> {
+/// The state of the search. `flights`, `true_t` and `places` have one element per message, in the same order.
+struct Search<'a> {
     flights: &'a [Flight<'a>],
     ring: &'a Ring,
     labels: &'a [Rect],
     barriers: &'a Barriers,
     /// The curve parameter at which each message would be during playback.
-    due: Vec<f64>,
+    true_t: Vec<f64>,
     /// `None` until the message has had its first turn.
     places: Vec<Option<Place>>,
 }
@@ -96,32 +101,18 @@ struct Place {
     arrowhead: Rect,
 }
 
-impl Board<'_> {
+impl Search<'_> {
     /// The cheapest place for a message. Further bends are tried only while that place is as bad as covering text.
     fn best_place(&self, nth: usize) -> Place {
         let flight = &self.flights[nth];
-        let due = self.due[nth];
-        // A client's message has no link to keep to.
-        let freedom = if flight.message.is_between_servers() { 1.0 } else { 4.0 };
-        let priced = |t: f64, bend: f64| {
-            let curve = flight.route.curve.bent([bend * freedom; 2]);
-            let [body, arrowhead] = flight.footprint(curve, t);
-            let place = Place {
-                curve,
-                t,
-                body,
-                arrowhead,
-            };
-            (self.cost(nth, place) + (t - due).abs(), place)
-        };
-
-        let [first, last] = flight.route.clear;
-        let (mut best_cost, mut best) = priced(due, 0.0);
+        let true_t = self.true_t[nth];
+        let CurveRange { start, end } = flight.route.clear;
+        let (mut best_cost, mut best) = self.try_place(nth, true_t, 0.0);
         for bend in BENDS {
-            for t in (0..=PLACES).map(|step| first + (last - first) * f64::from(step) / f64::from(PLACES)) {
+            for t in (0..=PLACES).map(|step| start + (end - start) * f64::from(step) / f64::from(PLACES)) {
                 // A place costs at least its distance, so distant places need no pricing.
-                if (t - due).abs() < best_cost {
-                    let (cost, place) = priced(t, bend);
+                if (t - true_t).abs() < best_cost {
+                    let (cost, place) = self.try_place(nth, t, bend);
                     if cost.total_cmp(&best_cost).is_lt() {
                         (best_cost, best) = (cost, place);
                     }
@@ -134,6 +125,22 @@ impl Board<'_> {
         best
     }
 
+    /// Puts a message at `t` on its route, which is bent to the right by `bend`. Returns the total cost and the place.
+    fn try_place(&self, nth: usize, t: f64, bend: f64) -> (f64, Place) {
+        let flight = &self.flights[nth];
+        // A client's message has no link to keep to, so it can bend farther.
+        let bend_factor = if flight.message.is_between_servers() { 1.0 } else { 4.0 };
+        let curve = flight.route.curve.bent([bend * bend_factor; 2]);
+        let [body, arrowhead] = flight.footprint(curve, t);
+        let place = Place {
+            curve,
+            t,
+            body,
+            arrowhead,
+        };
+        (self.cost(nth, place) + (t - self.true_t[nth]).abs(), place)
+    }
+
     /// The positions of the messages whose places cost at least `cost_min`.
     fn conflicts(&self, cost_min: f64) -> Vec<usize> {
         let is_conflict = |&nth: &usize| self.places[nth].is_some_and(|place| self.cost(nth, place) >= cost_min);
@@ -142,15 +149,18 @@ impl Board<'_> {
 
     /// The cost of sticking out of the frame and of covering labels, barriers and servers.
     fn cost_of_obstacles(&self, Place { body, arrowhead, .. }: Place) -> f64 {
-        let mut cost = price(self.ring.frame.overhang(body), COVERS_TEXT);
+        let mut cost = overlap_cost(self.ring.frame.overhang(body), COVERS_TEXT);
         for label in self.labels {
-            cost += price(label.overlap(body).max(label.overlap(arrowhead)), COVERS_TEXT);
+            cost += overlap_cost(label.overlap(body).max(label.overlap(arrowhead)), COVERS_TEXT);
         }
         for barrier in &self.barriers.on_links {
-            cost += price(0.3 * self.ring.radius - body.distance(barrier.at), COVERS_SIGN);
+            cost += overlap_cost(
+                BAR_HALF_LENGTH * self.ring.radius - body.distance(barrier.at),
+                COVERS_SIGN,
+            );
         }
         for seat in &self.ring.seats {
-            cost += price(
+            cost += overlap_cost(
                 self.ring.radius - body.distance(seat.center).min(arrowhead.distance(seat.center) + 2.0),
                 COVERS_TEXT,
             );
@@ -176,7 +186,7 @@ impl Board<'_> {
             cost += cost_of_covering(flight, place, other, taken);
 
             // Messages with the same sender and receiver should keep their order.
-            let is_swapped = (place.t - taken.t) * (self.due[nth] - self.due[position]) < 0.0;
+            let is_swapped = (place.t - taken.t) * (self.true_t[nth] - self.true_t[position]) < 0.0;
             if is_swapped
                 && flight.message.ends() == other.message.ends()
                 && !flight.message.is_routine()
@@ -195,14 +205,14 @@ fn cost_of_covering(flight: &Flight, place: Place, other: &Flight, taken: Place)
     let has_text = flight.glyph.has_text();
     let other_has_text = other.glyph.has_text();
     let weight = |is_text| if is_text { COVERS_TEXT } else { COVERS_SIGN };
-    price(body.overlap(taken.body), weight(has_text || other_has_text))
-        + price(body.overlap(taken.arrowhead), weight(has_text))
-        + price(arrowhead.overlap(taken.body), weight(other_has_text))
-        + price(body.grown(MESSAGE_GAP).overlap(taken.body), CROWDS)
+    overlap_cost(body.overlap(taken.body), weight(has_text || other_has_text))
+        + overlap_cost(body.overlap(taken.arrowhead), weight(has_text))
+        + overlap_cost(arrowhead.overlap(taken.body), weight(other_has_text))
+        + overlap_cost(body.grown(MESSAGE_GAP).overlap(taken.body), CROWDS)
 }
 
 /// The cost of an overlap. Deeper overlaps cost a little more, which pushes two messages apart over several rounds.
-fn price(depth: f64, weight: f64) -> f64 {
+fn overlap_cost(depth: f64, weight: f64) -> f64 {
     /// An overlap this deep costs twice its weight.
     const DOUBLING_DEPTH: f64 = 10.0;
     if depth > 0.0 {

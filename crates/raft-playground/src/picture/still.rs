@@ -10,10 +10,9 @@ use playground_text::{Locale, Text, ring as words};
 use super::shape::Shape;
 use super::svg::{self, Colors, Element};
 use super::{Clock, Mark, Picture, table};
-use crate::layout::{Font, Point, Rect, tenths};
-use crate::model::figure::FIGURE;
+use crate::layout::{Point, Rect, tenths};
 use crate::model::{Highlight, PartSet, Role, Scene, ServerView};
-use crate::palette::{INK, MUTED, PANEL, STAGE, Shade, Theme, custom_properties};
+use crate::palette::{PANEL, STAGE, Shade, Theme, custom_properties};
 use crate::view::Layers;
 
 /// What a still shows, and where.
@@ -60,7 +59,7 @@ impl Still {
             ..(**scene).clone()
         });
         let (content, frame, scale) = self.content(&paused, now_us);
-        image(frame, scale, self.colors, self.locale).containing(content)
+        svg_root(frame, scale, self.colors, self.locale).containing(content)
     }
 
     /// The elements of the image, the area that they fill, and its scale in pixels per unit.
@@ -69,16 +68,20 @@ impl Still {
         let mut picture = Picture::new(scene, self.size, self.layers, self.locale);
         picture.highlight = self.highlight.clone();
         let colors = self.colors;
-        let Areas { frame, stage, table } = self.areas(picture.ring.frame, table::height(scene.table_rows()));
+        let Areas { frame, stage, table } = self.arrange(picture.ring.frame, table::height(scene.table_rows()));
 
         let table = table.map(|place| {
             let marks = picture.table(scene, place.width, self.arrangement == Arrangement::LogsOnly);
-            Element::group_at(Point::new(place.left, place.top)).containing(marks.iter().map(|item| mark(item, colors)))
+            Element::group_at(Point::new(place.left, place.top))
+                .containing(marks.iter().map(|item| mark_element(item, colors)))
         });
         let title = Element::new("title").with_text(picture.summary(&scene.servers).text(picture.locale));
-        let mut content = vec![title, ground(frame, PANEL, colors)];
+        let mut content = vec![title, background(frame, PANEL, colors)];
         if self.arrangement != Arrangement::LogsOnly {
-            content.extend([ground(stage, STAGE, colors), picture.element(scene, now_us, colors)]);
+            content.extend([
+                background(stage, STAGE, colors),
+                picture.draw_ring(scene, now_us, colors),
+            ]);
         }
         content.extend(table);
         let scale = if self.arrangement == Arrangement::LogsOnly {
@@ -89,7 +92,7 @@ impl Still {
         (content, frame, scale)
     }
 
-    fn areas(&self, ring: Rect, table_height: f64) -> Areas {
+    fn arrange(&self, ring: Rect, table_height: f64) -> Areas {
         match self.arrangement {
             Arrangement::RingOnly => Areas {
                 frame: ring,
@@ -151,7 +154,7 @@ impl Picture {
     }
 
     /// The whole ring, in the order of the page's layers.
-    fn element(&self, scene: &Scene, now_us: u64, colors: Colors) -> Element {
+    fn draw_ring(&self, scene: &Scene, now_us: u64, colors: Colors) -> Element {
         let group = |origin, shapes: Vec<Shape>| {
             Element::group_at(origin).containing(shapes.iter().map(|shape| Element::of(shape, colors)))
         };
@@ -183,52 +186,15 @@ impl Picture {
             .containing(
                 self.marks(scene, Clock::at(now_us))
                     .iter()
-                    .map(|item| mark(item, colors)),
+                    .map(|item| mark_element(item, colors)),
             )
             .containing(each_server(Picture::server_face))
             .containing([group(Point::ORIGIN, above)])
     }
 }
 
-/// Draws the figure of Raft's rules in two columns.
-pub fn rules_still(colors: Colors, locale: Locale) -> Element {
-    const COLUMN: f64 = 480.0;
-    const LINE: f64 = 28.0;
-    const MARGIN: f64 = 20.0;
-    const GROUPS_ON_LEFT: usize = 4;
-    let mut labels = Vec::new();
-    let mut bottom = 0.0_f64;
-    // Adds a left-aligned label and returns its right edge.
-    let mut write = |text: Text, left: f64, y: f64, font: Font, color: Shade| {
-        let text = text.text(locale);
-        let width = font.width(&text);
-        labels.push(Shape::text(text, Point::new(left + width / 2.0, y), font, color));
-        left + width
-    };
-
-    for (groups, left) in [(&FIGURE[..GROUPS_ON_LEFT], MARGIN), (&FIGURE[GROUPS_ON_LEFT..], COLUMN)] {
-        let mut y = 0.0;
-        for (heading, clauses) in groups {
-            y += LINE + 8.0;
-            write(heading(), left, y, Font::bold(18.0), INK);
-            for clause in *clauses {
-                y += LINE;
-                let end = write(clause.text(), left, y, Font::regular(18.0), INK);
-                write(clause.section(), end + 8.0, y, Font::regular(15.0), MUTED);
-            }
-        }
-        bottom = bottom.max(y);
-    }
-
-    let frame = Rect::new(0.0, 0.0, 2.0 * COLUMN, bottom + LINE);
-    let labels = labels.iter().map(|label| Element::of(label, colors));
-    image(frame, 1.0, colors, locale)
-        .containing([ground(frame, STAGE, colors)])
-        .containing(labels)
-}
-
 /// The root of an image. `scale` is in pixels per unit.
-pub(super) fn image(frame: Rect, scale: f64, colors: Colors, locale: Locale) -> Element {
+pub(super) fn svg_root(frame: Rect, scale: f64, colors: Colors, locale: Locale) -> Element {
     let [light, dark] = [Theme::Light, Theme::Dark].map(custom_properties);
     let themes = format!("svg{{{light}}}@media(prefers-color-scheme:dark){{svg{{{dark}}}}}");
     let root = Element::new("svg")
@@ -249,19 +215,19 @@ pub(super) fn image(frame: Rect, scale: f64, colors: Colors, locale: Locale) -> 
 }
 
 /// A background of the area's size. It always begins at the origin.
-pub(super) fn ground(area: Rect, color: Shade, colors: Colors) -> Element {
+pub(super) fn background(area: Rect, color: Shade, colors: Colors) -> Element {
     let rect = Element::new("rect")
         .with("width", tenths(area.width))
         .with("height", tenths(area.height));
     rect.with("fill", colors.of(color))
 }
 
-pub(super) fn mark(mark: &Mark, colors: Colors) -> Element {
+pub(super) fn mark_element(mark: &Mark, colors: Colors) -> Element {
     let (shapes, origin, opacity) = mark.shapes();
     let mut elements = shapes.iter().map(|shape| Element::of(shape, colors));
     match mark {
         Mark::Stamp { message, .. } => Element::group_at(origin)
-            .with_some("opacity", svg::fraction(opacity))
+            .with_some("opacity", svg::opacity_attribute(opacity))
             .with_some("data-message", *message)
             .containing(elements),
         _ => elements.next().unwrap_or_else(|| Element::new("g")),

@@ -6,8 +6,8 @@ use std::rc::Rc;
 use super::paragraph::Paragraph;
 use super::poster::RingHeights;
 use super::shape::{self, Shape};
-use super::sheet::{key, key_height, outline, placed};
-use super::still::{ground, image};
+use super::sheet::{key_height, outline, place_still, table_key_elements};
+use super::still::{background, svg_root};
 use super::svg::Element;
 use super::{Arrangement, Picture, Still};
 use crate::layout::{Font, Point, Rect};
@@ -38,7 +38,7 @@ pub struct Panel {
 /// `heading` is drawn above the stills, and `description` is the alternative text.
 pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&str>, description: &str) -> Element {
     let room = width - 2.0 * MARGIN;
-    let columns = columns(still, &panels, room);
+    let columns = column_count(still, &panels, room);
     let pitch = (room + GAP) / columns as f64;
     let seats = panels.iter().map(|panel| panel.scene.seats()).max().unwrap_or(1);
     let still = Still {
@@ -55,7 +55,7 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&
         let top = bottom;
         for ((column, panel), label) in row.iter().enumerate().zip(&mut labels) {
             let left = MARGIN + column as f64 * pitch;
-            let (picture, height) = placed(&still, &panel.scene, panel.now_us, Point::new(left, top), f64::MAX);
+            let (picture, height) = place_still(&still, &panel.scene, panel.now_us, Point::new(left, top), f64::MAX);
             pictures.push(picture);
             shapes.push(outline(Rect::new(left, top, still.size.0, height)));
 
@@ -78,13 +78,13 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&
     );
     let whole = Rect::new(0.0, 0.0, width, (key_row.bottom() + MARGIN).round());
     let scenes: Vec<&Scene> = panels.iter().map(|panel| &*panel.scene).collect();
-    image(whole, 1.0, still.colors, still.locale)
+    svg_root(whole, 1.0, still.colors, still.locale)
         .containing([
             Element::new("title").with_text(description.to_owned()),
-            ground(whole, PANEL, still.colors),
+            background(whole, PANEL, still.colors),
         ])
         .containing(pictures)
-        .containing(key(&still, &scenes, key_row))
+        .containing(table_key_elements(&still, &scenes, key_row))
         .containing(shapes.iter().map(|shape| Element::of(shape, still.colors)))
         .containing(captions)
 }
@@ -97,7 +97,7 @@ fn heading_line(heading: &str, width: f64, still: &Still) -> Element {
 }
 
 /// Uses as few rows as possible, and fills them evenly. `panels` must not be empty.
-fn columns(still: &Still, panels: &[Panel], room: f64) -> usize {
+fn column_count(still: &Still, panels: &[Panel], room: f64) -> usize {
     let table_width = |panel: &Panel| {
         Picture::new(&panel.scene, Still::SIZE, still.layers, still.locale)
             .table_width(&still.layers.ring_of(&panel.scene), room)

@@ -86,7 +86,7 @@ impl Element {
                 let path = Element::new("path")
                     .with("d", d)
                     .with("fill", fill.map_or_else(|| "none".to_owned(), |fill| colors.of(fill)))
-                    .with_some("opacity", fraction(*opacity));
+                    .with_some("opacity", opacity_attribute(*opacity));
                 let Some(pen) = pen else { return path };
                 let dashes = pen
                     .dashes()
@@ -102,9 +102,9 @@ impl Element {
                     halo: None,
                     ..label.clone()
                 };
-                Element::new("g").containing([Element::of(&plate, colors), text(&letters, colors)])
+                Element::new("g").containing([Element::of(&plate, colors), label_element(&letters, colors)])
             }
-            Shape::Label(label) => text(label, colors),
+            Shape::Label(label) => label_element(label, colors),
         }
     }
 
@@ -171,12 +171,12 @@ pub fn translate(to: Point) -> String {
 }
 
 /// Formats an opacity; `None` if it is the default.
-pub(super) fn fraction(opacity: f64) -> Option<String> {
+pub(super) fn opacity_attribute(opacity: f64) -> Option<String> {
     // Anything higher would be written as 1.00.
     (opacity < 0.995).then(|| format!("{opacity:.2}"))
 }
 
-fn text(label: &Label, colors: Colors) -> Element {
+fn label_element(label: &Label, colors: Colors) -> Element {
     // A fallback typeface is squeezed to the width that the layout has reserved.
     let is_measured = label.font.knows(&label.text) && label.text.chars().count() > 1;
     // rsvg-convert cannot do that. So a file narrows a long label for it, and the other programs stretch the label

@@ -92,31 +92,27 @@ impl Picture {
         } else {
             TableStyle::Pointers
         };
-        let rows = self.rows(scene, style);
-        let headings = self.headings(scene, width);
+        let rows = self.table_rows(scene, style);
+        let headings = self.lay_out_headings(scene, width);
         let states_width = self.states_width(scene, width);
         let grid_width = width - headings.right - MARGIN - states_width;
-        let grid = self.grid(scene, &rows, headings.right, grid_width);
+        let grid = self.lay_out_grid(scene, &rows, headings.right, grid_width);
 
         // Draw what lies behind and around the rows.
-        let mut marks = self.corner(scene);
+        let mut marks = self.corner_labels(scene);
         draw_stripes(&rows, style, width, &mut marks);
         if style == TableStyle::CommitSpan {
-            marks.extend(self.commit_span(scene, &grid, HEAD_HEIGHT + ROW_HEIGHT * rows.len() as f64));
+            marks.extend(self.commit_span_marks(scene, &grid, HEAD_HEIGHT + ROW_HEIGHT * rows.len() as f64));
         }
         for target in self.pointed_at(scene).targets() {
             marks.extend(grid.area(target, &rows).map(spot));
         }
 
         // Label the columns.
-        for &index in &grid.indexes {
-            let Some(cell) = grid.cell(index, 0.0) else { continue };
-            let center = Point::new(cell.center().x, HEAD_HEIGHT / 2.0);
-            marks.push(Mark::stamp(Glyph::plain_text(index.to_string(), FONT, MUTED), center));
-        }
+        draw_column_indexes(&grid, &mut marks);
         let states_left = width - MARGIN - states_width + 2.0 * MARGIN;
         if states_width > 0.0 {
-            let heading = self.words(&logs::state());
+            let heading = self.localize(&logs::state());
             marks.push(text_at(
                 heading,
                 FONT,
@@ -132,10 +128,10 @@ impl Picture {
             self.draw_lag(scene, row, &grid, &mut marks);
             self.draw_entries(scene, row, &grid, is_large, &mut marks);
             for &pointer in &row.pointers {
-                marks.extend(self.pointer(pointer, &grid, row.top));
+                marks.extend(self.pointer_marks(pointer, &grid, row.top));
             }
             if states_width > 0.0 {
-                marks.extend(self.state_machine(row.log, Point::new(states_left, row.middle())));
+                marks.extend(self.state_machine_marks(row.log, Point::new(states_left, row.middle())));
             }
         }
         marks
@@ -143,10 +139,10 @@ impl Picture {
 
     /// The width that the table needs to show every entry, up to `width_max`.
     pub(super) fn table_width(&self, scene: &Scene, width_max: f64) -> f64 {
-        let left = self.headings(scene, width_max).right;
+        let left = self.lay_out_headings(scene, width_max).right;
         let states_width = self.states_width(scene, width_max);
-        let rows = self.rows(scene, TableStyle::Pointers);
-        let grid = self.grid(scene, &rows, left, width_max - left - MARGIN - states_width);
+        let rows = self.table_rows(scene, TableStyle::Pointers);
+        let grid = self.lay_out_grid(scene, &rows, left, width_max - left - MARGIN - states_width);
 
         let columns = grid.indexes.last().copied().unwrap_or(0) as f64;
         let needed = left + grid.column_width * columns + NAME_ROOM + states_width + MARGIN;
@@ -154,7 +150,7 @@ impl Picture {
         needed.max(width_min).min(width_max).ceil()
     }
 
-    fn rows<'a>(&self, scene: &'a Scene, style: TableStyle) -> Vec<Row<'a>> {
+    fn table_rows<'a>(&self, scene: &'a Scene, style: TableStyle) -> Vec<Row<'a>> {
         let omissions = scene.presentation().omissions;
         let (row_height, cell_height) = row_and_cell_heights(style, omissions.rows_left(scene.logs.len()));
         let mut rows = Vec::new();
@@ -197,9 +193,8 @@ impl Picture {
     fn fits_large_labels(&self, scene: &Scene, rows: &[Row], grid: &Grid) -> bool {
         let mut entries = rows
             .iter()
-            .flat_map(|row| grid.indexes.iter().filter_map(|&index| entry(row.log, index)));
-        entries
-            .all(|entry| ENLARGEMENT * self.table_chip(scene, &entry, COLUMN_MAX).size().0 <= grid.column_width - GAP)
+            .flat_map(|row| grid.indexes.iter().filter_map(|&index| entry_view(row.log, index)));
+        entries.all(|entry| ENLARGEMENT * self.table_chip(scene, &entry, COLUMN_MAX).width() <= grid.column_width - GAP)
     }
 
     /// Draws one block across the columns that a snapshot has replaced.
@@ -222,7 +217,7 @@ impl Picture {
         if grid.indexes.first().is_some_and(is_out_of_sight) {
             let behind = Lag::of(scene, log.server).text();
             let start = Point::new(grid.left, row.middle());
-            marks.push(text_at(self.words(&behind), FONT, MUTED, start));
+            marks.push(text_at(self.localize(&behind), FONT, MUTED, start));
         }
     }
 
@@ -230,7 +225,7 @@ impl Picture {
         let Row { log, top, .. } = *row;
         let omissions = scene.presentation().omissions;
         for &index in grid.indexes.iter().filter(|&&index| !omissions.hides_entry(log, index)) {
-            if let Some((entry, cell)) = entry(log, index).zip(grid.cell(index, top)) {
+            if let Some((entry, cell)) = entry_view(log, index).zip(grid.cell(index, top)) {
                 let mut chip = self.table_chip(scene, &entry, cell.width);
                 // Large cells nearly touch, so that a row reads as one log.
                 let width = if is_large { grid.column_width - 1.0 } else { cell.width };
@@ -243,6 +238,14 @@ impl Picture {
                 marks.push(Mark::stamp(Glyph::Entry(chip), cell.center()));
             }
         }
+    }
+}
+
+fn draw_column_indexes(grid: &Grid, marks: &mut Vec<Mark>) {
+    for &index in &grid.indexes {
+        let Some(cell) = grid.cell(index, 0.0) else { continue };
+        let center = Point::new(cell.center().x, HEAD_HEIGHT / 2.0);
+        marks.push(Mark::stamp(Glyph::plain_text(index.to_string(), FONT, MUTED), center));
     }
 }
 
@@ -268,7 +271,7 @@ fn text_at(text: String, font: Font, color: Shade, start: Point) -> Mark {
     Mark::stamp(Glyph::plain_text(text, font, color), center)
 }
 
-fn entry(row: &LogRow, index: u64) -> Option<EntryView> {
+fn entry_view(row: &LogRow, index: u64) -> Option<EntryView> {
     let entry = row.entry(index)?;
     Some(EntryView {
         term: entry.term,

@@ -59,8 +59,8 @@ impl Session {
             Action::SetSlowdown { milli } => self.set_slowdown(milli),
 
             // The cursor
-            Action::Forward if self.has_next_stop() => self.in_example(ActiveExample::next_stop),
-            Action::Backward if self.has_previous_stop() => self.in_example(ActiveExample::previous_stop),
+            Action::Forward if self.has_next_stop() => self.in_example(ActiveExample::run_to_next_stop),
+            Action::Backward if self.has_previous_stop() => self.in_example(ActiveExample::go_to_previous_stop),
             Action::StepForward | Action::Forward => self.bench.step_forward(self.on_violation()),
             Action::StepBack | Action::Backward => self.bench.playhead.step_back(),
             Action::SeekTo { us } => self.bench.playhead.seek_to(us),
@@ -125,7 +125,7 @@ impl Session {
             // Examples and exercises
             Action::OpenExample { example, stop } => self.open_example(example, stop),
             Action::CloseExample => self.return_home(),
-            Action::NextStop => self.in_example(ActiveExample::next_stop),
+            Action::NextStop => self.in_example(ActiveExample::run_to_next_stop),
             Action::GoToStop(stop) => self.in_example(|open, bench| open.go_to_stop(stop, bench)),
             Action::GoToMoment(moment) => self.in_example(|open, bench| open.go_to_moment(moment, bench)),
             Action::LeaveExample => self.in_example(ActiveExample::leave),

@@ -60,7 +60,7 @@ impl Announcer {
         }
     }
 
-    pub(crate) fn note(&mut self, action: LastAction) {
+    pub(crate) fn set_last_action(&mut self, action: LastAction) {
         self.last_action = Some(action);
     }
 
@@ -154,7 +154,10 @@ mod tests {
     use crate::model::network::Preset;
     use crate::session::{Action, Command, Player, Session};
 
-    fn announced(session: &mut Session) -> Vec<String> {
+    /// The most real time that one frame can advance.
+    const LONG_FRAME_US: u64 = 250_000;
+
+    fn take_announcements(session: &mut Session) -> Vec<String> {
         let texts = session.announcements(crate::model::Layers::DEFAULT);
         session.notices();
         texts.iter().map(|text| text.text(Lang::En)).collect()
@@ -163,11 +166,11 @@ mod tests {
     /// Carries out an action and plays for a while. Each announcement must contain its part of `expected`.
     fn assert_announces(session: &mut Session, action: Action, expected: &[&str]) {
         session.update(action);
-        let mut all = announced(session);
+        let mut all = take_announcements(session);
         session.update(Action::Play);
         for _ in 0..10 {
-            session.tick(250_000);
-            all.extend(announced(session));
+            session.tick(LONG_FRAME_US);
+            all.extend(take_announcements(session));
         }
         assert_eq!(all.len(), expected.len(), "{all:?}");
         assert!(
@@ -199,8 +202,8 @@ mod tests {
         session.update(Action::Play);
         let mut all = Vec::new();
         for _ in 0..100 {
-            session.tick(250_000);
-            all.extend(announced(session));
+            session.tick(LONG_FRAME_US);
+            all.extend(take_announcements(session));
         }
         let expected = "became the leader of term 1 Without the rule that requires a majority";
         assert!(all.join(" ").contains(expected), "{all:?}");
@@ -215,7 +218,7 @@ mod tests {
             } else {
                 Action::StepBack
             });
-            assert_eq!(announced(session).len(), 1, "step {step}");
+            assert_eq!(take_announcements(session).len(), 1, "step {step}");
         }
     }
 }

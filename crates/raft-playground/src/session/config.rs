@@ -37,12 +37,12 @@ pub(crate) struct ClosedExample {
     /// What a new cluster would have got before the example was opened.
     before: Config,
     /// What the example left behind. Any difference from it is the user's choice.
-    left: Config,
+    leftover: Config,
 }
 
 impl ClosedExample {
     pub(crate) fn new(before: Config, example: &Config, current: Config) -> ClosedExample {
-        let left = Config {
+        let leftover = Config {
             // Only a new cluster changes these, so if they differ from the example's, the user chose them.
             servers: example.servers,
             zones: example.zones.clone(),
@@ -50,22 +50,22 @@ impl ClosedExample {
             snapshot_every: example.snapshot_every,
             ..current
         };
-        ClosedExample { before, left }
+        ClosedExample { before, leftover }
     }
 
     /// `current`, with everything that the example left behind reset to what it was before.
     pub(crate) fn next_config(&self, current: Config) -> Config {
-        let ClosedExample { before, left } = self;
+        let ClosedExample { before, leftover } = self;
         // The rules count separately, so that switching one off does not make the example's election style a choice
         // too.
-        let rules = chosen_or_earlier(&current.raft.rules, &left.raft.rules, &before.raft.rules);
+        let rules = chosen_or_earlier(&current.raft.rules, &leftover.raft.rules, &before.raft.rules);
         let settings = Settings {
-            rules: left.raft.rules,
+            rules: leftover.raft.rules,
             ..current.raft.clone()
         };
         let (servers, zones) = chosen_or_earlier(
             &(current.servers, &current.zones),
-            &(left.servers, &left.zones),
+            &(leftover.servers, &leftover.zones),
             &(before.servers, &before.zones),
         );
         let config = Config {
@@ -73,17 +73,21 @@ impl ClosedExample {
             zones: zones.clone(),
             raft: Settings {
                 rules,
-                ..chosen_or_earlier(&settings, &left.raft, &before.raft)
+                ..chosen_or_earlier(&settings, &leftover.raft, &before.raft)
             },
-            network: chosen_or_earlier(&current.network, &left.network, &before.network),
-            disk: chosen_or_earlier(&current.disk, &left.disk, &before.disk),
+            network: chosen_or_earlier(&current.network, &leftover.network, &before.network),
+            disk: chosen_or_earlier(&current.disk, &leftover.disk, &before.disk),
             client_timeout_us: chosen_or_earlier(
                 &current.client_timeout_us,
-                &left.client_timeout_us,
+                &leftover.client_timeout_us,
                 &before.client_timeout_us,
             ),
-            workload: chosen_or_earlier(&current.workload, &left.workload, &before.workload),
-            snapshot_every: chosen_or_earlier(&current.snapshot_every, &left.snapshot_every, &before.snapshot_every),
+            workload: chosen_or_earlier(&current.workload, &leftover.workload, &before.workload),
+            snapshot_every: chosen_or_earlier(
+                &current.snapshot_every,
+                &leftover.snapshot_every,
+                &before.snapshot_every,
+            ),
             ..current.clone()
         };
         // Old and new settings may be incompatible.
@@ -92,8 +96,8 @@ impl ClosedExample {
 }
 
 /// The current value, or the earlier one if the current value is just what an example left behind.
-fn chosen_or_earlier<T: PartialEq + Clone>(current: &T, left: &T, before: &T) -> T {
-    if current == left {
+fn chosen_or_earlier<T: PartialEq + Clone>(current: &T, leftover: &T, before: &T) -> T {
+    if current == leftover {
         before.clone()
     } else {
         current.clone()
@@ -134,10 +138,12 @@ mod tests {
         session.update(Action::OpenExample { example, stop: 0 });
     }
 
-    /// The cluster's size, and whether it uses two-stage elections.
-    fn shape(session: &Session) -> (usize, bool) {
-        let is_two_stage = session.world().settings().election_style == ElectionStyle::TWO_STAGE;
-        (session.world().servers().len(), is_two_stage)
+    fn server_count(session: &Session) -> usize {
+        session.world().servers().len()
+    }
+
+    fn is_two_stage(session: &Session) -> bool {
+        session.world().settings().election_style == ElectionStyle::TWO_STAGE
     }
 
     #[test]
@@ -148,16 +154,15 @@ mod tests {
         open(&mut session, "two-stages");
         let hash = session.trace_hash();
         session.update(Action::CloseExample);
-        assert_eq!(
-            (shape(&session), session.trace_hash()),
-            ((5, true), hash),
-            "closing an example keeps its cluster"
-        );
+        assert_eq!(session.trace_hash(), hash, "closing an example keeps its cluster");
+        assert_eq!(server_count(&session), 5);
+        assert!(is_two_stage(&session));
+
         let rule = Rule::Majority;
-        let on = false;
-        session.update(Action::Do(Command::SetRule { rule, on }));
+        session.update(Action::Do(Command::SetRule { rule, on: false }));
         session.update(Action::Reset { seed: 2 });
-        assert_eq!(shape(&session), (7, false));
+        assert_eq!(server_count(&session), 7);
+        assert!(!is_two_stage(&session));
         assert!(!session.world().rules().has(rule));
     }
 
@@ -168,11 +173,14 @@ mod tests {
         session.update(Action::CloseExample);
         session.update(Action::ToggleSwitch(Switch::TwoStage));
         session.update(Action::Reset { seed: 2 });
-        assert_eq!(shape(&session), (5, true));
+        assert_eq!(server_count(&session), 5);
+        assert!(is_two_stage(&session));
+
         open(&mut session, "two-stages");
         session.update(Action::SetServers { servers: 3 });
         session.update(Action::CloseExample);
         session.update(Action::Reset { seed: 3 });
-        assert_eq!(shape(&session), (3, true));
+        assert_eq!(server_count(&session), 3);
+        assert!(is_two_stage(&session));
     }
 }

@@ -81,7 +81,7 @@ pub(crate) fn partition_along_line(world: &World, sides: &[bool]) -> Vec<Command
     let mut groups: Vec<Vec<NodeId>> = Vec::new();
     for id in ids() {
         if !groups.iter().any(|group| group.contains(&id)) {
-            groups.push(connected(world, id, |a, b| reaches(a, b) || reaches(b, a)));
+            groups.push(connected_group(world, id, |a, b| reaches(a, b) || reaches(b, a)));
         }
     }
 
@@ -95,7 +95,7 @@ pub(crate) fn partition_along_line(world: &World, sides: &[bool]) -> Vec<Command
 }
 
 /// The servers that are linked to `server`, directly or through others, in order of ID.
-fn connected(world: &World, server: NodeId, is_linked: impl Fn(NodeId, NodeId) -> bool) -> Vec<NodeId> {
+fn connected_group(world: &World, server: NodeId, is_linked: impl Fn(NodeId, NodeId) -> bool) -> Vec<NodeId> {
     let ids = || world.servers().iter().map(Server::id);
     let mut found = vec![server];
     let mut next = 0;
@@ -185,29 +185,30 @@ impl Dial {
     pub(crate) fn set(self, world: &World, on: Option<(u64, u64)>, stop: usize) -> Vec<Command> {
         let value = self.value(stop);
         let network = world.network();
-        let command = |on: Links, link: &NetworkConfig| {
-            let mut link = link.clone();
-            let mut disk = slowest_disk(world);
-            self.change(value, &mut link, &mut disk);
-            match self {
-                Dial::LatencyMin | Dial::LatencyMax => Command::SetLatency {
-                    on,
-                    us_min: link.latency_us_min,
-                    us_max: link.latency_us_max,
-                },
-                Dial::Loss => Command::SetLoss { on, ppm: value },
-                Dial::Duplication => Command::SetDuplication { on, ppm: value },
-                Dial::Reordering => Command::SetReordering { on, ppm: value },
-                Dial::Disk => Command::SetDisk { server: None, disk },
-            }
+        let Some((a, b)) = on else {
+            return vec![self.command_for(value, Links::All, network.all(), world)];
         };
-        match on {
-            None => vec![command(Links::All, network.all())],
-            Some((a, b)) => {
-                let directions = [(NodeId(a), NodeId(b)), (NodeId(b), NodeId(a))];
-                let command = |(from, to)| command(Links::One { from, to }, network.link(from, to));
-                directions.into_iter().map(command).collect()
-            }
+        let directions = [(NodeId(a), NodeId(b)), (NodeId(b), NodeId(a))];
+        let command = |(from, to)| self.command_for(value, Links::One { from, to }, network.link(from, to), world);
+        directions.map(command).into()
+    }
+
+    /// The command that gives this slider a value on links whose settings are `current`.
+    fn command_for(self, value: u64, on: Links, current: &NetworkConfig, world: &World) -> Command {
+        // Change a copy first, because moving one end of a range can move the other end too.
+        let mut link = current.clone();
+        let mut disk = slowest_disk(world);
+        self.change(value, &mut link, &mut disk);
+        match self {
+            Dial::LatencyMin | Dial::LatencyMax => Command::SetLatency {
+                on,
+                us_min: link.latency_us_min,
+                us_max: link.latency_us_max,
+            },
+            Dial::Loss => Command::SetLoss { on, ppm: value },
+            Dial::Duplication => Command::SetDuplication { on, ppm: value },
+            Dial::Reordering => Command::SetReordering { on, ppm: value },
+            Dial::Disk => Command::SetDisk { server: None, disk },
         }
     }
 }

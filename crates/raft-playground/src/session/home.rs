@@ -78,7 +78,7 @@ mod tests {
     use crate::view::library;
 
     /// A cluster with two branches, and the cursor in the past.
-    fn used() -> Session {
+    fn session_with_branches() -> Session {
         let mut session = Session::opening_result();
         session.update(Action::SeekTo { us: 900_000 });
         session.update(Action::SeekTo { us: 500_000 });
@@ -88,19 +88,19 @@ mod tests {
         session
     }
 
-    fn open(session: &mut Session, id: &str) {
+    fn open_example(session: &mut Session, id: &str) {
         let example = library(Lang::En).find(id).unwrap();
         session.update(Action::OpenExample { example, stop: 0 });
     }
 
     #[test]
     fn closing_returns_to_the_cluster_with_its_branches_ticks_and_undo() {
-        let mut session = used();
+        let mut session = session_with_branches();
         let before = session.scene();
         let code = session.code();
         assert!(before.branches == 1 && before.first_steps[1].is_done);
-        open(&mut session, "roles");
-        open(&mut session, "next-in-line");
+        open_example(&mut session, "roles");
+        open_example(&mut session, "next-in-line");
         assert!(!session.return_home_to(&session.code()));
         assert!(session.return_home_to(&code));
         let after = session.scene();
@@ -112,12 +112,12 @@ mod tests {
 
     #[test]
     fn closing_returns_to_the_cluster_after_a_reload() {
-        let mut session = used();
+        let mut session = session_with_branches();
         let code = session.code();
-        open(&mut session, "roles");
+        open_example(&mut session, "roles");
         let (stored, shows_failures) = session.home_code().unwrap();
         let mut reloaded = Session::new(1);
-        open(&mut reloaded, "roles");
+        open_example(&mut reloaded, "roles");
         let home = reloaded.find_home(&stored, shows_failures).unwrap();
         reloaded.keep_home(home);
         reloaded.update(Action::CloseExample);
@@ -126,7 +126,7 @@ mod tests {
 
     #[test]
     fn undoing_a_new_cluster_brings_the_ticks_back() {
-        let mut session = used();
+        let mut session = session_with_branches();
         let before = session.scene().first_steps;
         session.update(Action::Reset { seed: 5 });
         session.update(Action::Undo);
@@ -148,8 +148,8 @@ mod tests {
     #[test]
     fn closing_keeps_a_cluster_that_the_reader_has_started_or_returned_to_since() {
         for action in [Action::Reset { seed: 5 }, Action::Undo] {
-            let mut session = used();
-            open(&mut session, "roles");
+            let mut session = session_with_branches();
+            open_example(&mut session, "roles");
             session.update(action);
             session.update(Action::WriteNext);
             let code = session.code();

@@ -8,6 +8,7 @@ use raft_core::Instant;
 use raft_sim::{Code, CodeError, Conversion, Moment};
 
 use super::Session;
+use super::playhead::Playhead;
 use super::workbench::Workbench;
 
 /// The latest moment that a link can open, in cluster time. Replaying an hour takes seconds.
@@ -40,7 +41,7 @@ impl Replay {
 pub struct LinkReplay {
     conversion: Conversion,
     /// Set once the code is converted.
-    replay: Option<(Code, Workbench)>,
+    converted: Option<(Code, Workbench)>,
     until_us: u64,
 }
 
@@ -56,56 +57,65 @@ impl LinkReplay {
         Ok(LinkReplay {
             until_us: code.moment.at.min(at).0,
             conversion: Conversion::new(code, Moment { step, at }),
-            replay: None,
+            converted: None,
         })
     }
 
     /// Replays the next piece. After the last one, returns the session at the link's moment, or as far as the
     /// limits allow.
     pub fn advance(&mut self) -> Option<(Session, Replay)> {
-        let Some((code, Workbench { playhead, .. })) = &mut self.replay else {
+        let Some((code, bench)) = &mut self.converted else {
             let code = self.conversion.advance(LinkReplay::STEPS)?;
             let bench = Workbench::replay(code.recording.clone());
-            self.replay = Some((code, bench));
+            self.converted = Some((code, bench));
             return None;
         };
 
-        let is_too_late = code.moment.at.0 > MOMENT_US_MAX;
-        let (at, step) = if is_too_late {
-            (Instant(MOMENT_US_MAX), u64::MAX)
-        } else {
-            (code.moment.at, code.moment.step)
-        };
-        while playhead.world().steps() < step.min(STEPS_MAX) && playhead.has_step_until(at) {
-            playhead.step();
-            if playhead.world().steps().is_multiple_of(LinkReplay::STEPS) {
-                return None;
-            }
-        }
-
-        let has_arrived = if playhead.world().steps() == STEPS_MAX {
-            let has_arrived = playhead.timeline().moment() == code.moment;
-            playhead.finish_jump();
-            has_arrived
-        } else {
-            playhead.skip_to(Moment { step, at });
-            !is_too_late
-        };
-        let replay = if !has_arrived {
-            Replay::CutShort
-        } else if code.matches(playhead.world().trace_hash()) {
-            Replay::Exact
-        } else {
-            Replay::Differs
-        };
-        let (_, bench) = self.replay.take()?;
+        let replay = replay_piece(code, &mut bench.playhead)?;
+        let (_, bench) = self.converted.take()?;
         Some((Session::with_bench(bench), replay))
     }
 
     pub fn progress(&self) -> Text {
-        let now_us = self.replay.as_ref().map_or(0, |(_, bench)| bench.playhead.now_us());
+        let now_us = self.converted.as_ref().map_or(0, |(_, bench)| bench.playhead.now_us());
         controls::replaying(now_us / 1_000_000, self.until_us / 1_000_000)
     }
+}
+
+/// Plays at most [`LinkReplay::STEPS`] steps toward the code's moment. Returns `None` if it must be called again.
+fn replay_piece(code: &Code, playhead: &mut Playhead) -> Option<Replay> {
+    let is_too_late = code.moment.at.0 > MOMENT_US_MAX;
+    let target = if is_too_late {
+        Moment {
+            step: u64::MAX,
+            at: Instant(MOMENT_US_MAX),
+        }
+    } else {
+        code.moment
+    };
+    while playhead.world().steps() < target.step.min(STEPS_MAX) && playhead.has_step_until(target.at) {
+        playhead.step();
+        if playhead.world().steps().is_multiple_of(LinkReplay::STEPS) {
+            return None;
+        }
+    }
+
+    let has_arrived = if playhead.world().steps() == STEPS_MAX {
+        let has_arrived = playhead.timeline().moment() == code.moment;
+        playhead.finish_jump();
+        has_arrived
+    } else {
+        playhead.skip_to(target);
+        !is_too_late
+    };
+    let replay = if !has_arrived {
+        Replay::CutShort
+    } else if code.matches(playhead.world().trace_hash()) {
+        Replay::Exact
+    } else {
+        Replay::Differs
+    };
+    Some(replay)
 }
 
 #[cfg(test)]

@@ -229,7 +229,9 @@ impl Session {
 
     /// Whether the cluster is an example's rather than the user's own.
     pub fn shows_example(&self) -> bool {
-        self.example.open().is_some_and(|open| open.owns(self.timeline()))
+        self.example
+            .open()
+            .is_some_and(|open| open.owns_cluster(self.timeline()))
     }
 
     /// The code of the user's attempt at the open puzzle. `None` before the first move.
@@ -245,7 +247,7 @@ impl Session {
     /// Treats the moves that came with a link as the user's own, from before a reload.
     pub fn adopt_attempt(&mut self) {
         if let Some(attempt) = self.example.attempt_mut() {
-            attempt.adopt();
+            attempt.adopt_linked_moves();
         }
         self.bench.scenes.invalidate_all();
     }

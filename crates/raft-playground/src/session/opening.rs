@@ -77,7 +77,7 @@ mod tests {
     const FRAME_US: u64 = 20_000;
 
     /// Plays, and returns each sentence with how long it is shown, in milliseconds of real time.
-    fn sentences(session: &mut Session, seconds: u64) -> Vec<(String, u64)> {
+    fn play_and_collect_headlines(session: &mut Session, seconds: u64) -> Vec<(String, u64)> {
         let mut all: Vec<(String, u64)> = Vec::new();
         session.update(Action::Play);
         for _ in 0..seconds * 1_000_000 / FRAME_US {
@@ -95,7 +95,7 @@ mod tests {
 
     #[test]
     fn the_opening_tells_an_election_and_a_write_in_sentences_that_can_be_read() {
-        let sentences = sentences(&mut Session::opening(), 30);
+        let sentences = play_and_collect_headlines(&mut Session::opening(), 30);
         let expected = [
             "No server leads yet, so each one waits for its timer.",
             "S1 timed out and asks the others for their votes.",
@@ -121,9 +121,9 @@ mod tests {
     #[test]
     fn interfering_cancels_the_write_and_leaves_no_branch() {
         let mut session = Session::opening();
-        sentences(&mut session, 3);
+        play_and_collect_headlines(&mut session, 3);
         session.update(Action::Toggle { server: 1 });
-        sentences(&mut session, 30);
+        play_and_collect_headlines(&mut session, 30);
         let scene = session.scene();
         assert!(scene.leader.is_some() && scene.clients.is_empty());
         assert_eq!(scene.branches, 0);
@@ -134,7 +134,7 @@ mod tests {
         let mut session = Session::opening();
         session.update(Action::SetSlowdown { milli: 10_000 });
         let start_us = session.now_us();
-        sentences(&mut session, 2);
+        play_and_collect_headlines(&mut session, 2);
         assert_eq!(session.now_us() - start_us, 200_000);
     }
 }

@@ -1,16 +1,17 @@
 //! The cursor in a timeline. Every move of the cursor goes through here, so that the story is complete wherever the
 //! cursor stops.
 //!
-//! The narrator must see each step, so a jump replays the steps that lead to its target. Events that the cursor plays
-//! through are announced; events that it jumps over are not.
+//! The *story* is the list of sentences about past events. The narrator, which writes it, must see each step, so a jump
+//! replays the steps that lead to its target. Events that the cursor plays through are announced to screen readers;
+//! events that it jumps over are not.
 //!
 //! The methods that move the cursor differ in how they get there:
 //!
 //! | method | target | how |
 //! | --- | --- | --- |
 //! | `step`, `advance_to`, `play_to_moment` | ahead of the cursor | narrates every step on the way |
-//! | `go_to` | within the history | restarts the story before the target if necessary, then seeks |
-//! | `jump_to` | anywhere | like `go_to`, and simulates whatever lies beyond the end |
+//! | `jump_within_history` | up to the end | restarts the story before the target if necessary, then seeks |
+//! | `jump_to` | anywhere | like `jump_within_history`, and simulates whatever lies beyond the end |
 //! | `skip_to` | a moment | seeks first, then replays what the story lacks |
 //! | `seek_to` | the slider's time | within the history, leaves the story outdated until `complete_story` |
 
@@ -171,11 +172,11 @@ impl Playhead {
 /// Jumping.
 impl Playhead {
     pub(crate) fn step_back(&mut self) {
-        self.announcer.note(LastAction::Stepped);
+        self.announcer.set_last_action(LastAction::Stepped);
         self.pause();
         let Moment { step, at } = self.timeline.moment();
         if let Some(step) = step.checked_sub(1) {
-            self.go_to(Moment { step, at });
+            self.jump_within_history(Moment { step, at });
         }
     }
 
@@ -188,7 +189,7 @@ impl Playhead {
             self.announcer.skip_to(self.timeline.world());
             self.is_story_outdated = true;
         } else {
-            self.go_to(end);
+            self.jump_within_history(end);
             let latest_us = self.span_us().max(end.at.0 + SEEK_AHEAD_US_MAX);
             self.advance_to(Instant(us.min(latest_us)));
             self.finish_jump();
@@ -201,7 +202,7 @@ impl Playhead {
         if std::mem::take(&mut self.is_story_outdated) {
             // The cursor stays where it is, so nothing that is still unannounced must be skipped.
             let announcer = self.announcer.clone();
-            self.go_to(self.timeline.moment());
+            self.jump_within_history(self.timeline.moment());
             self.announcer = announcer;
         }
     }
@@ -209,22 +210,22 @@ impl Playhead {
     pub(crate) fn go_to_event(&mut self, event: u64) {
         if let Some(moment) = self.moment_of(event) {
             self.pause();
-            self.go_to(moment);
+            self.jump_within_history(moment);
         }
     }
 
     /// Goes to any moment, even beyond the end of the history so far.
     pub(crate) fn jump_to(&mut self, moment: Moment) {
         if moment <= self.timeline.end() {
-            return self.go_to(moment);
+            return self.jump_within_history(moment);
         }
-        self.go_to(self.timeline.end());
+        self.jump_within_history(self.timeline.end());
         self.advance_to_step(moment.step);
         self.skip_to(moment);
     }
 
     /// Goes to a moment that is no later than the end of the history.
-    pub(crate) fn go_to(&mut self, moment: Moment) {
+    pub(crate) fn jump_within_history(&mut self, moment: Moment) {
         if !self.narrator.covers_time(moment.at) {
             self.restart_story_before(moment);
         }

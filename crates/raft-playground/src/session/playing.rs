@@ -17,7 +17,7 @@ impl Session {
         let slowdown_milli = self.temporary_slowdown_milli().unwrap_or(self.slowdown_milli());
         let to_us = self.now_us() + self.bench.playhead.playback.advance_us(elapsed_us, slowdown_milli);
         let before = (self.world().steps(), self.bench.playhead.span_us());
-        if !self.stop_before(to_us) {
+        if !self.pause_at_stop_before(to_us) {
             self.bench.play_to(to_us, self.on_violation());
         }
 
@@ -67,7 +67,7 @@ impl Session {
     }
 
     /// Pauses at the first moment up to `us` at which there is something to read. Returns whether there was one.
-    fn stop_before(&mut self, us: u64) -> bool {
+    fn pause_at_stop_before(&mut self, us: u64) -> bool {
         let timeline = self.bench.timeline();
         let caption = self.example.open().and_then(ActiveExample::run_target);
         let awaited = self.stop_condition.met_before(timeline.recording(), us);

@@ -31,7 +31,10 @@ impl Session {
             ring_only: false,
             sequence,
             branch_list: self.bench.time_view.branch_list(playhead),
-            first_steps: self.bench.first_steps.view(&ring.situation, playhead.timeline()),
+            first_steps: self
+                .bench
+                .first_steps
+                .update_ticks_and_list(&ring.situation, playhead.timeline()),
             next_write: self.requests().next_write(),
             next_read: self.requests().next_read(),
             example: open.map(|open| open.view(playhead, self.feedback == Feedback::WroteTooEarly)),

@@ -31,7 +31,7 @@ impl SequencePanel {
     }
 
     /// Moves the cursor into the flight of the message that was sent in an event, and returns that message.
-    pub(crate) fn visit(&mut self, event: u64, playhead: &mut Playhead) -> Option<MessageId> {
+    pub(crate) fn go_to_message(&mut self, event: u64, playhead: &mut Playhead) -> Option<MessageId> {
         let id = match playhead.timeline().event(EventId(event))?.kind {
             EventKind::Sent { message, .. }
             | EventKind::Duplicated { message, .. }

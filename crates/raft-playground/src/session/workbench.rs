@@ -8,12 +8,14 @@
 //! when it changes. Three methods change it: `record` adds a command, `switch_history` goes to another branch of the
 //! same cluster, and `replace_timeline` shows another cluster.
 
-use std::mem;
+mod replacing;
+mod selecting;
+
 use std::rc::Rc;
 
 use playground_text::Text;
-use raft_core::{Instant, NodeId};
-use raft_sim::{Command, Config, Moment, Recording, Timeline, World};
+use raft_core::Instant;
+use raft_sim::{Command, Config, Recording, Timeline, World};
 
 use super::announcer::LastAction;
 use super::first_steps::FirstSteps;
@@ -24,10 +26,11 @@ use super::selection::Selected;
 use super::sequence_panel::SequencePanel;
 use super::time_view::TimeView;
 use super::undo::{Revert, UndoStack};
-use crate::explain::event::select_vote;
 use crate::model::sequence::{Plot, Sequence};
 use crate::model::{Action, Scene, Selection, TimePanel};
 use crate::view::{SessionView, followed};
+
+pub use replacing::ReplacedCluster;
 
 /// How far ahead to search for the next message or the next stage of a write, in cluster time.
 const AHEAD_US_MAX: u64 = 2_000_000;
@@ -61,14 +64,6 @@ pub(crate) struct WriteIsStuck;
 pub(crate) enum Undone {
     Commands,
     NewCluster,
-}
-
-/// A cluster that is about to be replaced, with what the user has done in it.
-#[derive(Debug)]
-pub struct ReplacedCluster {
-    timeline: Timeline,
-    first_steps: FirstSteps,
-    undo_stack: UndoStack,
 }
 
 impl Workbench {
@@ -161,7 +156,7 @@ impl Workbench {
     }
 
     pub(crate) fn step_forward(&mut self, on_violation: OnViolation) {
-        self.playhead.announcer.note(LastAction::Stepped);
+        self.playhead.announcer.set_last_action(LastAction::Stepped);
         self.playhead.pause();
         self.step(on_violation);
     }
@@ -196,101 +191,11 @@ impl Workbench {
     }
 
     fn play_to_step(&mut self, step: u64, on_violation: OnViolation) {
-        while self.world().steps() < step && !self.step(on_violation) {}
-    }
-}
-
-/// Selecting.
-impl Workbench {
-    pub(crate) fn select(&mut self, selection: Selection) {
-        self.selected.select(selection, self.playhead.world());
-        if self.selected.current() == Selection::Nothing {
-            self.playhead.playback.forget_write();
-        } else {
-            // The branch list would cover the details.
-            self.time_view.close_branch_list();
-        }
-        // A message would arrive before the user has read it.
-        if matches!(selection, Selection::Message(_)) {
-            self.playhead.pause();
-        }
-    }
-
-    /// Selects at the user's request, which can resume playback after a followed write.
-    pub(crate) fn open_details(&mut self, selection: Selection) {
-        self.change_details(|bench| bench.select(selection));
-        self.leave_arrow_if_closed();
-    }
-
-    pub(crate) fn go_back(&mut self) {
-        self.change_details(|bench| bench.selected.go_back(bench.playhead.world()));
-        self.leave_arrow_if_closed();
-    }
-
-    /// Pauses until the user closes the details of the write that they are about to make.
-    pub(crate) fn follow_next_write(&mut self) {
-        self.playhead.playback.pause_for_write();
-        self.select(Selection::LatestWrite);
-    }
-
-    pub(crate) fn select_vote(&mut self, candidate: NodeId, voter: NodeId) {
-        if let Some(selection) = select_vote(self.timeline(), candidate, voter) {
-            self.select(selection);
-        }
-    }
-
-    /// Selects the next message in flight. If there is none but one will be sent soon, first advances to it.
-    pub(crate) fn select_next_message(&mut self, back: bool, on_violation: OnViolation) {
-        self.playhead.pause();
-        let until = self.world().now().after_us(AHEAD_US_MAX);
-        let has_message = |world: &World| world.in_flight().next().is_some();
-        if !back
-            && !has_message(self.world())
-            && let Some(sent) = self.timeline().find_ahead(until, |world, _| has_message(world))
-        {
-            self.play_to_step(sent.step, on_violation);
-            if self.playhead.is_at_violation() {
-                return;
+        while self.world().steps() < step {
+            let must_stop = self.step(on_violation);
+            if must_stop {
+                break;
             }
-        }
-        if let Some(id) = self.selected.next_message(back, self.timeline()) {
-            self.browse_to(Selection::Message(id));
-        }
-    }
-
-    /// Selects an arrow in the sequence diagram. With `has_details`, also moves the cursor to the arrow's message.
-    pub(crate) fn select_arrow(&mut self, event: u64, has_details: bool) {
-        self.sequence_panel.select(event);
-        if has_details && let Some(message) = self.sequence_panel.visit(event, &mut self.playhead) {
-            self.browse_to(Selection::Message(message.0));
-            self.playhead.pause();
-        }
-    }
-
-    /// Once the details are closed, returns the cursor to where it was before an arrow was selected.
-    fn leave_arrow_if_closed(&mut self) {
-        if self.selected.current() == Selection::Nothing
-            && let Some(origin) = self.sequence_panel.deselect()
-        {
-            self.playhead.jump_to(origin);
-        }
-    }
-
-    /// Going from one message or event to the next adds nothing to the trail that Back follows.
-    fn browse_to(&mut self, selection: Selection) {
-        if mem::discriminant(&selection) == mem::discriminant(&self.selected.current()) {
-            self.selected.show(selection);
-        } else {
-            self.select(selection);
-        }
-    }
-
-    /// Resumes playback if `change` closes the details of the write that paused it.
-    fn change_details(&mut self, change: impl FnOnce(&mut Workbench)) {
-        let may_resume = self.selected.follows_write() && self.playhead.playback.is_paused_for_write();
-        change(self);
-        if may_resume && self.selected.current() == Selection::Nothing {
-            self.playhead.play();
         }
     }
 }
@@ -319,14 +224,14 @@ impl Workbench {
     /// Undoes the last change and goes to where it was made. What followed from it is kept as a branch.
     pub(crate) fn undo(&mut self) -> Option<Undone> {
         let (name, revert) = self.undo_stack.undo(self.playhead.timeline().recording())?;
-        self.playhead.announcer.note(LastAction::Undone(name));
+        self.playhead.announcer.set_last_action(LastAction::Undone(name));
         match revert {
             Revert::History { recording, end, cursor } => {
                 self.switch_history(|timeline| {
                     timeline.restore(*recording, end);
                     true
                 });
-                self.playhead.go_to(cursor);
+                self.playhead.jump_within_history(cursor);
                 self.selected.forget_future(self.playhead.timeline());
                 Some(Undone::Commands)
             }
@@ -379,86 +284,5 @@ impl Workbench {
     fn invalidate_history_views(&mut self) {
         self.time_view.history_changed();
         self.scenes.history_changed();
-    }
-}
-
-/// Replacing the cluster.
-impl Workbench {
-    /// Starts a new cluster. Playback, the marked server and an open failure table carry over.
-    pub(crate) fn restart(&mut self, config: Config, seed: u64) {
-        let old = self.start_over(config, seed);
-        self.playhead.playback = old.playhead.playback.clone();
-        self.playhead.playback.drop_remainder();
-        if let Some(server) = old.selected.marked() {
-            self.selected.mark(server, self.playhead.world());
-        }
-        if old.selected.current() == Selection::Failures {
-            self.select(Selection::Failures);
-        }
-        self.undo_stack
-            .replace_cluster(old.playhead.into_timeline(), old.first_steps);
-    }
-
-    /// Shows an example's timeline, paused. The speed carries over.
-    pub(crate) fn open(&mut self, timeline: Timeline) {
-        let recording = timeline.recording();
-        let old = self.start_over(recording.config.clone(), recording.seed);
-        self.replace_timeline(timeline);
-        self.playhead
-            .playback
-            .set_slowdown(old.playhead.playback.slowdown_milli());
-        self.undo_stack
-            .replace_used_cluster(old.playhead.into_timeline(), old.first_steps);
-    }
-
-    /// Plays a recording up to a step and pauses there.
-    pub(crate) fn show_run(&mut self, recording: Recording, step: u64) {
-        self.select(Selection::Nothing);
-        self.playhead.pause();
-        self.replace_timeline(Timeline::replay(recording));
-        self.playhead.advance_to_step(step);
-        self.playhead.finish_jump();
-    }
-
-    /// Pauses at a moment of a recording and clears the undo stack, so that one undo too many cannot leave a puzzle.
-    pub(crate) fn show_without_undo(&mut self, recording: Recording, moment: Moment) {
-        self.replace_timeline(Timeline::replay(recording));
-        self.undo_stack = UndoStack::default();
-        self.playhead.pause();
-        self.select(Selection::Nothing);
-        self.playhead.skip_to(moment);
-    }
-
-    /// Shows an earlier cluster again, at its own cursor.
-    pub(crate) fn return_to_cluster(&mut self, timeline: Timeline) {
-        self.replace_timeline(timeline);
-        self.select(Selection::Nothing);
-        self.selected.forget_missing_server(self.playhead.world());
-        self.playhead.finish_jump();
-    }
-
-    /// Copies the cluster and takes the undo stack. Pass the result to the next workbench's `keep_for_undo`.
-    pub(crate) fn set_aside(&mut self) -> ReplacedCluster {
-        ReplacedCluster {
-            timeline: self.timeline().clone(),
-            first_steps: self.first_steps.clone(),
-            undo_stack: mem::take(&mut self.undo_stack),
-        }
-    }
-
-    /// Takes over the undo stack from `set_aside`, so that undo can return to the replaced cluster.
-    pub(crate) fn keep_for_undo(&mut self, replaced: ReplacedCluster) {
-        self.undo_stack = replaced.undo_stack;
-        self.undo_stack
-            .replace_used_cluster(replaced.timeline, replaced.first_steps);
-        self.scenes.invalidate_all();
-    }
-
-    /// Starts a new cluster, and keeps only the open panel and the undo stack. Returns the rest of the old workbench.
-    fn start_over(&mut self, config: Config, seed: u64) -> Workbench {
-        let mut old = mem::replace(self, Workbench::new(config, seed));
-        self.time_view = TimeView::new(old.time_view.panel());
-        self.undo_stack = mem::take(&mut old.undo_stack);
-        old
     }
 }

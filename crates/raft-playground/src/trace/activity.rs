@@ -4,7 +4,7 @@
 use raft_trace_check::{EntryId, Role as TracedRole, Server, ServerId, State};
 
 use super::PreparedRun;
-use super::logs::label;
+use super::logs::entry_label;
 use super::overview::{Note, NoteKind};
 use super::ring::{can_answer, electorate, leaders};
 use crate::model::activity::{ROUTINE_EFFECTS, calmed};
@@ -21,29 +21,32 @@ const NOTES_MAX: usize = 100;
 
 pub(super) fn activity(run: &PreparedRun, state: &State) -> Activity {
     let leaders = leaders(state);
-    let leader = leaders.first().map(|&id| server(state, id));
+    let leader = leaders.first().map(|&id| server_by_number(state, id));
     let best_informed = leader.or_else(|| state.servers().iter().max_by_key(|server| server.log.last_index()));
     Activity {
-        tails: tails(run, state, leader),
-        copies: leaders.iter().filter_map(|&id| copies(run, state, id)).collect(),
+        tails: log_tails(run, state, leader),
+        copies: leaders.iter().filter_map(|&id| count_copies(run, state, id)).collect(),
         electorate: best_informed
             .map(|server| electorate(run, state, server))
             .unwrap_or_default(),
         electorate_of: (leaders.len() > 1).then(|| leaders[0]),
-        effects: effects(run, state),
+        effects: recent_effects(run, state),
         ..Activity::default()
     }
 }
 
 /// Returns `Some` only if the crashes and cuts that the trace reports leave no majority.
 pub(super) fn quorum(run: &PreparedRun, state: &State) -> Option<Quorum> {
-    let is_up = |&id: &u64| server(state, id).role != TracedRole::Down;
+    let is_up = |&id: &u64| server_by_number(state, id).role != TracedRole::Down;
     let mut askers: Vec<u64> = (1..=state.servers().len() as u64).filter(is_up).collect();
     // If every server is down, S1's voters still give the size of the missing majority.
     if askers.is_empty() && !state.servers().is_empty() {
         askers.push(1);
     }
-    let reaches: Vec<_> = askers.into_iter().map(|asker| reach(run, state, asker)).collect();
+    let reaches: Vec<_> = askers
+        .into_iter()
+        .map(|asker| reachable_voters(run, state, asker))
+        .collect();
     Quorum::best_of(&reaches).filter(|quorum| !quorum.is_met())
 }
 
@@ -51,7 +54,7 @@ pub(super) fn entry_view(run: &PreparedRun, id: EntryId, state: EntryState) -> E
     let entry = run.history.entry(id);
     EntryView {
         term: entry.term.unwrap_or(0),
-        label: label(entry),
+        label: entry_label(entry),
         change: None,
         state,
         differs: false,
@@ -68,25 +71,25 @@ pub(super) fn entry_state(index: u64, commit: Option<u64>) -> EntryState {
 }
 
 /// The voters that a server can reach.
-fn reach(run: &PreparedRun, state: &State, asker: u64) -> Tally {
-    electorate(run, state, server(state, asker)).count(|voter| can_answer(run, state, asker, voter))
+fn reachable_voters(run: &PreparedRun, state: &State, asker: u64) -> Tally {
+    electorate(run, state, server_by_number(state, asker)).count(|voter| can_answer(run, state, asker, voter))
 }
 
-fn server(state: &State, id: u64) -> &Server {
+fn server_by_number(state: &State, id: u64) -> &Server {
     state.server(ServerId(id as u16 - 1))
 }
 
-fn tails(run: &PreparedRun, state: &State, leader: Option<&Server>) -> Vec<LogTail> {
+fn log_tails(run: &PreparedRun, state: &State, leader: Option<&Server>) -> Vec<LogTail> {
     let last_indexes = state.servers().iter().map(|server| server.log.last_index());
     let longest = last_indexes.max().unwrap_or(0);
     state
         .servers()
         .iter()
-        .map(|server| tail(run, server, leader, longest))
+        .map(|server| log_tail(run, server, leader, longest))
         .collect()
 }
 
-fn tail(run: &PreparedRun, server: &Server, leader: Option<&Server>, longest: u64) -> LogTail {
+fn log_tail(run: &PreparedRun, server: &Server, leader: Option<&Server>, longest: u64) -> LogTail {
     LogTail::new(server.log.base(), server.log.last_index(), longest, |index| {
         let entry = server.log.get(index)?;
         let leaders_entry = leader.and_then(|leader| leader.log.get(index));
@@ -102,13 +105,13 @@ fn tail(run: &PreparedRun, server: &Server, leader: Option<&Server>, longest: u6
 }
 
 /// A trace does not say what a leader knows, so this counts the copies that actually exist.
-fn copies(run: &PreparedRun, state: &State, id: u64) -> Option<Copies> {
-    let leader = server(state, id);
+fn count_copies(run: &PreparedRun, state: &State, id: u64) -> Option<Copies> {
+    let leader = server_by_number(state, id);
     let commit = leader.commit?;
     let index = commit.saturating_add(1).min(leader.log.last_index());
     let entry = leader.log.get(index)?;
     let state_of = |voter: u64| {
-        let log = &server(state, voter).log;
+        let log = &server_by_number(state, voter).log;
         if index <= log.base() || log.get(index).is_some_and(|other| run.history.are_same(entry, other)) {
             VoteState::Granted
         } else if can_answer(run, state, id, voter) {
@@ -127,7 +130,7 @@ fn copies(run: &PreparedRun, state: &State, id: u64) -> Option<Copies> {
     Some(Copies {
         leader: id,
         winning_votes: None,
-        is_stranded: !reach(run, state, id).is_met(),
+        is_stranded: !reachable_voters(run, state, id).is_met(),
         index,
         entry: Some(entry_view(run, entry, EntryState::Unknown)),
         outlook: if index <= commit {
@@ -141,7 +144,7 @@ fn copies(run: &PreparedRun, state: &State, id: u64) -> Option<Copies> {
     })
 }
 
-fn effects(run: &PreparedRun, state: &State) -> Vec<Effect> {
+fn recent_effects(run: &PreparedRun, state: &State) -> Vec<Effect> {
     let lasts_us = (run.end_us() / EFFECTS_PER_RUN).clamp(1, EFFECT_US_MAX);
     let notes = &run.overview.notes;
     let end = notes.partition_point(|note| (note.event as usize) < state.position());

@@ -12,7 +12,7 @@ use crate::model::rules::rule_texts;
 use crate::model::trace::{TraceCause, TraceViolation};
 
 /// `leading` is the guarantee that the page shows first.
-pub(super) fn broken(
+pub(super) fn describe_violation(
     history: &History,
     names: &[Rc<str>],
     violation: &Violation,

@@ -17,7 +17,9 @@ const COMPARED: u64 = 2_000;
 
 /// The logs at the cursor. An unchanged log keeps its `Rc`, so that the page can compare by pointer.
 #[derive(Default)]
-pub(super) struct SharedLogs(Vec<Rc<TraceEntries>>);
+pub(super) struct SharedLogs {
+    by_server: Vec<Rc<TraceEntries>>,
+}
 
 struct TraceEntries {
     history: Rc<History>,
@@ -45,7 +47,7 @@ impl SharedLogs {
             snapshot_term: (base > 0).then_some(0),
             snapshot_index: server.snapshot,
             differing: leader
-                .map(|leader| differing(run, &server.log, leader))
+                .map(|leader| differing_indexes(run, &server.log, leader))
                 .unwrap_or_default(),
             progress: None,
             state: Rc::default(),
@@ -56,7 +58,7 @@ impl SharedLogs {
 
     /// A server's entries, reused from last time if they are unchanged. The servers must be visited in order.
     fn entries_of(&mut self, run: &PreparedRun, server_index: usize, log: &Log, commit: u64) -> Rc<TraceEntries> {
-        if let Some(last) = self.0.get(server_index)
+        if let Some(last) = self.by_server.get(server_index)
             && last.commit == commit
             && last.log == *log
         {
@@ -67,21 +69,21 @@ impl SharedLogs {
             log: log.clone(),
             commit,
         });
-        match self.0.get_mut(server_index) {
+        match self.by_server.get_mut(server_index) {
             Some(last) => *last = entries.clone(),
-            None => self.0.push(entries.clone()),
+            None => self.by_server.push(entries.clone()),
         }
         entries
     }
 }
 
 /// An entry's label, which is empty if the trace does not report the entry's content.
-pub(super) fn label(entry: &Entry) -> Rc<str> {
+pub(super) fn entry_label(entry: &Entry) -> Rc<str> {
     shortened(&entry.value, LABEL_EMS_MAX).into()
 }
 
 /// The indexes at which the leader has a different entry, among the last [`COMPARED`] that both logs have.
-fn differing(run: &PreparedRun, log: &Log, leader: &Log) -> Rc<[u64]> {
+fn differing_indexes(run: &PreparedRun, log: &Log, leader: &Log) -> Rc<[u64]> {
     let last = log.last_index().min(leader.last_index());
     let both = log.iter_from(last.saturating_sub(COMPARED));
     let differs = |(index, mine): (u64, EntryId)| {
@@ -102,7 +104,7 @@ impl RecordedLog for TraceEntries {
         Some(LogEntry {
             change: None,
             term: entry.term.unwrap_or(0),
-            label: label(entry),
+            label: entry_label(entry),
             committed: index <= self.commit,
             durable: true,
             is_copy: false,

@@ -16,8 +16,8 @@ pub(super) fn in_flight(run: &PreparedRun, state: &State) -> Vec<MessageView> {
         .in_flight(&run.history)
         .filter_map(|(id, flight)| {
             Some(MessageView {
-                cargo: cargo(run, state, flight).unwrap_or_default(),
-                ..message(run, id, flight)?
+                cargo: first_entry(run, state, flight).unwrap_or_default(),
+                ..message_view(run, id, flight)?
             })
         })
         .collect();
@@ -26,7 +26,7 @@ pub(super) fn in_flight(run: &PreparedRun, state: &State) -> Vec<MessageView> {
 }
 
 /// Returns `None` if the trace does not report the sender, the receiver or the delay.
-pub(super) fn message(run: &PreparedRun, id: MessageId, flight: &Flight) -> Option<MessageView> {
+pub(super) fn message_view(run: &PreparedRun, id: MessageId, flight: &Flight) -> Option<MessageView> {
     let (from, to) = (flight.message.from?, flight.message.to?);
     let at_us = |event: u32| Some(run.history.events().get(event as usize)?.at_us);
     let sent_us = at_us(flight.sent?)?;
@@ -36,17 +36,17 @@ pub(super) fn message(run: &PreparedRun, id: MessageId, flight: &Flight) -> Opti
         from: u64::from(from.0) + 1,
         to: u64::from(to.0) + 1,
         term: flight.message.term.unwrap_or(0),
-        kind: kind(flight),
+        kind: message_kind(flight),
         cargo: Cargo::Nothing,
         sent_us,
         arrives_us,
         lost: is_lost(run, id, flight),
-        text: text(run, flight),
+        text: message_text(run, flight),
     })
 }
 
 /// A message's first entry, if the sender's log still has it.
-fn cargo(run: &PreparedRun, state: &State, flight: &Flight) -> Option<Cargo> {
+fn first_entry(run: &PreparedRun, state: &State, flight: &Flight) -> Option<Cargo> {
     let message = &flight.message;
     let sender = state.server(message.from?);
     let has_entries = message.kind == Kind::AppendEntries && message.entries > 0;
@@ -64,7 +64,7 @@ pub(super) fn is_lost(run: &PreparedRun, id: MessageId, flight: &Flight) -> bool
     !flight.arrived && run.history.changes(flight.ended as usize).contains(&Change::Lost(id))
 }
 
-pub(super) fn kind(flight: &Flight) -> MessageKind {
+pub(super) fn message_kind(flight: &Flight) -> MessageKind {
     let accepts = flight.message.accepts != Some(false);
     match flight.message.kind {
         Kind::PreVote => MessageKind::PreVoteRequest,
@@ -83,7 +83,7 @@ pub(super) fn kind(flight: &Flight) -> MessageKind {
     }
 }
 
-pub(super) fn text(run: &PreparedRun, flight: &Flight) -> Text {
+pub(super) fn message_text(run: &PreparedRun, flight: &Flight) -> Text {
     let message = &flight.message;
     let name = |server: Option<raft_trace_check::ServerId>| server.map_or("?", |id| &*run.names[usize::from(id.0)]);
     let (from, to) = (name(message.from), name(message.to));

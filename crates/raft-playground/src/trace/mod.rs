@@ -16,6 +16,7 @@ mod names;
 mod opening;
 mod overview;
 mod ring;
+mod run_check;
 mod scenes;
 mod sequence;
 
@@ -47,7 +48,7 @@ pub struct Viewer {
     name: Rc<str>,
     runs: Rc<[PreparedRun]>,
     /// The index of the open run in `runs`.
-    run: usize,
+    run_index: usize,
     skipped: Vec<Skipped>,
     /// The cluster at the cursor.
     state: State,
@@ -60,7 +61,7 @@ pub struct Viewer {
     /// The event that is selected in the diagram.
     selected: Option<u64>,
     /// The position from which the cursor went to the selected message. The diagram keeps ending there.
-    origin: Option<usize>,
+    position_before_selection: Option<usize>,
     shows_sequence: bool,
     logs: SharedLogs,
     last_scene: Rc<Scene>,
@@ -130,7 +131,7 @@ impl Viewer {
         let mut viewer = Viewer {
             name,
             runs,
-            run: first_run,
+            run_index: first_run,
             skipped,
             state: State::default(),
             now_us: 0,
@@ -138,7 +139,7 @@ impl Viewer {
             has_stepped: false,
             marked: None,
             selected: None,
-            origin: None,
+            position_before_selection: None,
             shows_sequence: false,
             logs: SharedLogs::default(),
             last_scene: Rc::default(),
@@ -157,21 +158,21 @@ impl Viewer {
         self.playback.set_slowdown(speed::faster(slowdown_milli + 1));
 
         let position = opened.first_failure().unwrap_or_else(|| opened.first_activity());
-        self.run = run;
+        self.run_index = run;
         self.playback.pause();
         self.marked = None;
         self.selected = None;
-        self.origin = None;
+        self.position_before_selection = None;
         self.logs = SharedLogs::default();
-        self.go_to(position);
+        self.go_after_events(position);
     }
 
     fn current_run(&self) -> &PreparedRun {
-        &self.runs[self.run]
+        &self.runs[self.run_index]
     }
 
     /// Goes to the moment after the first `position` events.
-    fn go_to(&mut self, position: usize) {
+    fn go_after_events(&mut self, position: usize) {
         let history = Rc::clone(&self.current_run().history);
         self.state = history.state(position);
         let last = position.checked_sub(1).and_then(|event| history.events().get(event));
@@ -182,13 +183,13 @@ impl Viewer {
     fn seek_to(&mut self, us: u64) {
         let us = us.min(self.current_run().end_us());
         let position = self.current_run().history.position_at(us);
-        self.go_to(position);
+        self.go_after_events(position);
         self.now_us = us;
     }
 
     fn play(&mut self) {
         if self.now_us >= self.current_run().end_us() {
-            self.go_to(0);
+            self.go_after_events(0);
         }
         self.playback.play();
     }
@@ -218,7 +219,7 @@ impl Viewer {
 }
 
 /// An unknown role is drawn as a follower.
-fn role(role: raft_trace_check::Role) -> Role {
+fn shown_role(role: raft_trace_check::Role) -> Role {
     match role {
         raft_trace_check::Role::Unknown | raft_trace_check::Role::Follower => Role::Follower,
         raft_trace_check::Role::PreCandidate => Role::PreCandidate,
@@ -233,7 +234,7 @@ impl Player for Viewer {
         let position = self.state.position();
         let slowdown_milli = self.playback.slowdown_milli();
         if action.moves_time() && !matches!(action, Action::SelectArrow { .. }) {
-            self.origin = None;
+            self.position_before_selection = None;
         }
         match action {
             Action::Play => self.play(),
@@ -247,17 +248,17 @@ impl Player for Viewer {
             Action::StepForward | Action::Forward => {
                 self.playback.pause();
                 self.has_stepped = true;
-                self.go_to((position + 1).min(self.current_run().history.events().len()));
+                self.go_after_events((position + 1).min(self.current_run().history.events().len()));
             }
             Action::StepBack | Action::Backward => {
                 self.playback.pause();
                 self.has_stepped = true;
-                self.go_to(position.saturating_sub(1));
+                self.go_after_events(position.saturating_sub(1));
             }
             Action::SeekTo { us } => self.seek_to(us),
             Action::GoToEvent { event } => {
                 self.playback.pause();
-                self.go_to(usize::try_from(event).unwrap_or(usize::MAX));
+                self.go_after_events(usize::try_from(event).unwrap_or(usize::MAX));
             }
 
             Action::Mark { server } | Action::Toggle { server } | Action::Select(Selection::Server(server)) => {
@@ -267,16 +268,16 @@ impl Player for Viewer {
             Action::Select(Selection::Nothing) | Action::Back => {
                 self.marked = None;
                 self.selected = None;
-                if let Some(origin) = self.origin.take() {
-                    self.go_to(origin);
+                if let Some(origin) = self.position_before_selection.take() {
+                    self.go_after_events(origin);
                 }
             }
             Action::SelectArrow { event, has_details } => {
                 self.selected = Some(event);
                 if has_details {
                     self.playback.pause();
-                    self.origin.get_or_insert(position);
-                    self.go_to(usize::try_from(event).unwrap_or(usize::MAX));
+                    self.position_before_selection.get_or_insert(position);
+                    self.go_after_events(usize::try_from(event).unwrap_or(usize::MAX));
                 }
             }
 
@@ -339,7 +340,7 @@ impl Player for Viewer {
 
     fn copy(&self) -> Box<dyn Player> {
         let mut copy = Viewer::new(Rc::clone(&self.name), Rc::clone(&self.runs), Vec::new());
-        copy.open_run(self.run);
+        copy.open_run(self.run_index);
         Box::new(copy)
     }
 
@@ -352,7 +353,7 @@ impl Player for Viewer {
                     self.state.advance(&history);
                 }
             }
-            _ => self.go_to(position),
+            _ => self.go_after_events(position),
         }
         self.now_us = us;
         self.dirty = Dirty::ALL;

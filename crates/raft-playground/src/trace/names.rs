@@ -17,7 +17,7 @@ pub(super) fn short(names: &[String]) -> Vec<Rc<str>> {
     if names.iter().all(|name| name.bytes().all(|byte| byte.is_ascii_digit())) {
         return names.iter().map(|name| format!("S{name}").into()).collect();
     }
-    let (prefix, suffix) = shared_affixes(names);
+    let Trim { prefix, suffix } = shared_affixes(names);
     let trimmed: Vec<&str> = names
         .iter()
         .map(|name| name.get(prefix..name.len() - suffix).unwrap_or(name))
@@ -25,11 +25,11 @@ pub(super) fn short(names: &[String]) -> Vec<Rc<str>> {
 
     // Shorten a long name at its end, or else at its start, or else at both.
     let shared = shared_prefix_len(&trimmed);
-    let middle_of = |name: &str| start_of(&format!("…{}", &name[shared..]));
-    let numbered = |(number, name): (u32, &&str)| format!("{}~{number}", start_of(name)).into();
-    shorten_distinctly(&trimmed, start_of)
-        .or_else(|| shorten_distinctly(&trimmed, end_of))
-        .or_else(|| shorten_distinctly(&trimmed, middle_of))
+    let keep_middle = |name: &str| keep_start(&format!("…{}", &name[shared..]));
+    let numbered = |(number, name): (u32, &&str)| format!("{}~{number}", keep_start(name)).into();
+    shorten_distinctly(&trimmed, keep_start)
+        .or_else(|| shorten_distinctly(&trimmed, keep_end))
+        .or_else(|| shorten_distinctly(&trimmed, keep_middle))
         .unwrap_or_else(|| (1..).zip(&trimmed).map(numbered).collect())
 }
 
@@ -50,11 +50,11 @@ fn shorten_distinctly(names: &[&str], shorten: impl Fn(&str) -> String) -> Optio
     Some(short_names)
 }
 
-fn start_of(name: &str) -> String {
+fn keep_start(name: &str) -> String {
     shortened(name, EMS_MAX).into_owned()
 }
 
-fn end_of(name: &str) -> String {
+fn keep_end(name: &str) -> String {
     let mut ends = name.char_indices().map(|(at, _)| format!("…{}", &name[at..]));
     ends.find(|end| ems(end) <= EMS_MAX).unwrap_or_default()
 }
@@ -71,28 +71,43 @@ fn shared_prefix_len(names: &[&str]) -> usize {
     same.last().map_or(0, |(at, letter)| at + letter.len_utf8())
 }
 
-/// How many bytes to trim from the start and end of each name: only where all names agree, and only at a separator such
-/// as `-` or `.`. Nothing is trimmed if all names fit.
-fn shared_affixes(names: &[String]) -> (usize, usize) {
-    let fit = |start: usize, end: usize| {
+/// How many bytes to remove from the start and from the end of each name.
+#[derive(Default)]
+struct Trim {
+    prefix: usize,
+    suffix: usize,
+}
+
+/// Trims only where all names agree, and only at a separator such as `-` or `.`. Nothing is trimmed if all names fit.
+fn shared_affixes(names: &[String]) -> Trim {
+    let all_fit = |start: usize, end: usize| {
         let mut trimmed = names.iter().map(|name| name.get(start..name.len() - end));
         trimmed.all(|trimmed| trimmed.is_some_and(|trimmed| !trimmed.is_empty() && ems(trimmed) <= EMS_MAX))
     };
-    if fit(0, 0) {
-        return (0, 0);
+    if all_fit(0, 0) {
+        return Trim::default();
     }
 
     let ends = separator_offsets(names, |name, at| name.iter().rev().nth(at).copied());
     let starts = separator_offsets(names, |name, at| name.get(at).copied());
     let shortest = names.iter().map(String::len).min().unwrap_or(0);
     // Trim the suffix first: it is often a domain, which is the least informative part.
-    let trims = ends
-        .iter()
-        .rev()
-        .flat_map(|&end| starts.iter().map(move |&start| (start, end)));
-    let mut trims = trims.filter(|(start, end)| start + end < shortest);
-    let largest = trims.clone().max_by_key(|(start, end)| start + end).unwrap_or_default();
-    trims.find(|&(start, end)| fit(start, end)).unwrap_or(largest)
+    let mut largest = Trim::default();
+    for &suffix in ends.iter().rev() {
+        for &prefix in &starts {
+            if prefix + suffix >= shortest {
+                continue;
+            }
+            if all_fit(prefix, suffix) {
+                return Trim { prefix, suffix };
+            }
+            if prefix + suffix >= largest.prefix + largest.suffix {
+                largest = Trim { prefix, suffix };
+            }
+        }
+    }
+    // No trim makes the names fit, so remove as much as possible.
+    largest
 }
 
 /// The offsets, counted from one end, at which all names have a separator preceded by the same bytes.

@@ -11,7 +11,7 @@ use playground_text::{Text, story, trace as words};
 use raft_trace_check::internal::{NO_HINTS, TEST_FAILED};
 use raft_trace_check::{Change, Event, History, Role as TracedRole, State, describe};
 
-use super::role;
+use super::shown_role;
 use crate::model::{Lane, Mark, MarkKind, StoryKind, Stretch};
 use crate::view::lanes::thinned;
 
@@ -145,7 +145,7 @@ impl OverviewBuilder {
         if has_new_role_or_term || has_started || !has_run {
             let stretch = Stretch {
                 from_us: at_us,
-                role: role(current.role),
+                role: shown_role(current.role),
                 term: current.term.unwrap_or(0),
             };
             self.begin_stretch(server_index, stretch);

@@ -8,7 +8,7 @@ use std::cmp::Reverse;
 use playground_text::{Text, ring as ring_words, story, trace as words};
 use raft_trace_check::{Role as TracedRole, Server as TracedServer, ServerId, State, Vote};
 
-use super::{PreparedRun, role};
+use super::{PreparedRun, shown_role};
 use crate::layout::SERVERS_MAX;
 use crate::model::{DiskState, Electorate, LinkView, Membership, Role, ServerView, VoteMark, VoteState};
 
@@ -100,9 +100,9 @@ fn server_view(
         _ => Membership::Voter,
     };
 
-    let role = role(server.role);
+    let role = shown_role(server.role);
     let votes = if matches!(role, Role::Candidate | Role::PreCandidate) {
-        votes(state, id, server)
+        reported_votes(state, id, server)
     } else {
         Vec::new()
     };
@@ -118,7 +118,7 @@ fn server_view(
         leader: None,
         timer: None,
         value: None,
-        status: Some(status(run, state, id, votes.len() as u64, majority).unwrap_or_else(|| words::name(""))),
+        status: Some(status_text(run, state, id, votes.len() as u64, majority).unwrap_or_else(|| words::name(""))),
         electorate: if votes.is_empty() {
             Electorate::default()
         } else {
@@ -153,7 +153,7 @@ fn is_isolated(run: &PreparedRun, state: &State, index: usize) -> bool {
 }
 
 /// The votes that the trace reports, including the candidate's own.
-fn votes(state: &State, candidate: ServerId, server: &TracedServer) -> Vec<VoteMark> {
+fn reported_votes(state: &State, candidate: ServerId, server: &TracedServer) -> Vec<VoteMark> {
     let has_voted = |(_, voter): &(u64, &TracedServer)| voter.vote == Vote::For(candidate) && voter.term == server.term;
     let voters = (1..).zip(state.servers()).filter(has_voted);
     let mark = |(from, _)| VoteMark {
@@ -164,7 +164,7 @@ fn votes(state: &State, candidate: ServerId, server: &TracedServer) -> Vec<VoteM
 }
 
 /// The text below a server.
-fn status(run: &PreparedRun, state: &State, id: ServerId, votes: u64, majority: u64) -> Option<Text> {
+fn status_text(run: &PreparedRun, state: &State, id: ServerId, votes: u64, majority: u64) -> Option<Text> {
     let server = state.server(id);
     match (server.role, server.vote) {
         (TracedRole::Leader, _) => {

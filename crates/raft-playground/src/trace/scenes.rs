@@ -55,7 +55,7 @@ impl Viewer {
 
     /// A copy of `last` with the ring at the cursor.
     fn rebuild_ring(&self, last: &Scene) -> Scene {
-        let run = &self.runs[self.run];
+        let run = &self.runs[self.run_index];
         let servers = ring::servers(run, &self.state);
         let mut leaders: Vec<u64> = ring::leaders(&self.state);
         leaders.truncate(LEADERS_MAX);
@@ -77,8 +77,8 @@ impl Viewer {
 
     /// Replaces the panels of `scene`, and shares the unchanged ones with `last`.
     fn rebuild_panels(&mut self, scene: Scene, last: &Scene) -> Scene {
-        let run = &self.runs[self.run];
-        let end = self.origin.unwrap_or(self.state.position());
+        let run = &self.runs[self.run_index];
+        let end = self.position_before_selection.unwrap_or(self.state.position());
         let sequence = self
             .shows_sequence
             .then(|| sequence::sequence(run, 0, end, self.selected));
@@ -110,7 +110,7 @@ impl Viewer {
             names: ServerNames::new(&run.names),
             summary: describe::summary(&run.history),
             runs: runs.collect(),
-            run: self.run,
+            run: self.run_index,
             guessed: run.guessed.clone(),
             not_read: (count > 0).then(|| words::lines_not_read(count)),
             skipped: self.skipped.iter().map(describe::skipped).collect(),

@@ -3,12 +3,14 @@
 //! Each diagram is built from scratch: a window of events is replayed into a `Recorder`, as the simulator's events are.
 //! A small window is tried first, and a large one only if the small one does not fill the diagram.
 
+use std::ops::Range;
+
 use playground_text::{sequence as words, trace};
 use raft_trace_check::{Change, Flight, MessageId, MessageKind as Kind, Server, ServerId, State};
 
-use super::messages::kind;
+use super::messages::message_kind;
 use super::overview::NoteKind;
-use super::{PreparedRun, event_id, role};
+use super::{PreparedRun, event_id, shown_role};
 use crate::model::sequence::{Badge, Content, Fate, Sequence, Standing};
 use crate::model::{Actor, Layers, MessageKind, Role};
 use crate::view::sequence::{ITEMS_MAX, MILESTONES_MAX, Recorder};
@@ -33,15 +35,7 @@ pub(super) fn sequence(run: &PreparedRun, from_us: u64, position: usize, selecte
 /// The diagram of a window of at most `events_max` events that ends no later than `position`.
 fn read_window(run: &PreparedRun, from_us: u64, position: usize, events_max: usize) -> Sequence {
     let history = &run.history;
-    let notes = &run.overview.notes;
-    let notes_passed = notes.partition_point(|note| (note.event as usize) < position);
-    let event_of = |nth: Option<usize>| nth.map_or(0, |nth| notes[nth].event as usize);
-    // After a long quiet time, the diagram stays with the last thing that happened.
-    let end = match notes_passed {
-        0 => position,
-        _ => position.min(event_of(notes_passed.checked_sub(1)) + QUIET_EVENTS_MAX),
-    };
-    let first = event_of(notes_passed.checked_sub(MILESTONES_MAX)).max(end.saturating_sub(events_max));
+    let Range { start: first, end } = choose_window(run, position, events_max);
 
     let causes: Vec<u64> = run
         .broken
@@ -49,7 +43,7 @@ fn read_window(run: &PreparedRun, from_us: u64, position: usize, events_max: usi
         .flat_map(|broken| broken.steps.iter().map(|cause| cause.event))
         .collect();
     let mut state = history.state(first.saturating_sub(WARM_UP_EVENTS));
-    let mut recorder = Recorder::for_trace(state.servers().iter().map(|server| Some(standing(server))).collect());
+    let mut recorder = Recorder::for_trace(state.servers().iter().map(|server| Some(standing_of(server))).collect());
     while state.position() < end && state.advance(history) {
         record_event(run, &state, &causes, &mut recorder);
     }
@@ -61,6 +55,22 @@ fn read_window(run: &PreparedRun, from_us: u64, position: usize, events_max: usi
         causes,
         ..sequence
     }
+}
+
+/// The events to read. They go back at most `events_max` events, and at most [`MILESTONES_MAX`] lines of the story.
+fn choose_window(run: &PreparedRun, position: usize, events_max: usize) -> Range<usize> {
+    // Each note is a line of the story.
+    let notes = &run.overview.notes;
+    let passed = &notes[..notes.partition_point(|note| (note.event as usize) < position)];
+
+    // After a long quiet time, the diagram stays with the last thing that happened.
+    let end = match passed.last() {
+        Some(latest) => position.min(latest.event as usize + QUIET_EVENTS_MAX),
+        None => position,
+    };
+    let oldest = passed.iter().nth_back(MILESTONES_MAX - 1);
+    let start = oldest.map_or(0, |note| note.event as usize);
+    start.max(end.saturating_sub(events_max))..end
 }
 
 /// Records the event that has led to a state: what arrived, then what changed, and then what was sent.
@@ -104,7 +114,7 @@ fn record_event(run: &PreparedRun, state: &State, causes: &[u64], recorder: &mut
             && from != to
         {
             let ends = (Actor::Server(server_number(from)), Actor::Server(server_number(to)));
-            recorder.send(message.0.into(), ends, content(flight(message)));
+            recorder.send(message.0.into(), ends, message_content(flight(message)));
             if is_cause {
                 recorder.keep(message.0.into());
             }
@@ -125,7 +135,7 @@ fn record_server(run: &PreparedRun, state: &State, recorder: &mut Recorder) {
     let nth = state.position() - 1;
     let id = history.events()[nth].server;
     let server = server_number(id);
-    let standing = standing(state.server(id));
+    let standing = standing_of(state.server(id));
     let notes = &notes[notes.partition_point(|note| (note.event as usize) < nth)..];
 
     let mut badges = Vec::new();
@@ -164,9 +174,9 @@ fn record_server(run: &PreparedRun, state: &State, recorder: &mut Recorder) {
     }
 }
 
-fn content(flight: &Flight) -> Content {
+fn message_content(flight: &Flight) -> Content {
     let message = &flight.message;
-    let kind = kind(flight);
+    let kind = message_kind(flight);
     let subject = match (kind, message.index) {
         (MessageKind::Entries(1), Some(previous)) => Some(words::entry(previous.saturating_add(1))),
         (MessageKind::Entries(count), Some(previous)) => Some(playground_text::messages::entries(
@@ -205,9 +215,9 @@ fn bare_name(Flight { message, .. }: &Flight) -> Option<&'static str> {
     }
 }
 
-fn standing(server: &Server) -> Standing {
+fn standing_of(server: &Server) -> Standing {
     Standing {
-        role: role(server.role),
+        role: shown_role(server.role),
         term: server.term.unwrap_or(0),
     }
 }

@@ -1,8 +1,8 @@
 //! Stepping through a lesson with the two keys of a presenter's remote.
 //!
 //! A lesson is a list of moments. `step(id, n)` is a moment at an example's nth caption, and `recording(server)` is one
-//! from a cluster in which that server has crashed. `Class` stands in for the page. Its `shown` returns the current
-//! moment's index and what is on screen, and `walk` collects those while pressing a key until nothing happens.
+//! from a cluster in which that server has crashed. `Class` stands in for the page. Its `screen` returns the current
+//! moment's index and what is shown, and `press_until_end` collects the screens while a key still has an effect.
 
 use super::*;
 
@@ -17,13 +17,13 @@ fn remote_visits_every_caption_both_ways() {
     let mut captions = Vec::new();
     for (nth, example) in course.examples.iter().enumerate() {
         for part in [Some(example), example.with_rule.as_ref()].into_iter().flatten() {
-            captions.extend((1..=part.stops.len()).map(|at| (Some(nth), step(&part.id, at))));
+            captions.extend((1..=part.stops.len()).map(|at| at_moment(nth, step(&part.id, at))));
         }
     }
-    assert_eq!(class.walk(Key::Forward), captions);
-    assert!(class.progress.as_ref().unwrap().is_over());
+    assert_eq!(class.press_until_end(Key::Forward), captions);
+    assert!(class.progress().is_over());
     captions.reverse();
-    assert_eq!(class.walk(Key::Back), captions);
+    assert_eq!(class.press_until_end(Key::Back), captions);
 }
 
 #[test]
@@ -39,22 +39,21 @@ fn a_moment_ends_with_its_example_or_at_the_next_moment() {
         recording(2),
     ];
     let mut class = Class::new(&targets);
-    let mut shown = class.walk(Key::Forward);
+    let mut shown = class.press_until_end(Key::Forward);
 
     // One press starts each recording, and no time passes here.
     shown.dedup();
-    let numbers: Vec<usize> = shown.iter().filter_map(|(nth, _)| *nth).collect();
+    let numbers: Vec<usize> = shown.iter().filter_map(|screen| screen.moment).collect();
+    // Moment 1 covers two captions. Moment 2 covers one, because moment 3 begins at the same caption.
     assert_eq!(numbers[..5], [0, 1, 1, 2, 3]);
 
     for (nth, target) in targets.iter().enumerate() {
-        assert_eq!(
-            shown.iter().find(|(at, _)| *at == Some(nth)).map(|(_, shown)| shown),
-            Some(target)
-        );
+        let first_screen = shown.iter().find(|screen| screen.moment == Some(nth)).unwrap();
+        assert_eq!(first_screen.target, *target);
     }
-    assert!(shown.contains(&(Some(4), step(&rule.id_with_rule(), 1))));
-    assert_eq!(class.progress.as_ref().unwrap().ticked(), [true; 6]);
-    assert!(class.walk(Key::Back).iter().rev().eq(&shown));
+    assert!(shown.contains(&at_moment(4, step(&rule.id_with_rule(), 1))));
+    assert_eq!(class.progress().ticked(), [true; 6]);
+    assert!(class.press_until_end(Key::Back).iter().rev().eq(&shown));
 }
 
 #[test]
@@ -64,15 +63,15 @@ fn one_key_leads_back_from_a_question() {
         let target = class.progress.as_mut().unwrap().go_to(nth);
         class.navigate(target.map(Navigation::Open));
         for key in [Key::Forward, Key::Back] {
-            let before = class.shown();
+            let before = class.screen();
             for action in [Action::StepBack, Action::Toggle { server: 3 }, Action::Play] {
                 class.act(action);
             }
-            class.session.tick(250_000);
-            assert!(class.progress.as_ref().unwrap().has_left());
+            class.session.tick(LONG_FRAME_US);
+            assert!(class.progress().has_left());
             class.press(key);
-            assert_eq!(class.shown(), before);
-            assert!(!class.progress.as_ref().unwrap().has_left());
+            assert_eq!(class.screen(), before);
+            assert!(!class.progress().has_left());
         }
     }
 
@@ -87,11 +86,11 @@ fn one_key_leads_back_from_a_question() {
     let example = class.library.find("split-vote").unwrap();
     let stops = example.stops.len();
     class.act(Action::OpenExample { example, stop: 0 });
-    let shown = class.walk(Key::Forward);
-    assert_eq!(shown[stops - 1], (Some(1), step("split-vote", stops)));
+    let shown = class.press_until_end(Key::Forward);
+    assert_eq!(shown[stops - 1], at_moment(1, step("split-vote", stops)));
     assert_eq!(
         shown[stops..],
-        [1, 1, 2, 2].map(|nth| (Some(nth), recording(nth as u64)))
+        [1, 1, 2, 2].map(|nth| at_moment(nth, recording(nth as u64)))
     );
 }
 
@@ -105,11 +104,11 @@ fn the_remote_plays_a_moment_of_the_teachers_own_cluster() {
         assert!(!class.session.is_playing());
 
         class.press(Key::Forward);
-        class.session.tick(250_000);
-        assert!(class.session.now_us() > before_us && class.progress.as_ref().unwrap().nth() == 0);
+        class.session.tick(LONG_FRAME_US);
+        assert!(class.session.now_us() > before_us && class.progress().nth() == 0);
 
         class.press(key);
-        assert_eq!(class.shown(), (Some(nth), recording(nth as u64 + 1)));
+        assert_eq!(class.screen(), at_moment(nth, recording(nth as u64 + 1)));
     }
 }
 
@@ -121,7 +120,11 @@ fn remote_passes_tours_puzzles_and_missing_examples() {
     };
     let mut class = Class::new(&[step("tour", 1), puzzle, step("no-such-example", 1), recording(1)]);
     for key in [Key::Forward, Key::Back] {
-        let numbers: BTreeSet<_> = class.walk(key).into_iter().filter_map(|(nth, _)| nth).collect();
+        let numbers: BTreeSet<_> = class
+            .press_until_end(key)
+            .into_iter()
+            .filter_map(|screen| screen.moment)
+            .collect();
         assert_eq!(numbers, BTreeSet::from([0, 1, 2, 3]));
     }
 }
@@ -132,20 +135,20 @@ fn remote_without_a_lesson_goes_through_examples() {
     let mut class = Class::new(&[]);
     class.has_audience = false;
     class.navigate(Some(Navigation::Open(step(&rule.id, rule.stops.len()))));
-    let mut shown = vec![class.shown()];
+    let mut shown = vec![class.screen()];
     for _ in 0..=rule.with_rule.as_ref().unwrap().stops.len() {
         class.press(Key::Forward);
-        shown.push(class.shown());
+        shown.push(class.screen());
     }
-    assert_eq!(shown[1].1, step(&rule.id_with_rule(), 1));
+    assert_eq!(shown[1].target, step(&rule.id_with_rule(), 1));
     assert_eq!(
-        shown.pop().unwrap().1,
+        shown.pop().unwrap().target,
         step(&class.library.after(&rule.id).unwrap().id, 1)
     );
 
     for before in shown.into_iter().rev() {
         class.press(Key::Back);
-        assert_eq!(class.shown(), before);
+        assert_eq!(class.screen(), before);
     }
 
     // Without an audience, the key neither ends the reader's experiment nor reveals a solution.
@@ -183,7 +186,7 @@ fn a_reload_keeps_the_lesson_the_experiment_and_the_way_back() {
     assert_eq!(again.session.code(), class.session.code());
     assert!(again.open_example().unwrap().has_left);
     again.press(Key::Forward);
-    assert_eq!(again.shown(), (Some(1), step("partition", 3)));
+    assert_eq!(again.screen(), at_moment(1, step("partition", 3)));
     assert_eq!(again.progress.unwrap().ticked(), [true, false]);
     assert_eq!(Visit::read("visit 2\t\n"), None);
 }

@@ -69,18 +69,21 @@ impl Library {
             question,
             is_weak: found.score < strong_min && !found.indexed.title_contains(&query),
         };
-        let titles = by_title.iter().map(|found| hit(found, None));
+
+        let mut hits: Vec<SearchHit> = by_title.iter().map(|found| hit(found, None)).collect();
         // The best title match is also listed with its answer, for readers who want the answer without having to guess
         // first.
-        let answered = by_title.first().filter(|found| found.question.is_some());
-        let fitting = others
-            .iter()
-            .take_while(|found| anything_fits && found.score >= score_min);
-        let answers = answered
-            .into_iter()
-            .chain(fitting)
-            .map(|found| hit(found, found.question));
-        titles.chain(answers).take(RESULTS_MAX).collect()
+        if let Some(best) = by_title.first()
+            && best.question.is_some()
+        {
+            hits.push(hit(best, best.question));
+        }
+        if anything_fits {
+            let close_to_best = others.iter().take_while(|found| found.score >= score_min);
+            hits.extend(close_to_best.map(|found| hit(found, found.question)));
+        }
+        hits.truncate(RESULTS_MAX);
+        hits
     }
 }
 

@@ -16,7 +16,7 @@ use playground_text::{Text, sequence as words};
 use self::label_layout::{ArrowSpan, LabelLayout};
 use self::wording::fate_remark;
 use super::canvas::{Canvas, Lane, SPOT_OPACITY, TARGET_HEIGHT_MIN};
-use super::labels::fields;
+use super::labels::fields_line;
 use super::rows::reaches_receiver;
 use super::{Part, Target};
 use crate::layout::{Point, Rect};
@@ -52,7 +52,7 @@ impl Canvas<'_> {
     /// The row in which messages leave their sender.
     pub(super) fn draw_sent(&mut self, level: &[&Message], late: &[&Message]) {
         let first = level.first().or(late.first()).expect("a row has a message");
-        let from = self.x(first.from);
+        let from = self.lifeline_x(first.from);
         // A client often acts because of what has just happened, so its arrow goes below all of that.
         if first.from.server().is_none() {
             self.begin_row();
@@ -61,8 +61,8 @@ impl Canvas<'_> {
         let mut part = match level {
             [] => self.blank_row(from),
             // The label also stands for the late ones, which may well arrive.
-            _ if !late.is_empty() => self.arrows(level, from, None),
-            _ => self.arrows(level, from, fate_remark(level)),
+            _ if !late.is_empty() => self.arrows_part(level, from, None),
+            _ => self.arrows_part(level, from, fate_remark(level)),
         };
         part.points
             .extend(level.iter().chain(late).map(|message| (message.from, message.sent)));
@@ -81,7 +81,8 @@ impl Canvas<'_> {
 
     /// The rows in which late messages of one broadcast end: one for each side of their sender.
     pub(super) fn draw_ended(&mut self, messages: &[&Message], is_slow: bool) {
-        let (left, right): (Vec<&Message>, Vec<_>) = messages.iter().partition(|message| self.side(message) < 0.0);
+        let (left, right): (Vec<&Message>, Vec<_>) =
+            messages.iter().partition(|message| self.direction_of(message) < 0.0);
         for messages in [left, right] {
             if messages
                 .first()
@@ -96,10 +97,10 @@ impl Canvas<'_> {
             };
 
             let remark = fate_remark(&messages).or(is_slow.then(words::delayed));
-            let part = self.arrows(&messages, corner.x, remark);
-            let start = Point::new(self.x(messages[0].from), corner.y);
+            let part = self.arrows_part(&messages, corner.x, remark);
+            let start = Point::new(self.lifeline_x(messages[0].from), corner.y);
             let path = shape::polyline([start, corner, Point::new(corner.x, part.y)]);
-            self.lane_shapes.push(Shape::stroked(path, self.pen(messages[0])));
+            self.lane_shapes.push(Shape::stroked(path, self.arrow_pen(messages[0])));
             self.add(part);
         }
     }
@@ -108,18 +109,18 @@ impl Canvas<'_> {
     fn draw_ended_without_lane(&mut self, messages: &[&Message]) {
         /// The dotted line's length, as a share of the distance between lifelines.
         const DOTTED_SHARE: f64 = 0.2;
-        let sender = self.x(messages[0].from);
-        let from = sender + self.side(messages[0]) * DOTTED_SHARE * self.pitch;
-        let mut part = self.arrows(messages, from, Some(words::sent_earlier()));
+        let sender = self.lifeline_x(messages[0].from);
+        let from = sender + self.direction_of(messages[0]) * DOTTED_SHARE * self.pitch;
+        let mut part = self.arrows_part(messages, from, Some(words::sent_earlier()));
         let way = shape::polyline([sender, from].map(|x| Point::new(x, part.y)));
         part.shapes
-            .push(Shape::stroked(way, self.pen(messages[0]).with(Dash::Dotted)).faded(DOTTED_OPACITY));
+            .push(Shape::stroked(way, self.arrow_pen(messages[0]).with(Dash::Dotted)).faded(DOTTED_OPACITY));
         self.add(part);
     }
 
     /// [`LEFT`] or [`RIGHT`], whichever way a message goes.
-    fn side(&self, message: &Message) -> f64 {
-        (self.x(message.to) - self.x(message.from)).signum()
+    fn direction_of(&self, message: &Message) -> f64 {
+        (self.lifeline_x(message.to) - self.lifeline_x(message.from)).signum()
     }
 
     /// Gives late messages that leave at `start` one lane for each side that they go to.
@@ -127,7 +128,7 @@ impl Canvas<'_> {
         for side in [LEFT, RIGHT] {
             let corner = self.free_lane(start, side);
             for message in late {
-                if self.side(message) == side {
+                if self.direction_of(message) == side {
                     let sent = message.sent;
                     self.lanes.push(Lane { sent, corner });
                 }
@@ -144,7 +145,7 @@ impl Canvas<'_> {
 
     /// The row of a sending whose messages are all late. It has no arrow yet.
     fn blank_row(&self, x: f64) -> Part {
-        let area = self.place(x - LANE_OFFSET, x + LANE_OFFSET, ARROW_HEIGHT);
+        let area = self.find_place(x - LANE_OFFSET, x + LANE_OFFSET, ARROW_HEIGHT);
         Part {
             target: None,
             area,
@@ -158,22 +159,26 @@ impl Canvas<'_> {
 
     /// The labeled arrows of one message or broadcast. `from` is the x of the sender's lifeline or of a lane, and
     /// `remark` says what the network has done to the messages.
-    fn arrows(&self, messages: &[&Message], from: f64, remark: Option<Text>) -> Part {
+    fn arrows_part(&self, messages: &[&Message], from: f64, remark: Option<Text>) -> Part {
         let first = messages[0];
         let selected = messages
             .iter()
             .find(|message| Some(message.sent.event) == self.subject.sequence.selected);
         let shows_fields = selected.is_some() || self.subject.layers.has(Layers::FIELDS);
-        let fields = if shows_fields { fields(&first.content) } else { None };
+        let fields = if shows_fields {
+            fields_line(&first.content)
+        } else {
+            None
+        };
         let wording = self.arrow_wording(messages, remark, fields.as_deref());
 
         // From top to bottom, the area has the label, the first line, and any further lines of a broadcast.
         let span = self.arrow_span(messages, from);
         let label = LabelLayout::new(&wording.label, fields.as_deref(), &span);
         let width = label.width();
-        let center_x = self.inside(label.center_x, width);
+        let center_x = self.clamp_center(label.center_x, width);
         let fan_height = self.fan_height(messages);
-        let area = self.place(
+        let area = self.find_place(
             (span.left - SIDE_MARGIN).min(center_x - width / 2.0),
             (span.right + SIDE_MARGIN).max(center_x + width / 2.0),
             (label.height() + self.arrow_height(messages)).max(TARGET_HEIGHT_MIN) + fan_height,
@@ -195,7 +200,7 @@ impl Canvas<'_> {
         Part {
             target: Some(target),
             area,
-            branches: self.branches(messages, area),
+            branches: self.click_areas(messages, area),
             shapes,
             text: wording.spoken,
             points: arrivals
@@ -206,8 +211,8 @@ impl Canvas<'_> {
     }
 
     fn arrow_span(&self, messages: &[&Message], from: f64) -> ArrowSpan {
-        let sender = self.x(messages[0].from);
-        let receivers = || messages.iter().map(|message| self.x(message.to));
+        let sender = self.lifeline_x(messages[0].from);
+        let receivers = || messages.iter().map(|message| self.lifeline_x(message.to));
         let has_lanes = !self.lanes.is_empty() || (from - sender).abs() > 1.0;
         ArrowSpan {
             sender,
@@ -233,7 +238,7 @@ impl Canvas<'_> {
     fn label_background(&self, plate: Rect, messages: &[&Message], from: f64) -> Vec<Shape> {
         const LINE_HALF_WIDTH: f64 = 2.0;
         const RADIUS: f64 = 3.0;
-        let lifelines = self.lifelines.iter().map(|&actor| self.x(actor));
+        let lifelines = self.lifelines.iter().map(|&actor| self.lifeline_x(actor));
         let lanes = self.lanes.iter().map(|lane| lane.corner.x);
         let walls = self.walls.positions.iter().copied();
         let mut lines = lifelines.chain(lanes).chain(walls).chain([from]);
@@ -252,13 +257,13 @@ impl Canvas<'_> {
 
     /// The area to click for each message of a broadcast, with the event that sent it. It is the gap just before the
     /// message's receiver.
-    fn branches(&self, messages: &[&Message], area: Rect) -> Vec<(Rect, u64)> {
+    fn click_areas(&self, messages: &[&Message], area: Rect) -> Vec<(Rect, u64)> {
         if messages.len() == 1 {
             return Vec::new();
         }
         let branch = |message: &&Message| {
             let center = Point::new(
-                self.x(message.to) - self.side(message) * self.pitch / 2.0,
+                self.lifeline_x(message.to) - self.direction_of(message) * self.pitch / 2.0,
                 area.center().y,
             );
             (Rect::around(center, self.pitch, area.height), message.sent.event)

@@ -8,7 +8,7 @@ use std::borrow::Cow;
 
 use playground_text::{Text, sequence as words};
 
-use super::canvas::{Canvas, Phase, block_width, line_height, text_block, wrapped};
+use super::canvas::{Canvas, Phase, block_width, line_height, text_block, wrap_lines};
 use super::{Part, Target};
 use crate::layout::{Font, Rect};
 use crate::model::sequence::{Badge, Change, Stamp, Standing};
@@ -84,7 +84,7 @@ impl Canvas<'_> {
     /// A badge's text and colors. `None` for a note, which has a layout of its own.
     fn badge_look<'b>(&self, badge: &'b Badge, standing: Standing) -> Option<(Cow<'b, Text>, Style)> {
         let role = self.role_style(standing);
-        let fact = Style::of_fact(self.color(standing.term).line, INK);
+        let fact = Style::of_fact(self.term_color(standing.term).line, INK);
         let routine = Style::of_fact(WIRE, INK);
         let fault = Style::of_fact(BAD, BAD);
         Some(match badge {
@@ -120,12 +120,12 @@ impl Canvas<'_> {
     /// Neighbors often enter a term together, so the badge has its verb only if that fits in one column.
     fn term_label(&self, term: u64) -> Text {
         let long = words::enters_term(term);
-        let fits = FONT.width(&self.subject.words(&long)) + 3.0 * PADDING <= self.pitch;
+        let fits = FONT.width(&self.subject.localize(&long)) + 3.0 * PADDING <= self.pitch;
         if fits { long } else { words::term(term) }
     }
 
     pub(super) fn role_style(&self, Standing { role, term }: Standing) -> Style {
-        let color = self.color(term);
+        let color = self.term_color(term);
         match role {
             Role::Leader => Style::new(color.line, color.line, PANEL),
             Role::Crashed => Style::of_fact(BAD, BAD),
@@ -148,7 +148,7 @@ impl Canvas<'_> {
 
     /// Breaks a badge's text into lines. `is_fact` tells whether the neighbors are likely to have the same badge.
     pub(super) fn badge_lines(&self, actor: Actor, text: &Text, is_fact: bool) -> Vec<String> {
-        let words = self.subject.words(text);
+        let words = self.subject.localize(text);
         let width_max = self.badge_text_width_max(actor, &words);
 
         // Within its own column, a follower's badge can share a row with its neighbors' badges.
@@ -173,14 +173,14 @@ impl Canvas<'_> {
                 return lines.into();
             }
         }
-        wrapped(&words, FONT, width, LINES_MAX)
+        wrap_lines(&words, FONT, width, LINES_MAX)
     }
 
     /// A badge stays inside the diagram and clear of the neighboring lifelines.
     fn badge_text_width_max(&self, actor: Actor, words: &str) -> f64 {
         const CLEARANCE: f64 = 8.0;
         let to_neighbor = self.pitch - CLEARANCE;
-        let to_edge = (self.x(actor) - self.left).min(self.right - self.x(actor));
+        let to_edge = (self.lifeline_x(actor) - self.left).min(self.right - self.lifeline_x(actor));
         let room = (to_neighbor + to_neighbor.min(to_edge)).min(self.right - self.left) - 2.0 * PADDING;
         // A long name such as `nextIndex[S5]` is not broken, unless it is absurdly long.
         let names = words.split(' ').filter(|word| word.is_ascii());
@@ -191,7 +191,7 @@ impl Canvas<'_> {
 
     /// A box on one lifeline, or across adjacent ones from left to right.
     pub(super) fn badge_part(&self, actors: &[Actor], text: &Text, lines: &[String], style: Style) -> Part {
-        let (first, last) = (self.x(actors[0]), self.x(actors[actors.len() - 1]));
+        let (first, last) = (self.lifeline_x(actors[0]), self.lifeline_x(actors[actors.len() - 1]));
         let width = block_width(lines, FONT).max(last - first + 2.0 * PADDING) + 2.0 * PADDING;
         let height = lines.len() as f64 * line_height(FONT) + 4.0;
         let center = if actors.len() == 1 {
@@ -199,8 +199,8 @@ impl Canvas<'_> {
         } else {
             first.midpoint(last)
         };
-        let x = self.inside(center, width);
-        let area = self.place(x - width / 2.0 - 1.0, x + width / 2.0 + 1.0, height + 6.0);
+        let x = self.clamp_center(center, width);
+        let area = self.find_place(x - width / 2.0 - 1.0, x + width / 2.0 + 1.0, height + 6.0);
 
         let plate = Rect::around(area.center(), width, height);
         let mut shapes = vec![Shape::path(
@@ -220,7 +220,7 @@ impl Canvas<'_> {
             area,
             branches: Vec::new(),
             shapes,
-            text: self.subject.words(&spoken),
+            text: self.subject.localize(&spoken),
             points: Vec::new(),
             y: plate.center().y,
         }
@@ -234,7 +234,7 @@ impl Canvas<'_> {
             return lifeline;
         };
         let center = lane + (lifeline - lane).signum() * (width / 2.0 + PADDING);
-        if width < self.pitch && self.inside(center, width) == center {
+        if width < self.pitch && self.clamp_center(center, width) == center {
             center
         } else {
             lifeline

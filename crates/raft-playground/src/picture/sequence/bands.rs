@@ -5,7 +5,7 @@ use playground_text::Text;
 
 use super::badges::{FONT, PADDING};
 use super::band_labels::{band_label, wait_label};
-use super::canvas::{Canvas, SMALL_FONT, block_width, line_height, text_block, wrapped};
+use super::canvas::{Canvas, SMALL_FONT, block_width, line_height, text_block, wrap_lines};
 use super::{Part, Target};
 use crate::layout::{Point, Rect};
 use crate::model::sequence::{Band, BandKind, Stamp};
@@ -30,11 +30,11 @@ impl Canvas<'_> {
             return self.draw_stripe(&label, points);
         }
 
-        let text = self.subject.words(&label);
+        let text = self.subject.localize(&label);
         let font = FONT.with_weight(true);
         let width = self.right - self.left;
-        let lines = wrapped(&text, font, width - 2.0 * TEXT_INSET, LINES_MAX);
-        let area = self.place_across(lines.len() as f64 * line_height(font) + 2.0 * PADDING);
+        let lines = wrap_lines(&text, font, width - 2.0 * TEXT_INSET, LINES_MAX);
+        let area = self.find_full_row(lines.len() as f64 * line_height(font) + 2.0 * PADDING);
         let center = Point::new(f64::midpoint(self.left, self.right), area.center().y);
         let plate_height = area.height - 2.0 * PLATE_MARGIN;
         let plate = |width| shape::rounded(Rect::around(center, width, plate_height), PLATE_RADIUS);
@@ -71,11 +71,11 @@ impl Canvas<'_> {
 
     /// A gray bar in the place of what is left out.
     fn draw_stripe(&mut self, text: &Text, points: Vec<(Actor, Stamp)>) {
-        let text = self.subject.words(text);
+        let text = self.subject.localize(text);
         let width = self.right - self.left;
-        let lines = wrapped(&text, SMALL_FONT, width - 2.0 * PADDING, 2);
+        let lines = wrap_lines(&text, SMALL_FONT, width - 2.0 * PADDING, 2);
         let height = lines.len() as f64 * line_height(SMALL_FONT) + 3.0;
-        let area = self.place_across(height + 6.0);
+        let area = self.find_full_row(height + 6.0);
         let stripe = Rect::new(self.left, area.top + 3.0, width, height);
         let mut shapes = vec![
             Shape::filled(shape::rounded(stripe, 3.0), STAGE),

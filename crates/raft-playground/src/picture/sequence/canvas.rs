@@ -51,7 +51,7 @@ pub(super) struct Lane {
     pub(super) corner: Point,
 }
 
-/// A diagram that is being drawn from top to bottom. Each part is first given a place ([`Canvas::place`]) and then
+/// A diagram that is being drawn from top to bottom. Each part is first given a place ([`Canvas::find_place`]) and then
 /// added. The lifelines and walls are drawn last, behind the parts, because only then are their ends known.
 pub(super) struct Canvas<'a> {
     pub(super) subject: Subject<'a>,
@@ -71,7 +71,7 @@ pub(super) struct Canvas<'a> {
     pub(super) right: f64,
     pub(super) parts: Vec<Part>,
     /// No later part is higher than this, so that time never seems to run up.
-    floor: f64,
+    top_min: f64,
     /// The phases of all servers, from top to bottom.
     pub(super) phases: Vec<Phase>,
     /// The lanes in use, and the lines along those that have been freed.
@@ -117,7 +117,7 @@ impl<'a> Canvas<'a> {
             left,
             right,
             parts: Vec::new(),
-            floor: (spacing / 2.0).floor(),
+            top_min: (spacing / 2.0).floor(),
             phases: Vec::new(),
             lanes: Vec::new(),
             lane_shapes: Vec::new(),
@@ -126,7 +126,7 @@ impl<'a> Canvas<'a> {
     }
 
     /// The horizontal position of a lifeline.
-    pub(super) fn x(&self, actor: Actor) -> f64 {
+    pub(super) fn lifeline_x(&self, actor: Actor) -> f64 {
         let column = self.lifelines.iter().position(|&other| other == actor).unwrap_or(0);
         (self.first_x + column as f64 * self.pitch).round()
     }
@@ -143,38 +143,38 @@ impl<'a> Canvas<'a> {
 
     /// The highest place for something between two edges: below whatever is there, and no higher than the previous
     /// part.
-    pub(super) fn place(&self, left: f64, right: f64, height: f64) -> Rect {
+    pub(super) fn find_place(&self, left: f64, right: f64, height: f64) -> Rect {
         let overlaps = |part: &&Part| part.area.left < right && left < part.area.right();
         let below = self
             .parts
             .iter()
             .filter(overlaps)
             .map(|part| part.area.bottom() + self.spacing);
-        let top = below.fold(self.floor, f64::max);
+        let top = below.fold(self.top_min, f64::max);
         Rect::new(left, top, right - left, height)
     }
 
-    pub(super) fn place_across(&self, height: f64) -> Rect {
-        self.place(0.0, self.right + MARGIN, height)
+    pub(super) fn find_full_row(&self, height: f64) -> Rect {
+        self.find_place(0.0, self.right + MARGIN, height)
     }
 
     /// The top of a new row below everything that has been drawn.
     pub(super) fn next_row_top(&self) -> f64 {
-        self.place_across(0.0).top
+        self.find_full_row(0.0).top
     }
 
     /// Nothing that is added from now on is above this height.
     pub(super) fn continue_below(&mut self, y: f64) {
-        self.floor = self.floor.max(y);
+        self.top_min = self.top_min.max(y);
     }
 
     /// Whatever is added from now on is below all that is there.
     pub(super) fn begin_row(&mut self) {
-        self.floor = self.next_row_top();
+        self.top_min = self.next_row_top();
     }
 
     /// Moves something of this width sideways until it is inside the diagram.
-    pub(super) fn inside(&self, center: f64, width: f64) -> f64 {
+    pub(super) fn clamp_center(&self, center: f64, width: f64) -> f64 {
         center.min(self.right - width / 2.0).max(self.left + width / 2.0)
     }
 
@@ -184,7 +184,7 @@ impl<'a> Canvas<'a> {
             let spot = Shape::filled(shape::rounded(part.area.grown(2.0), 7.0), SPOT);
             part.shapes.insert(0, spot.faded(SPOT_OPACITY));
         }
-        self.floor = part.area.top;
+        self.top_min = part.area.top;
         self.parts.push(part);
     }
 
@@ -198,10 +198,10 @@ impl<'a> Canvas<'a> {
         let (lines, height) = self.remark_lines(sentences);
         let text = sentences
             .iter()
-            .map(|text| self.subject.words(text))
+            .map(|text| self.subject.localize(text))
             .collect::<Vec<_>>()
             .join(" ");
-        let area = self.place_across(height);
+        let area = self.find_full_row(height);
         let center = Point::new(f64::midpoint(self.left, self.right), area.center().y);
         let mut shapes = vec![Shape::filled(shape::rounded(area, 0.0), STAGE)];
         shapes.extend(text_block(&lines, center, SMALL_FONT, MUTED));
@@ -218,14 +218,14 @@ impl<'a> Canvas<'a> {
 
     /// A remark's lines, and its height.
     fn remark_lines(&self, sentences: &[Text]) -> (Vec<String>, f64) {
-        let wrap = |text| SMALL_FONT.wrapped(&self.subject.words(text), self.right - self.left);
+        let wrap = |text| SMALL_FONT.wrapped(&self.subject.localize(text), self.right - self.left);
         let lines: Vec<String> = sentences.iter().flat_map(wrap).collect();
         let height = 11.0 + lines.len() as f64 * line_height(SMALL_FONT);
         (lines, height)
     }
 
     /// A term's color. If terms are hidden, all have the color of term 1.
-    pub(super) fn color(&self, term: u64) -> TermColor {
+    pub(super) fn term_color(&self, term: u64) -> TermColor {
         term_color(if self.subject.layers.has(Layers::TERMS) {
             term
         } else {
@@ -259,7 +259,7 @@ impl<'a> Canvas<'a> {
         let mut numbers = numbers.finish(&mut self);
 
         // Measure what comes below the rows.
-        let table = |canvas: &Canvas| (!rows.is_empty()).then(|| canvas.states(&words::state_now(), &rows));
+        let table = |canvas: &Canvas| (!rows.is_empty()).then(|| canvas.states_table(&words::state_now(), &rows));
         let table_height = table(&self).map_or(0.0, |table| table.area.height);
         let footer_height = if footer.is_empty() {
             0.0
@@ -282,12 +282,12 @@ impl<'a> Canvas<'a> {
         let mut behind: Vec<Shape> = self
             .lifelines
             .iter()
-            .flat_map(|&actor| self.lifeline(actor, end))
+            .flat_map(|&actor| self.lifeline_shapes(actor, end))
             .collect();
         behind.extend(self.walls.finish(end));
         behind.append(&mut self.lane_shapes);
 
-        self.floor = bottom;
+        self.top_min = bottom;
         self.spacing = 0.0;
         self.parts.extend(table(&self));
         if let Some(number) = table_number {
@@ -299,7 +299,7 @@ impl<'a> Canvas<'a> {
         Drawing {
             width: self.right + MARGIN,
             height: self.next_row_top().ceil(),
-            heads: self.lifelines.iter().map(|&actor| self.head(actor)).collect(),
+            heads: self.lifelines.iter().map(|&actor| self.lifeline_head(actor)).collect(),
             behind,
             parts: self.parts,
             numbers,
@@ -310,15 +310,12 @@ impl<'a> Canvas<'a> {
     fn next_gap(&self, from: f64) -> f64 {
         /// Rows that are side by side can overlap for a long stretch.
         const DISTANCE_MAX: f64 = 48.0;
-        let is_gap = |y: &f64| {
-            self.parts
-                .iter()
-                .all(|part| *y <= part.area.top + 0.5 || part.area.bottom() - 0.5 <= *y)
-        };
-        let bottoms = self
-            .parts
-            .iter()
-            .map(|part| part.area.bottom())
+        const TOLERANCE: f64 = 0.5;
+        let areas = || self.parts.iter().map(|part| part.area);
+        let is_gap = |&y: &f64| areas().all(|area| y <= area.top + TOLERANCE || area.bottom() - TOLERANCE <= y);
+
+        let bottoms = areas()
+            .map(Rect::bottom)
             .filter(|y| (from..from + DISTANCE_MAX).contains(y));
         let gaps = [from].into_iter().chain(bottoms).filter(is_gap);
         gaps.reduce(f64::min).unwrap_or(from).max(0.0)
@@ -348,7 +345,7 @@ pub(super) fn text_block(lines: &[String], center: Point, font: Font, color: Sha
 }
 
 /// Breaks a text into at most this many lines. The last one is shortened if that is not enough.
-pub(super) fn wrapped(text: &str, font: Font, width: f64, lines_max: usize) -> Vec<String> {
+pub(super) fn wrap_lines(text: &str, font: Font, width: f64, lines_max: usize) -> Vec<String> {
     let mut lines = font.wrapped(text, width);
     if lines.len() > lines_max {
         let rest = lines.split_off(lines_max - 1).join(" ");

@@ -10,7 +10,7 @@ use playground_text::{Text, sequence as words};
 
 use super::Subject;
 use crate::model::sequence::{Badge, Change, Fate, Item, Message, Stamp};
-use crate::model::{Layers, MessageKind};
+use crate::model::{Actor, Layers, MessageKind};
 use crate::view::layers::layer_of;
 
 /// What has been removed so far.
@@ -24,8 +24,8 @@ pub(super) struct Hidden {
 }
 
 impl Hidden {
-    /// Returns whether a message is hidden, and if so, remembers that. `key` is the [`Stamp::nth`] of its item.
-    pub(super) fn try_hide(&mut self, message: &Message, key: u64, subject: &Subject) -> bool {
+    /// Returns whether a message is hidden, and remembers it if so. `item_nth` is the [`Stamp::nth`] of its item.
+    pub(super) fn try_hide(&mut self, message: &Message, item_nth: u64, subject: &Subject) -> bool {
         let content = &message.content;
         let omissions = subject.omissions();
         let layer = if answers_hidden_heartbeat(message, subject) {
@@ -38,10 +38,10 @@ impl Hidden {
         let is_no_op = omissions.no_ops && content.is_no_op;
         let is_retry = omissions.retries && (content.is_retry || content.asks_to_retry);
         let is_wanted = subject.layers.has(layer) && hidden_link.is_none() && !is_no_op && !is_retry;
-        if is_wanted
-            || changes_receiver(message, subject)
-            || hidden_link.is_none() && is_part_of_repair(message, key, subject)
-        {
+        if is_wanted || changes_receiver(message, subject) {
+            return false;
+        }
+        if hidden_link.is_none() && is_part_of_repair(message, item_nth, subject) {
             return false;
         }
 
@@ -98,10 +98,14 @@ impl Hidden {
 /// Whether a message acknowledges a hidden heartbeat and has no effect, such as a commit. It would seem to come out of
 /// nowhere, so it is hidden with the heartbeats.
 fn answers_hidden_heartbeat(message: &Message, subject: &Subject) -> bool {
-    let is_reply = message.content.kind == MessageKind::Accepted && !subject.layers.has(Layers::HEARTBEATS);
-    let is_heartbeat = |request: &Message| request.content.kind == MessageKind::Heartbeat;
+    if message.content.kind != MessageKind::Accepted || subject.layers.has(Layers::HEARTBEATS) {
+        return false;
+    }
+    let Some(request) = request_of(message, subject) else {
+        return false;
+    };
     let is_effect = |item: &Item| message.end.is_some_and(|(arrival, _)| arrival.step == item.at().step);
-    is_reply && request_of(message, subject).is_some_and(is_heartbeat) && !subject.sequence.items.iter().any(is_effect)
+    request.content.kind == MessageKind::Heartbeat && !subject.sequence.items.iter().any(is_effect)
 }
 
 /// The first message of the item that a reply answers.
@@ -123,19 +127,22 @@ fn changes_receiver(message: &Message, subject: &Subject) -> bool {
         MessageKind::Request => !reactions
             .flat_map(Item::messages)
             .any(|reply| reply.content.asks_to_retry),
-        MessageKind::Heartbeat | MessageKind::Rejected | MessageKind::Entries(_) | MessageKind::Snapshot => reactions
-            .any(|item| match item {
-                Item::Change(change) if change.actor == message.to && shows_badge(subject, change) => {
-                    change.standing.is_some() || matches!(change.badge, Some(Badge::Fault(_)))
-                }
-                _ => false,
-            }),
+        MessageKind::Heartbeat | MessageKind::Rejected | MessageKind::Entries(_) | MessageKind::Snapshot => {
+            reactions.any(|item| is_visible_change_of(message.to, item, subject))
+        }
         _ => false,
     }
 }
 
+/// Whether an item is a badge that shows this actor's new role, new term or fault.
+fn is_visible_change_of(actor: Actor, item: &Item, subject: &Subject) -> bool {
+    let Item::Change(change) = item else { return false };
+    let is_notable = change.standing.is_some() || matches!(change.badge, Some(Badge::Fault(_)));
+    change.actor == actor && is_notable && shows_badge(subject, change)
+}
+
 /// Whether a message is rejected because of its receiver's log, or is that rejection.
-fn is_part_of_repair(message: &Message, key: u64, subject: &Subject) -> bool {
+fn is_part_of_repair(message: &Message, item_nth: u64, subject: &Subject) -> bool {
     let is_rejection = |reply: &Message| reply.content.kind == MessageKind::Rejected && !reply.is_routine;
     let sequence = subject.sequence;
     // A rejection because of a term has another term than its request.
@@ -147,7 +154,7 @@ fn is_part_of_repair(message: &Message, key: u64, subject: &Subject) -> bool {
     } else {
         let mut replies = sequence
             .messages()
-            .filter(|reply| reply.from == message.to && reply.request == Some(key));
+            .filter(|reply| reply.from == message.to && reply.request == Some(item_nth));
         replies.any(|reply| is_rejection(reply) && (is_in_same_term(reply) || changes_receiver(reply, subject)))
     }
 }

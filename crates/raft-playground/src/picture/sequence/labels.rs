@@ -18,7 +18,7 @@ pub(super) struct ArrowLabel {
 }
 
 impl Subject<'_> {
-    pub(super) fn words(&self, text: &Text) -> String {
+    pub(super) fn localize(&self, text: &Text) -> String {
         text.text(self.locale)
     }
 
@@ -35,14 +35,14 @@ impl Subject<'_> {
             Actor::Client(client) => Some(words::numbered_client(client)),
             _ => actor.name(),
         };
-        name.map(|name| self.words(&name)).unwrap_or_default()
+        name.map(|name| self.localize(&name)).unwrap_or_default()
     }
 
     /// For a narrow column.
     pub(super) fn short_name_of(&self, actor: Actor, lifelines: &[Actor]) -> String {
         let name = self.name_of(actor, lifelines);
         match actor {
-            Actor::Client(client) if name == self.words(&words::numbered_client(client)) => format!("C{client}"),
+            Actor::Client(client) if name == self.localize(&words::numbered_client(client)) => format!("C{client}"),
             _ => name,
         }
     }
@@ -88,9 +88,9 @@ impl Subject<'_> {
             None => name.clone(),
         };
         ArrowLabel {
-            whole: self.words(&whole),
-            name: self.words(&name),
-            detail: detail.map(|detail| self.words(&detail)),
+            whole: self.localize(&whole),
+            name: self.localize(&name),
+            detail: detail.map(|detail| self.localize(&detail)),
         }
     }
 
@@ -103,14 +103,14 @@ impl Subject<'_> {
         is_late: bool,
     ) -> (Text, Option<Text>) {
         use MessageKind as M;
-        let subject = &content.subject;
+        let payload = &content.subject;
         let names_term = self.layers.has(Layers::TERMS) && !self.layers.has(Layers::FIELDS);
         let term = if names_term { content.term } else { None };
         let commit = content
             .commit
             .filter(|&index| index > 0 && self.layers.has(Layers::COMMITS));
         // The reason for a refusal already implies the outcome.
-        let outcome = |outcome: Text| subject.clone().or(authors_name.and(Some(outcome)));
+        let outcome = |outcome: Text| payload.clone().or(authors_name.and(Some(outcome)));
 
         match content.kind {
             M::VoteRequest => (trace::name("RequestVote"), term.map(words::term)),
@@ -121,30 +121,30 @@ impl Subject<'_> {
             M::VoteDenied => (words::vote_denied(), outcome(words::denied())),
             M::PreVoteGranted => (words::pre_vote_granted(), outcome(words::granted())),
             M::PreVoteDenied => (words::pre_vote_denied(), outcome(words::denied())),
-            M::Entries(_) => (trace::name("AppendEntries"), subject.clone().map(words::in_brackets)),
+            M::Entries(_) => (trace::name("AppendEntries"), payload.clone().map(words::in_brackets)),
             M::Heartbeat => (words::heartbeat(), commit.map(words::commit)),
-            M::Accepted => (words::success(), subject.clone()),
+            M::Accepted => (words::success(), payload.clone()),
             M::Rejected => (words::rejected(), outcome(words::rejected())),
-            M::Snapshot => (trace::name("InstallSnapshot"), subject.clone()),
-            M::SnapshotReceived => (words::received(), subject.clone()),
+            M::Snapshot => (trace::name("InstallSnapshot"), payload.clone()),
+            M::SnapshotReceived => (words::received(), payload.clone()),
             M::TimeoutNow => (trace::name("TimeoutNow"), None),
             M::Request | M::Answer | M::RequestRejected => match authors_name {
-                Some(_) => (trace::name(""), subject.clone()),
-                None => (subject.clone().unwrap_or_else(|| trace::name("")), None),
+                Some(_) => (trace::name(""), payload.clone()),
+                None => (payload.clone().unwrap_or_else(|| trace::name("")), None),
             },
         }
     }
 
     /// Replaces the fields in an author's label with the message's values.
     fn fill_in_fields(&self, label: &str, content: &Content) -> String {
-        let subject = content.subject.as_ref().map(|subject| self.words(subject));
+        let payload = content.subject.as_ref().map(|text| self.localize(text));
         // A pre-vote asks about the term after its sender's.
         let is_pre_vote = content.kind == MessageKind::PreVoteRequest;
         let current_term = content.term.map(|term| term - u64::from(is_pre_vote));
         let mut values = field_values(content);
         values.extend(current_term.map(|term| ("currentTerm", term.to_string())));
         values.extend(content.last_index.map(|index| ("lastIndex", index.to_string())));
-        values.extend(["entries", "content"].map(|name| (name, subject.clone().unwrap_or_default())));
+        values.extend(["entries", "content"].map(|name| (name, payload.clone().unwrap_or_default())));
 
         let mut text = label.to_owned();
         for name in fields_in(label) {
@@ -171,7 +171,7 @@ impl Subject<'_> {
 }
 
 /// The paper's fields, as a line of text.
-pub(super) fn fields(content: &Content) -> Option<String> {
+pub(super) fn fields_line(content: &Content) -> Option<String> {
     let values = field_values(content);
     let all: Vec<String> = values
         .iter()
@@ -187,7 +187,7 @@ fn field_values(content: &Content) -> Vec<(&'static str, String)> {
     let flag = |name, value: bool| content.bare_name.is_none().then(|| (name, value.to_string()));
     let position =
         |[index, term]: [&'static str; 2]| vec![number(index, content.index), number(term, content.index_term)];
-    let own = match content.kind {
+    let specific_fields = match content.kind {
         M::VoteRequest | M::PreVoteRequest => position(["lastLogIndex", "lastLogTerm"]),
         M::VoteGranted | M::PreVoteGranted => vec![flag("voteGranted", true)],
         M::VoteDenied | M::PreVoteDenied => vec![flag("voteGranted", false)],
@@ -202,7 +202,7 @@ fn field_values(content: &Content) -> Vec<(&'static str, String)> {
         M::SnapshotReceived | M::TimeoutNow | M::Request | M::Answer | M::RequestRejected => Vec::new(),
     };
     std::iter::once(number("term", content.term))
-        .chain(own)
+        .chain(specific_fields)
         .flatten()
         .collect()
 }

@@ -21,7 +21,7 @@ const PADDING_MIN: f64 = 10.0;
 
 impl Canvas<'_> {
     /// A name that is too wide gives way to its short form, then gets a smaller font, and then loses its middle.
-    pub(super) fn head(&self, actor: Actor) -> Head {
+    pub(super) fn lifeline_head(&self, actor: Actor) -> Head {
         let name = self.subject.name_of(actor, &self.lifelines);
         let room = (self.pitch - BOX_GAP)
             .min(2.0 * (self.first_x - self.left))
@@ -32,7 +32,7 @@ impl Canvas<'_> {
         let font = HEAD_FONT.shrunk_for(shown, room, FONT_SIZE_MIN);
         let shown = font.abridged(shown, room);
 
-        let center = Point::new(self.x(actor), HEADS_HEIGHT / 2.0 + 1.0);
+        let center = Point::new(self.lifeline_x(actor), HEADS_HEIGHT / 2.0 + 1.0);
         let area = Rect::around(
             center,
             (font.width(&shown) + PADDING).clamp(BOX_WIDTH_MIN, room + PADDING_MIN),
@@ -61,8 +61,8 @@ impl Canvas<'_> {
     }
 
     /// A server's line has one stretch for each of its phases, so it has none before the server is added.
-    pub(super) fn lifeline(&self, actor: Actor, bottom: f64) -> Vec<Shape> {
-        let line = |from: f64, to: f64| shape::polyline([from, to].map(|y| Point::new(self.x(actor), y)));
+    pub(super) fn lifeline_shapes(&self, actor: Actor, bottom: f64) -> Vec<Shape> {
+        let line = |from: f64, to: f64| shape::polyline([from, to].map(|y| Point::new(self.lifeline_x(actor), y)));
         if actor.server().is_none() {
             return vec![Shape::stroked(line(0.0, bottom), Pen::new(WIRE, LINE_WIDTH))];
         }
@@ -78,7 +78,11 @@ impl Canvas<'_> {
 
     fn phase_pen(&self, phase: &Phase) -> Pen {
         let Standing { role, term } = phase.standing;
-        let color = if term == 0 { NO_TERM.line } else { self.color(term).line };
+        let color = if term == 0 {
+            NO_TERM.line
+        } else {
+            self.term_color(term).line
+        };
         match role {
             _ if phase.is_paused => Pen::new(MUTED, 2.5).with(Dash::Dashed),
             Role::Crashed => Pen::new(BAD, 1.5).with(Dash::Dotted),

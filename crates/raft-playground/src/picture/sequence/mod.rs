@@ -19,6 +19,7 @@ mod badges;
 mod band_labels;
 mod bands;
 mod canvas;
+mod footer;
 mod hiding;
 pub mod image;
 mod labels;
@@ -33,7 +34,7 @@ mod state_rows;
 mod states;
 mod walls;
 
-use playground_text::{Locale, Text, sequence as words};
+use playground_text::{Locale, sequence as words};
 
 use self::canvas::Canvas;
 use self::numbers::Numbers;
@@ -42,8 +43,7 @@ use self::selection::Selection;
 use super::Shape;
 use crate::layout::Rect;
 use crate::model::example::{Example, Stop};
-use crate::model::rules::rule_texts;
-use crate::model::sequence::{Fate, Item, Message, Sequence, Stamp};
+use crate::model::sequence::{Message, Sequence, Stamp};
 use crate::model::sequence_options::{StopLook, StopPicture};
 use crate::model::table::Omissions;
 use crate::model::{Actor, Layers};
@@ -130,14 +130,14 @@ impl<'a> Subject<'a> {
             .example
             .iter()
             .flat_map(|example| example.stops.iter().enumerate().take(self.reached));
-        let ends_earlier_diagram = |stop: &Stop| Some(stop.step) == self.sequence.break_step && self.has_broken();
+        let ends_earlier_diagram = |stop: &Stop| Some(stop.step) == self.sequence.break_step && self.is_after_break();
         stops
             .filter(|(_, stop)| !stop.is_end && steps.contains(&stop.step) && !ends_earlier_diagram(stop))
             .collect()
     }
 
     /// Whether the diagram has begun anew since the story's start.
-    fn has_broken(&self) -> bool {
+    fn is_after_break(&self) -> bool {
         let from_step = self.example.and_then(|example| example.sequence.from_step);
         self.sequence.break_step > from_step
     }
@@ -198,20 +198,20 @@ pub fn draw(subject: &Subject, width: f64, window_height: f64) -> Drawing {
     };
 
     let selection = Selection::of(subject);
-    let draw = |spacing, has_states, window_height| {
+    let draw_with = |spacing, has_states, window_height| {
         let canvas = Canvas::new(*subject, selection.lifelines.clone(), width, spacing, has_states);
         draw_rows(subject, canvas, &selection, window_height)
     };
     let wants_states = subject.layers.has(Layers::STATES);
     if subject.example.is_none() || window_height <= 0.0 {
-        return draw(0.0, wants_states, window_height);
+        return draw_with(0.0, wants_states, window_height);
     }
 
     // A figure has one height for all its steps, so a short step spreads out.
-    let height = |spacing, has_states| HEADS_HEIGHT + draw(spacing, has_states, 0.0).height;
+    let height = |spacing, has_states| HEADS_HEIGHT + draw_with(spacing, has_states, 0.0).height;
     let has_states = wants_states && (window_height >= HEIGHT_FOR_STATES || height(0.0, true) <= window_height);
     let spacing = spacing_to_fill(window_height, |spacing| height(spacing, has_states));
-    draw(spacing, has_states, window_height)
+    draw_with(spacing, has_states, window_height)
 }
 
 /// The space between rows at which a diagram fills its window. Interpolates between its heights at the least and the
@@ -237,7 +237,7 @@ fn draw_rows(subject: &Subject, mut canvas: Canvas, selection: &Selection, windo
 
     let mut numbers = Numbers::new(subject);
     let shows_waits = subject.layers.has(Layers::WAITS);
-    let mut rows = rows::rows(&selection.items, subject.sequence.last_round(), shows_waits)
+    let mut rows = rows::order_into_rows(&selection.items, subject.sequence.last_round(), shows_waits)
         .into_iter()
         .peekable();
     while let Some(row) = rows.next() {
@@ -261,46 +261,6 @@ fn draw_rows(subject: &Subject, mut canvas: Canvas, selection: &Selection, windo
         }
     }
 
-    let footer = footer(subject, selection, !canvas.walls.is_empty());
+    let footer = footer::sentences(subject, selection, !canvas.walls.is_empty());
     canvas.finish(numbers, &footer, window_height - HEADS_HEIGHT)
-}
-
-/// Says how this Raft differs from the paper's, what walls and crosses mean, and what is left out.
-fn footer(subject: &Subject, selection: &Selection, has_walls: bool) -> Vec<Text> {
-    if !subject.layers.has(Layers::KEY) {
-        return Vec::new();
-    }
-
-    let mut ends = selection
-        .items
-        .iter()
-        .flat_map(Item::messages)
-        .filter_map(|message| message.end);
-    let cross = ends.any(|(_, fate)| fate != Fate::Arrived).then(words::cross_key);
-    let left_out = (!selection.left_out.is_empty()).then(|| words::left_out(selection.left_out.clone()));
-    let last_line = [has_walls.then(words::wall_key), cross, left_out]
-        .into_iter()
-        .flatten()
-        .reduce(words::with_space);
-
-    let variant = subject.sequence.has_two_stage_elections.then(words::two_stages);
-    let rules = rules_remark(subject);
-    [variant, rules, last_line].into_iter().flatten().collect()
-}
-
-/// Names the rules of Raft that are switched off.
-fn rules_remark(subject: &Subject) -> Option<Text> {
-    match &subject.sequence.rules_off[..] {
-        [] => None,
-        // The rule would answer the question.
-        _ if subject.current_stop().is_some_and(|stop| stop.is_question) => None,
-        [only] => {
-            let [says, _] = rule_texts(*only);
-            Some(words::without_rule(says))
-        }
-        several => {
-            let ids: Vec<&str> = several.iter().map(|rule| rule.id()).collect();
-            Some(words::rules_off(ids.len() as u64, &ids.join(", ")))
-        }
-    }
 }

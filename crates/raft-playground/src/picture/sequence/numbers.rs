@@ -1,10 +1,13 @@
 //! Puts each caption's number beside the last thing that had begun when the caption was reached.
+//!
+//! A [`Stop`] is a caption with its moment. The captions wait in a queue while the diagram is drawn. Before each row,
+//! those that precede the row get their numbers in the margin, and [`Numbers::finish`] draws the rest.
 
 use std::collections::VecDeque;
 
-use super::Subject;
 use super::canvas::{Canvas, MARGIN};
 use super::rows::Row;
+use super::{Part, Subject};
 use crate::layout::{Font, Point};
 use crate::model::Actor;
 use crate::model::example::Stop;
@@ -40,7 +43,7 @@ impl<'a> Numbers<'a> {
     /// Call this before a row is drawn.
     pub(super) fn add_before(&mut self, row: &Row, canvas: &mut Canvas) {
         while let Some((nth, stop)) = self.waiting.pop_front_if(|(_, stop)| comes_before(stop, row)) {
-            self.add(nth, stop, canvas);
+            self.draw_number(nth, stop, canvas);
         }
     }
 
@@ -53,18 +56,18 @@ impl<'a> Numbers<'a> {
 
     pub(super) fn finish(mut self, canvas: &mut Canvas) -> Vec<Shape> {
         while let Some((nth, stop)) = self.waiting.pop_front() {
-            self.add(nth, stop, canvas);
+            self.draw_number(nth, stop, canvas);
         }
         self.shapes
     }
 
-    fn add(&mut self, nth: usize, stop: &Stop, canvas: &mut Canvas) {
-        let own = &canvas.parts[self.parts_before..];
+    fn draw_number(&mut self, nth: usize, stop: &Stop, canvas: &mut Canvas) {
+        let since_previous = &canvas.parts[self.parts_before..];
         // A message that left before the previous caption is old news, even if it is drawn later.
-        let mut new = own
-            .iter()
-            .filter(|part| part.points.iter().all(|(_, at)| Some(at.step) > self.previous_step));
-        let beside = new.next_back().or(own.last()).map(|part| part.y);
+        let is_news = |part: &&Part| part.points.iter().all(|(_, at)| Some(at.step) > self.previous_step);
+        let last_news = since_previous.iter().rfind(is_news);
+        let beside = last_news.or(since_previous.last()).map(|part| part.y);
+
         let y = beside.unwrap_or_else(|| canvas.next_row_top() + NUMBER_RADIUS + 2.0);
         self.shapes.extend(number_in_margin(nth + 1, y));
         canvas.continue_below(y + NUMBER_RADIUS + 2.0);
@@ -96,10 +99,10 @@ fn comes_before(stop: &Stop, row: &Row) -> bool {
 }
 
 pub(super) fn number_in_margin(nth: usize, y: f64) -> [Shape; 2] {
-    number(nth, Point::new(MARGIN + NUMBER_RADIUS + 1.0, y))
+    number_shapes(nth, Point::new(MARGIN + NUMBER_RADIUS + 1.0, y))
 }
 
-pub(super) fn number(number: usize, center: Point) -> [Shape; 2] {
+pub(super) fn number_shapes(number: usize, center: Point) -> [Shape; 2] {
     [
         Shape::filled(shape::circle(center, NUMBER_RADIUS), INK),
         Shape::text(number.to_string(), center, Font::bold(11.0), PANEL),

@@ -35,7 +35,7 @@ impl Canvas<'_> {
             let Some((name, _)) = zone_of(&run[0]) else { continue };
             let text = zones::title(name);
             let room = run.len() as f64 * self.pitch - 3.0 * PADDING;
-            let line = FONT.shortened(&self.subject.words(&text), room);
+            let line = FONT.shortened(&self.subject.localize(&text), room);
             self.add(self.badge_part(run, &text, &[line], Style::new(EDGE, EDGE, INK)));
         }
         self.begin_row();
@@ -85,11 +85,11 @@ impl Canvas<'_> {
         let rows = self.state_rows(sequence.before.as_ref());
         let is_unchanged = self.subject.current_stop().is_some() && self.state_rows(sequence.after.as_ref()) == rows;
         // At the start of a story, badges are enough for the roles.
-        let has_only_roles = rows.len() == 1 && !self.subject.has_broken();
+        let has_only_roles = rows.len() == 1 && !self.subject.is_after_break();
         if rows.is_empty() || is_unchanged || has_only_roles {
             return false;
         }
-        self.add(self.states(&words::state_before(), &rows));
+        self.add(self.states_table(&words::state_before(), &rows));
         true
     }
 

@@ -4,6 +4,9 @@
 //! once. Each lifeline is a queue, and the oldest thing goes next, as soon as it is at the front of all its queues. If
 //! it never is, messages have crossed, and one of them becomes *late*: it gets one row for leaving and another for
 //! arriving. So does a message that is in flight across a band or a wait, because those go through all lifelines.
+//!
+//! A *lifeline* is a server's or client's column, a *band* is an event of the whole cluster, and a *wait* is a long
+//! pause. A [`Stamp`] is a position in the history.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -34,19 +37,19 @@ pub(super) enum Row<'a> {
     },
 }
 
-/// Something that happens at one instant. A message has two points: its sending and its end.
+/// Something that happens at one instant. A message has two occurrences: its sending and its end.
 #[derive(Clone, Copy)]
-enum Point<'a> {
+enum Occurrence<'a> {
     Change(&'a Change),
     Band(&'a Band),
     Sent(&'a [Message]),
     End(&'a Message),
 }
 
-impl Point<'_> {
+impl Occurrence<'_> {
     /// If this is a band that stands for many items, when those end.
     fn fold_end(self) -> Option<Stamp> {
-        let Point::Band(band) = self else { return None };
+        let Occurrence::Band(band) = self else { return None };
         let BandKind::Folded(fold) = &band.kind else {
             return None;
         };
@@ -55,12 +58,14 @@ impl Point<'_> {
 }
 
 /// `items` must be in order. A wait at the end lasts until `last_routine`.
-pub(super) fn rows(items: &[Item], last_routine: Stamp, shows_waits: bool) -> Vec<Row<'_>> {
-    let mut points: Vec<(Stamp, Point)> = items.iter().flat_map(points_of).collect();
-    points.sort_by_key(|(at, _)| *at);
+pub(super) fn order_into_rows(items: &[Item], last_routine: Stamp, shows_waits: bool) -> Vec<Row<'_>> {
+    let mut occurrences: Vec<(Stamp, Occurrence)> = items.iter().flat_map(occurrences_of).collect();
+    occurrences.sort_by_key(|(at, _)| *at);
     let slow_us = slow_threshold_us(items);
-    let faults = faults(items);
-    points.retain(|(_, point)| !matches!(point, Point::End(message) if is_lost_at_once(message, &faults, slow_us)));
+    let faults = fault_stamps(items);
+    occurrences.retain(
+        |(_, occurrence)| !matches!(occurrence, Occurrence::End(message) if is_lost_at_once(message, &faults, slow_us)),
+    );
 
     let mut orderer = Orderer {
         slow_us,
@@ -71,9 +76,9 @@ pub(super) fn rows(items: &[Item], last_routine: Stamp, shows_waits: bool) -> Ve
     let mut busy_until = Stamp::default();
     let mut previous: Option<Stamp> = None;
     let is_wait = |from: Stamp, to: Stamp| shows_waits && from.us + WAIT_US_MIN <= to.us;
-    for (at, point) in points {
+    for (at, occurrence) in occurrences {
         // A fold needs no wait before it, because it already says that time passes.
-        let fold_end = point.fold_end();
+        let fold_end = occurrence.fold_end();
         if let Some(previous) = previous
             && is_wait(previous, at)
             && busy_until < at
@@ -83,13 +88,15 @@ pub(super) fn rows(items: &[Item], last_routine: Stamp, shows_waits: bool) -> Ve
         }
         previous = previous.max(Some(fold_end.unwrap_or(at)));
 
-        match point {
-            Point::Band(band) => orderer.add_across(Row::Band(band)),
+        match occurrence {
+            Occurrence::Band(band) => orderer.add_across(Row::Band(band)),
             // Like a band, a note on several lifelines is at one height on all of them.
-            Point::Change(note) if is_note_on_several_lifelines(note, items) => orderer.add_across(Row::Change(note)),
-            point => orderer.stretch.push((at, point)),
+            Occurrence::Change(note) if is_note_on_several_lifelines(note, items) => {
+                orderer.add_across(Row::Change(note));
+            }
+            occurrence => orderer.stretch.push((at, occurrence)),
         }
-        if let Point::Sent(messages) = point {
+        if let Occurrence::Sent(messages) = occurrence {
             let usual = messages.iter().filter(|message| !is_slow(message, slow_us));
             let ends = usual.filter_map(|message| Some(message.end?.0));
             busy_until = ends.fold(busy_until, Stamp::max);
@@ -113,15 +120,15 @@ fn is_note_on_several_lifelines(note: &Change, items: &[Item]) -> bool {
     note.is_note() && items.iter().any(is_copy)
 }
 
-fn points_of(item: &Item) -> Vec<(Stamp, Point<'_>)> {
+fn occurrences_of(item: &Item) -> Vec<(Stamp, Occurrence<'_>)> {
     match item {
-        Item::Change(change) => vec![(change.at, Point::Change(change))],
-        Item::Band(band) => vec![(band.at, Point::Band(band))],
+        Item::Change(change) => vec![(change.at, Occurrence::Change(change))],
+        Item::Band(band) => vec![(band.at, Occurrence::Band(band))],
         Item::Sent(messages) => {
             let ends = messages
                 .iter()
-                .filter_map(|message| Some((message.end?.0, Point::End(message))));
-            std::iter::once((item.at(), Point::Sent(messages)))
+                .filter_map(|message| Some((message.end?.0, Occurrence::End(message))));
+            std::iter::once((item.at(), Occurrence::Sent(messages)))
                 .chain(ends)
                 .collect()
         }
@@ -149,7 +156,7 @@ fn is_slow(message: &Message, slow_us: u64) -> bool {
 }
 
 /// When links were cut, or something else went wrong with the whole cluster.
-fn faults(items: &[Item]) -> Vec<Stamp> {
+fn fault_stamps(items: &[Item]) -> Vec<Stamp> {
     let fault = |item: &Item| match item {
         Item::Band(band) => band.kind.is_fault().then_some(band.at),
         Item::Sent(_) | Item::Change(_) => None,
@@ -166,15 +173,15 @@ fn is_lost_at_once(message: &Message, faults: &[Stamp], slow_us: u64) -> bool {
     !is_slow(message, slow_us) && !faults.iter().any(|fault| (message.sent..end).contains(fault))
 }
 
-/// Turns points into rows, one *stretch* at a time. A stretch is what lies between two rows that cross all lifelines.
+/// Turns occurrences into rows, one *stretch* at a time. A stretch lies between two rows that cross all lifelines.
 #[derive(Default)]
 struct Orderer<'a> {
     rows: Vec<Row<'a>>,
     slow_us: u64,
-    /// The points of the current stretch, in order of time.
-    stretch: Vec<(Stamp, Point<'a>)>,
-    /// While a stretch is being finished, each lifeline's points that have no row yet.
-    queues: BTreeMap<Actor, VecDeque<(Stamp, Point<'a>)>>,
+    /// The occurrences of the current stretch, in order of time.
+    stretch: Vec<(Stamp, Occurrence<'a>)>,
+    /// While a stretch is being finished, each lifeline's occurrences that have no row yet.
+    queues: BTreeMap<Actor, VecDeque<(Stamp, Occurrence<'a>)>>,
     faults: Vec<Stamp>,
     /// The late messages by their sending. Those that have left know the index of that row.
     late: BTreeMap<Stamp, Option<usize>>,
@@ -187,24 +194,24 @@ impl<'a> Orderer<'a> {
         self.rows.push(row);
     }
 
-    /// Distributes the stretch's points to their lifelines' queues, and then empties the queues into rows.
+    /// Distributes the stretch to the lifelines' queues, and then empties the queues into rows.
     fn finish_stretch(&mut self) {
         let Some(&(stretch_end, _)) = self.stretch.last() else {
             return;
         };
-        for (at, point) in std::mem::take(&mut self.stretch) {
-            let lifeline = match point {
-                Point::Change(change) => change.actor,
-                Point::Sent(messages) => {
+        for (at, occurrence) in std::mem::take(&mut self.stretch) {
+            let lifeline = match occurrence {
+                Occurrence::Change(change) => change.actor,
+                Occurrence::Sent(messages) => {
                     self.mark_late(messages, stretch_end);
                     messages[0].from
                 }
-                Point::End(message) if self.is_late(message) || reaches_receiver(message) => message.to,
-                Point::End(_) | Point::Band(_) => continue,
+                Occurrence::End(message) if self.is_late(message) || reaches_receiver(message) => message.to,
+                Occurrence::End(_) | Occurrence::Band(_) => continue,
             };
-            self.queues.entry(lifeline).or_default().push_back((at, point));
+            self.queues.entry(lifeline).or_default().push_back((at, occurrence));
         }
-        while let Some(oldest) = self.oldest() {
+        while let Some(oldest) = self.oldest_lifeline() {
             self.advance(oldest);
         }
     }
@@ -221,8 +228,8 @@ impl<'a> Orderer<'a> {
         }
     }
 
-    /// The lifeline whose first point is the oldest.
-    fn oldest(&self) -> Option<Actor> {
+    /// The lifeline whose first occurrence is the oldest.
+    fn oldest_lifeline(&self) -> Option<Actor> {
         let fronts = self
             .queues
             .iter()
@@ -234,7 +241,7 @@ impl<'a> Orderer<'a> {
     /// a cycle, makes one of its messages late instead.
     fn advance(&mut self, mut lifeline: Actor) {
         let mut path: Vec<(Actor, &Message)> = Vec::new();
-        while let Some((message, next)) = self.obstacle(lifeline) {
+        while let Some((message, next)) = self.blocking_message(lifeline) {
             path.push((lifeline, message));
             if let Some(start) = path.iter().position(|(visited, _)| *visited == next) {
                 return self.break_cycle(&path[start..]);
@@ -249,20 +256,20 @@ impl<'a> Orderer<'a> {
     }
 
     /// The index of the row in which a late message has left.
-    fn departure(&self, message: &Message) -> Option<usize> {
+    fn departure_row(&self, message: &Message) -> Option<usize> {
         *self.late.get(&message.sent)?
     }
 
-    fn front(&self, lifeline: Actor) -> Option<Point<'a>> {
+    fn front(&self, lifeline: Actor) -> Option<Occurrence<'a>> {
         Some(self.queues.get(&lifeline)?.front()?.1)
     }
 
-    /// The message that keeps a lifeline's first point from going next, and the lifeline that must advance first.
-    fn obstacle(&self, lifeline: Actor) -> Option<(&'a Message, Actor)> {
+    /// The message that holds up the front of a lifeline's queue, and the lifeline that must advance first.
+    fn blocking_message(&self, lifeline: Actor) -> Option<(&'a Message, Actor)> {
         match self.front(lifeline)? {
-            Point::Sent(messages) => {
+            Occurrence::Sent(messages) => {
                 let is_next = |message: &Message| match self.front(message.to) {
-                    Some(Point::End(front)) => front.sent == message.sent,
+                    Some(Occurrence::End(front)) => front.sent == message.sent,
                     _ => false,
                 };
                 let mut level = messages
@@ -272,20 +279,20 @@ impl<'a> Orderer<'a> {
                     .find(|message| !is_next(message))
                     .map(|message| (message, message.to))
             }
-            Point::End(message) => self.departure(message).is_none().then_some((message, message.from)),
-            Point::Change(_) | Point::Band(_) => None,
+            Occurrence::End(message) => self.departure_row(message).is_none().then_some((message, message.from)),
+            Occurrence::Change(_) | Occurrence::Band(_) => None,
         }
     }
 
-    /// Turns a lifeline's first point into a row. It must have no obstacle.
+    /// Turns a lifeline's first occurrence into a row. No message may be blocking it.
     fn add_row(&mut self, lifeline: Actor) {
         let row = match self.pop(lifeline) {
-            Some(Point::Change(change)) => Row::Change(change),
-            Some(Point::End(message)) => Row::Ended {
+            Some(Occurrence::Change(change)) => Row::Change(change),
+            Some(Occurrence::End(message)) => Row::Ended {
                 messages: self.pop_rest_of_broadcast(message),
                 is_slow: is_slow(message, self.slow_us),
             },
-            Some(Point::Sent(messages)) => {
+            Some(Occurrence::Sent(messages)) => {
                 let (late, level): (Vec<_>, Vec<_>) = messages.iter().partition(|message| self.is_late(message));
                 let row = Some(self.rows.len());
                 self.late.extend(late.iter().map(|message| (message.sent, row)));
@@ -294,7 +301,7 @@ impl<'a> Orderer<'a> {
                 }
                 Row::Sent { level, late }
             }
-            Some(Point::Band(_)) | None => return,
+            Some(Occurrence::Band(_)) | None => return,
         };
 
         let arrived = match &row {
@@ -309,7 +316,7 @@ impl<'a> Orderer<'a> {
 
     /// What a message has changed comes right below it, so that a broadcast's effects can share a row.
     fn add_effects(&mut self, message: &Message) {
-        while let Some(Point::Change(change)) = self.front(message.to)
+        while let Some(Occurrence::Change(change)) = self.front(message.to)
             && message.end.is_some_and(|(end, _)| end.step == change.at.step)
         {
             self.add_row(message.to);
@@ -321,8 +328,8 @@ impl<'a> Orderer<'a> {
         let mut messages = vec![first];
         let lifelines: Vec<Actor> = self.queues.keys().copied().collect();
         for lifeline in lifelines {
-            if let Some(Point::End(other)) = self.front(lifeline)
-                && self.departure(other) == self.departure(first)
+            if let Some(Occurrence::End(other)) = self.front(lifeline)
+                && self.departure_row(other) == self.departure_row(first)
                 && is_slow(other, self.slow_us) == is_slow(first, self.slow_us)
             {
                 self.pop(lifeline);
@@ -332,20 +339,22 @@ impl<'a> Orderer<'a> {
         messages
     }
 
-    fn pop(&mut self, lifeline: Actor) -> Option<Point<'a>> {
+    fn pop(&mut self, lifeline: Actor) -> Option<Occurrence<'a>> {
         Some(self.queues.get_mut(&lifeline)?.pop_front()?.1)
     }
 
     /// Makes one message of a cycle late: preferably no part of a broadcast, and else the one that ends last. A cycle
     /// always has a message that is waiting to leave, because nothing arrives before it is sent.
     fn break_cycle(&mut self, cycle: &[(Actor, &Message)]) {
-        let senders = cycle
-            .iter()
-            .filter_map(|&(lifeline, message)| match self.front(lifeline)? {
-                Point::Sent(messages) => Some((messages.len() == 1, message.end.map(|(end, _)| end), message.sent)),
-                _ => None,
-            });
-        let (.., sent) = senders.max().expect("the oldest point of a cycle is no arrival");
+        let mut best = None;
+        for &(lifeline, message) in cycle {
+            if let Some(Occurrence::Sent(messages)) = self.front(lifeline) {
+                let is_alone = messages.len() == 1;
+                let end = message.end.map(|(end, _)| end);
+                best = best.max(Some((is_alone, end, message.sent)));
+            }
+        }
+        let (.., sent) = best.expect("the oldest point of a cycle is no arrival");
         self.late.insert(sent, None);
     }
 }

@@ -27,7 +27,7 @@ pub(super) struct Selection {
 impl Selection {
     pub(super) fn of(subject: &Subject) -> Selection {
         let sequence = subject.sequence;
-        let everybody = everybody(subject);
+        let everybody = all_actors(subject);
         let lifelines = choose_lifelines(subject, &everybody);
 
         let mut hidden = Hidden::default();
@@ -84,20 +84,20 @@ fn shown_messages(
     let has_ends = |message: &Message| lifelines.contains(&message.from) && lifelines.contains(&message.to);
     let first = &messages[0];
     if first.from == Actor::Operator && !has_ends(first) {
-        return as_band(first);
+        return request_as_band(first);
     }
     if first.to == Actor::Operator && !has_ends(first) {
-        return lifelines.contains(&first.from).then(|| as_badge(first));
+        return lifelines.contains(&first.from).then(|| refusal_as_badge(first));
     }
 
-    let key = first.sent.nth;
+    let item_nth = first.sent.nth;
     messages.retain(has_ends);
     // A routine broadcast may have mattered only to a server that has no lifeline.
     let matters = |message: &Message| !message.is_routine || message.matters_since.is_some();
     if !messages.iter().any(matters) {
         return None;
     }
-    messages.retain(|message| !hidden.try_hide(message, key, subject));
+    messages.retain(|message| !hidden.try_hide(message, item_nth, subject));
     (!messages.is_empty()).then_some(Item::Sent(messages))
 }
 
@@ -167,8 +167,12 @@ pub(super) fn links_between(links: &[(u64, u64)], lifelines: &[Actor]) -> Vec<(u
 
 /// In a story, the later violations follow from the first.
 fn keep_first_violation(items: &mut Vec<Item>) {
-    let mut has_one = false;
-    items.retain(|item| !item.is_violation() || !std::mem::replace(&mut has_one, true));
+    let mut has_seen_violation = false;
+    items.retain(|item| {
+        let is_later_violation = has_seen_violation && item.is_violation();
+        has_seen_violation |= item.is_violation();
+        !is_later_violation
+    });
 }
 
 /// Names the servers that exist and the clients that act, but have no lifelines.
@@ -198,7 +202,7 @@ fn left_out_actors(subject: &Subject, everybody: &[Actor], lifelines: &[Actor]) 
 }
 
 /// A refusal of the operator's request, in a diagram without its arrow.
-fn as_badge(refusal: &Message) -> Item {
+fn refusal_as_badge(refusal: &Message) -> Item {
     Item::Change(Change {
         at: refusal.sent,
         actor: refusal.from,
@@ -208,7 +212,7 @@ fn as_badge(refusal: &Message) -> Item {
 }
 
 /// The operator's request, in a diagram without its arrow.
-fn as_band(request: &Message) -> Option<Item> {
+fn request_as_band(request: &Message) -> Option<Item> {
     Some(Item::Band(Band {
         at: request.sent,
         kind: BandKind::Other(words::operator(request.content.subject.clone()?)),
@@ -216,7 +220,7 @@ fn as_band(request: &Message) -> Option<Item> {
 }
 
 /// The clients that take part, the operator if there is one, and all servers.
-fn everybody(subject: &Subject) -> Vec<Actor> {
+fn all_actors(subject: &Subject) -> Vec<Actor> {
     let cast = subject.example.map(|example| &example.cast);
     let clients_min = if subject.sequence.has_workload {
         0

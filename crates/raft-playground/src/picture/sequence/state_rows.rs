@@ -66,7 +66,7 @@ pub(super) fn state_rows(subject: &Subject, states: &States, lifelines: &[Actor]
     let servers: Vec<(Actor, &ServerState)> = all.filter(|(actor, _)| lifelines.contains(actor)).collect();
     let has_any = |test: fn(&ServerState) -> bool| servers.iter().any(|(_, state)| test(state));
 
-    let mut roles = server_row(&servers, Vec::new(), |state| role(state, layers));
+    let mut roles = server_row(&servers, Vec::new(), |state| role_cell(state, layers));
     let clients = states.waiting_clients.iter().copied().map(Actor::Client);
     let clients = clients.filter(|client| lifelines.contains(client));
     roles
@@ -75,28 +75,28 @@ pub(super) fn state_rows(subject: &Subject, states: &States, lifelines: &[Actor]
     let mut rows = vec![roles];
 
     if layers.has(Layers::PAST_VOTES) && has_any(|state| state.standing.term > 0) {
-        rows.push(server_row(&servers, Vec::new(), vote));
+        rows.push(server_row(&servers, Vec::new(), vote_cell));
     }
     if has_any(|state| state.lease_us.is_some()) {
         rows.push(server_row(&servers, vec![words::lease()], |state| {
-            time_left(state.lease_us)
+            time_left_cell(state.lease_us)
         }));
     }
     if layers.has(Layers::COUNTDOWNS) {
         rows.push(server_row(
             &servers,
             vec![picture::key_timer(), picture::key_timer_in_short()],
-            |state| time_left(state.timer_us),
+            |state| time_left_cell(state.timer_us),
         ));
     }
     if layers.has(Layers::MEMBERS) {
-        rows.push(server_row(&servers, vec![words::voters()], voters));
+        rows.push(server_row(&servers, vec![words::voters()], voters_cell));
     }
     if layers.has(Layers::LOGS) {
         add_log_rows(subject, &servers, &mut rows);
     }
     if layers.has(Layers::VALUES) && (rows.len() > 1 || has_any(|state| !state.values.is_empty())) {
-        rows.push(server_row(&servers, vec![logs::state(), words::values()], values));
+        rows.push(server_row(&servers, vec![logs::state(), words::values()], values_cell));
     }
 
     // A tally of copies is about an entry, and a tally of votes is not.
@@ -128,7 +128,7 @@ fn add_log_rows(subject: &Subject, servers: &[(Actor, &ServerState)], rows: &mut
     }
 
     let first = first_index(subject);
-    for index in indexes(&logs, subject.omissions().no_ops) {
+    for index in shown_indexes(&logs, subject.omissions().no_ops) {
         if index >= first {
             let headings = vec![words::entry(index), trace::name(&index.to_string())];
             rows.push(server_row(servers, headings, |state| log_cell(state, index, subject)));
@@ -185,11 +185,11 @@ fn tally_cell(mark: &VoteMark) -> Cell {
     }
 }
 
-fn time_left(us: Option<u64>) -> Cell {
+fn time_left_cell(us: Option<u64>) -> Cell {
     us.map_or_else(Cell::nothing, |us| Cell::plain(words::time_left(us / 1_000)))
 }
 
-fn role(state: &ServerState, layers: Layers) -> Cell {
+fn role_cell(state: &ServerState, layers: Layers) -> Cell {
     let term = state.standing.term;
     let terms = if term > 0 && layers.has(Layers::TERMS) {
         vec![words::term(term), picture::term_in_short(term)]
@@ -212,11 +212,11 @@ fn with_terms(name: Text, terms: Vec<Text>) -> Vec<Text> {
     wordings
 }
 
-fn vote(state: &ServerState) -> Cell {
+fn vote_cell(state: &ServerState) -> Cell {
     Cell::plain(state.voted_for.map_or_else(words::no_vote_recorded, words::voted_for))
 }
 
-fn voters(state: &ServerState) -> Cell {
+fn voters_cell(state: &ServerState) -> Cell {
     let list = |group: &Vec<u64>| group.iter().copied().map(story::server).reduce(words::with_space);
     let groups: Vec<Text> = state.voters.iter().filter_map(list).collect();
     match &groups[..] {
@@ -229,7 +229,7 @@ fn voters(state: &ServerState) -> Cell {
     }
 }
 
-fn values(state: &ServerState) -> Cell {
+fn values_cell(state: &ServerState) -> Cell {
     match state.values[..] {
         _ if state.standing.role == Role::Crashed => Cell::nothing(),
         [] => Cell::plain(logs::state_empty()),
@@ -245,7 +245,7 @@ fn first_index(subject: &Subject) -> u64 {
 }
 
 /// The last few indexes, as far as it is known what every log has there.
-fn indexes(logs: &[&LogTail], hides_no_ops: bool) -> Vec<u64> {
+fn shown_indexes(logs: &[&LogTail], hides_no_ops: bool) -> Vec<u64> {
     let last = logs.iter().map(|log| log.last_index).max().unwrap_or(0);
     // A longer log without a lifeline can leave these tails without their first entries.
     let is_known = |&index: &u64| {

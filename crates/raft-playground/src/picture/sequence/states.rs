@@ -8,7 +8,7 @@
 use playground_text::{Text, picture, sequence as words};
 
 use super::Part;
-use super::canvas::{Canvas, SMALL_FONT, line_height, text_block, wrapped};
+use super::canvas::{Canvas, SMALL_FONT, line_height, text_block, wrap_lines};
 use super::state_rows::{Cell, CellKind, StateRow};
 use crate::layout::{Font, Point, Rect};
 use crate::model::{Actor, EntryState, Role};
@@ -39,12 +39,12 @@ const FRAME_RADIUS: f64 = 6.0;
 
 impl Canvas<'_> {
     /// The table, below everything that has been drawn.
-    pub(super) fn states(&self, title: &Text, rows: &[StateRow]) -> Part {
+    pub(super) fn states_table(&self, title: &Text, rows: &[StateRow]) -> Part {
         let top = self.next_row_top();
         let mut y = top + PADDING + 2.0;
-        let mut content = self.title_and_key(title, rows, &mut y);
+        let mut content = self.draw_title_and_key(title, rows, &mut y);
         for row in rows {
-            content.extend(self.state_row(row, &mut y));
+            content.extend(self.draw_state_row(row, &mut y));
         }
 
         let frame = Rect::new(
@@ -64,20 +64,20 @@ impl Canvas<'_> {
         shapes.extend(content);
         Part {
             target: None,
-            area: self.place_across(frame.height + 2.0 * PADDING),
+            area: self.find_full_row(frame.height + 2.0 * PADDING),
             branches: Vec::new(),
             shapes,
-            text: self.subject.words(&self.spoken(title, rows)),
+            text: self.subject.localize(&self.spoken_table(title, rows)),
             points: Vec::new(),
             y: frame.center().y,
         }
     }
 
     /// The key explains the looks of this table's entries. Moves `y` down past its lines.
-    fn title_and_key(&self, title: &Text, rows: &[StateRow], y: &mut f64) -> Vec<Shape> {
+    fn draw_title_and_key(&self, title: &Text, rows: &[StateRow], y: &mut f64) -> Vec<Shape> {
         let start = self.left + PADDING + 1.0;
         let mut cursor = Point::new(start, *y + LINE_HEIGHT / 2.0);
-        let title = self.subject.words(title);
+        let title = self.subject.localize(title);
         let width = TITLE_FONT.width(&title);
         let mut shapes = vec![Shape::text(
             title,
@@ -94,12 +94,12 @@ impl Canvas<'_> {
             EntryState::Kept,
         ];
         for state in states {
-            let terms = self.terms_with(state, rows);
-            let Some(meaning) = meaning(state) else { continue };
+            let terms = self.sample_terms(state, rows);
+            let Some(meaning) = state_meaning(state) else { continue };
             if terms.is_empty() {
                 continue;
             }
-            let meaning = self.subject.words(&meaning);
+            let meaning = self.subject.localize(&meaning);
             let text_width = SMALL_FONT.width(&meaning);
             let width = terms.len() as f64 * SIGN_WIDTH + SIGN_GAP + text_width;
             if cursor.x + width > self.right - PADDING {
@@ -129,9 +129,9 @@ impl Canvas<'_> {
 
     /// One term for each color that entries in this state have. With a single sign, the key would seem to explain the
     /// color instead of the outline.
-    fn terms_with(&self, wanted: EntryState, rows: &[StateRow]) -> Vec<u64> {
+    fn sample_terms(&self, wanted: EntryState, rows: &[StateRow]) -> Vec<u64> {
         let term_of = |(_, cell): &(Actor, Cell)| match cell.kind {
-            CellKind::Entry { term, state } if meaning(state) == meaning(wanted) => Some(term),
+            CellKind::Entry { term, state } if state_meaning(state) == state_meaning(wanted) => Some(term),
             _ => None,
         };
         let mut terms: Vec<u64> = rows.iter().flat_map(|row| &row.cells).filter_map(term_of).collect();
@@ -141,12 +141,12 @@ impl Canvas<'_> {
     }
 
     /// Moves `y` down past the row.
-    fn state_row(&self, row: &StateRow, y: &mut f64) -> Vec<Shape> {
+    fn draw_state_row(&self, row: &StateRow, y: &mut f64) -> Vec<Shape> {
         let width = self.cell_width();
         let mut shapes = row
             .title
             .as_ref()
-            .map(|title| self.row_title(title, y))
+            .map(|title| self.draw_row_title(title, y))
             .unwrap_or_default();
 
         let lines: Vec<_> = row.cells.iter().map(|(_, cell)| self.cell_lines(cell, width)).collect();
@@ -159,7 +159,7 @@ impl Canvas<'_> {
 
         shapes.extend(self.row_heading(row, middle));
         for ((actor, cell), (lines, font)) in row.cells.iter().zip(&lines) {
-            let area = Rect::around(Point::new(self.x(*actor), middle), width, height);
+            let area = Rect::around(Point::new(self.lifeline_x(*actor), middle), width, height);
             self.draw_cell(cell.kind, area, lines, *font, &mut shapes);
         }
         shapes
@@ -175,7 +175,7 @@ impl Canvas<'_> {
             CellKind::Role(standing) => match standing.role {
                 Role::Crashed => BAD,
                 Role::Follower => INK,
-                Role::Leader | Role::Candidate | Role::PreCandidate => self.color(standing.term).line,
+                Role::Leader | Role::Candidate | Role::PreCandidate => self.term_color(standing.term).line,
             },
             CellKind::Entry { term, state } => {
                 let (frame, ink) = entry_box(area, state, self.entry_colors(term, state));
@@ -195,9 +195,9 @@ impl Canvas<'_> {
     }
 
     /// A rule across the table, and a sentence below it. Moves `y` down past them.
-    fn row_title(&self, title: &Text, y: &mut f64) -> Vec<Shape> {
+    fn draw_row_title(&self, title: &Text, y: &mut f64) -> Vec<Shape> {
         let (left, right) = (self.left + PADDING, self.right - PADDING);
-        let lines = wrapped(&self.subject.words(title), FONT, right - left, 3);
+        let lines = wrap_lines(&self.subject.localize(title), FONT, right - left, 3);
         let height = lines.len() as f64 * line_height(FONT) + 4.0;
         let rule = shape::polyline([left, right].map(|x| Point::new(x, *y)));
         let mut shapes = vec![Shape::stroked(rule, Pen::new(EDGE, 1.0))];
@@ -216,13 +216,13 @@ impl Canvas<'_> {
         let color = if state == EntryState::Kept {
             NO_TERM
         } else {
-            self.color(term)
+            self.term_color(term)
         };
         [color.line, color.fill]
     }
 
     fn cell_width(&self) -> f64 {
-        let last = self.lifelines.last().map_or(self.left, |&actor| self.x(actor));
+        let last = self.lifelines.last().map_or(self.left, |&actor| self.lifeline_x(actor));
         CELL_WIDTH_MAX
             .min(self.pitch - 6.0)
             .min(2.0 * (self.right - last - PADDING))
@@ -230,13 +230,13 @@ impl Canvas<'_> {
 
     /// An entry takes a shorter wording before it wraps.
     fn cell_lines(&self, cell: &Cell, width: f64) -> (Vec<String>, Font) {
-        let wordings: Vec<String> = cell.wordings.iter().map(|text| self.subject.words(text)).collect();
+        let wordings: Vec<String> = cell.wordings.iter().map(|text| self.subject.localize(text)).collect();
         let is_leader = matches!(cell.kind, CellKind::Role(standing) if standing.role == Role::Leader);
         let font = if width < NARROW_CELL_WIDTH { SMALL_FONT } else { FONT }.with_weight(is_leader);
         let lines = match cell.kind {
             CellKind::Entry { .. } | CellKind::Snapshot => {
                 let fitting = wordings.iter().find(|text| font.width(text) <= width - PADDING);
-                wrapped(
+                wrap_lines(
                     fitting.unwrap_or(&wordings[wordings.len() - 1]),
                     font,
                     width - PADDING,
@@ -245,8 +245,11 @@ impl Canvas<'_> {
             }
             CellKind::Voter(_) => Vec::new(),
             // A role has no box, so it can use the gap between cells.
-            CellKind::Role(_) => wrapped(&wordings[0], font, width + PADDING, 3),
-            CellKind::Plain => wordings.iter().flat_map(|line| wrapped(line, font, width, 3)).collect(),
+            CellKind::Role(_) => wrap_lines(&wordings[0], font, width + PADDING, 3),
+            CellKind::Plain => wordings
+                .iter()
+                .flat_map(|line| wrap_lines(line, font, width, 3))
+                .collect(),
         };
         (lines, font)
     }
@@ -254,16 +257,16 @@ impl Canvas<'_> {
     /// The longest heading that fits to the left of the first server's cell, if any does.
     fn row_heading(&self, row: &StateRow, y: f64) -> Option<Shape> {
         let servers = self.lifelines.iter().filter(|actor| actor.server().is_some());
-        let first = servers.map(|&actor| self.x(actor)).reduce(f64::min)?;
+        let first = servers.map(|&actor| self.lifeline_x(actor)).reduce(f64::min)?;
         let right = first - self.cell_width() / 2.0 - 4.0;
-        let mut wordings = row.headings.iter().map(|text| self.subject.words(text));
+        let mut wordings = row.headings.iter().map(|text| self.subject.localize(text));
         let text = wordings.find(|text| SMALL_FONT.width(text) <= right - self.left - 2.0)?;
         let center = Point::new(right - SMALL_FONT.width(&text) / 2.0, y);
         Some(Shape::text(text, center, SMALL_FONT, MUTED))
     }
 
     /// The table for screen readers: lifeline by lifeline, and then the rows' titles.
-    fn spoken(&self, title: &Text, rows: &[StateRow]) -> Text {
+    fn spoken_table(&self, title: &Text, rows: &[StateRow]) -> Text {
         let columns = self
             .lifelines
             .iter()
@@ -287,7 +290,9 @@ fn spoken_cell(row: &StateRow, actor: Actor) -> Option<Text> {
     let (_, cell) = row.cells.iter().find(|(other, _)| *other == actor)?;
     let longest = cell.wordings[0].clone();
     let text = match cell.kind {
-        CellKind::Entry { state, .. } if let Some(meaning) = meaning(state) => words::in_parentheses(longest, meaning),
+        CellKind::Entry { state, .. } if let Some(meaning) = state_meaning(state) => {
+            words::in_parentheses(longest, meaning)
+        }
         CellKind::Plain => cell.wordings.iter().cloned().reduce(words::with_comma)?,
         _ => longest,
     };
@@ -310,7 +315,7 @@ fn voter_mark(center: Point, is_counted: bool) -> Vec<Shape> {
     ]
 }
 
-fn meaning(state: EntryState) -> Option<Text> {
+fn state_meaning(state: EntryState) -> Option<Text> {
     match state {
         EntryState::Committed => Some(picture::key_committed()),
         EntryState::Uncommitted => Some(picture::key_uncommitted()),

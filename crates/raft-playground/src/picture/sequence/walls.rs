@@ -2,6 +2,7 @@
 
 use super::canvas::Canvas;
 use crate::layout::Rect;
+use crate::model::Actor;
 use crate::model::sequence::{BandKind, Fate, Message};
 use crate::palette::BAD;
 use crate::picture::shape::{self, Shape};
@@ -48,25 +49,28 @@ impl Canvas<'_> {
             _ => return,
         }
         self.walls.end_at(y);
-        let servers: Vec<(u64, f64)> = self
-            .lifelines
-            .iter()
-            .filter_map(|&actor| Some((actor.server()?, self.x(actor))))
-            .collect();
+        self.walls.positions = self.wall_positions();
+    }
+
+    /// The x of each gap between servers across which every link is cut in both directions.
+    fn wall_positions(&self) -> Vec<f64> {
+        let servers: Vec<u64> = self.lifelines.iter().filter_map(|actor| actor.server()).collect();
         let cuts = &self.walls.cuts;
         let is_cut = |one, other| cuts.contains(&(one, other)) && cuts.contains(&(other, one));
-        let divides = |&count: &usize| {
-            let (left, right) = servers.split_at(count);
-            left.iter()
-                .all(|&(one, _)| right.iter().all(|&(other, _)| is_cut(one, other)))
-        };
-        let counts = (1..servers.len()).filter(divides);
-        self.walls.positions = counts.map(|count| servers[count - 1].1 + self.pitch / 2.0).collect();
+
+        let mut positions = Vec::new();
+        for gap in 1..servers.len() {
+            let (left, right) = servers.split_at(gap);
+            if left.iter().all(|&one| right.iter().all(|&other| is_cut(one, other))) {
+                positions.push(self.lifeline_x(Actor::Server(servers[gap - 1])) + self.pitch / 2.0);
+            }
+        }
+        positions
     }
 
     /// The walls between a message's sender and its receiver.
     pub(super) fn walls_across(&self, message: &Message) -> impl Iterator<Item = f64> {
-        let (from, to) = (self.x(message.from), self.x(message.to));
+        let (from, to) = (self.lifeline_x(message.from), self.lifeline_x(message.to));
         self.walls
             .positions
             .iter()
@@ -76,8 +80,10 @@ impl Canvas<'_> {
 
     /// The wall that a message between servers has not passed, if any.
     pub(super) fn wall_against(&self, message: &Message) -> Option<f64> {
-        message.from.server().and(message.to.server())?;
-        let distance = |x: &f64| (x - self.x(message.from)).abs();
+        if message.from.server().is_none() || message.to.server().is_none() {
+            return None;
+        }
+        let distance = |x: &f64| (x - self.lifeline_x(message.from)).abs();
         match message.end {
             None | Some((_, Fate::Lost)) => self
                 .walls_across(message)

@@ -3,7 +3,7 @@
 //! All columns are equally wide. If the logs don't fit, the table shows their ends, unless an earlier index is
 //! highlighted.
 
-use super::{CELL_HEIGHT, CELL_TOP, GAP, MARGIN, NAME_ROOM, Row, entry};
+use super::{CELL_HEIGHT, CELL_TOP, GAP, MARGIN, NAME_ROOM, Row, entry_view};
 use crate::layout::Rect;
 use crate::model::{Scene, Target};
 use crate::picture::Picture;
@@ -69,7 +69,7 @@ impl Grid {
 
 impl Picture {
     /// Fits the columns into an area that begins at `left`.
-    pub(super) fn grid(&self, scene: &Scene, rows: &[Row], left: f64, width: f64) -> Grid {
+    pub(super) fn lay_out_grid(&self, scene: &Scene, rows: &[Row], left: f64, width: f64) -> Grid {
         // A pointer can be past the end of every log, and its name can stick out to the right of its column.
         let pointers = || rows.iter().flat_map(|row| &row.pointers);
         let log_ends = rows.iter().map(|row| row.log.last_index());
@@ -101,7 +101,7 @@ impl Picture {
         let mut width = even_share.clamp(COLUMN_MIN, ROOMY_COLUMN);
         for Row { log, .. } in rows {
             let latest = (log.first_index..=log.last_index()).rev().take(MEASURED_ENTRIES);
-            for entry in latest.filter_map(|index| entry(log, index)) {
+            for entry in latest.filter_map(|index| entry_view(log, index)) {
                 let (chip_width, _) = self.table_chip(scene, &entry, width_max).size();
                 width = width.max(chip_width + GAP + LABEL_PADDING);
             }

@@ -26,10 +26,10 @@ pub(super) struct Headings {
 
 impl Picture {
     /// The two lines in the top left corner, which explain the indexes and the terms.
-    pub(super) fn corner(&self, scene: &Scene) -> Vec<Mark> {
+    pub(super) fn corner_labels(&self, scene: &Scene) -> Vec<Mark> {
         const FIRST_LINE: Point = Point::new(MARGIN, 7.5);
         const SECOND_LINE: Point = Point::new(MARGIN, HEAD_HEIGHT - 6.0);
-        let mut marks = vec![text_at(self.words(&logs::index_axis()), BOLD, MUTED, FIRST_LINE)];
+        let mut marks = vec![text_at(self.localize(&logs::index_axis()), BOLD, MUTED, FIRST_LINE)];
 
         let shows_only_terms = scene.cluster.shows_only_terms;
         if self.layers.has(Layers::TERMS) && (self.layers.has(Layers::KEY) || !shows_only_terms) {
@@ -38,20 +38,20 @@ impl Picture {
             } else {
                 controls::term_key()
             };
-            marks.push(text_at(self.words(&key), POINTER_FONT, MUTED, SECOND_LINE));
+            marks.push(text_at(self.localize(&key), POINTER_FONT, MUTED, SECOND_LINE));
         }
         marks
     }
 
     /// Lays out the headings of a table of this width, so that they line up in all rows.
-    pub(super) fn headings(&self, scene: &Scene, width: f64) -> Headings {
+    pub(super) fn lay_out_headings(&self, scene: &Scene, width: f64) -> Headings {
         let name_width = |server: &ServerView| BOLD.width(&self.row_name(server, width));
         let title_width = |server: &ServerView| self.row_title(server).map_or(0.0, |title| BOLD.width(&title));
         let servers = || scene.servers.iter();
         let title_left = 2.0 * MARGIN + servers().map(name_width).fold(0.0, f64::max);
 
         // Leave room for the longest role, so that the columns don't move during a clip.
-        let longest = BOLD.width(&self.words(&Role::Candidate.word()));
+        let longest = BOLD.width(&self.localize(&Role::Candidate.word()));
         let titles_width = servers().map(title_width).fold(longest, f64::max);
         let is_stacked = title_left + titles_width > HEADINGS_SHARE_MAX * width;
         let right = if is_stacked {
@@ -83,7 +83,7 @@ impl Picture {
 
         let font = FONT.with_weight(server.role == Role::Leader);
         let color = match server.role {
-            Role::Leader | Role::Candidate => self.color(server.term).line,
+            Role::Leader | Role::Candidate => self.term_color(server.term).line,
             Role::Crashed => BAD,
             Role::Follower | Role::PreCandidate => MUTED,
         };
@@ -100,12 +100,12 @@ impl Picture {
     }
 
     fn row_name(&self, server: &ServerView, width: f64) -> String {
-        BOLD.shortened(&self.words(&server.name), width / 3.0)
+        BOLD.shortened(&self.localize(&server.name), width / 3.0)
     }
 
     fn row_title(&self, server: &ServerView) -> Option<String> {
         let is_shown = self.layers.shows_title(server.role);
-        is_shown.then(|| self.words(&server.title()))
+        is_shown.then(|| self.localize(&server.title()))
     }
 
     fn row_note(&self, server: &ServerView) -> Option<String> {

@@ -22,14 +22,14 @@ const SIDE_DISTANCE: f64 = 7.0;
 impl Picture {
     /// A named triangle below a cell of the row that begins at `top`. If the pointer has stepped back, an arrow leads
     /// to it from a hollow triangle at its earlier index.
-    pub(super) fn pointer(&self, pointer: Pointer, grid: &Grid, top: f64) -> Vec<Mark> {
+    pub(super) fn pointer_marks(&self, pointer: Pointer, grid: &Grid, top: f64) -> Vec<Mark> {
         let y = top + CELL_TOP + CELL_HEIGHT + CELL_DISTANCE;
         let below = |index| Some(Point::new(grid.cell(index, top)?.center().x, y));
         let Some(at) = below(pointer.index) else {
             return Vec::new();
         };
 
-        let name = self.words(&pointer.name());
+        let name = self.localize(&pointer.name());
         let offset = if pointer.has_name_on_left() {
             -SIDE_DISTANCE - POINTER_FONT.width(&name)
         } else {
@@ -43,7 +43,7 @@ impl Picture {
         if let Some(from) = pointer.from.and_then(below) {
             marks.extend(arrow_back(from, at));
             marks.extend([triangle(from, TRIANGLE_SIZE, MUTED), triangle(from, HOLE_SIZE, PANEL)]);
-            let name = self.words(&logs::first_next_index());
+            let name = self.localize(&logs::first_next_index());
             marks.push(text_at(
                 name,
                 POINTER_FONT,
@@ -55,7 +55,7 @@ impl Picture {
     }
 
     /// A line with a tick at each end and its name below, all above `bottom`.
-    pub(super) fn commit_span(&self, scene: &Scene, grid: &Grid, bottom: f64) -> Vec<Mark> {
+    pub(super) fn commit_span_marks(&self, scene: &Scene, grid: &Grid, bottom: f64) -> Vec<Mark> {
         let columns = committed_columns(&scene.logs, &grid.indexes);
         if columns == 0 {
             return Vec::new();
@@ -64,7 +64,7 @@ impl Picture {
         let end = start + Point::new(columns as f64 * grid.column_width - GAP, 0.0);
         let tick = Point::new(0.0, 5.0);
         let line = |from, to| Mark::curve(Curve::straight(from, to), Pen::new(INK, 1.3));
-        let name = Glyph::plain_text(self.words(&logs::committed_entries()), FONT, INK);
+        let name = Glyph::plain_text(self.localize(&logs::committed_entries()), FONT, INK);
         vec![
             line(start, end),
             line(start - tick, start + tick),

@@ -25,19 +25,19 @@ impl Picture {
             return 0.0;
         }
         let widths = scene.logs.iter().map(|log| {
-            let values = self.values(log);
+            let values = self.fitting_values(log);
             values.iter().map(|(text, _)| FONT.width(text) + VALUE_GAP).sum::<f64>()
         });
-        widths.fold(FONT.width(&self.words(&logs::state())), f64::max) + 2.0 * MARGIN
+        widths.fold(FONT.width(&self.localize(&logs::state())), f64::max) + 2.0 * MARGIN
     }
 
     /// Draws a server's values from `start` to the right. A value that is not the leader's is in a red box.
-    pub(super) fn state_machine(&self, log: &LogRow, mut start: Point) -> Vec<Mark> {
+    pub(super) fn state_machine_marks(&self, log: &LogRow, mut start: Point) -> Vec<Mark> {
         const BOX_PADDING: f64 = 3.0;
         const BOX_HEIGHT: f64 = 19.0;
         const BOX_RADIUS: f64 = 4.0;
         let mut marks = Vec::new();
-        for (text, color) in self.values(log) {
+        for (text, color) in self.fitting_values(log) {
             let width = FONT.width(&text);
             if color == BAD {
                 let center = start + Point::new(width / 2.0, 0.0);
@@ -51,13 +51,13 @@ impl Picture {
     }
 
     /// As many of a state machine's values as fit, each with its color.
-    fn values(&self, log: &LogRow) -> Vec<(String, Shade)> {
+    fn fitting_values(&self, log: &LogRow) -> Vec<(String, Shade)> {
         let color = |differs| if differs { BAD } else { INK };
         let mut shown = Vec::new();
         let mut used_width = 0.0;
         let mut values = log.values().peekable();
         while let Some(value) = values.peek() {
-            let text = FONT.shortened(&self.words(&value.text), STATE_WIDTH_MAX - 3.0 * VALUE_GAP);
+            let text = FONT.shortened(&self.localize(&value.text), STATE_WIDTH_MAX - 3.0 * VALUE_GAP);
             used_width += FONT.width(&text) + VALUE_GAP;
             if used_width > STATE_WIDTH_MAX {
                 let rest: Vec<_> = values.collect();
@@ -77,7 +77,7 @@ impl Picture {
             } else {
                 logs::state_empty()
             };
-            shown.push((self.words(&why), MUTED));
+            shown.push((self.localize(&why), MUTED));
         }
         shown
     }

@@ -129,7 +129,7 @@ impl ActiveExample {
         if stop == 0 && open.kind != ExampleKind::Puzzle {
             let start_us = first_us.saturating_sub(LEAD_IN_US).max(open.example.start_us);
             bench.playhead.skip_to_time(Instant(start_us));
-            open.next_stop(bench);
+            open.run_to_next_stop(bench);
         } else {
             open.go_to_stop(stop, bench);
         }
@@ -156,7 +156,7 @@ impl ActiveExample {
     }
 
     /// Whether the cluster counts as the example's rather than the user's own.
-    pub(crate) fn owns(&self, timeline: &Timeline) -> bool {
+    pub(crate) fn owns_cluster(&self, timeline: &Timeline) -> bool {
         self.kind != ExampleKind::Tour && (self.has_task() || !self.has_left(timeline))
     }
 
@@ -213,7 +213,7 @@ impl ActiveExample {
     }
 
     /// Runs to the next stop. If playback is already on its way, goes there at once.
-    pub(crate) fn next_stop(&mut self, bench: &mut Workbench) {
+    pub(crate) fn run_to_next_stop(&mut self, bench: &mut Workbench) {
         if self.is_homework() {
             return;
         }
@@ -240,7 +240,7 @@ impl ActiveExample {
         playback.play();
     }
 
-    pub(crate) fn previous_stop(&mut self, bench: &mut Workbench) {
+    pub(crate) fn go_to_previous_stop(&mut self, bench: &mut Workbench) {
         // The stop on screen is `reached - 1`.
         self.go_to_stop(self.reached.saturating_sub(2), bench);
     }
@@ -296,7 +296,7 @@ impl ActiveExample {
 
     /// Called when playback reaches the next stop, or the user completes a tour step.
     pub(crate) fn arrive_at_stop(&mut self) {
-        self.reach(self.reached + 1);
+        self.set_reached(self.reached + 1);
     }
 
     /// Called after each action, which may have moved the cursor, paused playback or changed the history.
@@ -324,7 +324,7 @@ impl ActiveExample {
         let Some(target) = self.example.stops.get(stop).map(Stop::moment) else {
             return;
         };
-        self.reach(stop + 1);
+        self.set_reached(stop + 1);
         self.guess.take_if(|guess| guess.step > stop);
         self.is_unguided = false;
         bench.playhead.pause();
@@ -332,7 +332,7 @@ impl ActiveExample {
     }
 
     /// Ends the run and the task, with `reached` stops passed.
-    fn reach(&mut self, reached: usize) {
+    fn set_reached(&mut self, reached: usize) {
         self.reached = reached;
         self.run = RunToStop::Stopped;
         self.task = None;

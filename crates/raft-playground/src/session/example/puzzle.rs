@@ -116,7 +116,7 @@ impl PuzzleAttempt {
         if !self.goals.are_met() && !commands.is_empty() {
             self.refusal = refusal;
             if is_allowed {
-                self.adopt();
+                self.adopt_linked_moves();
             }
         }
         is_allowed
@@ -127,7 +127,7 @@ impl PuzzleAttempt {
     }
 
     /// Makes the moves that came with a link the user's own.
-    pub(crate) fn adopt(&mut self) {
+    pub(crate) fn adopt_linked_moves(&mut self) {
         self.link = None;
     }
 

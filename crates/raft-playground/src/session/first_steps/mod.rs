@@ -3,7 +3,7 @@
 //!
 //! Each step has a stage, which says what comes next, and a tick once it is done. The stage is derived from the
 //! situation, so it does not matter how the user got there. The tick is stored and belongs to the current cluster. The
-//! first three ticks are earned in `view`, so only situations that are shown count.
+//! first three ticks are earned in `update_ticks_and_list`, so only situations that are shown count.
 //!
 //! `plan` turns a stage into the actions of the step's button.
 
@@ -31,7 +31,7 @@ const STEPS: [usize; 4] = [WRITE, CRASH_LEADER, CUT_LEADER_OFF, GO_BACK];
 pub(crate) struct FirstSteps {
     pub(crate) done: [bool; STEPS.len()],
     /// The term of the leader that the user crashed last.
-    crashed: Option<Term>,
+    crashed_leader_term: Option<Term>,
     /// The step that the user requested while there was no leader.
     pub(crate) deferred: Option<usize>,
 }
@@ -45,7 +45,7 @@ impl FirstSteps {
             && let Some(leader) = timeline.world().node_of(*server)
             && leader.leader_state().is_some()
         {
-            self.crashed = Some(leader.current_term());
+            self.crashed_leader_term = Some(leader.current_term());
         }
     }
 
@@ -53,19 +53,27 @@ impl FirstSteps {
     pub(crate) fn take_deferred(&mut self, timeline: &Timeline) -> Option<usize> {
         let has_committed =
             |leader: &Node<_>| leader.log().term_at(leader.commit_index()) == Some(leader.current_term());
-        self.deferred?;
+        let step = self.deferred?;
         let is_ready = leader_node(timeline.world()).is_some_and(has_committed)
             && Situation::of(timeline).sound_leader().is_some();
-        if is_ready { self.deferred.take() } else { None }
+        if !is_ready {
+            return None;
+        }
+        self.deferred = None;
+        Some(step)
     }
 
     /// Updates the ticks, which stay once they are earned, and returns the steps at the cursor.
-    pub(crate) fn view(&mut self, situation: &Situation, timeline: &Timeline) -> [FirstStep; STEPS.len()] {
+    pub(crate) fn update_ticks_and_list(
+        &mut self,
+        situation: &Situation,
+        timeline: &Timeline,
+    ) -> [FirstStep; STEPS.len()] {
         let stages = STEPS.map(|step| self.stage(step, situation, timeline));
         let newest_term = situation.leaders.first().map(|leader| Term(leader.term));
         let is_own = |write: &&Write| write.command >= opening::given_commands(timeline.recording());
         self.done[WRITE] |= situation.writes.iter().filter(is_own).any(Write::is_committed);
-        self.done[CRASH_LEADER] |= self.crashed.is_some() && newest_term > self.crashed;
+        self.done[CRASH_LEADER] |= self.crashed_leader_term.is_some() && newest_term > self.crashed_leader_term;
         self.done[CUT_LEADER_OFF] |= stages[CUT_LEADER_OFF] == Stage::Heal;
         STEPS.map(|step| FirstStep {
             is_done: self.done[step],
@@ -81,7 +89,9 @@ impl FirstSteps {
         });
         match (step, repair) {
             (_, None) if self.deferred == Some(step) => Stage::AwaitLeader,
-            (CRASH_LEADER, None) if self.crashed.is_some() && situation.leaders.is_empty() => Stage::AwaitLeader,
+            (CRASH_LEADER, None) if self.crashed_leader_term.is_some() && situation.leaders.is_empty() => {
+                Stage::AwaitLeader
+            }
             (CUT_LEADER_OFF, Some(repair)) => Stage::NoMajority(repair),
             (CUT_LEADER_OFF, None) if let Some(old) = situation.cut_off_leader() => stage_of_split(old, situation),
             (GO_BACK, _) if timeline.moment() < timeline.end() => repair

@@ -48,11 +48,9 @@ fn back_retraces_earlier_selections() {
 
 #[test]
 fn closing_a_followed_write_resumes_playback() {
-    let resumes = |was_playing, meanwhile: &[Action]| {
+    let resumes = |before: &[Action], meanwhile: &[Action]| {
         let mut session = with_leader();
-        if was_playing {
-            session.update(Action::Play);
-        }
+        before.iter().for_each(|action| session.update(action.clone()));
         session.update(Action::WriteAndFollow);
         assert!(!session.is_playing());
         assert_eq!(session.scene().selection, Selection::LatestWrite);
@@ -60,13 +58,16 @@ fn closing_a_followed_write_resumes_playback() {
         session.update(Action::Select(Selection::Nothing));
         session.is_playing()
     };
-    assert!(resumes(true, &[]));
-    assert!(resumes(true, &[Action::NextStage, Action::Crash { server: 1 }]));
-    assert!(resumes(true, &[Action::WriteAndFollow]));
-    assert!(!resumes(false, &[]), "it was already paused");
-    assert!(!resumes(true, &[Action::Play, Action::Pause]));
-    assert!(!resumes(true, &[Action::SeekTo { us: 500_000 }]));
-    assert!(!resumes(true, &[Action::StepForward]));
+
+    let playing = &[Action::Play];
+    let paused = &[];
+    assert!(resumes(playing, &[]));
+    assert!(resumes(playing, &[Action::NextStage, Action::Crash { server: 1 }]));
+    assert!(resumes(playing, &[Action::WriteAndFollow]));
+    assert!(!resumes(paused, &[]), "it was already paused");
+    assert!(!resumes(playing, &[Action::Play, Action::Pause]));
+    assert!(!resumes(playing, &[Action::SeekTo { us: 500_000 }]));
+    assert!(!resumes(playing, &[Action::StepForward]));
 }
 
 #[test]

@@ -68,7 +68,7 @@ impl UndoStack {
         {
             commands.push(command.clone());
             playhead.record(command);
-            playhead.announcer.note(LastAction::Commands);
+            playhead.announcer.set_last_action(LastAction::Commands);
             return;
         }
 
@@ -78,7 +78,9 @@ impl UndoStack {
         let index = recorded.partition_point(|(moment, _)| moment.step < cursor.step);
         let replaced = recorded[index..].to_vec();
         playhead.record(command.clone());
-        playhead.announcer.note(LastAction::Command(playhead.world().steps()));
+        playhead
+            .announcer
+            .set_last_action(LastAction::Command(playhead.world().steps()));
         self.changes.push(Change::Commands {
             commands: vec![command],
             first_moment: playhead.timeline().recording().commands[index].0,

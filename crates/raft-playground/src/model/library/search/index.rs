@@ -53,14 +53,14 @@ pub(super) struct IndexedExample {
     pub(super) example: Rc<Example>,
     /// The stems of the title's words.
     pub(super) title: Vec<Rc<str>>,
-    pub(super) texts: Vec<Text>,
+    pub(super) texts: Vec<IndexedText>,
     /// The indexes of the texts that have each feature.
     postings: HashMap<Feature, Vec<usize>>,
 }
 
 /// One of an example's texts.
 #[derive(Clone, Debug)]
-pub(super) struct Text {
+pub(super) struct IndexedText {
     /// How much a match in this text counts, from 0 to 1.
     pub(super) worth: f32,
     /// The question that the text asks or answers.
@@ -139,10 +139,10 @@ impl IndexedExample {
             texts: Vec::new(),
             postings: HashMap::new(),
         };
-        speller.suggest(&example.title);
+        speller.add_suggestions(&example.title);
         let mut add = |text: &str, worth: f32, question: Option<usize>| {
             let stems = lexicon::stems(text);
-            speller.accept(&stems);
+            speller.add_valid_stems(&stems);
             indexed.add_text(features(&stems, lexicon), worth, question);
         };
 
@@ -173,7 +173,7 @@ impl IndexedExample {
             }
             self.postings.entry(feature).or_default().push(index);
         }
-        self.texts.push(Text {
+        self.texts.push(IndexedText {
             worth,
             question,
             terms,

@@ -63,16 +63,14 @@ impl Lexicon {
     /// own terms, and unknown Chinese text is split into bigrams.
     pub(super) fn terms(&self, words: &[Rc<str>]) -> Vec<Rc<str>> {
         let mut terms = Vec::new();
-        let mut unknown: Vec<&str> = Vec::new();
+        let mut unknown_chinese: Vec<&str> = Vec::new();
         let mut rest = words;
         while let Some(word) = rest.first() {
-            let known = self.meanings.get(word).into_iter().flatten();
-            let known = known.filter(|meaning| rest.starts_with(&meaning.words));
-            let known = known.max_by_key(|meaning| meaning.words.len());
+            let known = self.longest_phrase_at_start(rest);
             if known.is_none() && word.starts_with(is_chinese) {
-                unknown.push(word);
+                unknown_chinese.push(word);
             } else {
-                terms.extend(bigrams(&std::mem::take(&mut unknown)));
+                terms.extend(bigrams(&std::mem::take(&mut unknown_chinese)));
                 match known {
                     Some(meaning) => terms.extend(meaning.terms.iter().cloned()),
                     None => terms.push(word.clone()),
@@ -80,8 +78,16 @@ impl Lexicon {
             }
             rest = &rest[known.map_or(1, |meaning| meaning.words.len())..];
         }
-        terms.extend(bigrams(&unknown));
+        terms.extend(bigrams(&unknown_chinese));
         terms
+    }
+
+    fn longest_phrase_at_start(&self, words: &[Rc<str>]) -> Option<&Meaning> {
+        let candidates = self.meanings.get(words.first()?)?;
+        candidates
+            .iter()
+            .filter(|meaning| words.starts_with(&meaning.words))
+            .max_by_key(|meaning| meaning.words.len())
     }
 }
 

@@ -1,8 +1,11 @@
 //! Scores each example against a query.
 //!
 //! An example is listed with the question that fits best, so that question and its answer count most.
+//!
+//! A query consists of *features*: search terms, pairs of adjacent terms, and literal words. Rarer features have more
+//! *weight*. Each of an example's texts has a *worth* from 0 to 1, so that a title counts for more than a caption.
 
-use super::index::{Feature, Index, IndexedExample, Query, Text};
+use super::index::{Feature, Index, IndexedExample, IndexedText, Query};
 
 // The parts of a score, relative to the share of the query's terms that the texts contain.
 /// The share of the query's pairs of adjacent terms that the texts contain.
@@ -81,7 +84,7 @@ fn best_question(indexed: &IndexedExample, query: &Query) -> Option<(usize, f32)
 }
 
 /// An example's score, given how much a match in each text is worth.
-fn score(indexed: &IndexedExample, query: &Query, worth: &dyn Fn(&Text) -> f32) -> f32 {
+fn score(indexed: &IndexedExample, query: &Query, worth: &dyn Fn(&IndexedText) -> f32) -> f32 {
     coverage(indexed, &query.terms, worth)
         + PAIRS * coverage(indexed, &query.pairs, worth)
         + WORDS * coverage(indexed, &query.words, worth)
@@ -90,7 +93,7 @@ fn score(indexed: &IndexedExample, query: &Query, worth: &dyn Fn(&Text) -> f32) 
 
 /// The weighted share of the features that the example has. Each feature is worth as much as the best text that
 /// contains it.
-fn coverage(indexed: &IndexedExample, features: &[(Feature, f32)], worth: &dyn Fn(&Text) -> f32) -> f32 {
+fn coverage(indexed: &IndexedExample, features: &[(Feature, f32)], worth: &dyn Fn(&IndexedText) -> f32) -> f32 {
     let best = |feature| {
         let texts = indexed.texts_with(feature).iter();
         texts.map(|&text| worth(&indexed.texts[text])).fold(0.0, f32::max)
@@ -100,10 +103,10 @@ fn coverage(indexed: &IndexedExample, features: &[(Feature, f32)], worth: &dyn F
 }
 
 /// The highest weighted Dice similarity of one text to the terms: 0 for nothing in common, 1 for the same terms.
-fn best_similarity(indexed: &IndexedExample, terms: &[(Feature, f32)], worth: &dyn Fn(&Text) -> f32) -> f32 {
+fn best_similarity(indexed: &IndexedExample, terms: &[(Feature, f32)], worth: &dyn Fn(&IndexedText) -> f32) -> f32 {
     let shared = shared_weights(indexed, terms);
     let total = total_weight(terms);
-    let similarity = |(text, shared): (&Text, f32)| worth(text) * 2.0 * shared / (total + text.weight);
+    let similarity = |(text, shared): (&IndexedText, f32)| worth(text) * 2.0 * shared / (total + text.weight);
     indexed.texts.iter().zip(shared).map(similarity).fold(0.0, f32::max)
 }
 

@@ -24,17 +24,17 @@ pub(super) struct Speller {
 impl Speller {
     pub(super) fn new(synonyms: &str) -> Speller {
         let mut speller = Speller::default();
-        speller.accept(&lexicon::stems(synonyms));
-        lexicon::topical_lines(synonyms).for_each(|line| speller.suggest(line));
+        speller.add_valid_stems(&lexicon::stems(synonyms));
+        lexicon::topical_lines(synonyms).for_each(|line| speller.add_suggestions(line));
         speller
     }
 
-    pub(super) fn accept(&mut self, stems: &[Rc<str>]) {
+    pub(super) fn add_valid_stems(&mut self, stems: &[Rc<str>]) {
         self.valid.extend(stems.iter().cloned());
     }
 
     /// Adds this text's words as possible completions and corrections.
-    pub(super) fn suggest(&mut self, text: &str) {
+    pub(super) fn add_suggestions(&mut self, text: &str) {
         let words = lexicon::words(text).into_iter();
         self.targets.extend(words.filter(|word| word.is_ascii()));
     }

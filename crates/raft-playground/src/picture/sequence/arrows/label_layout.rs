@@ -6,7 +6,7 @@
 use super::{LEFT, RIGHT};
 use crate::layout::{Font, Point};
 use crate::palette::{MUTED, Shade};
-use crate::picture::sequence::canvas::{FONT, SMALL_FONT, block_width, line_height, text_block, wrapped};
+use crate::picture::sequence::canvas::{FONT, SMALL_FONT, block_width, line_height, text_block, wrap_lines};
 use crate::picture::sequence::labels::ArrowLabel;
 use crate::picture::shape::Shape;
 
@@ -66,7 +66,7 @@ impl LabelLayout {
         LabelLayout {
             lines,
             font,
-            field_lines: wrapped(fields, SMALL_FONT, slot.width, FIELD_LINES_MAX),
+            field_lines: wrap_lines(fields, SMALL_FONT, slot.width, FIELD_LINES_MAX),
             center_x: slot.center_x,
         }
     }
@@ -116,7 +116,7 @@ fn fit(label: &ArrowLabel, span: &ArrowSpan) -> (Vec<String>, Font, Slot) {
 
     let lines = two_lines
         .iter()
-        .flat_map(|line| wrapped(line, SMALL_FONT, span.wrapping_width(), WRAPPED_LINES_MAX));
+        .flat_map(|line| wrap_lines(line, SMALL_FONT, span.wrapping_width(), WRAPPED_LINES_MAX));
     (lines.collect(), SMALL_FONT, span.whole_length())
 }
 

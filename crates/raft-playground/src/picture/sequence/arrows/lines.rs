@@ -43,7 +43,7 @@ impl Canvas<'_> {
 
             let bend = Point::new(start.x, y);
             let end = self.before_receiver(message, self.shortfall(message), y);
-            if drop > 0.0 && start.x == self.x(message.from) {
+            if drop > 0.0 && start.x == self.lifeline_x(message.from) {
                 shapes.push(Shape::filled(
                     shape::circle(bend, DOT_RADIUS),
                     self.arrow_color(message),
@@ -51,7 +51,10 @@ impl Canvas<'_> {
             }
             // A shared line is drawn only once, for the message that goes farthest.
             if drop > 0.0 || self.count_farther(message, messages) == 0 {
-                shapes.push(Shape::stroked(shape::polyline([start, bend, end]), self.pen(message)));
+                shapes.push(Shape::stroked(
+                    shape::polyline([start, bend, end]),
+                    self.arrow_pen(message),
+                ));
             }
             self.draw_tip(message, end, &mut shapes);
         }
@@ -61,7 +64,7 @@ impl Canvas<'_> {
     /// The distance between the end of a message's line and its receiver's lifeline.
     fn shortfall(&self, message: &Message) -> f64 {
         if let Some(wall) = self.wall_against(message) {
-            return (self.x(message.to) - wall).abs() + WALL_WIDTH + TIP_GAP;
+            return (self.lifeline_x(message.to) - wall).abs() + WALL_WIDTH + TIP_GAP;
         }
         match message.end {
             Some((_, Fate::Arrived)) => HEAD_LENGTH,
@@ -72,12 +75,12 @@ impl Canvas<'_> {
     }
 
     fn before_receiver(&self, message: &Message, distance: f64, y: f64) -> Point {
-        Point::new(self.x(message.to) - self.side(message) * distance, y)
+        Point::new(self.lifeline_x(message.to) - self.direction_of(message) * distance, y)
     }
 
     fn draw_tip(&self, message: &Message, end: Point, shapes: &mut Vec<Shape>) {
         let color = self.arrow_color(message);
-        let direction = Point::new(self.side(message), 0.0);
+        let direction = Point::new(self.direction_of(message), 0.0);
         match message.end {
             Some((_, Fate::Arrived)) => {
                 let head = shape::arrowhead(self.before_receiver(message, TIP_GAP, end.y), direction, HEAD_LENGTH);
@@ -90,7 +93,7 @@ impl Canvas<'_> {
                 shapes.push(Shape::stroked(shape::polyline([one, tip, other]), pen));
                 // A dotted line shows the rest of the way.
                 if self.wall_against(message).is_none() && !self.is_overtaken(message) {
-                    let rest = shape::polyline([end + direction * 4.0, Point::new(self.x(message.to), end.y)]);
+                    let rest = shape::polyline([end + direction * 4.0, Point::new(self.lifeline_x(message.to), end.y)]);
                     shapes.push(Shape::stroked(rest, pen.with(Dash::Dotted)).faded(DOTTED_OPACITY));
                 }
             }
@@ -115,8 +118,8 @@ impl Canvas<'_> {
     /// How far a message's line is below its broadcast's highest. An example always has a fan, because one line with
     /// several heads can be read as a relay. Elsewhere, the messages to one side share a line unless one of them fails.
     fn drop_in_fan(&self, message: &Message, broadcast: &[&Message]) -> f64 {
-        let side = self.side(message);
-        let mut on_side = broadcast.iter().filter(|other| self.side(other) == side);
+        let side = self.direction_of(message);
+        let mut on_side = broadcast.iter().filter(|other| self.direction_of(other) == side);
         let has_failed = |other: &&Message| other.end.is_some_and(|(_, fate)| fate != Fate::Arrived);
         if self.subject.example.is_none() && !on_side.any(has_failed) {
             return 0.0;
@@ -131,17 +134,21 @@ impl Canvas<'_> {
 
     /// The length of a broadcast's longest arrow to one side, or 0 if it has none.
     fn longest_toward(&self, side: f64, broadcast: &[&Message]) -> f64 {
-        let length = |message: &&Message| side * (self.x(message.to) - self.x(message.from));
+        let length = |message: &&Message| side * (self.lifeline_x(message.to) - self.lifeline_x(message.from));
         broadcast.iter().map(length).fold(0.0, f64::max)
     }
 
     /// How many messages of a broadcast go beyond this one's receiver.
     fn count_farther(&self, message: &Message, broadcast: &[&Message]) -> usize {
-        let distances = broadcast.iter().map(|other| self.x(other.to) - self.x(message.to));
-        distances.filter(|distance| distance * self.side(message) > 0.0).count()
+        let distances = broadcast
+            .iter()
+            .map(|other| self.lifeline_x(other.to) - self.lifeline_x(message.to));
+        distances
+            .filter(|distance| distance * self.direction_of(message) > 0.0)
+            .count()
     }
 
-    pub(super) fn pen(&self, message: &Message) -> Pen {
+    pub(super) fn arrow_pen(&self, message: &Message) -> Pen {
         let dash = if is_reply(message.content.kind) {
             Dash::Dashed
         } else {
@@ -156,7 +163,7 @@ impl Canvas<'_> {
             MessageKind::VoteGranted | MessageKind::PreVoteGranted if message.content.bare_name.is_none() => GOOD,
             // An answer can be stale, so it is not green.
             MessageKind::Request | MessageKind::Answer => INK,
-            _ => self.color(message.content.term.unwrap_or(0)).line,
+            _ => self.term_color(message.content.term.unwrap_or(0)).line,
         }
     }
 }

@@ -51,7 +51,7 @@ impl Canvas<'_> {
             None => label.whole.clone(),
         };
         let sender = self.lifeline_name(messages[0].from);
-        let spoken = self.subject.words(&words::arrow(sender, receivers, &content));
+        let spoken = self.subject.localize(&words::arrow(sender, receivers, &content));
         ArrowWording { label, spoken }
     }
 

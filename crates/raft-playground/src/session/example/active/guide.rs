@@ -22,7 +22,7 @@ impl ActiveExample {
         if is_offered && !self.is_running() && !self.has_left(bench.timeline()) {
             let step = self.reached;
             self.guess = Some(Guess { step, choice });
-            self.next_stop(bench);
+            self.run_to_next_stop(bench);
         }
     }
 
@@ -47,7 +47,7 @@ impl ActiveExample {
             answer: self.shown_answer(),
             reached: self.reached,
             is_running: self.is_running(),
-            has_left: self.kind != ExampleKind::Tour && !self.owns(timeline),
+            has_left: self.kind != ExampleKind::Tour && !self.owns_cluster(timeline),
             kind: self.kind,
             is_at_stop: is_at_stop || self.attempt().is_some(),
             hint: match self.attempt() {

@@ -92,7 +92,7 @@ impl ActiveExample {
         attempt.shows_hint = self.attempt().is_some_and(|attempt| attempt.shows_hint);
         self.suggest_speed(Some(attempt.suggested_slowdown_milli()));
         bench.show_without_undo(attempt.goals.judge.start().clone(), attempt.goals.begin);
-        self.reach(1);
+        self.set_reached(1);
         self.task = Some(Task::Puzzle(Box::new(attempt)));
         self.is_unguided = false;
     }

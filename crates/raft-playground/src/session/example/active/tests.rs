@@ -1,4 +1,5 @@
-//! Tests of an open example.
+//! Tests of an open example. A *stop* is the moment of a caption, counted from 0. `reached` is the number of stops
+//! that have been passed, and `has_left` says that the captions no longer guide the user.
 
 use playground_text::Lang;
 use raft_sim::Command;
@@ -26,10 +27,10 @@ fn play_until_paused(session: &mut Session) -> u64 {
         session.tick(FRAME_US);
         !session.is_playing()
     });
-    frames.unwrap_or_else(|| panic!("playback never pauses: {:?}", shown(session).reached)) * FRAME_US
+    frames.unwrap_or_else(|| panic!("playback never pauses: {:?}", example_on_screen(session).reached)) * FRAME_US
 }
 
-fn shown(session: &mut Session) -> OpenExample {
+fn example_on_screen(session: &mut Session) -> OpenExample {
     session.scene().example.clone().unwrap()
 }
 
@@ -66,8 +67,9 @@ fn time_runs_from_caption_to_caption_and_stops_there() {
                 assert!(took <= us_max + 2 * FRAME_US, "{id}: {took} us to stop {index}");
             }
             assert_eq!(session.timeline().moment(), stop.moment(), "{id}, stop {index}");
-            let open = shown(&mut session);
-            assert_eq!((open.reached, open.has_left), (index + 1, false), "{id}, stop {index}");
+            let open = example_on_screen(&mut session);
+            assert_eq!(open.reached, index + 1, "{id}, stop {index}");
+            assert!(!open.has_left, "{id}, stop {index}");
             session.update(Action::NextStop);
         }
         // A link opens the same moment.
@@ -90,14 +92,12 @@ fn a_link_names_the_question_whenever_its_answer_comes_first() {
         (3, Some(1), "&step=4&question=2"),
     ] {
         session.update(Action::GoToStop(stop));
-        let open = shown(&mut session);
-        assert_eq!(
-            (open.answer, &*open.address),
-            (answer, &*format!("two-data-centers{end}"))
-        );
+        let open = example_on_screen(&mut session);
+        assert_eq!(open.answer, answer);
+        assert_eq!(*open.address, format!("two-data-centers{end}"));
     }
     session.update(Action::ShowAnswer(99));
-    assert_eq!(shown(&mut session).answer, None);
+    assert_eq!(example_on_screen(&mut session).answer, None);
 }
 
 #[test]
@@ -106,16 +106,17 @@ fn a_user_who_leaves_an_example_can_return() {
     let mut session = open(&library, "partition", 1);
     let hash = session.trace_hash();
     session.update(Action::Crash { server: 3 });
-    assert!(shown(&mut session).has_left);
+    assert!(example_on_screen(&mut session).has_left);
     session.update(Action::Play);
     (0..60).for_each(|_| session.tick(FRAME_US));
     assert!(session.is_playing(), "captions must not pause the user's own history");
 
     session.update(Action::GoToStop(1));
-    assert_eq!((session.trace_hash(), shown(&mut session).has_left), (hash, false));
+    assert_eq!(session.trace_hash(), hash);
+    assert!(!example_on_screen(&mut session).has_left);
 
     session.update(Action::LeaveExample);
-    assert!(session.is_playing() && shown(&mut session).has_left);
+    assert!(session.is_playing() && example_on_screen(&mut session).has_left);
     session.update(Action::CloseExample);
     assert_eq!(session.scene().example, None);
 }
@@ -132,8 +133,14 @@ fn a_rule_has_a_link_for_each_of_its_histories() {
 
 #[test]
 fn a_long_history_is_not_replayed_again() {
-    let text = "title: t\nworkload: 4 clients every 10 ms, 4 keys\nat 0 ms: time out S1\n\
-        at 20 s\n    say: One.\nat 30 s\n    say: Two.";
+    let text = "\
+title: t
+workload: 4 clients every 10 ms, 4 keys
+at 0 ms: time out S1
+at 20 s
+    say: One.
+at 30 s
+    say: Two.";
     let script = view::ScenarioRun::new(text).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
     let played = script
         .finish(Lang::En)
@@ -147,9 +154,13 @@ fn a_long_history_is_not_replayed_again() {
         session
     };
 
-    let [mut prepared, mut replayed] = [played.timeline.clone(), None].map(|timeline| open(timeline, 0));
-    let ends = [&prepared, &replayed].map(|session| session.timeline().end().at.0);
-    assert!(ends[0] >= 30_000_000 && ends[1] < 20_000_000, "{ends:?}");
+    // A prepared history already reaches the last caption. A replayed one has not reached the first yet.
+    let mut prepared = open(played.timeline.clone(), 0);
+    let mut replayed = open(None, 0);
+    assert!(prepared.end_us() >= 30_000_000);
+    assert!(replayed.end_us() < 20_000_000);
+
+    // Both show the same at the first caption.
     for session in [&mut prepared, &mut replayed] {
         assert_eq!(session.now_us(), 20_000_000 - LEAD_IN_US);
         play_until_paused(session);
@@ -157,31 +168,31 @@ fn a_long_history_is_not_replayed_again() {
     assert_eq!(prepared.trace_hash(), replayed.trace_hash());
     assert_eq!(prepared.scene().story, replayed.scene().story);
 
-    let [prepared, replayed] = [played.timeline, None].map(|timeline| open(timeline, 1).trace_hash());
-    assert_eq!(prepared, replayed);
+    // They also agree when they are opened at the second caption.
+    assert_eq!(open(played.timeline, 1).trace_hash(), open(None, 1).trace_hash());
 }
 
 #[test]
 fn scrubbing_the_timeline_changes_the_caption() {
     let library = library(Lang::En);
     let mut session = open(&library, "partition", 3);
-    let stops = shown(&mut session).example.stops.clone();
+    let stops = example_on_screen(&mut session).example.stops.clone();
     session.update(Action::SeekTo { us: stops[1].us + 1 });
-    assert_eq!(shown(&mut session).reached, 2);
+    assert_eq!(example_on_screen(&mut session).reached, 2);
     session.update(Action::SeekTo { us: 0 });
-    assert_eq!(shown(&mut session).reached, 0);
+    assert_eq!(example_on_screen(&mut session).reached, 0);
 }
 
 /// Carries out the actions at step `expected`, plays if necessary, and checks that the tour goes on to the next step.
 fn complete_tour_step(session: &mut Session, expected: usize, actions: &[Action]) {
-    assert_eq!(shown(session).reached, expected);
+    assert_eq!(example_on_screen(session).reached, expected);
     actions.iter().for_each(|action| session.update(action.clone()));
-    if shown(session).reached == expected {
+    if example_on_screen(session).reached == expected {
         session.update(Action::Play);
         play_until_paused(session);
     }
-    assert_eq!(shown(session).reached, expected + 1);
-    assert!(!shown(session).has_left);
+    assert_eq!(example_on_screen(session).reached, expected + 1);
+    assert!(!example_on_screen(session).has_left);
 }
 
 /// Does what the captions ask for, as a visitor would.

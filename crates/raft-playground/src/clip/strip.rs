@@ -1,0 +1,67 @@
+//! Chooses the moments for a *strip*, which is one image of numbered stills with their captions.
+//!
+//! Each still shows a [`Step`]: a caption and its *pose*, the moment to draw. A step is a *stop* if it was chosen in
+//! advance, like an example's captions. The other steps come from the events of the history.
+
+use playground_text::{Text, share as words};
+
+use super::motion::Motion;
+use super::steps::Step;
+use super::{Clip, Look, Range, STILLS_MAX};
+use crate::picture::svg::Element;
+use crate::picture::{poster, strip};
+
+impl Clip {
+    /// Draws a strip with one numbered still per step.
+    pub fn strip(&mut self, range: &Range, look: &Look) -> Result<Element, Text> {
+        // The survey only serves to reject a range that is empty, too far ahead or too busy.
+        Motion::survey(&mut *self.player, range)?;
+        if look.is_sequence {
+            return Ok(self.sequence_of_range(range, look));
+        }
+        let mut steps = self.main_steps(range);
+        if steps.first().is_none_or(|first| !first.is_stop) {
+            steps.insert(0, self.opening_step(range, look.layers));
+        }
+        // The last step's picture may not show all of its consequences yet.
+        if let Some(last) = steps.last_mut().filter(|last| !last.is_stop) {
+            last.pose.us = last.pose.us.max(*range.end());
+        }
+        self.draw_strip(&steps, None, look)
+    }
+
+    /// Draws a strip of exactly the example's captions, however far apart they are.
+    pub fn strip_of_example(&mut self, look: &Look) -> Result<Element, Text> {
+        if self.stops.is_empty() {
+            self.strip(&self.default_range(), look)
+        } else {
+            self.draw_strip(&self.stops.clone(), self.title().as_deref(), look)
+        }
+    }
+
+    fn draw_strip(&mut self, steps: &[Step], heading: Option<&str>, look: &Look) -> Result<Element, Text> {
+        if steps.len() > STILLS_MAX {
+            return Err(words::too_many_stills(steps.len() as u64, STILLS_MAX as u64));
+        }
+        let panels: Vec<strip::Panel> = steps
+            .iter()
+            .map(|step| strip::Panel {
+                scene: self.scene_at_stop(step.pose, step.example_stop),
+                now_us: step.pose.us,
+                caption: if look.has_captions {
+                    step.caption.clone()
+                } else {
+                    Vec::new()
+                },
+            })
+            .collect();
+        let width = look.width.unwrap_or(poster::WIDTH);
+        Ok(strip::draw(
+            &self.still_settings(look),
+            panels,
+            width,
+            heading,
+            &self.describe(steps),
+        ))
+    }
+}

@@ -1,0 +1,119 @@
+//! The ways of attaching a card to its server. `seating` tries them all.
+//!
+//! A *card* is the stack of rows beside a server: log indexes, log, name, title and note. A server's *direction* is the
+//! unit vector from the ring's center, the *hub*, and its *reach* is the radius that encloses its shape and timer.
+
+use super::{Card, Detail, Point, Rect, Ring};
+
+/// The space between two cards, and between a server and a card beside it.
+pub(super) const CARD_GAP: f64 = 4.0;
+
+/// Where a card is, relative to its server.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Placement {
+    /// Above a server in the upper half and below one in the lower half, shifted outward by a share of its half width.
+    Stacked(f64),
+    Beside,
+}
+
+impl Placement {
+    const ALL: [Placement; 5] = [
+        Placement::Stacked(0.0),
+        Placement::Stacked(0.3),
+        Placement::Stacked(0.6),
+        Placement::Stacked(0.85),
+        Placement::Beside,
+    ];
+
+    /// A penalty for placements that make it less clear which server the card belongs to.
+    fn penalty(self) -> f64 {
+        match self {
+            Placement::Stacked(shift) => shift * 0.02,
+            Placement::Beside => 0.02,
+        }
+    }
+}
+
+/// The placement of the cards in each part of the ring.
+pub(super) struct Placements {
+    /// For a server straight above or below the hub.
+    pub(super) poles: Placement,
+    /// For a server roughly level with the hub.
+    pub(super) flanks: Placement,
+    pub(super) diagonals: Placement,
+}
+
+impl Placements {
+    /// Every combination. A card at a pole is never shifted.
+    pub(super) fn all() -> impl Iterator<Item = Placements> {
+        [Placement::Stacked(0.0), Placement::Beside]
+            .into_iter()
+            .flat_map(|poles| {
+                Placement::ALL.into_iter().flat_map(move |flanks| {
+                    Placement::ALL.map(|diagonals| Placements {
+                        poles,
+                        flanks,
+                        diagonals,
+                    })
+                })
+            })
+    }
+
+    /// The placement for the server in this direction from the hub.
+    pub(super) fn at(&self, direction: Point) -> Placement {
+        match direction {
+            Point { x: -0.01..0.01, .. } => self.poles,
+            Point { y: -0.45..0.45, .. } => self.flanks,
+            _ => self.diagonals,
+        }
+    }
+
+    /// The share of its score that a ring loses for these placements.
+    pub(super) fn penalty(&self) -> f64 {
+        const POLE_WEIGHT: f64 = 3.0;
+        POLE_WEIGHT * self.poles.penalty() + self.flanks.penalty() + self.diagonals.penalty()
+    }
+}
+
+/// The card of a server at the origin.
+pub(super) fn lay_out_card(ring: &Ring, direction: Point, placement: Placement) -> Card {
+    let metrics = ring.metrics();
+    let log_height = if ring.spec.has_logs { metrics.log_height } else { 0.0 };
+    let index_height = if ring.spec.has_logs { metrics.index_height } else { 0.0 };
+    let has_name = ring.name_room().is_none() && ring.detail > Detail::Mini;
+    let name_height = if has_name { metrics.title_height } else { 0.0 };
+    // The row of indexes is usually empty, so it doubles as the gap between the card and the server.
+    let gap = if index_height > 0.0 { 0.01 } else { 3.0 };
+    let width = ring.card_width;
+    let height = index_height + log_height + name_height + metrics.title_height + metrics.note_height;
+
+    let is_upper = direction.y < 0.01;
+    let outward = if direction.x < -0.01 { -1.0 } else { 1.0 };
+    let upward = if is_upper { -1.0 } else { 1.0 };
+    let center = match placement {
+        Placement::Stacked(shift) => Point::new(
+            outward * shift * width / 2.0,
+            upward * (ring.reach + gap + height / 2.0),
+        ),
+        Placement::Beside => Point::new(outward * (ring.reach + CARD_GAP + width / 2.0), 0.0),
+    };
+    let bounds = Rect::around(center, width, height);
+
+    // The rows run upward in the ring's upper half and downward in its lower half, away from a stacked card's server.
+    let row = |from_server: f64, height: f64| {
+        let top = if is_upper {
+            bounds.bottom() - from_server - height
+        } else {
+            bounds.top + from_server
+        };
+        Rect::new(bounds.left, top, width, height)
+    };
+    Card {
+        bounds,
+        indexes: row(0.0, index_height),
+        log: row(index_height, log_height),
+        name: row(index_height + log_height, name_height),
+        title: row(index_height + log_height + name_height, metrics.title_height),
+        note: row(height - metrics.note_height, metrics.note_height),
+    }
+}
