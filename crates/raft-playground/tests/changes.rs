@@ -2,10 +2,14 @@
 
 use raft_playground::model::Scene;
 use raft_playground::session::{Action, Command, NodeId, Session};
-use raft_playground::view::changes;
+use raft_playground::view::{SceneChange, changes};
 
-/// Performs an action, plays for some milliseconds, and returns the kinds of the changes.
-fn kinds(session: &mut Session, action: Action, ms: u64) -> Vec<&'static str> {
+/// The real time in which the cluster advances by 1 ms at the default speed.
+const TICK_US: u64 = 25_000;
+
+/// Performs an action and plays for `ms` of cluster time. Returns the kinds of the changes, except the generic one.
+/// Panics if the state ever changes without a report.
+fn play_and_collect_changes(session: &mut Session, action: Action, ms: u64) -> Vec<&'static str> {
     let mut before = session.scene();
     let mut kinds = Vec::new();
     session.update(action);
@@ -13,17 +17,23 @@ fn kinds(session: &mut Session, action: Action, ms: u64) -> Vec<&'static str> {
         let after = session.scene();
         let found = changes(&before, &after, None);
         assert!(
-            !found.is_empty() || facts(&before) == facts(&after),
+            !found.is_empty() || observable_state(&before) == observable_state(&after),
             "a change was not reported"
         );
-        kinds.extend(found.iter().map(|change| change.kind).filter(|kind| *kind != "changed"));
+        kinds.extend(
+            found
+                .iter()
+                .map(|change| change.kind)
+                .filter(|kind| *kind != SceneChange::OTHER),
+        );
         before = after;
-        session.tick(25_000);
+        session.tick(TICK_US);
     }
     kinds
 }
 
-fn facts(scene: &Scene) -> String {
+/// The roles, logs and links, as a string that can be compared.
+fn observable_state(scene: &Scene) -> String {
     let servers = scene
         .servers
         .iter()
@@ -41,17 +51,24 @@ fn facts(scene: &Scene) -> String {
 #[test]
 fn elections_partitions_and_heals_have_their_kinds() {
     let session = &mut Session::new(7);
-    assert_eq!(kinds(session, Action::Play, 400), ["played", "campaigned"]);
+    let at_start = play_and_collect_changes(session, Action::Play, 400);
+    assert_eq!(at_start, ["played", "campaigned"]);
+
+    // Cut the leader off, for long enough that the others elect a new one.
     let leader = session.scene().leader.unwrap();
     let groups = vec![(1..=5).filter(|&server| server != leader).map(NodeId).collect()];
-    let found = kinds(session, Action::Do(Command::Partition { groups }), 600);
-    assert_eq!(found[..2], ["partitioned", "campaigned"]);
-    assert_eq!(
-        kinds(session, Action::Do(Command::HealAll), 200),
-        ["healed", "stepped-down"]
-    );
-    assert_eq!(kinds(session, Action::WriteNext, 200), [""; 0]);
-    assert_eq!(kinds(session, Action::Pause, 10), ["paused"]);
+    let after_partition = play_and_collect_changes(session, Action::Do(Command::Partition { groups }), 600);
+    assert_eq!(after_partition[..2], ["partitioned", "campaigned"]);
+
+    let after_heal = play_and_collect_changes(session, Action::Do(Command::HealAll), 200);
+    assert_eq!(after_heal, ["healed", "stepped-down"]);
+
+    // A write has no kind of its own.
+    let after_write = play_and_collect_changes(session, Action::WriteNext, 200);
+    assert!(after_write.is_empty(), "{after_write:?}");
+
+    let after_pause = play_and_collect_changes(session, Action::Pause, 10);
+    assert_eq!(after_pause, ["paused"]);
 }
 
 #[test]

@@ -6,6 +6,8 @@ use playground_text::Lang;
 use raft_playground::view::library;
 
 const PAGE: &str = "../../docs/examples.md";
+/// The beginning of a caption must be longer than this to be recognizable.
+const TOO_SHORT_BYTES: usize = 24;
 const HEAD: &str = "\
 # Examples and their steps
 
@@ -19,6 +21,18 @@ from the [scenarios](scenarios.md).
 
 #[test]
 fn the_manual_lists_each_example_with_its_steps() {
+    let page = render_page();
+    if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
+        std::fs::write(PAGE, &page).unwrap();
+    }
+    let is_current = std::fs::read_to_string(PAGE).unwrap().lines().eq(page.lines());
+    assert!(
+        is_current,
+        "an example has changed: run this test with UPDATE_GOLDENFILES=1"
+    );
+}
+
+fn render_page() -> String {
     let mut page = HEAD.to_owned();
     for chapter in library(Lang::En)
         .chapters
@@ -41,20 +55,16 @@ fn the_manual_lists_each_example_with_its_steps() {
             writeln!(page, "| `{}` | {} | {steps} |", example.id, example.title).unwrap();
         }
     }
-    if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
-        std::fs::write(PAGE, &page).unwrap();
-    }
-    let is_current = std::fs::read_to_string(PAGE).unwrap().lines().eq(page.lines());
-    assert!(
-        is_current,
-        "an example has changed: run this test with UPDATE_GOLDENFILES=1"
-    );
+    page
 }
 
 /// The first clauses of a caption, enough to recognize it.
 fn beginning(caption: &str) -> String {
     let caption = caption.replace('\n', " ");
     let ends = [". ", ", ", ": "].iter().flat_map(|mark| caption.match_indices(mark));
-    let end = ends.map(|(offset, _)| offset).filter(|&end| end > 24).min();
+    let end = ends
+        .map(|(offset, _)| offset)
+        .filter(|&end| end > TOO_SHORT_BYTES)
+        .min();
     caption[..end.unwrap_or(caption.len())].trim_end_matches('.').to_owned()
 }

@@ -1,4 +1,6 @@
 //! Finds the clauses of the rules figure that an event executes, and the clause that it skips because a rule is off.
+//!
+//! The figure summarizes Raft in short clauses. An `Act` names one clause and the source lines that implement it.
 
 use raft_core::aliases::{NextIndexDecreased, TimeoutNowReceived};
 use raft_core::{EntriesRejection, Reason, Rule, VoteDenial};
@@ -31,7 +33,7 @@ pub(crate) fn acts(event: &Event, before: Option<&Event>, is_two_stage: bool) ->
             }
         }
         EventKind::Because(reason) => {
-            carried_out(reason, add);
+            add_executed_clauses(reason, add);
             if let Some(missing_act) = event.missing_rule.and_then(|rule| missing_act(rule, reason)) {
                 acts.retain(|act| act.clause != missing_act.clause);
                 acts.push(missing_act);
@@ -43,7 +45,7 @@ pub(crate) fn acts(event: &Event, before: Option<&Event>, is_two_stage: bool) ->
 }
 
 /// Calls `add` for each clause behind a decision, passing the source lines if they are not the clause's usual ones.
-fn carried_out(reason: &Reason, mut add: impl FnMut(Clause, Option<&'static Source>)) {
+fn add_executed_clauses(reason: &Reason, mut add: impl FnMut(Clause, Option<&'static Source>)) {
     use Clause::*;
     match *reason {
         Reason::HigherTerm { .. } => add(AdoptTerm, None),

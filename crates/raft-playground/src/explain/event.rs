@@ -1,13 +1,16 @@
 //! Explains an event: what happened, why, and what led to it, back to the root cause.
 
 mod causes;
+mod chain;
+mod faults;
 mod retry;
 mod votes;
 mod words;
 
 use raft_sim::{EventId, EventKind, Timeline};
 
-use self::causes::{EventCause, causes, chain};
+use self::causes::{EventCause, causes};
+use self::chain::chain;
 pub(crate) use self::votes::select_vote;
 pub(crate) use self::words::{durable, generic_text};
 use super::reason;

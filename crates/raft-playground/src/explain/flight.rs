@@ -26,13 +26,26 @@ pub(crate) fn between_servers(in_flight: &InFlight) -> Option<(&InFlight, &raft_
 }
 
 pub(crate) fn message((in_flight, message): (&InFlight, &raft_core::Message<kv::Command>)) -> MessageView {
-    let ends = [message.from.0, message.to.0, message.term.0];
-    message_in_flight(in_flight, ends, kind(message), text(message, label::entry_name))
+    let envelope = Envelope {
+        from: message.from.0,
+        to: message.to.0,
+        term: message.term.0,
+    };
+    message_in_flight(in_flight, envelope, kind(message), text(message, label::entry_name))
 }
 
+/// A packet's sender, receiver and term. A client's request and the reply to it have term 0.
+#[derive(Clone, Copy)]
+pub(crate) struct Envelope {
+    pub(crate) from: u64,
+    pub(crate) to: u64,
+    pub(crate) term: u64,
+}
+
+/// The view of any packet, without its cargo.
 pub(crate) fn message_in_flight(
     in_flight: &InFlight,
-    [from, to, term]: [u64; 3],
+    Envelope { from, to, term }: Envelope,
     kind: MessageKind,
     text: Text,
 ) -> MessageView {

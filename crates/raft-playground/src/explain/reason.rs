@@ -1,10 +1,13 @@
 //! Why a server sent a message, or made a decision that has no line in the story.
+//!
+//! Most decisions have a usual sentence that says why they lead to a message. The others fall back on the reason for
+//! the decision itself. If the usual sentence would state a rule that is off, no reason is given.
 
 use playground_text::{Text, reasons};
 use raft_core::aliases::{
     NextIndexDecreased, ReadIndexStarted, SnapshotChunkReceived, TimeoutNowReceived, TimeoutNowSent,
 };
-use raft_core::{Body, NodeId, Reason, Rule};
+use raft_core::{Body, NodeId, Reason, Rule, Rules};
 use raft_sim::{Event, EventId, EventKind, Timeline};
 
 use super::decision::Decision;
@@ -18,7 +21,7 @@ pub(crate) fn why(timeline: &Timeline, narrator: &Narrator, event: u64, server: 
     let EventKind::Because(reason) = decision.kind else {
         return None;
     };
-    let of_decision = || match narrator.line(decision.id.0) {
+    let explain_decision = || match narrator.line(decision.id.0) {
         // The story knows the circumstances of the decision.
         Some(line) => line.story.why.clone().zip(line.story.section),
         None => {
@@ -27,47 +30,20 @@ pub(crate) fn why(timeline: &Timeline, narrator: &Narrator, event: u64, server: 
         }
     };
     if decision.missing_rule.is_some() {
-        return of_decision();
+        return explain_decision();
+    }
+    if assumes_disabled_rule(&reason, timeline.world().rules()) {
+        return None;
     }
 
     let is_joint = || {
         let known = timeline.configuration_after(&decision, NodeId(server));
         known.is_some_and(|(configuration, _)| configuration.is_joint())
     };
-    let counting_rules = [
-        Rule::Majority,
-        Rule::DistinctVotes,
-        Rule::OnlyVotersCount,
-        Rule::OverlappingMajorities,
-    ];
-    let rules = timeline.world().rules();
-    let counts_properly = counting_rules.into_iter().all(|rule| rules.has(rule));
-    let acknowledging_rules = [
-        Rule::CheckPreviousEntry,
-        Rule::AcknowledgeOnlyTheRequest,
-        Rule::PersistBeforeAcknowledge,
-    ];
-    let acknowledges_properly = acknowledging_rules.into_iter().all(|rule| rules.has(rule));
-
     Some(match reason {
-        // The numbers in these reasons assume that those rules are on.
-        Reason::VoteCounted { .. } | Reason::PreVoteCounted { .. } if !counts_properly => return None,
         // The numbers in these reasons cover only one of the two sides.
         Reason::VoteCounted { .. } | Reason::PreVoteCounted { .. } if is_joint() => {
             (reasons::needs_both_majorities(), Paper("6"))
-        }
-        // The usual sentences would state a rule that is off.
-        Reason::EntriesAccepted { .. } | Reason::SnapshotInstalled { .. } if !acknowledges_properly => return None,
-        Reason::ElectionTimedOut { .. }
-        | Reason::ElectionDelayEnded { .. }
-        | TimeoutNowReceived { .. }
-        | ReadIndexStarted { .. }
-            if !rules.has(Rule::Majority) =>
-        {
-            return None;
-        }
-        Reason::ConfigurationInForce { .. } if !counts_properly || !rules.has(Rule::ConfigurationWhenAppended) => {
-            return None;
         }
         // An acknowledgment does not always lead to another message.
         Reason::FollowerMatched { .. } if decision.id.0 == event => return None,
@@ -89,11 +65,39 @@ pub(crate) fn why(timeline: &Timeline, narrator: &Narrator, event: u64, server: 
         ReadIndexStarted { .. } => (reasons::read_waits(), Paper("8")),
         // The reason is about the ignored message, not about this reply to it.
         Reason::Ignored { from, .. } if decision.id.0 != event => {
-            let (why, section) = of_decision()?;
+            let (why, section) = explain_decision()?;
             (reasons::answers_ignored(from.0, why), section)
         }
-        _ => of_decision()?,
+        _ => explain_decision()?,
     })
+}
+
+/// Whether the usual sentence for a decision, or a number in it, relies on a rule that is off.
+fn assumes_disabled_rule(reason: &Reason, rules: Rules) -> bool {
+    let counting_rules = [
+        Rule::Majority,
+        Rule::DistinctVotes,
+        Rule::OnlyVotersCount,
+        Rule::OverlappingMajorities,
+    ];
+    let counts_properly = counting_rules.into_iter().all(|rule| rules.has(rule));
+    let acknowledging_rules = [
+        Rule::CheckPreviousEntry,
+        Rule::AcknowledgeOnlyTheRequest,
+        Rule::PersistBeforeAcknowledge,
+    ];
+    let acknowledges_properly = acknowledging_rules.into_iter().all(|rule| rules.has(rule));
+
+    match reason {
+        Reason::VoteCounted { .. } | Reason::PreVoteCounted { .. } => !counts_properly,
+        Reason::EntriesAccepted { .. } | Reason::SnapshotInstalled { .. } => !acknowledges_properly,
+        Reason::ElectionTimedOut { .. }
+        | Reason::ElectionDelayEnded { .. }
+        | TimeoutNowReceived { .. }
+        | ReadIndexStarted { .. } => !rules.has(Rule::Majority),
+        Reason::ConfigurationInForce { .. } => !counts_properly || !rules.has(Rule::ConfigurationWhenAppended),
+        _ => false,
+    }
 }
 
 /// The decision that an event follows from. An event records its server's latest decision, which can be a mere side
@@ -103,20 +107,33 @@ fn decision_behind(timeline: &Timeline, event: &Event) -> Option<Event> {
     let EventKind::Sent { to, .. } = event.kind else {
         return Some(latest);
     };
-    let previous = || timeline.event(timeline.event(EventId(latest.id.0 - 1))?.reason?);
     match latest.kind {
-        EventKind::Because(Reason::ConfigurationInForce { .. }) => previous().filter(|decision| match decision.kind {
-            EventKind::Because(Reason::Appended { .. }) => is_more_than_heartbeat(timeline, event),
-            EventKind::Because(Reason::SnapshotInstalled { .. }) => true,
-            _ => false,
-        }),
-        EventKind::Because(Reason::MajorityMatched { .. }) if is_more_than_heartbeat(timeline, event) => previous()
-            .filter(|decision| match decision.kind {
-                EventKind::Because(Reason::FollowerMatched { from, .. }) => from == to,
-                _ => false,
-            }),
+        // A configuration comes into force as a side effect of appending an entry or installing a snapshot.
+        EventKind::Because(Reason::ConfigurationInForce { .. }) => {
+            let previous = decision_before(timeline, &latest)?;
+            match previous.kind {
+                EventKind::Because(Reason::Appended { .. }) if is_more_than_heartbeat(timeline, event) => {
+                    Some(previous)
+                }
+                EventKind::Because(Reason::SnapshotInstalled { .. }) => Some(previous),
+                _ => None,
+            }
+        }
+        // A follower gets more entries because of its acknowledgment, not because of the commit that followed.
+        EventKind::Because(Reason::MajorityMatched { .. }) if is_more_than_heartbeat(timeline, event) => {
+            let previous = decision_before(timeline, &latest)?;
+            match previous.kind {
+                EventKind::Because(Reason::FollowerMatched { from, .. }) if from == to => Some(previous),
+                _ => None,
+            }
+        }
         _ => Some(latest),
     }
+}
+
+fn decision_before(timeline: &Timeline, decision: &Event) -> Option<Event> {
+    let preceding_event = timeline.event(EventId(decision.id.0 - 1))?;
+    timeline.event(preceding_event.reason?)
 }
 
 /// When a heartbeat is due, a follower that lags behind may get entries or a snapshot chunk instead.

@@ -1,8 +1,11 @@
 //! Puts the situation into words. Each sentence covers several messages, so that it stays long enough to be read.
 //!
 //! The headline is about the most serious thing that is true: no majority is left, nobody leads, two servers lead, or
-//! the leader cannot commit. If none of these applies, `replication` says what the leader is doing. Where
+//! the leader cannot commit. If none of these applies, the headline says what the leader is doing. Where
 //! `Situation::is_raft` is false, the headline only names a violated guarantee or repeats the latest news.
+//!
+//! A *sound* leader can reach a majority and no member with a higher term. Its *duty* is a transfer, a membership
+//! change or a snapshot that it is sending. An *errand* is the user's latest request, if that is not a write.
 
 use playground_text::{Text, headline as words, story};
 
@@ -31,12 +34,14 @@ pub fn headline(scene: &Scene, layers: Layers) -> Headline {
         // A stalled disk can block every election, so it matters more than a pending write.
         (None, []) if !situation.stalled.is_empty() => {
             return Headline {
-                main: election(situation),
+                main: describe_election(situation),
                 detail: Some(words::cannot_save_votes(names(&situation.stalled))),
             };
         }
-        (None, []) => (election(situation), down_names(situation).map(words::down)),
-        (None, [leader]) if leader.standing == Standing::Sound => return replication(situation, leader, layers),
+        (None, []) => (describe_election(situation), down_names(situation).map(words::down)),
+        (None, [leader]) if leader.standing == Standing::Sound => {
+            return sound_leader_headline(situation, leader, layers);
+        }
         (None, [new, old, ..]) if new.standing == Standing::Sound => match old.standing {
             Standing::CutOff if !old.hears_newer_leader => (words::split(new.server, old.server), accepts_in_vain(old)),
             _ => (
@@ -44,7 +49,7 @@ pub fn headline(scene: &Scene, layers: Layers) -> Headline {
                 Some(words::will_step_down(old.server)),
             ),
         },
-        (None, [leader, ..]) => trouble(situation, leader),
+        (None, [leader, ..]) => describe_troubled_leader(situation, leader),
     };
 
     // The old leader's log still shows a write that the client has since taken elsewhere.
@@ -76,7 +81,7 @@ fn news_headline(scene: &Scene, layers: Layers) -> Headline {
 }
 
 /// Describes the servers that are closest to winning.
-fn election(situation: &Situation) -> Text {
+fn describe_election(situation: &Situation) -> Text {
     let candidates_with = |wanted: &[Campaign]| -> Vec<u64> {
         let found = situation
             .candidates
@@ -105,7 +110,7 @@ fn accepts_in_vain(leader: &Leader) -> Option<Text> {
 }
 
 /// Describes a leader that cannot commit, although a majority is left.
-fn trouble(situation: &Situation, leader: &Leader) -> (Text, Option<Text>) {
+fn describe_troubled_leader(situation: &Situation, leader: &Leader) -> (Text, Option<Text>) {
     let server = leader.server;
     let (main, consequence) = match leader.standing {
         Standing::Paused => (words::paused(server), None),
@@ -122,12 +127,12 @@ fn trouble(situation: &Situation, leader: &Leader) -> (Text, Option<Text>) {
     if situation.candidates.is_empty() {
         (main, consequence)
     } else {
-        (main, Some(election(situation)))
+        (main, Some(describe_election(situation)))
     }
 }
 
 /// The headline for a single sound leader. The cases are in order of priority, beginning with a pending write.
-fn replication(situation: &Situation, leader: &Leader, layers: Layers) -> Headline {
+fn sound_leader_headline(situation: &Situation, leader: &Leader, layers: Layers) -> Headline {
     let write = situation.main_write();
     let absence = describe_absence(situation, leader);
     let errand = situation.errand.as_ref().map(|news| describe_errand(news, leader));
@@ -136,7 +141,7 @@ fn replication(situation: &Situation, leader: &Leader, layers: Layers) -> Headli
         && !write.is_committed()
     {
         (
-            progress(write, leader, layers),
+            describe_pending_write(write, leader, layers),
             absence.or_else(|| describe_duty(leader)),
         )
     } else if let Some(duty) = describe_duty(leader) {
@@ -151,8 +156,8 @@ fn replication(situation: &Situation, leader: &Leader, layers: Layers) -> Headli
                 .or_else(|| write.map(|write| describe_fate(write, layers))),
         )
     } else if let Some(errand) = errand {
-        (errand, kept_entries(situation))
-    } else if let Some(outcome) = write.and_then(|write| recent_commit(write, leader)) {
+        (errand, describe_kept_entries(situation))
+    } else if let Some(outcome) = write.and_then(|write| describe_recent_commit(write, leader)) {
         (outcome, detour)
     } else if leader.reaches_all {
         (words::keeps_leading(leader.server), None)
@@ -163,7 +168,7 @@ fn replication(situation: &Situation, leader: &Leader, layers: Layers) -> Headli
 }
 
 /// A request reaches the leader too quickly for a sentence of its own, so one sentence also covers what follows.
-fn progress(write: &Write, leader: &Leader, layers: Layers) -> Text {
+fn describe_pending_write(write: &Write, leader: &Leader, layers: Layers) -> Text {
     let is_first_try = write.fate == Fate::Sent { to: leader.server } && !write.is_retry;
     if is_first_try && leader.voters > 1 && layers.has(Layers::CLIENTS) {
         words::copying(leader.server, &write.label)
@@ -212,7 +217,7 @@ fn describe_errand(errand: &Errand, leader: &Leader) -> Text {
 }
 
 /// Explains why a log looks the same after a snapshot.
-fn kept_entries(situation: &Situation) -> Option<Text> {
+fn describe_kept_entries(situation: &Situation) -> Option<Text> {
     match situation.errand {
         Some(Errand::Snapshot {
             server,
@@ -224,7 +229,7 @@ fn kept_entries(situation: &Situation) -> Option<Text> {
 }
 
 /// A committed write is news only while the logs show it.
-fn recent_commit(write: &Write, leader: &Leader) -> Option<Text> {
+fn describe_recent_commit(write: &Write, leader: &Leader) -> Option<Text> {
     match write.fate {
         Fate::Committed {
             is_everywhere: true, ..

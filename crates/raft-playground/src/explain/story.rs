@@ -9,9 +9,12 @@
 mod builder;
 mod clients;
 mod commands;
+mod crashes;
 mod decisions;
+mod elections;
 mod majorities;
 mod network;
+mod replication;
 mod step;
 #[cfg(test)]
 mod tests;

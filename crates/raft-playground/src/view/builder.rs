@@ -11,14 +11,15 @@ use std::rc::Rc;
 use raft_sim::{Timeline, World};
 
 use super::clients::{LatestAnswers, clients_with_answers};
+use super::copies::{commits, copies};
 use super::effects::effects;
 use super::in_flight::in_flight;
 use super::lanes::{lanes, thinned};
 use super::links::{self, links};
 use super::logs::LogRowBuilder;
-use super::majorities::{commits, copies, current_members, disputed_witness, electorate};
+use super::majorities::{current_members, disputed_witness, electorate};
 use super::marks::marks;
-use super::properties::{properties, seen};
+use super::properties::{properties, sometimes_properties};
 use super::queries::workload_clients;
 use super::servers::{keep_entry_counts, servers};
 use super::session_view::SessionView;
@@ -133,7 +134,7 @@ impl SceneBuilder {
                 &last.properties,
                 properties(timeline, same_history.then_some(&*last.properties)),
             ),
-            seen: shared(&last.seen, seen(world)),
+            seen: shared(&last.seen, sometimes_properties(world)),
             marks: shared(&last.marks, marks(timeline.milestones(), view.span_us)),
             selection: view.selection,
             can_go_back: view.can_go_back,

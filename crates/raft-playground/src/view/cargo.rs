@@ -1,4 +1,4 @@
-//! What a message in flight carries.
+//! A message's cargo: the entry, request or answer that the picture shows it carrying.
 
 use raft_core::{Body, Index, Message, Node, Payload};
 use raft_sim::{InFlight, Operation, Packet, Timeline, World, kv};
@@ -12,7 +12,7 @@ const ENTRIES_CONSIDERED: usize = 3;
 
 pub(super) fn cargo(timeline: &Timeline, in_flight: &InFlight) -> Cargo {
     match &in_flight.packet {
-        Packet::Raft(message) => between_servers(timeline.world(), message).unwrap_or_default(),
+        Packet::Raft(message) => raft_cargo(timeline.world(), message).unwrap_or_default(),
         Packet::Request(request) => match &request.operation {
             Operation::Write(write) => Cargo::Write(label::write(write)),
             read @ Operation::Read { .. } => Cargo::Read(label::operation(read)),
@@ -24,10 +24,10 @@ pub(super) fn cargo(timeline: &Timeline, in_flight: &InFlight) -> Cargo {
     }
 }
 
-fn between_servers(world: &World, message: &Message<kv::Command>) -> Option<Cargo> {
+fn raft_cargo(world: &World, message: &Message<kv::Command>) -> Option<Cargo> {
     match &message.body {
         Body::AppendEntries(request) => {
-            // A write says more than the no-op before it.
+            // Show the first entry that is not a no-op, or else the first no-op.
             let entries = (request.previous.index.0 + 1..).map(Index).zip(request.entries.iter());
             let (index, entry) = entries
                 .take(ENTRIES_CONSIDERED)
@@ -39,21 +39,25 @@ fn between_servers(world: &World, message: &Message<kv::Command>) -> Option<Carg
             };
             Some(Cargo::Entry(index.0, entry_view(world, index, entry, state)))
         }
-        Body::AppendEntriesReply { match_index, .. } => {
-            let follower = world.node_of(message.from);
-            let leader = world.node_of(message.to).and_then(Node::leader_state);
-            let matched = leader.and_then(|leader| Some(leader.progress.get(message.from)?.match_index));
-            // If the leader is gone, it at least knew what it had committed.
-            if *match_index <= matched.or(follower.map(Node::commit_index))? {
-                return Some(Cargo::NoNews);
-            }
-            let entry = world.server(message.from)?.log().get(*match_index)?;
-            Some(Cargo::Confirms(
-                match_index.0,
-                entry_view(world, *match_index, entry, EntryState::Unknown),
-            ))
-        }
+        Body::AppendEntriesReply { match_index, .. } => acknowledgment_cargo(world, message, *match_index),
         Body::InstallSnapshot(piece) if piece.reports_removal() => Some(Cargo::Removal),
         _ => None,
     }
+}
+
+/// An acknowledgment carries the entry that it confirms, unless the leader already knows that the follower has it.
+fn acknowledgment_cargo(world: &World, reply: &Message<kv::Command>, match_index: Index) -> Option<Cargo> {
+    let leader = world.node_of(reply.to).and_then(Node::leader_state);
+    let known_index = match leader.and_then(|leader| leader.progress.get(reply.from)) {
+        Some(progress) => progress.match_index,
+        // If the leader is gone, it at least knew what it had committed.
+        None => world.node_of(reply.from)?.commit_index(),
+    };
+    if match_index <= known_index {
+        return Some(Cargo::NoNews);
+    }
+
+    let entry = world.server(reply.from)?.log().get(match_index)?;
+    let view = entry_view(world, match_index, entry, EntryState::Unknown);
+    Some(Cargo::Confirms(match_index.0, view))
 }

@@ -48,7 +48,7 @@ pub fn changes(before: &Scene, after: &Scene, jumped_to_us: Option<u64>) -> Vec<
         changes.push(SceneChange::of_cluster("moved", words::moved(controls::seconds(us))));
     } else {
         let servers = before.servers.iter().zip(after.servers.iter());
-        changes.extend(servers.filter_map(|(before, after)| new_role(before, after)));
+        changes.extend(servers.filter_map(|(before, after)| role_change(before, after)));
         if has_new_cut(&before.links, &after.links) {
             changes.push(SceneChange::of_cluster("partitioned", words::partitioned()));
         }
@@ -61,13 +61,13 @@ pub fn changes(before: &Scene, after: &Scene, jumped_to_us: Option<u64>) -> Vec<
         (true, false) => changes.push(SceneChange::of_cluster("paused", words::paused())),
         _ => {}
     }
-    if changes.is_empty() && differ(before, after) {
+    if changes.is_empty() && snapshots_differ(before, after) {
         changes.push(SceneChange::of_cluster(SceneChange::OTHER, words::changed()));
     }
     changes
 }
 
-fn new_role(before: &ServerView, after: &ServerView) -> Option<SceneChange> {
+fn role_change(before: &ServerView, after: &ServerView) -> Option<SceneChange> {
     let (kind, text) = match (before.role, after.role) {
         (role, Role::Candidate) if role != Role::Candidate || before.term != after.term => {
             ("campaigned", words::campaigned(after.name.clone(), after.term))
@@ -87,7 +87,7 @@ fn has_new_cut(before: &[LinkView], after: &[LinkView]) -> bool {
 }
 
 /// Whether the scenes differ in anything that `snapshot()` reports, other than the time and the messages.
-fn differ(before: &Scene, after: &Scene) -> bool {
+fn snapshots_differ(before: &Scene, after: &Scene) -> bool {
     let step = |scene: &Scene| {
         scene
             .example

@@ -2,7 +2,7 @@
 
 use playground_text::{Lang, Locale, Text, problems};
 use raft_scenario::{Failure, FailureKind, ParseError, Play};
-use raft_sim::{Moment, Recording, Timeline};
+use raft_sim::{Command, Moment, Recording, Timeline};
 use serde::Serialize;
 
 use crate::model::Action;
@@ -38,7 +38,7 @@ impl Remark {
 /// When each line of a script ran.
 #[derive(Debug)]
 pub struct ScriptLines {
-    /// In the order of their moments.
+    /// Line numbers, in the order of their moments.
     lines: Vec<(usize, Moment)>,
     recording: Recording,
     has_captions: bool,
@@ -68,11 +68,10 @@ impl ScriptLines {
     pub fn line_at(&self, timeline: &Timeline) -> Option<usize> {
         let shown = timeline.recording();
         let now = timeline.moment();
-        let so_far = |recording: &Recording| recording.commands.partition_point(|(moment, _)| moment.step < now.step);
-        let is_same = shown.seed == self.recording.seed
+        let is_same_history = shown.seed == self.recording.seed
             && shown.config == self.recording.config
-            && shown.commands[..so_far(shown)] == self.recording.commands[..so_far(&self.recording)];
-        if !is_same {
+            && commands_before(shown, now) == commands_before(&self.recording, now);
+        if !is_same_history {
             return None;
         }
         let (line, _) = self.lines.iter().rfind(|(_, moment)| *moment <= now)?;
@@ -80,6 +79,12 @@ impl ScriptLines {
     }
 }
 
+fn commands_before(recording: &Recording, end: Moment) -> &[(Moment, Command)] {
+    let count = recording.commands.partition_point(|(moment, _)| moment.step < end.step);
+    &recording.commands[..count]
+}
+
+/// Adds the cluster's situation to a failure's message.
 pub(super) fn with_situation(what: Text, failure: &Failure) -> Text {
     match failure.kind {
         // The goal is judged for a while after the script has ended, so the situation at its end would mislead.

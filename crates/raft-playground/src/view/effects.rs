@@ -33,7 +33,7 @@ pub(super) fn effects(timeline: &Timeline, known: &[Effect]) -> Vec<Effect> {
     let recent = &events[events.partition_point(is_old)..];
     let all: Vec<Effect> = recent
         .iter()
-        .filter_map(|event| effect(timeline, event, known))
+        .filter_map(|event| effect_begun_by(timeline, event, known))
         .collect();
     let mut effects = calmed(&all);
     effects.retain(|effect| effect.at_us + effect.lasts_us > latest.at.0 && !is_overtaken(effect, recent));
@@ -54,7 +54,7 @@ fn is_overtaken(effect: &Effect, events: &[Event]) -> bool {
     })
 }
 
-fn effect(timeline: &Timeline, event: &Event, known: &[Effect]) -> Option<Effect> {
+fn effect_begun_by(timeline: &Timeline, event: &Event, known: &[Effect]) -> Option<Effect> {
     let server = event.server?;
     let kind = match event.kind {
         EventKind::Refused { .. } | EventKind::ReadRefused { .. } => EffectKind::Refused,
@@ -78,7 +78,8 @@ fn effect(timeline: &Timeline, event: &Event, known: &[Effect]) -> Option<Effect
             if age_us(timeline, event)? >= OVERWRITTEN_US {
                 return None;
             }
-            known_overwrite(known, event, server).or_else(|| overwritten(timeline, event, server, count))?
+            known_overwrite(known, event, server)
+                .or_else(|| find_overwritten_entries(timeline, event, server, count))?
         }
         EventKind::Because(Reason::EntriesAccepted {
             matched,
@@ -114,7 +115,7 @@ fn known_overwrite(known: &[Effect], event: &Event, server: NodeId) -> Option<Ef
 }
 
 /// Replays the history up to the event, because the deleted entries are gone from the world.
-fn overwritten(timeline: &Timeline, event: &Event, server: NodeId, count: u64) -> Option<EffectKind> {
+fn find_overwritten_entries(timeline: &Timeline, event: &Event, server: NodeId, count: u64) -> Option<EffectKind> {
     let mut cursor = timeline.cursor_before(event.at);
     let mut before: Log<kv::Command> = cursor.world().server(server)?.log().clone();
     timeline.advance_cursor(&mut cursor, event.at, |world, passed| {

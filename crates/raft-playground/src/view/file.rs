@@ -3,6 +3,13 @@
 use playground_text::{Text, problems};
 use raft_scenario::{Decoder, Scenario, decode};
 
+/// The JSON fields that name the server in a trace's events.
+const TRACE_FIELDS: [&str; 2] = ["\"server\"", "\"nid\""];
+/// What gives away an RTF, PDF or Word file.
+const DOCUMENT_MARKS: [&str; 3] = ["{\\rtf", "%PDF-", "word/document"];
+/// Control characters from the signatures of ZIP and gzip files.
+const ARCHIVE_MARKS: [char; 2] = ['\x03', '\x1f'];
+
 #[derive(Debug, PartialEq, Eq)]
 pub enum OpenedFile {
     /// A scenario, possibly with errors.
@@ -22,23 +29,24 @@ impl OpenedFile {
             Ok(decoded) if decoded.is_guess => Some(decoded.encoding.clone()),
             _ => None,
         };
-        let lossy = || String::from_utf8_lossy(bytes).replace('\0', "");
-        let text = decoded.as_ref().map_or_else(|_| lossy(), |saved| saved.text.clone());
-
-        let has_events = ["\"server\"", "\"nid\""].iter().any(|field| text.contains(field));
-        let is_document = ["{\\rtf", "%PDF-", "word/document"]
-            .iter()
-            .any(|mark| text.contains(mark));
-        let file = match decoded {
-            Ok(_) if Scenario::parse(&text).is_ok() => Ok(OpenedFile::Scenario(text)),
-            _ if has_events => Ok(OpenedFile::Trace),
-            Ok(_) if Scenario::is_meant(&text) => Ok(OpenedFile::Scenario(text)),
-            Err(why) if is_document || Scenario::is_meant(&text) => Err(problems::bad_file(why)),
-            // The file is JSON or binary, so let the trace reader diagnose it.
-            _ if text.contains(['\x03', '\x1f']) || text.contains("{\"") => Ok(OpenedFile::Trace),
-            _ => Ok(OpenedFile::Other(text)),
+        let text = match &decoded {
+            Ok(decoded) => decoded.text.clone(),
+            // The ASCII in an undecodable file is still enough to tell its type.
+            Err(_) => String::from_utf8_lossy(bytes).replace('\0', ""),
         };
-        Ok((file?, guessed))
+
+        let has_events = TRACE_FIELDS.iter().any(|field| text.contains(field));
+        let is_document = DOCUMENT_MARKS.iter().any(|mark| text.contains(mark));
+        let file = match decoded {
+            Ok(_) if Scenario::parse(&text).is_ok() => OpenedFile::Scenario(text),
+            _ if has_events => OpenedFile::Trace,
+            Ok(_) if Scenario::is_meant(&text) => OpenedFile::Scenario(text),
+            Err(why) if is_document || Scenario::is_meant(&text) => return Err(problems::bad_file(why)),
+            // The file is JSON or binary, so let the trace reader diagnose it.
+            _ if text.contains(ARCHIVE_MARKS) || text.contains("{\"") => OpenedFile::Trace,
+            _ => OpenedFile::Other(text),
+        };
+        Ok((file, guessed))
     }
 }
 

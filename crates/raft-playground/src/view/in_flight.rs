@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use playground_text::story;
+use playground_text::{Text, story};
 use raft_core::Instant;
-use raft_sim::{InFlight, Operation, Packet, Request, RetryReason, Timeline};
+use raft_sim::{InFlight, Operation, Packet, Reply, RetryReason, Timeline};
 
 use super::cargo::cargo;
 use super::clients::{answer_to, operation};
-use crate::explain::flight::{between_servers, message, message_in_flight};
+use crate::explain::flight::{Envelope, between_servers, message, message_in_flight};
 use crate::model::{Cargo, MessageKind, MessageView, Scene, label};
 
 /// Returns the messages between servers and those between clients and servers, each by ascending id. The message that
@@ -26,22 +26,19 @@ pub(crate) fn in_flight(
             Some(_) => (&mut messages, known_messages),
             None => (&mut requests, known_requests),
         };
-        let late_us = dragged
-            .filter(|(id, _)| *id == packet.id.0)
-            .map_or(0, |(_, by_us)| by_us);
-        let arrives_us = packet.arrives_at.0 + late_us;
-        // Reuse the text of messages that were in the previous scene.
-        let before = previous.binary_search_by_key(&packet.id.0, |message| message.id).ok();
-        let before = before.map(|index| &previous[index]).filter(|message| {
-            (message.sent_us, message.arrives_us, message.lost) == (packet.sent_at.0, arrives_us, packet.lost)
-        });
-        let message = MessageView {
+        let delay_us = match dragged {
+            Some((id, by_us)) if id == packet.id.0 => by_us,
+            _ => 0,
+        };
+        let arrives_us = packet.arrives_at.0 + delay_us;
+        let unchanged = find_unchanged(previous, packet, arrives_us);
+        list.push(MessageView {
             arrives_us,
             cargo: cargo(timeline, packet),
-            ..before.cloned().unwrap_or_else(|| to_message(timeline, packet))
-        };
-        list.push(message);
+            ..unchanged.cloned().unwrap_or_else(|| packet_view(timeline, packet))
+        });
     }
+
     for list in [&mut messages, &mut requests] {
         list.sort_unstable_by_key(|message| message.id);
     }
@@ -49,19 +46,26 @@ pub(crate) fn in_flight(
     (messages, requests)
 }
 
-/// A heartbeat's reply confirms a write again while the write's own acknowledgment is still on its way, which is no
-/// news.
+/// A packet's view in the previous scene, if its times and fate are the same. Reusing it saves building its text.
+fn find_unchanged<'a>(previous: &'a [MessageView], packet: &InFlight, arrives_us: u64) -> Option<&'a MessageView> {
+    let index = previous.binary_search_by_key(&packet.id.0, |view| view.id).ok()?;
+    let view = &previous[index];
+    (view.sent_us == packet.sent_at.0 && view.arrives_us == arrives_us && view.lost == packet.lost).then_some(view)
+}
+
+/// Lets only the first acknowledgment on a link carry an entry. A heartbeat's reply can confirm the entry again while
+/// that acknowledgment is still on its way.
 fn quiet_repeated_acknowledgments(messages: &mut [MessageView]) {
     let mut confirmed = BTreeMap::new();
     for message in messages {
         let Cargo::Confirms(index, _) = message.cargo else {
             continue;
         };
-        let before = confirmed.entry((message.from, message.to)).or_insert(0);
-        if index <= *before {
+        let highest_confirmed = confirmed.entry((message.from, message.to)).or_insert(0);
+        if index <= *highest_confirmed {
             message.cargo = Cargo::NoNews;
         } else if !message.lost {
-            *before = index;
+            *highest_confirmed = index;
         }
     }
 }
@@ -76,50 +80,47 @@ pub(crate) fn latest_kinds(timeline: &Timeline) -> Vec<MessageKind> {
     timeline.advance_cursor(&mut timeline.cursor_before(from), until, |world, event| {
         if event.at >= from {
             for packet in world.in_flight().filter(|packet| seen.insert(packet.id.0)) {
-                kinds.push(to_message(timeline, packet).kind);
+                kinds.push(packet_view(timeline, packet).kind);
             }
         }
     });
     kinds
 }
 
-fn to_message(timeline: &Timeline, in_flight: &InFlight) -> MessageView {
-    match between_servers(in_flight) {
-        Some(found) => message(found),
-        None => request(timeline, in_flight),
+fn packet_view(timeline: &Timeline, in_flight: &InFlight) -> MessageView {
+    match &in_flight.packet {
+        Packet::Raft(raft_message) => message((in_flight, raft_message)),
+        Packet::Request(request) => {
+            let from = request.client.0;
+            let to = request.to.0;
+            let text = label::request_text(from, to, &request.operation);
+            message_in_flight(in_flight, Envelope { from, to, term: 0 }, MessageKind::Request, text)
+        }
+        Packet::Reply(reply) => {
+            let envelope = Envelope {
+                from: reply.from.0,
+                to: reply.client.0,
+                term: 0,
+            };
+            let kind = match reply.result {
+                Ok(_) => MessageKind::Answer,
+                Err(_) => MessageKind::RequestRejected,
+            };
+            message_in_flight(in_flight, envelope, kind, reply_text(timeline, reply))
+        }
     }
 }
 
-/// A client's request, or the answer to one.
-fn request(timeline: &Timeline, in_flight: &InFlight) -> MessageView {
-    let (from, to, kind, text) = match &in_flight.packet {
-        Packet::Reply(reply) => {
-            let server = reply.from.0;
-            let client = reply.client.0;
-            let asked = operation(timeline, reply.client, reply.serial);
-            let (kind, text) = match (&reply.result, asked) {
-                (Ok(answer), _) => {
-                    let answer = answer_to(timeline, reply.client, reply.serial, answer).text();
-                    (MessageKind::Answer, story::answered(server, client, answer))
-                }
-                (Err(RetryReason::OutcomeUnknown { .. }), _) => {
-                    (MessageKind::RequestRejected, story::outcome_unknown(server, client))
-                }
-                (Err(_), Some(Operation::Write(write))) => {
-                    let label = label::write(write);
-                    (MessageKind::RequestRejected, story::rejected_write(server, &label))
-                }
-                (Err(_), _) => (MessageKind::RequestRejected, story::rejected_read(server)),
-            };
-            (server, client, kind, text)
+fn reply_text(timeline: &Timeline, reply: &Reply) -> Text {
+    let server = reply.from.0;
+    let client = reply.client.0;
+    match (&reply.result, operation(timeline, reply.client, reply.serial)) {
+        (Ok(answer), _) => {
+            let answer = answer_to(timeline, reply.client, reply.serial, answer).text();
+            story::answered(server, client, answer)
         }
-        Packet::Request(Request {
-            client, to, operation, ..
-        }) => {
-            let text = label::request_text(client.0, to.0, operation);
-            (client.0, to.0, MessageKind::Request, text)
-        }
-        Packet::Raft(_) => unreachable!("a message between servers is no request"),
-    };
-    message_in_flight(in_flight, [from, to, 0], kind, text)
+        (Err(RetryReason::OutcomeUnknown { .. }), _) => story::outcome_unknown(server, client),
+        (Err(_), Some(Operation::Write(write))) => story::rejected_write(server, &label::write(write)),
+        (Err(_), _) => story::rejected_read(server),
+    }
 }

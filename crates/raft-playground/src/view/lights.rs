@@ -1,5 +1,8 @@
 //! Decides which clauses of the rules figure are lit at the cursor.
 //!
+//! An *act* is a server executing a clause, or skipping it because a rule is off. Each recent act lights its clause,
+//! and one light is *quoted*: its source lines are shown. Events are read from the cursor backward.
+//!
 //! Only events that a timeline always remembers are considered, so the result does not depend on how the cursor got
 //! there.
 
@@ -19,6 +22,12 @@ const QUOTED_US: u64 = 500_000;
 /// In a busy cluster, only this many recent steps are considered.
 const STEPS_MAX: u64 = 1_000;
 
+struct LitClause {
+    light: Light,
+    /// The step of the act that is shown.
+    step: u64,
+}
+
 pub fn lights(timeline: &Timeline) -> Lights {
     let world = timeline.world();
     let events = timeline.events();
@@ -26,9 +35,10 @@ pub fn lights(timeline: &Timeline) -> Lights {
     // The rules that have not been switched since the event being examined. Once a rule is switched, its earlier
     // effects are no longer shown.
     let mut unchanged_rules = Rules::ALL;
-    // Each light is paired with the step of its latest act.
-    let mut lit: Vec<(Light, u64)> = Vec::new();
+    let mut lit: Vec<LitClause> = Vec::new();
+    // The latest light that has gone out. It is quoted if nothing is lit.
     let mut last_lit = None;
+
     for (index, event) in events.iter().enumerate().rev() {
         let age_us = world.now().since_us(event.at);
         let has_any = !lit.is_empty() || last_lit.is_some();
@@ -42,11 +52,7 @@ pub fn lights(timeline: &Timeline) -> Lights {
 
         let Some(server) = event.server else { continue };
         for act in acts(event, events[..index].last(), is_two_stage) {
-            let counts = match (act.missing, act.clause.rule()) {
-                (Some(missing), _) => unchanged_rules.has(missing),
-                (None, rule) => rule.is_none_or(|rule| unchanged_rules.has(rule) && world.rules().has(rule)),
-            };
-            if !counts {
+            if !reflects_current_rules(act, world.rules(), unchanged_rules) {
                 continue;
             }
             let light = Light {
@@ -55,40 +61,75 @@ pub fn lights(timeline: &Timeline) -> Lights {
             };
             let lit_us = if act.missing.is_some() { MISSING_US } else { LIT_US };
             if age_us < lit_us {
-                add_earlier(&mut lit, light, event.step);
+                add_earlier(
+                    &mut lit,
+                    LitClause {
+                        light,
+                        step: event.step,
+                    },
+                );
             } else {
                 last_lit.get_or_insert(light);
             }
         }
     }
 
-    lit.sort_by_key(|(light, _)| light.act.clause as usize);
-    let most_telling = lit.iter().max_by_key(|(light, step)| rank(light.act, *step));
+    lit.sort_by_key(|shown| shown.light.act.clause as usize);
+    let most_telling = lit.iter().max_by_key(|shown| QuoteRank::of(shown));
     Lights {
-        quoted: most_telling.map(|(light, _)| light.clone()).or(last_lit),
-        lit: lit.into_iter().map(|(light, _)| light).collect(),
+        quoted: most_telling.map(|shown| shown.light.clone()).or(last_lit),
+        lit: lit.into_iter().map(|shown| shown.light).collect(),
+    }
+}
+
+/// Whether an act's rule has not been switched since. An executed clause also needs its rule to be on.
+fn reflects_current_rules(act: Act, enabled: Rules, unchanged: Rules) -> bool {
+    match act.missing {
+        Some(missing) => unchanged.has(missing),
+        None => act
+            .clause
+            .rule()
+            .is_none_or(|rule| unchanged.has(rule) && enabled.has(rule)),
     }
 }
 
 /// Adds an act that precedes all lit ones. If a clause has two acts, the later one is shown, unless only the earlier
 /// one was affected by a disabled rule.
-fn add_earlier(lit: &mut Vec<(Light, u64)>, earlier: Light, step: u64) {
-    match lit.iter_mut().find(|(light, _)| light.act.clause == earlier.act.clause) {
-        None => lit.push((earlier, step)),
-        Some((light, _)) if light.act == earlier.act => {
-            if let Err(index) = light.servers.binary_search(&earlier.servers[0]) {
-                light.servers.insert(index, earlier.servers[0]);
-            }
+fn add_earlier(lit: &mut Vec<LitClause>, earlier: LitClause) {
+    let act = earlier.light.act;
+    let Some(later) = lit.iter_mut().find(|later| later.light.act.clause == act.clause) else {
+        lit.push(earlier);
+        return;
+    };
+    if later.light.act == act {
+        // A new light has exactly one server.
+        let server = earlier.light.servers[0];
+        if let Err(index) = later.light.servers.binary_search(&server) {
+            later.light.servers.insert(index, server);
         }
-        Some(later) if later.0.act.missing.is_none() && earlier.act.missing.is_some() => *later = (earlier, step),
-        Some(_) => {}
+    } else if later.light.act.missing.is_none() && act.missing.is_some() {
+        *later = earlier;
     }
 }
 
-/// Disabled rules rank first and routine acts last. Ties go to the latest step, and then to its main decision.
-fn rank(act: Act, step: u64) -> (bool, bool, u64, bool) {
-    use Clause::*;
-    let is_routine = matches!(act.clause, Heartbeat | ResetTimer | Apply);
-    let is_main = matches!(act.clause, Campaign | Win | GiveWay | OneVote | Store);
-    (act.missing.is_some(), !is_routine, step, is_main)
+/// The light with the highest rank is quoted. The fields are compared in order.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct QuoteRank {
+    is_rule_off: bool,
+    is_unusual: bool,
+    step: u64,
+    is_main_decision: bool,
+}
+
+impl QuoteRank {
+    fn of(shown: &LitClause) -> QuoteRank {
+        use Clause::*;
+        let act = shown.light.act;
+        QuoteRank {
+            is_rule_off: act.missing.is_some(),
+            is_unusual: !matches!(act.clause, Heartbeat | ResetTimer | Apply),
+            step: shown.step,
+            is_main_decision: matches!(act.clause, Campaign | Win | GiveWay | OneVote | Store),
+        }
+    }
 }

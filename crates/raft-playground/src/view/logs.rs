@@ -1,4 +1,8 @@
 //! The log table: one row per server.
+//!
+//! A row has the server's log, the leader's progress for that server, and the server's key-value state. A crashed
+//! server's row shows what is on its disk. `last` always means the previous scene's value, which is reused where
+//! possible.
 
 use std::rc::Rc;
 
@@ -18,15 +22,19 @@ pub(super) struct LogRowBuilder {
 impl LogRowBuilder {
     pub(super) fn rows(&mut self, world: &World, last: &[LogRow]) -> Vec<LogRow> {
         let leader = leader_node(world);
-        let before = last.iter().map(Some).chain(std::iter::repeat(None));
-        let rows = world.servers().iter().zip(before);
-        let mut rows: Vec<LogRow> = rows
-            .map(|(server, last)| log_row(world, server, leader, last))
+        let mut rows: Vec<LogRow> = world
+            .servers()
+            .iter()
+            .enumerate()
+            .map(|(nth, server)| log_row(world, server, leader, last.get(nth)))
             .collect();
+
+        // The previous rows' differences can be reused only if they were found against the same leader.
         let leader = leader.map(Node::id);
-        let is_same = std::mem::replace(&mut self.compared_with, leader) == leader;
+        let is_same_leader = self.compared_with == leader;
+        self.compared_with = leader;
         if let Some(leader) = leader {
-            differences::mark_differences(&mut rows, leader.0, is_same.then_some(last));
+            differences::mark_differences(&mut rows, leader.0, is_same_leader.then_some(last));
         }
         differences::mark_states(&mut rows, leader.map(|leader| leader.0), last);
         rows
@@ -61,7 +69,7 @@ fn log_row(
         snapshot_term: (log.base().index.0 > 0).then_some(log.base().term.0),
         differing: Rc::default(),
         progress: leader.and_then(|leader| progress(leader, server.id())),
-        state: state(server.state(), last.map(|row| &row.state)),
+        state: key_values(server.state(), last.map(|row| &row.state)),
         differing_keys: Rc::default(),
         crashed: node.is_none(),
     }
@@ -69,9 +77,10 @@ fn log_row(
 
 fn progress(leader: &Node<kv::Command>, follower: NodeId) -> Option<ProgressView> {
     let progress = leader.leader_state()?.progress.get(follower)?;
+    // Until an entry matches, the leader is still searching backward for the point where the logs agree.
     let is_searching = progress.match_index.0 == 0;
     let first = if is_searching {
-        stepped_back_from(leader, progress.next_index)
+        initial_next_index(leader, progress.next_index)
     } else {
         None
     };
@@ -82,22 +91,28 @@ fn progress(leader: &Node<kv::Command>, follower: NodeId) -> Option<ProgressView
     })
 }
 
-/// The nextIndex with which a leader began its term, if that is higher. `None` too if a follower may have begun with
-/// another.
-fn stepped_back_from(leader: &Node<kv::Command>, next_index: Index) -> Option<Index> {
+/// The nextIndex with which the leader began its term, if it has since stepped back to a lower `next_index`.
+///
+/// The leader does not remember that value, but it is the index after the last entry from an earlier term. It is
+/// unknown if that entry has been compacted, or if the members have changed, because the follower may have joined
+/// later.
+fn initial_next_index(leader: &Node<kv::Command>, next_index: Index) -> Option<Index> {
     let log = leader.log();
-    let elected_with = log.last_with_term_at_most(Term(leader.current_term().0.saturating_sub(1)), log.last_index());
-    if elected_with < next_index || elected_with <= log.base().index {
+    let last_at_election =
+        log.last_with_term_at_most(Term(leader.current_term().0.saturating_sub(1)), log.last_index());
+    if last_at_election < next_index || last_at_election <= log.base().index {
         return None;
     }
-    let mut own = log.iter_from(elected_with.next());
-    let has_changed_members = own.any(|(_, entry)| matches!(entry.payload, Payload::Configuration(_)));
-    (!has_changed_members).then_some(elected_with.next())
+
+    let mut own_entries = log.iter_from(last_at_election.next());
+    let has_changed_members = own_entries.any(|(_, entry)| matches!(entry.payload, Payload::Configuration(_)));
+    (!has_changed_members).then_some(last_at_election.next())
 }
 
 type KeyValues = Rc<[(Rc<str>, Rc<str>)]>;
 
-fn state(state: Option<&kv::Store>, last: Option<&KeyValues>) -> KeyValues {
+/// A store's keys and values. Returns `last` if they are unchanged.
+fn key_values(state: Option<&kv::Store>, last: Option<&KeyValues>) -> KeyValues {
     let pairs = || state.into_iter().flat_map(kv::Store::iter);
     let is_same = |last: &&KeyValues| {
         let last = last.iter().map(|(key, value)| (&**key, &**value));

@@ -1,6 +1,9 @@
-//! Reads the lines of a scenario whose words only the page knows: those in its header, and those below a caption.
+//! Parses the lines that say how a scenario looks: `show`, `hide`, `layers`, `labels` and `lifelines`.
+//!
+//! The scenario parser leaves their values as text, because only the page knows those words. In the header, the lines
+//! apply to the whole example. Below a caption, they apply to that caption's stop.
 
-use playground_text::problems;
+use playground_text::{Text, problems};
 use raft_scenario::{Instruction, ParseError, Scenario, ScriptAction};
 use raft_sim::Config;
 
@@ -8,6 +11,7 @@ use crate::model::sequence_options::{SequenceOptions, StopLook, StopPicture};
 use crate::model::table::Omissions;
 use crate::model::{Actor, Layers, PartSet, Presentation};
 
+/// The unparsed lines of the header or of one caption.
 type Lines = raft_scenario::Presentation;
 
 pub fn presentation(scenario: &Scenario) -> Result<Presentation, ParseError> {
@@ -19,7 +23,7 @@ pub fn presentation(scenario: &Scenario) -> Result<Presentation, ParseError> {
         .transpose()?;
     // What an author hides from a diagram is still in the table that a reader opens beside it.
     let is_diagram = show.is_some_and(|show| show.has(PartSet::SEQUENCE) && !show.has(PartSet::LOGS));
-    let omissions = omissions(scenario, header)?.unwrap_or_default();
+    let omissions = parse_hide(scenario, header)?.unwrap_or_default();
     Ok(Presentation {
         names: header.names,
         show: show.map(PartSet::with_steps),
@@ -40,47 +44,51 @@ pub(super) fn sequence_options(scenario: &Scenario) -> Result<SequenceOptions, P
         .as_ref()
         .map(|labels| labels.parse(SequenceOptions::parse_labels));
     let looks = actions(scenario).filter_map(|action| match action {
-        ScriptAction::Say(caption) => Some(stop_look(scenario, &caption.look)),
+        ScriptAction::Say(caption) => Some(parse_stop_look(scenario, &caption.look)),
         _ => None,
     });
     Ok(SequenceOptions {
-        lifelines: lifelines(scenario, header)?.unwrap_or_default(),
+        lifelines: parse_lifelines(scenario, header)?.unwrap_or_default(),
         labels: labels.transpose()?.unwrap_or_default(),
-        omissions: omissions(scenario, header)?.unwrap_or_default(),
+        omissions: parse_hide(scenario, header)?.unwrap_or_default(),
         looks: looks.collect::<Result<_, _>>()?,
         ..SequenceOptions::default()
     })
 }
 
-fn stop_look(scenario: &Scenario, lines: &Lines) -> Result<StopLook, ParseError> {
-    let picture = |text: &str| match text.trim() {
+fn parse_stop_look(scenario: &Scenario, lines: &Lines) -> Result<StopLook, ParseError> {
+    let header_layers = presentation(scenario)?.layers.unwrap_or(Layers::DEFAULT);
+    let layers = lines
+        .layers
+        .as_ref()
+        .map(|layers| layers.parse(|text| header_layers.changed_by(text)));
+    let picture = match &lines.show {
+        Some(show) => show.parse(parse_picture)?,
+        None => StopPicture::Sequence,
+    };
+    Ok(StopLook {
+        picture,
+        layers: layers.transpose()?,
+        lifelines: parse_lifelines(scenario, lines)?,
+        omissions: parse_hide(scenario, lines)?,
+    })
+}
+
+fn parse_picture(text: &str) -> Result<StopPicture, Text> {
+    match text.trim() {
         "ring" => Ok(StopPicture::Ring),
         "logs" => Ok(StopPicture::Logs),
         "sequence" => Ok(StopPicture::Sequence),
         other => Err(problems::bad_step_picture(other, "show: ring")),
-    };
-    let usual = presentation(scenario)?.layers.unwrap_or(Layers::DEFAULT);
-    let layers = lines
-        .layers
-        .as_ref()
-        .map(|layers| layers.parse(|text| usual.changed_by(text)));
-    Ok(StopLook {
-        picture: lines
-            .show
-            .as_ref()
-            .map_or(Ok(StopPicture::Sequence), |show| show.parse(picture))?,
-        layers: layers.transpose()?,
-        lifelines: lifelines(scenario, lines)?,
-        omissions: omissions(scenario, lines)?,
-    })
+    }
 }
 
-fn omissions(scenario: &Scenario, lines: &Lines) -> Result<Option<Omissions>, ParseError> {
+fn parse_hide(scenario: &Scenario, lines: &Lines) -> Result<Option<Omissions>, ParseError> {
     let parse = |text: &str| Omissions::parse(text, scenario.presentation.names, servers_max(scenario));
     lines.hide.as_ref().map(|hide| hide.parse(parse)).transpose()
 }
 
-fn lifelines(scenario: &Scenario, lines: &Lines) -> Result<Option<Vec<Actor>>, ParseError> {
+fn parse_lifelines(scenario: &Scenario, lines: &Lines) -> Result<Option<Vec<Actor>>, ParseError> {
     let names = scenario.presentation.names.given();
     let parse = |text: &str| SequenceOptions::parse_lifelines(text, names, servers_max(scenario));
     lines

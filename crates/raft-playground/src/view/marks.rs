@@ -16,42 +16,52 @@ const MARKS_MAX: u64 = 150;
 /// previous commit, it is assumed to hold only no-ops and gets no mark.
 pub(super) fn marks(milestones: &[Milestone], span_us: u64) -> Vec<Mark> {
     let mut marks: Vec<Mark> = Vec::new();
-    let mut committed = 0;
-    let mut elections = 0;
-    let mut room_from_us = 0;
+    let mut commit_index = 0;
+    let mut elections_since_commit = 0;
+    let mut next_commit_mark_us = 0;
     for milestone in milestones {
         let at_us = milestone.moment.at.0;
         let kind = match milestone.kind {
             MilestoneKind::Elected(_) => {
-                elections += 1;
+                elections_since_commit += 1;
                 MarkKind::Elected
             }
             MilestoneKind::Crashed => MarkKind::Crashed,
             MilestoneKind::Started(_) => MarkKind::Restarted,
             MilestoneKind::Violated => MarkKind::Violated,
             MilestoneKind::Committed(index) => {
-                let is_write = index.0 > committed + std::mem::take(&mut elections);
-                committed = index.0;
-                if !is_write || at_us < room_from_us {
+                let is_write = index.0 > commit_index + elections_since_commit;
+                elections_since_commit = 0;
+                commit_index = index.0;
+                if !is_write || at_us < next_commit_mark_us {
                     continue;
                 }
-                room_from_us = at_us + span_us / COMMIT_MARKS_MAX;
+                next_commit_mark_us = at_us + span_us / COMMIT_MARKS_MAX;
                 MarkKind::Committed
             }
             MilestoneKind::BeganPreVote(_) | MilestoneKind::BecameCandidate(_) | MilestoneKind::BecameFollower(_) => {
                 continue;
             }
         };
+
         let server = milestone.server.unwrap_or_default().0;
-        let is_near = |mark: &&Mark| mark.at_us + span_us / MARKS_MAX > at_us;
-        let mut near = marks.iter().rev().take_while(is_near);
-        if kind != MarkKind::Violated
-            && kind != MarkKind::Committed
-            && near.any(|mark| (mark.server, mark.kind) == (server, kind))
-        {
-            continue;
+        let mark = Mark { at_us, server, kind };
+        if !repeats_nearby_mark(&mark, &marks, span_us) {
+            marks.push(mark);
         }
-        marks.push(Mark { at_us, server, kind });
     }
     marks
+}
+
+/// Whether the server has a mark of the same kind just before. Violations are always shown, and commits have their own
+/// spacing.
+fn repeats_nearby_mark(mark: &Mark, earlier: &[Mark], span_us: u64) -> bool {
+    if matches!(mark.kind, MarkKind::Violated | MarkKind::Committed) {
+        return false;
+    }
+    earlier
+        .iter()
+        .rev()
+        .take_while(|other| other.at_us + span_us / MARKS_MAX > mark.at_us)
+        .any(|other| other.server == mark.server && other.kind == mark.kind)
 }

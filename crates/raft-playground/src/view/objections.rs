@@ -17,9 +17,9 @@ pub(crate) fn outcome(verdict: Verdict) -> AttemptResult {
 
 pub(crate) fn why_not(Objection { tool, limit, .. }: Objection) -> Text {
     match limit {
-        None => words::not_allowed(name(tool)),
-        Some(Limit::Times(max)) => words::used_up(name(tool), times(max)),
-        Some(Limit::Server(server)) => words::leave_alone(name(tool), server.0),
+        None => words::not_allowed(tool_name(tool)),
+        Some(Limit::Times(max)) => words::used_up(tool_name(tool), times_text(max)),
+        Some(Limit::Server(server)) => words::leave_alone(tool_name(tool), server.0),
     }
 }
 
@@ -27,8 +27,8 @@ pub(crate) fn why_not(Objection { tool, limit, .. }: Objection) -> Text {
 pub(crate) fn allowed(allowed: &Allowed) -> Vec<Text> {
     let permit = |permit: &Permit| {
         let what = match permit.times_max {
-            Some(max) => words::limited(name(permit.tool), times(max)),
-            None => name(permit.tool),
+            Some(max) => words::limited(tool_name(permit.tool), times_text(max)),
+            None => tool_name(permit.tool),
         };
         match &*permit.except {
             [] => what,
@@ -42,7 +42,7 @@ pub(crate) fn allowed(allowed: &Allowed) -> Vec<Text> {
         .collect()
 }
 
-fn times(times: u64) -> Text {
+fn times_text(times: u64) -> Text {
     match times {
         1 => words::once(),
         2 => words::twice(),
@@ -50,7 +50,7 @@ fn times(times: u64) -> Text {
     }
 }
 
-fn name(tool: Tool) -> Text {
+fn tool_name(tool: Tool) -> Text {
     match tool {
         Tool::Crash => words::crash(),
         Tool::Restart => words::restart(),

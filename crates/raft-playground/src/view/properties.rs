@@ -12,30 +12,41 @@ use crate::model::property::{contradiction, name, says};
 use crate::model::{Property, SometimesProperty, ViolationView};
 use crate::view::queries::disabled_rules;
 
+/// The guarantees. `last` holds those of an earlier scene of the same history, if there is one.
 pub(super) fn properties(timeline: &Timeline, last: Option<&[Property]>) -> Vec<Property> {
-    let world = timeline.world();
-    let known = |name: &Text, event: u64| {
-        let mut same = last.into_iter().flatten().filter(|property| property.name == *name);
-        let known = same.find_map(|property| property.violation.as_ref())?;
-        (known.event == event).then(|| known.answers.clone())
-    };
-    let violation = |property| world.properties().and_then(|properties| properties.violation(property));
-    let property = |property| Property {
-        name: name(property),
-        meaning: says(property),
-        violation: violation(property).map(|violation| ViolationView {
-            at_us: violation.at.0,
-            event: violation.event.0,
-            facts: contradiction(violation.facts),
-            // Finding the answers takes a while, and they never change.
-            answers: known(&name(property), violation.event.0).unwrap_or_else(|| answers(timeline, violation)),
-            without: rules_off(timeline, violation.event),
-        }),
-    };
-    let guaranteed = SimProperty::ALL
+    SimProperty::ALL
         .iter()
-        .filter(|property| property.kind() != PropertyKind::Sometimes);
-    guaranteed.copied().map(property).collect()
+        .filter(|property| property.kind() != PropertyKind::Sometimes)
+        .map(|&property| Property {
+            name: name(property),
+            meaning: says(property),
+            violation: violation_view(timeline, property, last.unwrap_or_default()),
+        })
+        .collect()
+}
+
+/// `None` if the property has held.
+fn violation_view(timeline: &Timeline, property: SimProperty, last: &[Property]) -> Option<ViolationView> {
+    let violation = timeline.world().properties()?.violation(property)?;
+    // Finding the answers takes a while, and they never change.
+    let answers = match violation_named(last, &name(property)) {
+        Some(known) if known.event == violation.event.0 => known.answers.clone(),
+        _ => contradicting_answers(timeline, violation),
+    };
+    Some(ViolationView {
+        at_us: violation.at.0,
+        event: violation.event.0,
+        facts: contradiction(violation.facts),
+        answers,
+        without: rules_off(timeline, violation.event),
+    })
+}
+
+fn violation_named<'a>(properties: &'a [Property], name: &Text) -> Option<&'a ViolationView> {
+    properties
+        .iter()
+        .filter(|property| property.name == *name)
+        .find_map(|property| property.violation.as_ref())
 }
 
 /// The rules that were off when an event happened. Some may have been switched back on since.
@@ -59,7 +70,7 @@ fn rules_off(timeline: &Timeline, event: EventId) -> Rc<[Rule]> {
 }
 
 /// The answers to clients that contradict each other in a violation.
-fn answers(timeline: &Timeline, violation: &raft_sim::Violation) -> Rc<[EventLine]> {
+fn contradicting_answers(timeline: &Timeline, violation: &raft_sim::Violation) -> Rc<[EventLine]> {
     let calls = violation.facts.map(|fact| fact.call());
     if calls == [None; 2] {
         return Rc::default();
@@ -75,7 +86,8 @@ fn answers(timeline: &Timeline, violation: &raft_sim::Violation) -> Rc<[EventLin
     lines.collect()
 }
 
-pub(super) fn seen(world: &World) -> Vec<SometimesProperty> {
+/// The things that should happen in some runs, each with the event in which it happened in this one, if any.
+pub(super) fn sometimes_properties(world: &World) -> Vec<SometimesProperty> {
     let event = |property| world.properties().and_then(|properties| properties.seen(property));
     let sometimes = SimProperty::ALL
         .iter()

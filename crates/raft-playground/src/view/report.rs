@@ -25,6 +25,12 @@ pub fn history(recording: &Recording, moment: Moment) -> Vec<String> {
         narrator.update(&timeline);
     }
 
+    let mut lines = event_lines(&narrator);
+    lines.extend(violation_lines(&timeline, &narrator));
+    lines
+}
+
+fn event_lines(narrator: &Narrator) -> Vec<String> {
     let all = narrator.lines_between(0, u64::MAX);
     let (earlier, latest) = all.split_at(all.len().saturating_sub(LATEST));
     let earlier = earlier.iter().rev().filter(|line| {
@@ -33,26 +39,36 @@ pub fn history(recording: &Recording, moment: Moment) -> Vec<String> {
             || matches!(line.story.kind, Crashed | Elected | Restarted)
     });
     let shown: Vec<_> = latest.iter().rev().chain(earlier.take(LATEST)).collect();
+
     let mut lines = vec![format!("Events ({} of the last {}):", shown.len(), all.len())];
     for story in shown.iter().rev().map(|line| &line.story) {
         let why = story.why.as_ref().map(|why| why.sentence(Lang::En)).unwrap_or_default();
-        lines.push(timed(story.at_us, &format!("{}. {why}", story.what.text(Lang::En))));
+        lines.push(with_timestamp(
+            story.at_us,
+            &format!("{}. {why}", story.what.text(Lang::En)),
+        ));
     }
+    lines
+}
 
-    for property in properties(&timeline, None) {
+fn violation_lines(timeline: &Timeline, narrator: &Narrator) -> Vec<String> {
+    let mut lines = Vec::new();
+    for property in properties(timeline, None) {
         let Some(violation) = property.violation else { continue };
-        let [name, facts] = [property.name, violation.facts].map(|text| text.sentence(Lang::En));
-        let line = |line: &EventLine| timed(line.at_us, &line.what.text(Lang::En));
-        lines.extend([format!("{name} is violated:"), timed(violation.at_us, &facts)]);
+        let name = property.name.sentence(Lang::En);
+        let facts = violation.facts.sentence(Lang::En);
+        let line = |line: &EventLine| with_timestamp(line.at_us, &line.what.text(Lang::En));
+        lines.extend([format!("{name} is violated:"), with_timestamp(violation.at_us, &facts)]);
         lines.extend(violation.answers.iter().map(line));
+
         lines.push("What led to it, latest first:".to_owned());
-        let details = EventDetails::of(&timeline, &narrator, violation.event);
+        let details = EventDetails::of(timeline, narrator, violation.event);
         lines.extend(details.iter().flat_map(|details| details.causes.iter().map(line)));
     }
     lines
 }
 
-fn timed(at_us: u64, text: &str) -> String {
+fn with_timestamp(at_us: u64, text: &str) -> String {
     format!("  {}.{:06}  {}", at_us / 1_000_000, at_us % 1_000_000, text.trim_end())
 }
 

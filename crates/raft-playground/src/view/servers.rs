@@ -45,38 +45,14 @@ fn running_view(
     node: &Node<kv::Command>,
     last: Option<&ServerView>,
 ) -> ServerView {
-    let (timer, received_votes) = match node.role() {
-        CoreRole::Follower(follower) => {
-            let kind = if follower.waits_to_stand {
-                TimerKind::ElectionDelay
-            } else {
-                TimerKind::Election
-            };
-            (follower.election_timer.map(|timer| (kind, timer)), None)
-        }
-        CoreRole::PreCandidate(candidate) => (
-            Some((TimerKind::Election, candidate.election_timer)),
-            Some(&candidate.votes),
-        ),
-        CoreRole::Candidate(candidate) => (
-            Some((TimerKind::Election, candidate.election_timer)),
-            Some(&candidate.votes),
-        ),
-        CoreRole::Leader(leader) => (Some((TimerKind::Heartbeat, leader.heartbeat_timer)), None),
+    let received_votes = match node.role() {
+        CoreRole::PreCandidate(candidate) => Some(&candidate.votes),
+        CoreRole::Candidate(candidate) => Some(&candidate.votes),
+        CoreRole::Follower(_) | CoreRole::Leader(_) => None,
     };
     let votes = received_votes
         .map(|received_votes| votes(world, node, received_votes))
         .unwrap_or_default();
-    let can_campaign = node.configuration().is_voter(node.id());
-    let timer = match timer {
-        Some((kind, timer)) if can_campaign || node.leader_state().is_some() => Some(Timer {
-            kind,
-            // A node's timers use its server's clock, but the scene uses cluster time.
-            deadline_us: server.clock().time_of(timer.deadline).0,
-            scale_us: longest_timeout_us(world),
-        }),
-        _ => None,
-    };
     let electorate = match received_votes {
         Some(_) => candidate_electorate(node),
         None => Electorate::default(),
@@ -88,7 +64,7 @@ fn running_view(
         role: role(server),
         term: node.current_term().0,
         leader: node.leader().map(|leader| leader.0),
-        timer,
+        timer: shown_timer(world, server, node),
         votes: shared_or_new(last.map(|last| &last.votes), votes),
         electorate,
         voted_for: node.voted_for().map(|id| id.0),
@@ -101,6 +77,26 @@ fn running_view(
         transferring_to: node.leader_state().and_then(|leader| Some(leader.transfer?.to.0)),
         ..common_fields(world, server)
     }
+}
+
+/// The one timer that the ring shows for a server. A server that neither votes nor leads shows none.
+fn shown_timer(world: &World, server: &raft_sim::Server, node: &Node<kv::Command>) -> Option<Timer> {
+    if !node.configuration().is_voter(node.id()) && node.leader_state().is_none() {
+        return None;
+    }
+    let (kind, timer) = match node.role() {
+        CoreRole::Follower(follower) if follower.waits_to_stand => (TimerKind::ElectionDelay, follower.election_timer?),
+        CoreRole::Follower(follower) => (TimerKind::Election, follower.election_timer?),
+        CoreRole::PreCandidate(candidate) => (TimerKind::Election, candidate.election_timer),
+        CoreRole::Candidate(candidate) => (TimerKind::Election, candidate.election_timer),
+        CoreRole::Leader(leader) => (TimerKind::Heartbeat, leader.heartbeat_timer),
+    };
+    Some(Timer {
+        kind,
+        // A node's timers use its server's clock, but the scene uses cluster time.
+        deadline_us: server.clock().time_of(timer.deadline).0,
+        scale_us: longest_timeout_us(world),
+    })
 }
 
 /// A view with only the fields that do not depend on the node filled in.

@@ -3,24 +3,28 @@
 //! The situation is what an observer of the whole cluster knows: it is read from the links and from every server's
 //! state. A leader therefore counts as cut off as soon as its links are cut, before it could notice that itself.
 
+mod leaders;
 mod writes;
 
 use std::cmp::Reverse;
 
-use raft_core::{Node, NodeId, Payload, ProgressState, Role, Rules, Term};
+use raft_core::{Node, NodeId, Role, Rules, Term};
 use raft_sim::{Command, Milestone, MilestoneKind, Operation, Timeline, World, kv};
 
+use self::leaders::describe_leader;
 use self::writes::writes;
-use super::majorities::{can_answer, current_members, delivers, electorate, quorum, supporters_among};
-use super::queries::{down_servers, other_servers, past_commands, running_nodes, workload_clients};
+use super::majorities::{can_answer, current_members, electorate, supporters_among};
+use super::queries::{down_servers, past_commands, running_nodes};
+use super::quorum::quorum;
 use crate::model::label;
-use crate::model::situation::{Campaign, Duty, Errand, Leader, Shortage, Situation, Standing};
-use crate::model::zones::Quorum;
+use crate::model::situation::{Campaign, Errand, Leader, Shortage, Situation};
 
 impl Situation {
     pub(crate) fn of(timeline: &Timeline) -> Situation {
         let world = timeline.world();
-        let mut leaders: Vec<Leader> = running_nodes(world).filter_map(|node| leader(timeline, node)).collect();
+        let mut leaders: Vec<Leader> = running_nodes(world)
+            .filter_map(|node| describe_leader(timeline, node))
+            .collect();
         leaders.sort_by_key(|leader| Reverse(leader.term));
         let active = running_nodes(world).filter(|node| is_running(world, node.id()));
         let quorum = quorum(world, &leaders);
@@ -37,12 +41,13 @@ impl Situation {
                     .properties()
                     .is_none_or(|checked| checked.violations().next().is_none()),
             writes: writes(timeline, &leaders),
-            errand: errand(timeline),
+            errand: latest_errand(timeline),
             leaders,
         }
     }
 }
 
+/// Whether a server is neither down nor paused.
 fn is_running(world: &World, server: NodeId) -> bool {
     can_answer(world, server, server)
 }
@@ -59,6 +64,7 @@ fn stalled_voters(world: &World) -> Vec<u64> {
         .collect()
 }
 
+/// Why there is no majority: whether healing the links would be enough, or too few servers are running.
 fn shortage(world: &World) -> Shortage {
     let running = electorate(&current_members(world), world.rules()).count(|voter| is_running(world, NodeId(voter)));
     // A server that has missed an uncommitted membership change counts other voters.
@@ -77,94 +83,6 @@ fn election(timeline: &Timeline, term: Term) -> Option<&Milestone> {
         .milestones()
         .iter()
         .rfind(|milestone| milestone.kind == MilestoneKind::Elected(term))
-}
-
-fn leader(timeline: &Timeline, node: &Node<kv::Command>) -> Option<Leader> {
-    let leadership = node.leader_state()?;
-    let world = timeline.world();
-    let id = node.id();
-    let answers = |other| can_answer(world, id, other);
-    let reach = electorate(node.configuration(), node.settings().rules).count(|voter| answers(NodeId(voter)));
-    let (reached, voters) = Quorum::best_of([&reach]).map_or((0, 0), |weakest| (weakest.connected, weakest.voters));
-
-    let last = node.log().get(node.log().last_index());
-    let last_command = past_commands(timeline).last().map(|(moment, _)| *moment);
-    let elected = election(timeline, node.current_term()).map(|election| election.moment);
-    let mut pending = node.log().iter_from(node.commit_index().next());
-    let has_pending_write = pending.any(
-        |(_, entry)| matches!(&entry.payload, Payload::Command(command) if command.client.0 > workload_clients(world)),
-    );
-
-    let follows = |other| node.configuration().contains(other) && answers(other);
-    let can_store = |other| answers(other) && !has_stalled_disk(world, other);
-    let missing = other_servers(world, id).filter(|&other| node.configuration().is_voter(other) && !answers(other));
-    Some(Leader {
-        server: id.0,
-        term: node.current_term().0,
-        standing: standing(world, node),
-        reached,
-        voters,
-        misses_those_down: missing.eq(down_servers(world)),
-        reaches_all: world.servers().len() > 1 && other_servers(world, id).all(follows),
-        lacks_disks: reach.is_met() && !node.configuration().is_quorum(node.settings().rules, can_store),
-        accepts_writes: leadership.transfer.is_none(),
-        hears_newer_leader: world
-            .leader()
-            .is_some_and(|newest| newest != id && delivers(world, newest, id)),
-        duty: duty(world, node),
-        is_new: last.is_some_and(|entry| matches!(entry.payload, Payload::NoOp)) && last_command < elected,
-        has_pending_write,
-    })
-}
-
-/// How a leader stands with its voters. If a majority can answer it, it is sound, unless it can also reach a member
-/// with a higher term. If a majority only hears it, it is deaf. Otherwise it is cut off.
-fn standing(world: &World, leader: &Node<kv::Command>) -> Standing {
-    let id = leader.id();
-    let members = leader.configuration();
-    let rules = leader.settings().rules;
-    let is_ahead = |other: &Node<_>| other.current_term() > leader.current_term() && members.contains(other.id());
-    let listens =
-        |voter| is_running(world, voter) && delivers(world, id, voter) && !world.node_of(voter).is_some_and(is_ahead);
-    let answers = |other| can_answer(world, id, other);
-
-    if world.is_paused(id) {
-        Standing::Paused
-    } else if members.is_quorum(rules, answers) {
-        let is_outdated = running_nodes(world).any(|other| is_ahead(other) && answers(other.id()));
-        if is_outdated {
-            Standing::Outdated
-        } else {
-            Standing::Sound
-        }
-    } else if members.is_quorum(rules, listens) {
-        Standing::Deaf
-    } else {
-        Standing::CutOff
-    }
-}
-
-fn duty(world: &World, node: &Node<kv::Command>) -> Option<Duty> {
-    let leader = node.leader_state()?;
-    // An earlier leader may have committed the entries from earlier terms.
-    let mut pending = node
-        .log()
-        .iter_from(node.commit_index().next())
-        .filter(|(_, entry)| entry.term == node.current_term());
-    if node.configuration().is_joint() {
-        Some(Duty::JointConsensus)
-    } else if let Some(transfer) = leader.transfer {
-        Some(Duty::Transfer { to: transfer.to.0 })
-    } else if pending.any(|(_, entry)| matches!(entry.payload, Payload::Configuration(_))) {
-        Some(Duty::MemberChange)
-    } else {
-        let (to, _) = leader.progress.iter().find(|(to, progress)| {
-            matches!(progress.state, ProgressState::Snapshot { .. })
-                && can_answer(world, node.id(), *to)
-                && !has_stalled_disk(world, *to)
-        })?;
-        Some(Duty::Snapshot { to: to.0 })
-    }
 }
 
 /// How a candidate's election is going, judged by the best and the worst case for the votes that are still missing.
@@ -206,7 +124,7 @@ fn is_being_read(timeline: &Timeline, key: &str) -> bool {
 }
 
 /// The latest request before the cursor, if it is the user's read, a snapshot or a membership change.
-fn errand(timeline: &Timeline) -> Option<Errand> {
+fn latest_errand(timeline: &Timeline) -> Option<Errand> {
     let world = timeline.world();
     for (_, command) in past_commands(timeline).iter().rev() {
         return match command {

@@ -1,4 +1,7 @@
 //! Finds where a leader lowered a follower's nextIndex on the way to each of an example's captions.
+//!
+//! A stop is the moment of a caption. All the decreases for one follower since the previous stop, or since the last
+//! election, are merged into one `StepBack` from the rejected nextIndex to the lowest one.
 
 use std::collections::HashMap;
 
@@ -16,6 +19,7 @@ pub(super) fn add_steps_back(recording: &Recording, stops: &mut [Stop]) {
     };
     let mut timeline = Timeline::replay(recording.clone());
     timeline.seek(last);
+
     // By leader and follower: the nextIndex that the follower has refused last.
     let mut refused = HashMap::new();
     let mut cursor = timeline.cursor_before(Instant(0));
@@ -32,21 +36,29 @@ pub(super) fn add_steps_back(recording: &Recording, stops: &mut [Stop]) {
                 refused.extend(refused_index(by).map(|index| ((from, server), index)));
             }
             NextIndexDecreased { to, next_index } => {
-                if let Some(known) = stop.steps_back.iter_mut().find(|known| known.server == to.0) {
-                    known.to = known.to.min(next_index.0);
-                } else if let Some(&from) = refused.get(&(server, to)).filter(|&&from| from > next_index.0) {
-                    stop.steps_back.push(StepBack {
-                        server: to.0,
-                        from,
-                        to: next_index.0,
-                    });
-                }
+                let refused_index = refused.get(&(server, to)).copied();
+                record_decrease(stop, to.0, refused_index, next_index.0);
             }
             _ => {}
         }
     });
 }
 
+fn record_decrease(stop: &mut Stop, follower: u64, refused_index: Option<u64>, next_index: u64) {
+    if let Some(known) = stop.steps_back.iter_mut().find(|known| known.server == follower) {
+        known.to = known.to.min(next_index);
+    } else if let Some(from) = refused_index
+        && from > next_index
+    {
+        stop.steps_back.push(StepBack {
+            server: follower,
+            from,
+            to: next_index,
+        });
+    }
+}
+
+/// The nextIndex of a request that failed the consistency check, which is one past its previous entry.
 fn refused_index(rejection: EntriesRejection) -> Option<u64> {
     match rejection {
         EntriesRejection::PreviousMissing { previous, .. } | EntriesRejection::PreviousDiffers { previous, .. } => {

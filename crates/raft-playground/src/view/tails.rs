@@ -1,4 +1,4 @@
-//! The ends of the logs, for the ring.
+//! The tail of each server's log: the last few entries, which the ring shows beside the server.
 
 use raft_core::{Entry, Index, Node, Payload};
 use raft_sim::{Server, World, kv};
@@ -10,22 +10,29 @@ pub(super) fn tails(world: &World) -> Vec<LogTail> {
     let last_index = |server: &Server| server.log().last_index().0;
     let longest = world.servers().iter().map(last_index).max().unwrap_or(0);
     let leader = leader_node(world);
-    let tail = |server: &Server| {
-        let log = server.log();
-        LogTail::new(log.base().index.0, last_index(server), longest, |index| {
-            let entry = log.get(Index(index))?;
-            let index = Index(index);
-            let leaders_entry = leader.and_then(|leader| leader.log().get(index));
-            Some(EntryView {
-                differs: leaders_entry.is_some_and(|other| other != entry),
-                ..entry_view(world, index, entry, state(server.node(), index))
-            })
-        })
-    };
-    world.servers().iter().map(tail).collect()
+    world
+        .servers()
+        .iter()
+        .map(|server| tail(world, server, longest, leader))
+        .collect()
 }
 
-fn state(node: Option<&Node<kv::Command>>, index: Index) -> EntryState {
+/// `longest` is the last index of the longest log. Entries that differ from the leader's are marked.
+fn tail(world: &World, server: &Server, longest: u64, leader: Option<&Node<kv::Command>>) -> LogTail {
+    let log = server.log();
+    LogTail::new(log.base().index.0, log.last_index().0, longest, |index| {
+        let entry = log.get(Index(index))?;
+        let index = Index(index);
+        let leaders_entry = leader.and_then(|leader| leader.log().get(index));
+        Some(EntryView {
+            differs: leaders_entry.is_some_and(|other| other != entry),
+            ..entry_view(world, index, entry, entry_state(server.node(), index))
+        })
+    })
+}
+
+/// `node` is `None` for a crashed server, whose entries are those that its disk has kept.
+fn entry_state(node: Option<&Node<kv::Command>>, index: Index) -> EntryState {
     match node {
         None => EntryState::Kept,
         Some(node) => EntryState::of(index <= node.durable_index(), index <= node.commit_index()),
@@ -47,7 +54,8 @@ pub(super) fn entry_view(world: &World, index: Index, entry: &Entry<kv::Command>
     }
 }
 
-/// Asks every server that has the entry, because some may have compacted the configuration before it.
+/// How a configuration entry changes the members. Asks every server that has the entry, because some may have compacted
+/// the configuration before it.
 pub(super) fn member_change(world: &World, index: Index, entry: &Entry<kv::Command>) -> MemberChange {
     let holders = world
         .servers()

@@ -11,26 +11,26 @@ use crate::explain::rule_off::rule_is_off;
 use crate::explain::story::Narrator;
 use crate::model::label;
 
-/// Replays a recording up to `end`, and calls `tell` with each event, what happened and, if known, why.
-pub fn transcribe(recording: &Recording, end: Moment, mut tell: impl FnMut(&Event, Text, Option<Text>)) {
+/// Replays a recording up to `end`, and calls `report` with each event, what happened and, if known, why.
+pub fn transcribe(recording: &Recording, end: Moment, mut report: impl FnMut(&Event, Text, Option<Text>)) {
     let mut timeline = Timeline::replay(recording.clone());
     let mut narrator = Narrator::new(&timeline);
-    let mut told = 0;
+    let mut last_reported_event = 0;
     let mut messages = Messages::default();
     loop {
         let events = timeline.events();
-        for event in &events[events.partition_point(|event| event.id.0 <= told)..] {
+        for event in &events[events.partition_point(|event| event.id.0 <= last_reported_event)..] {
             let message = messages.describe(timeline.world(), event);
             match narrator.line(event.id.0) {
-                Some(line) => tell(event, line.story.what.clone(), line.story.why.clone()),
-                None => tell(
+                Some(line) => report(event, line.story.what.clone(), line.story.why.clone()),
+                None => report(
                     event,
                     message.unwrap_or_else(|| generic_text(event)),
                     event.missing_rule.map(rule_is_off),
                 ),
             }
         }
-        told = timeline.world().events();
+        last_reported_event = timeline.world().events();
         if timeline.moment().step >= end.step || !timeline.step_forward() {
             return;
         }

@@ -8,7 +8,8 @@ use raft_sim::Code;
 
 use super::claim::{Claim, Subject};
 use super::judge::Judge;
-use super::{Visit, page};
+use super::page;
+use super::visit::Visit;
 
 /// Plays a script in which S1 times out at the start.
 fn play(script: &str) -> Result<Play, String> {

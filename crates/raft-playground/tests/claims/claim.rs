@@ -4,6 +4,8 @@ use playground_text::{Arg, Text};
 use raft_core::{Index, NodeId, Position, Term};
 use raft_sim::ClientId;
 
+use super::cluster::Count;
+
 /// A text's topic and name.
 pub(super) type Kind = (&'static str, &'static str);
 
@@ -24,6 +26,8 @@ impl Subject {
     }
 }
 
+/// One text from the catalog, with its named arguments. The getters panic if an argument is missing or has another
+/// type, because that is a mistake in the check.
 #[derive(Clone, Debug)]
 pub(super) struct Claim {
     pub(super) kind: Kind,
@@ -73,6 +77,14 @@ impl Claim {
         match self.arg(name) {
             Arg::Number(number) => *number,
             other => panic!("{other:?} is not a number"),
+        }
+    }
+
+    /// The tally that the two named arguments give.
+    pub(super) fn count(&self, agreeing: &str, needed: &str) -> Count {
+        Count {
+            agreeing: self.number(agreeing),
+            needed: self.number(needed),
         }
     }
 

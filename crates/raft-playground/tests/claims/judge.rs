@@ -1,7 +1,8 @@
-//! Judges claims, and plants faults to show that no check is idle.
+//! Runs the checks on what the page claims, and tests the checks themselves.
 //!
-//! A fault is a true claim that is repeated at a later moment, perhaps with another argument or about another server.
-//! Each condition of a check must reject a fault that all its other conditions accept.
+//! A condition that is always true would check nothing, so the judge also plants faults. A fault is a true claim that
+//! is repeated at a later moment, perhaps with another argument or about another server. A condition is *idle* until it
+//! has rejected a fault that all the other conditions of its check accept.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,11 +14,12 @@ use super::claim::{Claim, Kind, Subject};
 use super::oracle::Oracle;
 
 pub(super) struct Judge {
-    trials: BTreeMap<Kind, Trial>,
+    checks: BTreeMap<Kind, TrackedCheck>,
     random: Random,
 }
 
-struct Trial {
+/// A check, and how far it has been exercised.
+struct TrackedCheck {
     check: Check,
     last_claim: Option<Claim>,
     /// The positions of the conditions that no fault has tripped yet.
@@ -26,46 +28,50 @@ struct Trial {
 
 impl Judge {
     pub(super) fn new() -> Judge {
-        let trial = |check| Trial {
+        let tracked = |check| TrackedCheck {
             check,
             last_claim: None,
             idle: BTreeSet::new(),
         };
         Judge {
-            trials: checks::all().map(|(kind, check)| (kind, trial(check))).collect(),
+            checks: checks::all().map(|(kind, check)| (kind, tracked(check))).collect(),
             random: Random::new(1),
         }
     }
 
+    /// Fails if a claim in the text is false. Claims that have no check are skipped.
     pub(super) fn judge(&mut self, oracle: &Oracle, text: &Text, subject: Subject) -> Result<(), String> {
         for claim in Claim::all_in(text, subject) {
-            let Some(trial) = self.trials.get_mut(&claim.kind) else {
+            let Some(tracked) = self.checks.get_mut(&claim.kind) else {
                 continue;
             };
-            let conditions = (trial.check)(oracle, &claim);
+            let conditions = (tracked.check)(oracle, &claim);
             if conditions.contains(&false) {
                 return Err(format!(
                     "{:?} is false: {conditions:?} in “{text:?}” about {subject:?}",
                     claim.kind
                 ));
             }
-            if trial.last_claim.replace(claim).is_none() {
-                trial.idle.extend(0..conditions.len());
+
+            let is_first_claim = tracked.last_claim.replace(claim).is_none();
+            if is_first_claim {
+                tracked.idle.extend(0..conditions.len());
             }
         }
         Ok(())
     }
 
+    /// Runs each check that still has idle conditions on garbled copies of its last true claim.
     pub(super) fn plant_faults(&mut self, oracle: &Oracle) {
         /// Enough that a situation which occurs only once is likely to get the fault that it needs.
         const FAULTS: usize = 32;
-        for trial in self.trials.values_mut().filter(|trial| !trial.idle.is_empty()) {
-            let claim = trial.last_claim.as_ref().expect("conditions are known from a claim");
+        for tracked in self.checks.values_mut().filter(|tracked| !tracked.idle.is_empty()) {
+            let claim = tracked.last_claim.as_ref().expect("conditions are known from a claim");
             for _ in 0..FAULTS {
-                let conditions = (trial.check)(oracle, &garbled(claim, &mut self.random));
+                let conditions = (tracked.check)(oracle, &garble(claim, &mut self.random));
                 let mut tripped = (0..conditions.len()).filter(|&nth| !conditions[nth]);
                 if let (Some(only), None) = (tripped.next(), tripped.next()) {
-                    trial.idle.remove(&only);
+                    tracked.idle.remove(&only);
                 }
             }
         }
@@ -73,17 +79,17 @@ impl Judge {
 
     /// The checks that have not been seen both to accept and to reject.
     pub(super) fn idle_checks(&self) -> Vec<String> {
-        let describe = |(kind, trial): (_, &Trial)| match trial.last_claim {
+        let describe = |(kind, tracked): (_, &TrackedCheck)| match tracked.last_claim {
             None => Some(format!("{kind:?} was never claimed")),
-            Some(_) if trial.idle.is_empty() => None,
-            Some(_) => Some(format!("{kind:?}: no fault tripped only {:?}", trial.idle)),
+            Some(_) if tracked.idle.is_empty() => None,
+            Some(_) => Some(format!("{kind:?}: no fault tripped only {:?}", tracked.idle)),
         };
-        self.trials.iter().filter_map(describe).collect()
+        self.checks.iter().filter_map(describe).collect()
     }
 }
 
-/// Changes about one part of a claim.
-fn garbled(claim: &Claim, random: &mut Random) -> Claim {
+/// Replaces about one part of a claim, an argument or the subject, with a small random value that could be real.
+fn garble(claim: &Claim, random: &mut Random) -> Claim {
     let mut fault = claim.clone();
     let parts = fault.args.len() as u64 + 1;
     for (_, arg) in &mut fault.args {

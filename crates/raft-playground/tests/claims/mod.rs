@@ -1,6 +1,9 @@
 //! What the page says is held against the world after every event, while a random reader breaks, mends and rewinds a
 //! cluster.
 //!
+//! Each text on the page is a *claim*. The *oracle* replays the same history and knows what really happened. A *check*
+//! lists the conditions that make one kind of claim true, and the *judge* runs the checks.
+//!
 //! `rare.txt` has histories that a random reader rarely finds. In each of them, S1 times out at the start.
 //!
 //! For a longer run: `CLAIM_SEEDS=2000 cargo test -p raft-playground --test integration claims::`
@@ -13,22 +16,22 @@ mod judge;
 mod oracle;
 mod page;
 mod reader;
+mod visit;
 
-use claim::{Claim, Subject};
 use judge::Judge;
 use oracle::Oracle;
-use playground_text::{Lang, Text};
-use raft_core::{NodeId, Random, Retention, Rule, Settings};
-use raft_playground::model::first_steps::Stage;
-use raft_playground::picture::{Picture, Still};
+use playground_text::Lang;
+use raft_core::{Random, Retention, Rule, Settings};
 use raft_playground::session::{Action, Session};
 use raft_playground::view::{Layers, transcribe};
 use raft_scenario::included;
-use raft_sim::{Config, Event};
+use raft_sim::Config;
 pub(crate) use reader::random_action;
+use visit::{Visit, check_line, rules_blamed};
 
 /// Enough for every claim to be made. `CLAIM_SEEDS` asks for more or fewer.
 const SEEDS: u64 = 60;
+/// How many random actions each reader takes.
 const ACTIONS: usize = 24;
 
 #[test]
@@ -41,6 +44,7 @@ fn every_claim_is_true_and_every_check_catches_a_planted_fault() {
             faults.push(format!("{}: {fault}", example.name));
         }
     }
+
     let rare = std::fs::read_to_string("tests/claims/rare.txt")
         .unwrap()
         .replace("\r\n", "\n");
@@ -50,11 +54,13 @@ fn every_claim_is_true_and_every_check_catches_a_planted_fault() {
             faults.push(format!("{title}: {fault}"));
         }
     }
+
     for seed in 0..seeds {
         if let Err(fault) = explore(seed, &mut judge) {
             faults.push(format!("seed {seed}: {fault}"));
         }
     }
+
     if seeds >= SEEDS {
         faults.extend(judge.idle_checks());
     }
@@ -89,10 +95,50 @@ fn read_example(example: &included::Included, judge: &mut Judge) -> Result<(), S
     Ok(())
 }
 
-/// Of every four readers, one stays on the first screen, and one also switches rules off.
+/// Lets a random reader use the page, and checks the page after every action and step.
 fn explore(seed: u64, judge: &mut Judge) -> Result<(), String> {
     let mut random = Random::new(seed);
-    let session = match seed % 3 {
+    let habit = Habit::ALL[seed as usize % Habit::ALL.len()];
+    let mut visit = Visit::new(starting_session(seed));
+    for nth in 0..ACTIONS {
+        // Four in ten actions come from the menus and one switches a rule, if the habit allows that.
+        let action = match random.between(0, 9) {
+            _ if habit == Habit::SetsOptionFirst && nth == 0 => reader::random_option(&mut random),
+            0..=3 if habit != Habit::StaysOnFirstScreen => reader::advanced_action(&mut random, &visit.session),
+            4 if habit == Habit::SwitchesRules => reader::toggle_rule(&mut random, &visit.session),
+            _ => random_action(&mut random, &visit.session),
+        };
+        visit.act(action, judge)?;
+
+        // Squaring favors short waits, so that actions often interrupt each other's effects.
+        for _ in 0..random.between(0, 11).pow(2) {
+            visit.act(Action::StepForward, judge)?;
+        }
+    }
+    Ok(())
+}
+
+/// Which controls a random reader uses.
+#[derive(Clone, Copy, PartialEq)]
+enum Habit {
+    StaysOnFirstScreen,
+    UsesMenus,
+    SetsOptionFirst,
+    SwitchesRules,
+}
+
+impl Habit {
+    const ALL: [Habit; 4] = [
+        Habit::StaysOnFirstScreen,
+        Habit::UsesMenus,
+        Habit::SetsOptionFirst,
+        Habit::SwitchesRules,
+    ];
+}
+
+/// Takes turns among the opening's result, a new cluster, and a small one that keeps no entries behind a snapshot.
+fn starting_session(seed: u64) -> Session {
+    match seed % 3 {
         0 => Session::opening_result(),
         1 => Session::new(seed),
         _ => Session::with_config(
@@ -107,107 +153,7 @@ fn explore(seed: u64, judge: &mut Judge) -> Result<(), String> {
             },
             seed,
         ),
-    };
-
-    let mut visit = Visit::new(session);
-    for nth in 0..ACTIONS {
-        let action = match (seed % 4, random.between(0, 9)) {
-            (2, _) if nth == 0 => reader::random_option(&mut random),
-            (1.., 0..=3) => reader::advanced_action(&mut random, &visit.session),
-            (3, 4) => reader::toggle_rule(&mut random, &visit.session),
-            _ => random_action(&mut random, &visit.session),
-        };
-        visit.act(action, judge)?;
-        for _ in 0..random.between(0, 11).pow(2) {
-            visit.act(Action::StepForward, judge)?;
-        }
     }
-    Ok(())
-}
-
-/// A session, and the oracle that follows it.
-struct Visit {
-    session: Session,
-    picture: Picture,
-    oracle: Oracle,
-    random: Random,
-}
-
-impl Visit {
-    fn new(mut session: Session) -> Visit {
-        Visit {
-            picture: Picture::new(&session.scene(), Still::SIZE, Layers::DEFAULT, Lang::En),
-            oracle: Oracle::new(session.timeline().recording()),
-            random: Random::new(session.seed()),
-            session,
-        }
-    }
-
-    /// Takes an action, opens the inspector on something and checks the page.
-    fn act(&mut self, action: Action, judge: &mut Judge) -> Result<(), String> {
-        let may_rewind = matches!(action, Action::Undo | Action::SeekTo { .. } | Action::TakeFirstStep(_));
-        self.session.update(action);
-        if may_rewind {
-            self.oracle = Oracle::new(self.session.timeline().recording());
-        }
-        let selection = reader::random_selection(&mut self.random, &self.session);
-        self.session.update(Action::Select(selection));
-        self.check(judge)
-            .map_err(|fault| format!("{fault} at #{}", self.session.code()))
-    }
-
-    fn check(&mut self, judge: &mut Judge) -> Result<(), String> {
-        let Visit { session, oracle, .. } = self;
-        let scene = session.scene();
-        while oracle.now.world.steps() < session.world().steps() {
-            oracle.advance(session.timeline().recording());
-            for event in &oracle.step {
-                if let Some(line) = scene.story.iter().find(|line| line.event == event.id.0) {
-                    for text in line.why.iter().chain([&line.what]) {
-                        check_line(judge, oracle, event, text)?;
-                    }
-                }
-            }
-        }
-        assert_eq!(oracle.now.world.trace_hash(), session.world().trace_hash());
-        oracle.shown_at = session.world().now();
-
-        let overview = page::overview(&scene, &self.picture, session.now_us());
-        for (text, subject) in overview.into_iter().chain(page::inspector(&scene, &oracle.step)) {
-            judge.judge(oracle, &text, subject)?;
-        }
-        for selection in reader::minor_events(&oracle.step) {
-            session.update(Action::Select(selection));
-            for (text, subject) in page::inspector(&session.scene(), &oracle.step) {
-                judge.judge(oracle, &text, subject)?;
-            }
-        }
-        judge.plant_faults(oracle);
-
-        let leads = |server| oracle.now.leads(NodeId(server));
-        let impossible = scene.first_steps.into_iter().find(|step| match step.stage {
-            Stage::AwaitLeader | Stage::AwaitSecondLeader | Stage::AwaitCommit => !oracle.now.has_majority(),
-            Stage::WriteToBoth([new, old]) => !leads(new) || !leads(old),
-            Stage::WriteTo(server) => !leads(server),
-            _ => false,
-        });
-        impossible.map_or(Ok(()), |step| Err(format!("the task {:?} cannot be done", step.stage)))
-    }
-}
-
-/// Judges a part of the line about an event in the oracle's last step.
-fn check_line(judge: &mut Judge, oracle: &Oracle, event: &Event, text: &Text) -> Result<(), String> {
-    if rules_blamed(text).any(|rule| oracle.now.has_rule(rule)) {
-        return Err(format!("“{text:?}” blames a rule that is on"));
-    }
-    judge.judge(oracle, text, page::subject_of(event))
-}
-
-fn rules_blamed(text: &Text) -> impl Iterator<Item = Rule> {
-    let claims = Claim::all_in(text, Subject::default())
-        .into_iter()
-        .filter(|claim| claim.kind.0 == "rule_off");
-    claims.map(|claim| Rule::from_id(&claim.kind.1.replace('_', "-")).expect("the text is named after its rule"))
 }
 
 #[test]

@@ -11,6 +11,17 @@ use raft_sim::{Command, Event, EventKind};
 
 use super::claim::Subject;
 
+/// The reasons for a server's role that a reader could take for statements about the present.
+const LASTING_REASONS: &[&str] = &[
+    "leader_heard",
+    "in_earlier_term",
+    "started",
+    "crashed",
+    "won",
+    "majority_would_vote",
+];
+
+/// The headline's main sentence and its detail.
 pub(super) fn sentences(scene: &Scene, layers: Layers) -> Vec<Text> {
     let headline = headline(scene, layers);
     [headline.main].into_iter().chain(headline.detail).collect()
@@ -22,11 +33,22 @@ pub(super) fn without_clients() -> Layers {
 
 /// The headline, the titles, the tallies, the clients' boxes, the footer and the answers in flight.
 pub(super) fn overview(scene: &Scene, picture: &Picture, now_us: u64) -> Vec<(Text, Subject)> {
+    let general = cluster_texts(scene, picture)
+        .into_iter()
+        .map(|text| (text, Subject::default()));
+    general
+        .chain(server_texts(scene, picture, now_us))
+        .chain(client_texts(scene))
+        .collect()
+}
+
+fn cluster_texts(scene: &Scene, picture: &Picture) -> Vec<Text> {
     let mut texts = [Layers::DEFAULT, without_clients()]
         .map(|layers| sentences(scene, layers))
         .concat();
     texts.dedup();
     texts.extend(picture.voters_line(scene));
+
     let lacking = scene.situation.quorum.filter(|quorum| !quorum.is_met());
     texts.extend(lacking.map(|quorum| words::connected(quorum.connected, quorum.needed)));
     texts.extend(lacking.map(|quorum| quorum.warning()[0].clone()));
@@ -34,8 +56,11 @@ pub(super) fn overview(scene: &Scene, picture: &Picture, now_us: u64) -> Vec<(Te
         Cargo::Answer(AnswerView::Written(write)) if scene.situation.is_raft => Some(words::written(write)),
         _ => None,
     }));
-    let mut said: Vec<_> = texts.into_iter().map(|text| (text, Subject::default())).collect();
+    texts
+}
 
+fn server_texts(scene: &Scene, picture: &Picture, now_us: u64) -> Vec<(Text, Subject)> {
+    let mut said = Vec::new();
     for server in scene.servers.iter() {
         let longest = picture
             .tally_wordings(scene, server, Clock::at(now_us))
@@ -45,7 +70,11 @@ pub(super) fn overview(scene: &Scene, picture: &Picture, now_us: u64) -> Vec<(Te
         said.push((server.title(), Subject::server(server.id)));
         said.push((Lag::of(scene, server.id).text(), Subject::server(server.id)));
     }
+    said
+}
 
+fn client_texts(scene: &Scene) -> Vec<(Text, Subject)> {
+    let mut said = Vec::new();
     for client in &scene.activity.clients {
         let status = match (client.refused_by, client.shown_answer()) {
             (Some(server), _) => words::refused_by(server),
@@ -70,11 +99,7 @@ pub(super) fn inspector(scene: &Scene, step: &[Event]) -> Vec<(Text, Subject)> {
     match scene.details.as_deref() {
         Some(Details::Server(details)) => {
             let change = details.diagram.last.iter().filter(|change| {
-                step.iter().any(|event| event.id.0 == change.event)
-                    || matches!(
-                        change.why.name(),
-                        "leader_heard" | "in_earlier_term" | "started" | "crashed" | "won" | "majority_would_vote"
-                    )
+                step.iter().any(|event| event.id.0 == change.event) || LASTING_REASONS.contains(&change.why.name())
             });
             let fields = details.sections.iter().flat_map(|section| &section.fields);
             let texts = fields

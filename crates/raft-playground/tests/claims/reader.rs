@@ -1,4 +1,6 @@
 //! What a random reader does.
+//!
+//! An action is chosen by matching on a random number, so the width of an arm's range is that action's weight.
 
 use raft_core::aliases::SnapshotChunkReceived;
 use raft_core::{Change, Configuration, NodeId, Random, ReadMode, Reason, Rule};

@@ -4,11 +4,10 @@
 //! A replay first finds how far the request got: its fate. Each fate has a few suspects, such as a dropped message or a
 //! slow disk. They are looked up in the story in a fixed order, and the first one that applies is blamed.
 
-use std::collections::HashSet;
+use raft_core::NodeId;
+use raft_sim::{Command, Event, EventId, EventKind, Links, MessageId, Operation, Timeline};
 
-use raft_core::{NodeId, ReadMode};
-use raft_sim::{Command, Config, Event, EventId, EventKind, Links, MessageId, Operation, Timeline};
-
+use super::faults::Faults;
 use crate::explain::story::{Narrator, StoryLine};
 
 /// The line about the user's action that lost or delayed the request or the answer, or that kept the server from
@@ -62,7 +61,7 @@ pub(super) fn why_unanswered<'a>(
     let lossy = || last_setting_at_least(narrator, event.id, LOSS_PPM_MIN, loss_ppm);
     let slow = || last_setting_at_least(narrator, event.id, LONG_US, latency_us_max);
     let slow_disk = || last_setting_at_least(narrator, event.id, LONG_US, disk_write_us_max);
-    let (fate, answer) = fate(timeline, asked, request, event);
+    let (fate, answer) = trace_request(timeline, asked, request, event);
     let delayed = || {
         last_setting_at_least(narrator, event.id, LONG_US, |command| match command {
             Command::Delay { message, by_us } if *message == request || Some(*message) == answer => Some(*by_us),
@@ -136,7 +135,12 @@ enum RequestFate {
 }
 
 /// What had happened to a request by the time of `until`, and the id of the message that answered it.
-fn fate(timeline: &Timeline, asked: &Event, request: MessageId, until: &Event) -> (RequestFate, Option<MessageId>) {
+fn trace_request(
+    timeline: &Timeline,
+    asked: &Event,
+    request: MessageId,
+    until: &Event,
+) -> (RequestFate, Option<MessageId>) {
     let mut fate = RequestFate::InFlight;
     let mut answer = None;
     let EventKind::Asked { client, serial, .. } = asked.kind else {
@@ -209,94 +213,4 @@ fn blocking_fault<'a>(
         }
     }
     ongoing.or(ended)
-}
-
-/// The faults in the cluster that commands have caused.
-#[derive(Default)]
-struct Faults {
-    stopped: HashSet<(NodeId, ServerFault)>,
-    /// Links that are cut, by sender and receiver.
-    cut: HashSet<(NodeId, NodeId)>,
-    /// Whether all messages are lost.
-    loses_all: bool,
-    /// Links that lose all messages.
-    loses: HashSet<(NodeId, NodeId)>,
-}
-
-/// Why a server does not respond or cannot write.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
-enum ServerFault {
-    Down,
-    Paused,
-    DiskStalled,
-}
-
-impl Faults {
-    fn update(&mut self, event: &Event, members: &[NodeId]) {
-        let server = event.server.unwrap_or_default();
-        match &event.kind {
-            EventKind::Crashed { .. } => {
-                self.stopped.insert((server, ServerFault::Down));
-                self.stopped.remove(&(server, ServerFault::Paused));
-            }
-            EventKind::Started { .. } => _ = self.stopped.remove(&(server, ServerFault::Down)),
-            EventKind::Paused => _ = self.stopped.insert((server, ServerFault::Paused)),
-            EventKind::Resumed => _ = self.stopped.remove(&(server, ServerFault::Paused)),
-            EventKind::Commanded(command) => self.apply_command(command, members),
-            _ => {}
-        }
-    }
-
-    fn apply_command(&mut self, command: &Command, members: &[NodeId]) {
-        match command {
-            Command::StallDisk { server } => _ = self.stopped.insert((*server, ServerFault::DiskStalled)),
-            Command::UnstallDisk { server } => _ = self.stopped.remove(&(*server, ServerFault::DiskStalled)),
-            Command::Cut { from, to } => _ = self.cut.insert((*from, *to)),
-            Command::Heal { from, to } => _ = self.cut.remove(&(*from, *to)),
-            Command::HealAll => self.cut.clear(),
-            Command::Partition { groups } => {
-                let is_together = |a, b| groups.iter().any(|group| group.contains(&a) && group.contains(&b));
-                let links = members.iter().flat_map(|&a| members.iter().map(move |&b| (a, b)));
-                self.cut = links.filter(|&(a, b)| a != b && !is_together(a, b)).collect();
-            }
-            Command::SetLoss { on: Links::All, ppm } => {
-                self.loses_all = *ppm >= Config::PPM_MAX;
-                self.loses.clear();
-            }
-            Command::SetLoss {
-                on: Links::One { from, to },
-                ppm,
-            } => {
-                if *ppm >= Config::PPM_MAX {
-                    self.loses.insert((*from, *to));
-                } else {
-                    self.loses.remove(&(*from, *to));
-                }
-            }
-            _ => {}
-        }
-    }
-
-    /// Whether a leader can answer a request. Most operations need a majority, and a write needs a majority that can
-    /// store it.
-    fn can_answer(
-        &self,
-        server: NodeId,
-        operation: Option<&Operation>,
-        is_quorum: impl Fn(&dyn Fn(NodeId) -> bool) -> bool,
-    ) -> bool {
-        let has_fault = |id, why| self.stopped.contains(&(id, why));
-        let works = |id| !has_fault(id, ServerFault::Down) && !has_fault(id, ServerFault::Paused);
-        let writes = matches!(operation, Some(Operation::Write(_)));
-        let passes = |from, to| !self.cut.contains(&(from, to)) && !self.loses.contains(&(from, to));
-        let hears = |id| id == server || passes(server, id) && passes(id, server);
-        let answers = |id| works(id) && hears(id) && !(writes && has_fault(id, ServerFault::DiskStalled));
-
-        let needs_nobody = match operation {
-            None => true,
-            Some(Operation::Read { mode, .. }) => *mode == ReadMode::Local,
-            Some(Operation::Write(_)) => false,
-        };
-        works(server) && !self.loses_all && (needs_nobody || is_quorum(&answers))
-    }
 }

@@ -11,53 +11,74 @@ use crate::model::Selection;
 /// waiting for, or the event in which that message was lost.
 pub(crate) fn select_vote(timeline: &Timeline, candidate: NodeId, voter: NodeId) -> Option<Selection> {
     let has_answer = timeline.world().has_answer(candidate, voter)?;
-    let latest = |is_wanted: &dyn Fn(&Event) -> bool| {
-        let found = timeline.events().iter().rev().find(|event| is_wanted(event))?;
-        Some(Selection::Event(found.id.0))
-    };
-    let latest_decision = |is_wanted: fn(&Reason, NodeId) -> bool| {
-        latest(&|event| {
-            let is_match = matches!(&event.kind, EventKind::Because(reason) if is_wanted(reason, voter));
-            is_match && event.server == Some(candidate)
-        })
-    };
     if voter == candidate {
-        return latest_decision(|reason, _| {
-            matches!(
-                reason,
-                Reason::ElectionTimedOut { .. }
-                    | Reason::ElectionDelayEnded { .. }
-                    | TimeoutNowReceived { .. }
-                    | Reason::PreVoteBegan { .. }
-            )
-        });
+        return select_latest_decision(timeline, candidate, begins_campaign);
     }
     if has_answer {
-        return latest_decision(|reason, voter| match reason {
-            Reason::VoteCounted { from, .. } | Reason::PreVoteCounted { from, .. } => *from == voter,
-            _ => false,
-        });
+        return select_latest_decision(timeline, candidate, |reason| counts_vote_of(reason, voter));
     }
-    let ends = [candidate, voter];
-    let in_flight = timeline.world().in_flight().filter_map(between_servers);
-    let in_flight = in_flight.filter(|(_, message)| {
-        let is_about_votes = matches!(
-            message.body,
-            Body::RequestVote { .. }
-                | Body::RequestVoteReply { .. }
-                | Body::RequestPreVote { .. }
-                | Body::RequestPreVoteReply { .. }
-        );
-        is_about_votes && ends.contains(&message.from) && ends.contains(&message.to)
-    });
-    let in_flight = in_flight.map(|(in_flight, _)| in_flight.id.0).max();
-    in_flight.map(Selection::Message).or_else(|| {
-        latest(&|event| match event.kind {
-            EventKind::Lost { from, .. } | EventKind::Undeliverable { from, .. } => {
-                ends.contains(&from) && event.server.is_some_and(|to| ends.contains(&to))
-            }
-            EventKind::Sent { to, .. } => to == voter && event.server == Some(candidate),
-            _ => false,
-        })
+
+    let pair = [candidate, voter];
+    if let Some(id) = latest_vote_message(timeline, pair) {
+        return Some(Selection::Message(id));
+    }
+    select_latest_event(timeline, |event| match event.kind {
+        EventKind::Lost { from, .. } | EventKind::Undeliverable { from, .. } => {
+            pair.contains(&from) && event.server.is_some_and(|to| pair.contains(&to))
+        }
+        EventKind::Sent { to, .. } => to == voter && event.server == Some(candidate),
+        _ => false,
     })
+}
+
+fn select_latest_event(timeline: &Timeline, is_wanted: impl Fn(&Event) -> bool) -> Option<Selection> {
+    let event = timeline.events().iter().rfind(|event| is_wanted(event))?;
+    Some(Selection::Event(event.id.0))
+}
+
+fn select_latest_decision(
+    timeline: &Timeline,
+    server: NodeId,
+    is_wanted: impl Fn(&Reason) -> bool,
+) -> Option<Selection> {
+    select_latest_event(timeline, |event| {
+        matches!(&event.kind, EventKind::Because(reason) if is_wanted(reason)) && event.server == Some(server)
+    })
+}
+
+/// The id of the latest vote request or reply that is in flight between two servers, in either direction.
+fn latest_vote_message(timeline: &Timeline, pair: [NodeId; 2]) -> Option<u64> {
+    timeline
+        .world()
+        .in_flight()
+        .filter_map(between_servers)
+        .filter(|(_, message)| {
+            is_about_votes(&message.body) && pair.contains(&message.from) && pair.contains(&message.to)
+        })
+        .map(|(packet, _)| packet.id.0)
+        .max()
+}
+
+fn begins_campaign(reason: &Reason) -> bool {
+    matches!(
+        reason,
+        Reason::ElectionTimedOut { .. }
+            | Reason::ElectionDelayEnded { .. }
+            | TimeoutNowReceived { .. }
+            | Reason::PreVoteBegan { .. }
+    )
+}
+
+fn counts_vote_of(reason: &Reason, voter: NodeId) -> bool {
+    matches!(reason, Reason::VoteCounted { from, .. } | Reason::PreVoteCounted { from, .. } if *from == voter)
+}
+
+fn is_about_votes<C>(body: &Body<C>) -> bool {
+    matches!(
+        body,
+        Body::RequestVote { .. }
+            | Body::RequestVoteReply { .. }
+            | Body::RequestPreVote { .. }
+            | Body::RequestPreVoteReply { .. }
+    )
 }

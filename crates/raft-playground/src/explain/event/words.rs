@@ -21,18 +21,10 @@ pub(super) fn event_text(timeline: &Timeline, event: &Event, cause: Option<&Even
         EventKind::Delivered { message, .. } => sent(*message).map(events::message_arrived),
         EventKind::Lost { message, .. } => sent(*message).map(events::message_lost),
         EventKind::Undeliverable { message, .. } => sent(*message).map(events::message_undeliverable),
-        EventKind::TimerFired => {
-            let which = |reason: &Reason| match reason {
-                Reason::HeartbeatDue => Some(events::heartbeat_timer_ran_out(server)),
-                Reason::ElectionTimedOut { .. }
-                | Reason::PreVoteBegan { .. }
-                | Reason::HeartbeatTimedOut { .. }
-                | Reason::ElectionDelayEnded { .. } => Some(events::election_timer_ran_out(server)),
-                Reason::VotesAskedAgain { .. } => Some(events::retry_timer_ran_out(server)),
-                _ => None,
-            };
-            timeline.decisions(event.id).iter().find_map(which)
-        }
+        EventKind::TimerFired => timeline
+            .decisions(event.id)
+            .iter()
+            .find_map(|reason| timer_text(server, reason)),
         EventKind::WriteDurable { seq } => {
             let issued = cause.filter(|cause| matches!(cause.kind, EventKind::WriteIssued { .. }));
             issued.and_then(|issued| durable(server, &timeline.write_issued(issued, *seq)?))
@@ -42,9 +34,22 @@ pub(super) fn event_text(timeline: &Timeline, event: &Event, cause: Option<&Even
     in_detail.unwrap_or_else(|| generic_text(event))
 }
 
+/// Says which timer ran out, judging by a decision that followed.
+fn timer_text(server: u64, reason: &Reason) -> Option<Text> {
+    match reason {
+        Reason::HeartbeatDue => Some(events::heartbeat_timer_ran_out(server)),
+        Reason::ElectionTimedOut { .. }
+        | Reason::PreVoteBegan { .. }
+        | Reason::HeartbeatTimedOut { .. }
+        | Reason::ElectionDelayEnded { .. } => Some(events::election_timer_ran_out(server)),
+        Reason::VotesAskedAgain { .. } => Some(events::retry_timer_ran_out(server)),
+        _ => None,
+    }
+}
+
 /// Describes a message that was sent in the given event.
-fn message_sent(timeline: &Timeline, with: &Event, message: MessageId) -> Option<Text> {
-    let in_flight = timeline.message_sent(with, message)?;
+fn message_sent(timeline: &Timeline, event: &Event, message: MessageId) -> Option<Text> {
+    let in_flight = timeline.message_sent(event, message)?;
     let (_, message) = between_servers(&in_flight)?;
     Some(short_text(message))
 }

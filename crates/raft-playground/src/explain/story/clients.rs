@@ -1,7 +1,7 @@
 //! Lines about clients' requests and their answers.
 //!
-//! A client sends a request (`called`), a server answers or rejects it (`answered`), and the client receives the result
-//! (`returned` or `turned_away`). Either message can be lost, and a client that times out tries again (`resent`).
+//! A client sends a request, a server answers or rejects it, and the client receives the result. Either message can be
+//! lost, and a client that times out tries again. The methods follow that order.
 //!
 //! The user's own clients get a line at each stage. The workload's clients would flood the story, so they get lines
 //! only for trouble: a message that the user has dropped, a retry or an outdated read.
@@ -33,7 +33,7 @@ impl StepContext<'_> {
         })
     }
 
-    pub(super) fn called(&self, event: &Event, client: ClientId, operation: &Operation) -> Option<Story> {
+    pub(super) fn request_line(&self, event: &Event, client: ClientId, operation: &Operation) -> Option<Story> {
         if !self.timeline.is_own(client) {
             return None;
         }
@@ -62,7 +62,7 @@ impl StepContext<'_> {
     }
 
     /// The line about a request that a client queues because it is still waiting for an earlier answer.
-    pub(super) fn queued(&self, event: &Event, client: ClientId, operation: &Operation) -> Option<Story> {
+    pub(super) fn queued_request_line(&self, event: &Event, client: ClientId, operation: &Operation) -> Option<Story> {
         let label = label::operation(operation);
         let what = match operation {
             Operation::Write(_) => story::client_queued_write(client.0, &label),
@@ -72,9 +72,15 @@ impl StepContext<'_> {
         self.world().has_queued(client).then_some(story)
     }
 
-    pub(super) fn request_lost(&self, event: &Event, client: ClientId, serial: Serial, to: NodeId) -> Option<Story> {
+    pub(super) fn lost_request_line(
+        &self,
+        event: &Event,
+        client: ClientId,
+        serial: Serial,
+        to: NodeId,
+    ) -> Option<Story> {
         let who = Actor::Client(client.0);
-        let line = match self.dropped(event, who, Actor::Server(to.0)) {
+        let line = match self.dropped_message_line(event, who, Actor::Server(to.0)) {
             Some(dropped) => dropped,
             None if self.timeline.is_own(client) => Story::new(event, who, story::lost_request(client.0, to.0)),
             None => return None,
@@ -90,7 +96,7 @@ impl StepContext<'_> {
         Some(line.because(why).see(Paper("8")))
     }
 
-    pub(super) fn answered(
+    pub(super) fn answer_line(
         &self,
         event: &Event,
         NodeId(server): NodeId,
@@ -102,7 +108,7 @@ impl StepContext<'_> {
             return None;
         }
         let operation = self.operation(client, serial)?;
-        let story = |what: Text| Story::new(event, Actor::Server(server), what);
+        let new_line = |what: Text| Story::new(event, Actor::Server(server), what);
         match result {
             Ok(answer) => {
                 let what = story::answered(server, client.0, AnswerView::of(operation, answer).text());
@@ -113,16 +119,16 @@ impl StepContext<'_> {
                 };
                 let is_cause = |other: &&Event| [event.cause, event.reason].contains(&Some(other.id));
                 let missing_rule = self.events.iter().filter(is_cause).find_map(|cause| cause.missing_rule);
-                Some(story(what).because(why).without(missing_rule).see(section))
+                Some(new_line(what).because(why).without(missing_rule).see(section))
             }
             Err(RetryReason::OutcomeUnknown { .. }) => {
-                let line = story(story::outcome_unknown(server, client.0)).because(reasons::may_still_commit());
+                let line = new_line(story::outcome_unknown(server, client.0)).because(reasons::may_still_commit());
                 Some(self.with_retry_effect(line, operation).see(Dissertation("6.2")))
             }
             Err(RetryReason::Refused(Refusal::NotLeader { .. }))
                 if matches!(operation, Operation::Read { .. }) && self.role_before(NodeId(server)) == Role::Leader =>
             {
-                let line = story(story::rejected_read(server));
+                let line = new_line(story::rejected_read(server));
                 Some(line.because(reasons::deposed_during_read()).see(Paper("8")))
             }
             Err(RetryReason::Refused(why)) => {
@@ -131,7 +137,7 @@ impl StepContext<'_> {
                     Operation::Read { .. } => story::rejected_read(server),
                 };
                 let (why, section) = refusal(*why);
-                let story = story(what).because(why);
+                let story = new_line(what).because(why);
                 Some(Story { section, ..story })
             }
         }
@@ -158,9 +164,15 @@ impl StepContext<'_> {
         known.next().unwrap_or_else(|| (reasons::local_read(), Paper("8")))
     }
 
-    pub(super) fn answer_lost(&self, event: &Event, server: NodeId, client: ClientId, serial: Serial) -> Option<Story> {
+    pub(super) fn lost_answer_line(
+        &self,
+        event: &Event,
+        server: NodeId,
+        client: ClientId,
+        serial: Serial,
+    ) -> Option<Story> {
         let who = Actor::Server(server.0);
-        let line = match self.dropped(event, who, Actor::Client(client.0)) {
+        let line = match self.dropped_message_line(event, who, Actor::Client(client.0)) {
             Some(dropped) => dropped,
             None if self.timeline.is_own(client) => Story::new(event, who, story::lost_answer(server.0, client.0)),
             None => return None,
@@ -200,7 +212,7 @@ impl StepContext<'_> {
     }
 
     /// The line about a client receiving its answer. The server's own line already explains the answer.
-    pub(super) fn returned(
+    pub(super) fn received_answer_line(
         &self,
         event: &Event,
         client: ClientId,
@@ -208,17 +220,23 @@ impl StepContext<'_> {
         answer: &AnswerView,
         is_outdated: bool,
     ) -> Option<Story> {
-        let story = |what: Text| Story::new(event, Actor::Client(client.0), what).of_kind(Notable);
+        let new_line = |what: Text| Story::new(event, Actor::Client(client.0), what).of_kind(Notable);
         if is_outdated {
-            let story = story(story::client_read_outdated(client.0, answer.text()));
+            let story = new_line(story::client_read_outdated(client.0, answer.text()));
             return Some(story.because(reasons::server_behind(from.0)).see(Paper("8")));
         }
         self.timeline
             .is_own(client)
-            .then(|| story(story::client_received(client.0, from.0, answer.text())))
+            .then(|| new_line(story::client_received(client.0, from.0, answer.text())))
     }
 
-    pub(super) fn turned_away(&self, event: &Event, client: ClientId, from: NodeId, why: RetryReason) -> Option<Story> {
+    pub(super) fn received_refusal_line(
+        &self,
+        event: &Event,
+        client: ClientId,
+        from: NodeId,
+        why: RetryReason,
+    ) -> Option<Story> {
         let (what, why) = match (self.asked_server(client), why) {
             (Some(NodeId(to)), _) => (
                 story::client_redirected(client.0, to),
@@ -233,7 +251,7 @@ impl StepContext<'_> {
         self.timeline.is_own(client).then(|| story.because(why).see(Paper("8")))
     }
 
-    pub(super) fn resent(&self, event: &Event, client: ClientId, turned_away_by: Option<NodeId>) -> Option<Story> {
+    pub(super) fn retry_line(&self, event: &Event, client: ClientId, turned_away_by: Option<NodeId>) -> Option<Story> {
         let call = self.world().client(client)?.call()?;
         let story = Story::new(
             event,
@@ -246,7 +264,7 @@ impl StepContext<'_> {
 
     /// The line about a rejected user command, such as a membership change. A client's rejected request gets its line
     /// from the answer instead.
-    pub(super) fn refused(&self, event: &Event, server: Option<NodeId>, why: Refusal) -> Option<Story> {
+    pub(super) fn refused_command_line(&self, event: &Event, server: Option<NodeId>, why: Refusal) -> Option<Story> {
         let cause = self.events.iter().find(|other| Some(other.id) == event.cause)?;
         let EventKind::Commanded(command) = &cause.kind else {
             return None;

@@ -1,4 +1,7 @@
 //! Lines about the user's commands.
+//!
+//! A line is a `Story`: who acted, what happened and, with `because`, why it matters. Most commands that are invalid or
+//! name a missing server get no line.
 
 use std::sync::Arc;
 
@@ -14,101 +17,74 @@ use crate::model::{Actor, Story, label};
 
 impl StepContext<'_> {
     /// The line about a command, unless the event that it causes has its own line.
-    pub(super) fn commanded(&self, event: &Event, command: &Command) -> Option<Story> {
-        let exists = |server: NodeId| self.role(server).map(|_| server.0);
-        let of_server = |server: u64, what: Text| Story::new(event, Actor::Server(server), what);
-        let of_cluster = |what: Text| Story::new(event, Actor::Cluster, what);
+    pub(super) fn command_line(&self, event: &Event, command: &Command) -> Option<Story> {
+        let existing_id = |server: NodeId| self.role(server).map(|_| server.0);
+        let server_line = |server: u64, what: Text| Story::new(event, Actor::Server(server), what);
+        let cluster_line = |what: Text| Story::new(event, Actor::Cluster, what);
         match command {
-            Command::TimeOut { server } => {
-                let node = self.world().node_of(*server)?;
-                let what = match node.leader_state() {
-                    Some(leader) if node.next_deadline() == Some(leader.heartbeat_timer.deadline) => {
-                        story::heartbeat_timer_forced(server.0)
-                    }
-                    // The timer for CheckQuorum or for a transfer comes first.
-                    Some(_) => story::timer_forced(server.0),
-                    None if node.configuration().is_voter(*server) => story::made_to_time_out(server.0),
-                    // The page shows no timer for it. If it campaigns anyway, that gets its own line.
-                    None => return None,
-                };
-                Some(of_server(server.0, what).because(reasons::clock_set_forward()))
-            }
-            Command::SetDrift { server, .. } => {
-                let server = exists(*server)?;
-                let what = match self.world().drift_ppm(NodeId(server)) {
-                    0 if !self.before.drifting_clocks.contains(&NodeId(server)) => return None,
-                    0 => return Some(of_server(server, story::clock_right(server))),
-                    fast @ 1.. => story::clock_fast(server, fast.unsigned_abs()),
-                    slow => story::clock_slow(server, slow.unsigned_abs()),
-                };
-                Some(of_server(server, what).because(reasons::clocks_differ()))
-            }
-            Command::SetClock { server, by_us } => {
-                let server = exists(*server)?;
-                let us = by_us.unsigned_abs();
-                let (what, why) = match by_us {
-                    0 => return None,
-                    1.. => (story::clock_set_forward(server, us), reasons::timers_run_out_early()),
-                    ..0 => (story::clock_set_back(server, us), reasons::timers_run_out_late()),
-                };
-                Some(of_server(server, what).because(why))
-            }
-            Command::SetDisk { server, disk } => self.disk_set(event, *server, disk),
+            Command::TimeOut { server } => self.forced_timeout_line(event, *server),
+            Command::SetDrift { server, .. } => self.drift_line(event, existing_id(*server)?),
+            Command::SetClock { server, by_us } => clock_jump_line(event, existing_id(*server)?, *by_us),
+            Command::SetDisk { server, disk } => self.disk_setting_line(event, *server, disk),
             Command::StallDisk { server } => {
-                let server = exists(*server)?;
-                let line = of_server(server, story::disk_stalled(server)).because(reasons::disk_holds_replies());
+                let server = existing_id(*server)?;
+                let line = server_line(server, story::disk_stalled(server)).because(reasons::disk_holds_replies());
                 Some(line.without(self.if_disabled(Rule::PersistBeforeAcknowledge)))
             }
             Command::UnstallDisk { server } => {
                 let resumes = self.before.stalled_disks.contains(server) && self.world().node_of(*server).is_some();
-                resumes.then(|| of_server(server.0, story::disk_resumed(server.0)))
+                resumes.then(|| server_line(server.0, story::disk_resumed(server.0)))
             }
-            Command::FailWrite { server } => Some(of_server(exists(*server)?, story::write_will_fail(server.0))),
+            Command::FailWrite { server } => Some(server_line(existing_id(*server)?, story::write_will_fail(server.0))),
             Command::EraseDisk { server } => {
-                let server = exists(*server)?;
-                Some(of_server(server, story::disk_erased(server)).because(reasons::starts_from_nothing()))
+                let server = existing_id(*server)?;
+                Some(server_line(server, story::disk_erased(server)).because(reasons::starts_from_nothing()))
             }
             // A link can be changed before its servers are added.
             Command::Cut { from, to } if from != to => {
                 let what = story::cut_link(from.0, to.0);
                 Some(
-                    Story::new(event, self.who(*from), what)
+                    Story::new(event, self.actor_for(*from), what)
                         .because(reasons::cut_one_way())
                         .of_kind(Notable),
                 )
             }
             Command::Heal { from, to } if from != to => {
-                Some(Story::new(event, self.who(*from), story::healed_link(from.0, to.0)).of_kind(Notable))
+                Some(Story::new(event, self.actor_for(*from), story::healed_link(from.0, to.0)).of_kind(Notable))
             }
             Command::Cut { .. } | Command::Heal { .. } => None,
             Command::Partition { groups } => {
                 let what = story::partitioned(label::groups(groups, " | "));
-                Some(of_cluster(what).because(reasons::only_within_groups()).of_kind(Notable))
+                Some(
+                    cluster_line(what)
+                        .because(reasons::only_within_groups())
+                        .of_kind(Notable),
+                )
             }
-            Command::HealAll => Some(of_cluster(story::healed_all()).of_kind(Notable)),
+            Command::HealAll => Some(cluster_line(story::healed_all()).of_kind(Notable)),
             Command::SetLatency { on, us_min, us_max } if us_min <= us_max => {
-                self.network_set(event, *on, story::latency(time(*us_min, *us_max)))
+                self.network_setting_line(event, *on, story::latency(duration_text(*us_min, *us_max)))
             }
             Command::SetLatency { .. } => None,
-            Command::SetLoss { on, ppm } => self.network_set(event, *on, story::loss(*ppm)),
-            Command::SetDuplication { on, ppm } => self.network_set(event, *on, story::duplication(*ppm)),
-            Command::SetReordering { on, ppm } => self.network_set(event, *on, story::reordering(*ppm)),
-            Command::Delay { message, by_us } => self.delayed(event, *message, *by_us),
-            Command::Ask { client, operation, .. } => self.queued(event, *client, operation),
+            Command::SetLoss { on, ppm } => self.network_setting_line(event, *on, story::loss(*ppm)),
+            Command::SetDuplication { on, ppm } => self.network_setting_line(event, *on, story::duplication(*ppm)),
+            Command::SetReordering { on, ppm } => self.network_setting_line(event, *on, story::reordering(*ppm)),
+            Command::Delay { message, by_us } => self.delay_line(event, *message, *by_us),
+            Command::Ask { client, operation, .. } => self.queued_request_line(event, *client, operation),
             Command::StopWorkload => {
                 let has_workload = self.world().config().workload.is_some();
-                has_workload.then(|| of_cluster(story::workload_stopped()))
+                has_workload.then(|| cluster_line(story::workload_stopped()))
             }
             Command::SetRule { rule, on } => {
                 let [rule, _] = rule_texts(*rule);
                 Some(if *on {
-                    of_cluster(story::rule_on(rule))
+                    cluster_line(story::rule_on(rule))
                 } else {
-                    of_cluster(story::rule_off(rule)).because(reasons::broken_on_purpose())
+                    cluster_line(story::rule_off(rule)).because(reasons::broken_on_purpose())
                 })
             }
             Command::SetSettings(settings) => {
-                let what = self.switched(settings);
+                let what = self.describe_switch(settings);
                 let what = what.unwrap_or_else(story::settings_changed);
                 settings
                     .check()
@@ -116,8 +92,8 @@ impl StepContext<'_> {
                     .then(|| Story::new(event, Actor::Cluster, what))
             }
             Command::SetServerSettings { server, settings } => {
-                let server = exists(*server)?;
-                let story = of_server(server, story::server_settings_changed(server));
+                let server = existing_id(*server)?;
+                let story = server_line(server, story::server_settings_changed(server));
                 settings.check().is_ok().then_some(story)
             }
             // These get their line from the events they cause, or from their rejection.
@@ -136,8 +112,34 @@ impl StepContext<'_> {
         }
     }
 
+    fn forced_timeout_line(&self, event: &Event, server: NodeId) -> Option<Story> {
+        let node = self.world().node_of(server)?;
+        let what = match node.leader_state() {
+            Some(leader) if node.next_deadline() == Some(leader.heartbeat_timer.deadline) => {
+                story::heartbeat_timer_forced(server.0)
+            }
+            // The timer for CheckQuorum or for a transfer comes first.
+            Some(_) => story::timer_forced(server.0),
+            None if node.configuration().is_voter(server) => story::made_to_time_out(server.0),
+            // The page shows no timer for it. If it campaigns anyway, that gets its own line.
+            None => return None,
+        };
+        Some(Story::new(event, Actor::Server(server.0), what).because(reasons::clock_set_forward()))
+    }
+
+    fn drift_line(&self, event: &Event, server: u64) -> Option<Story> {
+        let actor = Actor::Server(server);
+        let what = match self.world().drift_ppm(NodeId(server)) {
+            0 if !self.before.drifting_clocks.contains(&NodeId(server)) => return None,
+            0 => return Some(Story::new(event, actor, story::clock_right(server))),
+            fast @ 1.. => story::clock_fast(server, fast.unsigned_abs()),
+            slow => story::clock_slow(server, slow.unsigned_abs()),
+        };
+        Some(Story::new(event, actor, what).because(reasons::clocks_differ()))
+    }
+
     /// Describes the option that the new settings switch on or off, if exactly one option changes.
-    fn switched(&self, settings: &Arc<Settings>) -> Option<Text> {
+    fn describe_switch(&self, settings: &Arc<Settings>) -> Option<Text> {
         let before = self.timeline.settings_before(settings);
         let toggled = |switch: &Switch| switch.is_on(before) != switch.is_on(settings);
         let mut toggled = Switch::ALL.into_iter().filter(toggled);
@@ -148,10 +150,10 @@ impl StepContext<'_> {
         }
     }
 
-    fn disk_set(&self, event: &Event, server: Option<NodeId>, disk: &DiskConfig) -> Option<Story> {
+    fn disk_setting_line(&self, event: &Event, server: Option<NodeId>, disk: &DiskConfig) -> Option<Story> {
         let us_min = disk.write_us_min;
         let us_max = disk.write_us_max;
-        let time = time(us_min, us_max);
+        let time = duration_text(us_min, us_max);
         let story = match server {
             Some(server) => {
                 self.role(server)?;
@@ -162,18 +164,18 @@ impl StepContext<'_> {
         (us_min <= us_max).then_some(story)
     }
 
-    fn network_set(&self, event: &Event, on: Links, setting: Text) -> Option<Story> {
+    fn network_setting_line(&self, event: &Event, on: Links, setting: Text) -> Option<Story> {
         match on {
             Links::All => Some(Story::new(event, Actor::Cluster, story::all_links_set(setting))),
             Links::One { from, to } => {
                 let what = story::link_set(from.0, to.0, setting);
-                (from != to).then(|| Story::new(event, self.who(from), what))
+                (from != to).then(|| Story::new(event, self.actor_for(from), what))
             }
         }
     }
 
     /// The server as an actor, or the cluster if the server has not been added yet.
-    fn who(&self, server: NodeId) -> Actor {
+    fn actor_for(&self, server: NodeId) -> Actor {
         match self.role(server) {
             Some(_) => Actor::Server(server.0),
             None => Actor::Cluster,
@@ -181,7 +183,17 @@ impl StepContext<'_> {
     }
 }
 
-fn time(us_min: u64, us_max: u64) -> Text {
+fn clock_jump_line(event: &Event, server: u64, by_us: i64) -> Option<Story> {
+    let us = by_us.unsigned_abs();
+    let (what, why) = match by_us {
+        0 => return None,
+        1.. => (story::clock_set_forward(server, us), reasons::timers_run_out_early()),
+        ..0 => (story::clock_set_back(server, us), reasons::timers_run_out_late()),
+    };
+    Some(Story::new(event, Actor::Server(server), what).because(why))
+}
+
+fn duration_text(us_min: u64, us_max: u64) -> Text {
     if us_min == us_max {
         controls::milliseconds(us_max)
     } else {

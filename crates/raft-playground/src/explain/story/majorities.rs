@@ -54,7 +54,7 @@ impl StepContext<'_> {
         })
     }
 
-    pub(super) fn why_elected(&self, server: NodeId, votes: u64, line: Story) -> Story {
+    pub(super) fn with_victory_reason(&self, server: NodeId, votes: u64, line: Story) -> Story {
         let rules = self.world().rules();
         match self.world().configuration(server) {
             Some(members) if members.is_joint() => line.because(reasons::both_majorities_voted()).see(Paper("6")),
@@ -66,7 +66,7 @@ impl StepContext<'_> {
         }
     }
 
-    pub(super) fn why_pre_vote_won(&self, server: NodeId, votes: u64, line: Story) -> Story {
+    pub(super) fn with_pre_vote_reason(&self, server: NodeId, votes: u64, line: Story) -> Story {
         let why = self.world().configuration(server).map(|members| {
             if members.is_joint() {
                 reasons::both_majorities_would_vote()
@@ -77,23 +77,18 @@ impl StepContext<'_> {
         Story { why, ..line }.see(Dissertation("9.6"))
     }
 
-    pub(super) fn why_committed(&self, leader: NodeId, index: Index, line: Story) -> Story {
+    /// Adds to a commit's line which servers the leader counted. With a rule off, it may have counted a copy that is
+    /// not on disk, and then the line says that instead.
+    pub(super) fn with_commit_reason(&self, leader: NodeId, index: Index, line: Story) -> Story {
         let world = self.world();
         let Some(members) = self.configuration_at(leader, line.event) else {
             return line;
         };
         let mut counted = world.stored_on(leader, index);
         counted.retain(|&id| members.is_voter(id));
-        let names = |includes: &dyn Fn(NodeId) -> bool| -> Vec<Text> {
-            counted
-                .iter()
-                .filter(|&&id| includes(id))
-                .map(|id| story::server(id.0))
-                .collect()
-        };
 
         let term = world.term_at(leader, index).unwrap_or_default();
-        let lacking = names(&|id| !world.has_on_disk(id, index, term));
+        let lacking = names_where(&counted, |id| !world.has_on_disk(id, index, term));
         if !lacking.is_empty() {
             let misleading = [
                 Rule::PersistBeforeAcknowledge,
@@ -105,21 +100,26 @@ impl StepContext<'_> {
             return line.and(reasons::counts_missing_copy(index.0, lacking));
         }
 
-        let majority = |voters: &[NodeId]| {
-            let stored = names(&|id| voters.contains(&id));
-            (2 * stored.len() > voters.len()).then_some((stored, voters.len() as u64))
-        };
-        match (majority(members.outgoing()), majority(members.voters())) {
-            (Some((old, of_old)), Some((new, of_new))) => line
-                .because(reasons::stored_on_both_majorities(index.0, old, of_old, new, of_new))
-                .see(Paper("6")),
+        match (
+            Majority::among(members.outgoing(), &counted),
+            Majority::among(members.voters(), &counted),
+        ) {
+            (Some(old), Some(new)) => {
+                let why = reasons::stored_on_both_majorities(index.0, old.names, old.voters, new.names, new.voters);
+                line.because(why).see(Paper("6"))
+            }
             _ if members.is_joint() => line
                 .because(reasons::needs_both_majorities())
                 .without(missing_joint_rule(world.rules()))
                 .see(Paper("6")),
-            (_, Some((stored, of))) => {
-                let count = stored.len() as u64;
-                line.because(reasons::stored_on_majority(index.0, stored, count, of))
+            (_, Some(majority)) => {
+                let count = majority.names.len() as u64;
+                line.because(reasons::stored_on_majority(
+                    index.0,
+                    majority.names,
+                    count,
+                    majority.voters,
+                ))
             }
             // A leader that the commit has removed no longer knows whom it counted.
             _ => line,
@@ -169,4 +169,29 @@ impl StepContext<'_> {
             self.joint_before(server)
         }
     }
+}
+
+/// The servers that form a majority in one group of voters, and that group's size.
+struct Majority {
+    names: Vec<Text>,
+    voters: u64,
+}
+
+impl Majority {
+    /// `None` unless more than half of `voters` are in `counted`.
+    fn among(voters: &[NodeId], counted: &[NodeId]) -> Option<Majority> {
+        let names = names_where(counted, |id| voters.contains(&id));
+        (2 * names.len() > voters.len()).then_some(Majority {
+            names,
+            voters: voters.len() as u64,
+        })
+    }
+}
+
+fn names_where(servers: &[NodeId], includes: impl Fn(NodeId) -> bool) -> Vec<Text> {
+    servers
+        .iter()
+        .filter(|&&id| includes(id))
+        .map(|id| story::server(id.0))
+        .collect()
 }

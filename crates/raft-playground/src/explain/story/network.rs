@@ -9,8 +9,14 @@ use crate::model::Section::Paper;
 use crate::model::{Actor, Story};
 
 impl StepContext<'_> {
-    pub(super) fn lost(&self, event: &Event, message: MessageId, from: NodeId, to: NodeId) -> Option<Story> {
-        if let Some(dropped) = self.dropped(event, Actor::Server(from.0), Actor::Server(to.0)) {
+    pub(super) fn lost_message_line(
+        &self,
+        event: &Event,
+        message: MessageId,
+        from: NodeId,
+        to: NodeId,
+    ) -> Option<Story> {
+        if let Some(dropped) = self.dropped_message_line(event, Actor::Server(from.0), Actor::Server(to.0)) {
             return Some(dropped.because(reasons::network_loses()).see(Paper("5.1")));
         }
         let (_, what, was_cut) = self.before.notable_messages.iter().find(|(id, ..)| *id == message)?;
@@ -27,14 +33,16 @@ impl StepContext<'_> {
     }
 
     /// The line about a lost message if the user dropped it in this step.
-    pub(super) fn dropped(&self, event: &Event, from: Actor, to: Actor) -> Option<Story> {
+    pub(super) fn dropped_message_line(&self, event: &Event, from: Actor, to: Actor) -> Option<Story> {
         let is_drop = |event: &Event| matches!(event.kind, EventKind::Commanded(Command::Drop { .. }));
-        self.events.iter().find(|event| is_drop(event))?;
+        if !self.events.iter().any(is_drop) {
+            return None;
+        }
         Some(Story::new(event, from, story::dropped_message(name(from), name(to))))
     }
 
     /// A duplicate gets a line if the user created it, or if losing the message would get a line.
-    pub(super) fn duplicated(&self, event: &Event, message: MessageId, of: MessageId) -> Option<Story> {
+    pub(super) fn duplicate_line(&self, event: &Event, message: MessageId, of: MessageId) -> Option<Story> {
         let is_command = |event: &Event| matches!(event.kind, EventKind::Commanded(Command::Duplicate { .. }));
         let is_by_user = self.events.iter().any(is_command);
         let copy = self.world().in_flight().find(|in_flight| in_flight.id == message)?;
@@ -47,19 +55,19 @@ impl StepContext<'_> {
         let story = Story::new(event, from, story::duplicated_message(name(from), name(to)));
         (is_by_user || is_notable).then(|| {
             story
-                .because(self.harmless(reasons::network_duplicates()))
+                .because(self.reassurance_or_warning(reasons::network_duplicates()))
                 .see(Paper("5.1"))
         })
     }
 
-    pub(super) fn delayed(&self, event: &Event, message: MessageId, by_us: u64) -> Option<Story> {
+    pub(super) fn delay_line(&self, event: &Event, message: MessageId, by_us: u64) -> Option<Story> {
         let (from, to) = self.ends(message)?;
         let story = Story::new(event, from, story::delayed_message(name(from), name(to), by_us));
-        Some(story.because(self.harmless(reasons::network_delays())))
+        Some(story.because(self.reassurance_or_warning(reasons::network_delays())))
     }
 
     /// Returns `why` only while all rules are on, because otherwise the network can do harm.
-    fn harmless(&self, why: Text) -> Text {
+    fn reassurance_or_warning(&self, why: Text) -> Text {
         if self.world().rules().are_all_on() {
             why
         } else {

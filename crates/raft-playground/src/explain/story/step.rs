@@ -5,13 +5,12 @@
 //! as it is *after* the whole step, and must look in `before` for anything that the step has changed.
 
 use playground_text::{Arg, reasons, story};
-use raft_core::{Index, NodeId, Payload, Reason, Rule, Term};
+use raft_core::{Index, NodeId, Payload, Reason, Rule};
 use raft_sim::{Command, Event, EventKind, Timeline, Violation, kv};
 
 use super::StateBefore;
 use crate::explain::decision::Decision;
 use crate::explain::flight;
-use crate::model::Section::Paper;
 use crate::model::{Actor, AnswerView, Role, Story, StoryKind, label, property};
 
 /// A step of the history, with the state before it.
@@ -36,14 +35,14 @@ impl StepContext<'_> {
     /// goes wrong.
     pub(super) fn story(&self, event: &Event) -> Option<Story> {
         match (&event.kind, event.server) {
-            (EventKind::Commanded(command), _) => self.commanded(event, command),
+            (EventKind::Commanded(command), _) => self.command_line(event, command),
             (EventKind::Because(reason), Some(server)) => self.decision_line(event, server, reason),
-            (EventKind::Crashed { .. }, Some(server)) => Some(self.crashed(event, server)),
+            (EventKind::Crashed { .. }, Some(server)) => Some(self.crash_line(event, server)),
             (EventKind::WriteFailed { .. }, Some(NodeId(server))) => {
                 let story = Story::new(event, Actor::Server(server), story::write_failed(server));
                 Some(story.because(reasons::disk_unknown()))
             }
-            (EventKind::Started { term }, Some(server)) => Some(self.started(event, server, *term)),
+            (EventKind::Started { term }, Some(server)) => Some(self.start_line(event, server, *term)),
             (EventKind::Paused, Some(NodeId(server))) => {
                 let story = Story::new(event, Actor::Server(server), story::paused(server));
                 Some(story.because(reasons::frozen()).of_kind(StoryKind::MinorNews))
@@ -56,16 +55,18 @@ impl StepContext<'_> {
                         .of_kind(StoryKind::MinorNews),
                 )
             }
-            (EventKind::Called { client, operation, .. }, _) => self.called(event, *client, operation),
-            (EventKind::RequestLost { client, serial, .. }, Some(to)) => self.request_lost(event, *client, *serial, to),
+            (EventKind::Called { client, operation, .. }, _) => self.request_line(event, *client, operation),
+            (EventKind::RequestLost { client, serial, .. }, Some(to)) => {
+                self.lost_request_line(event, *client, *serial, to)
+            }
             (
                 EventKind::Answered {
                     client, serial, result, ..
                 },
                 Some(server),
-            ) => self.answered(event, server, *client, *serial, result),
+            ) => self.answer_line(event, server, *client, *serial, result),
             (EventKind::AnswerLost { client, serial, .. }, Some(server)) => {
-                self.answer_lost(event, server, *client, *serial)
+                self.lost_answer_line(event, server, *client, *serial)
             }
             (
                 EventKind::Returned {
@@ -78,19 +79,21 @@ impl StepContext<'_> {
                 _,
             ) => {
                 let answer = AnswerView::of(self.operation(*client, *serial)?, answer);
-                self.returned(event, *client, *from, &answer, *stale)
+                self.received_answer_line(event, *client, *from, &answer, *stale)
             }
-            (EventKind::TurnedAway { client, from, why, .. }, _) => self.turned_away(event, *client, *from, *why),
+            (EventKind::TurnedAway { client, from, why, .. }, _) => {
+                self.received_refusal_line(event, *client, *from, *why)
+            }
             (
                 EventKind::ClientTimedOut {
                     client, turned_away_by, ..
                 },
                 _,
-            ) => self.resent(event, *client, *turned_away_by),
-            (EventKind::Refused { why }, server) => self.refused(event, server, *why),
-            (EventKind::Lost { message, from }, Some(to)) => self.lost(event, *message, *from, to),
-            (EventKind::Duplicated { message, of }, _) => self.duplicated(event, *message, *of),
-            (EventKind::Violated(violation), _) => Some(violated(event, violation)),
+            ) => self.retry_line(event, *client, *turned_away_by),
+            (EventKind::Refused { why }, server) => self.refused_command_line(event, server, *why),
+            (EventKind::Lost { message, from }, Some(to)) => self.lost_message_line(event, *message, *from, to),
+            (EventKind::Duplicated { message, of }, _) => self.duplicate_line(event, *message, *of),
+            (EventKind::Violated(violation), _) => Some(violation_line(event, violation)),
             // These are covered by the line about another event in the same step or exchange.
             (
                 EventKind::Asked { .. }
@@ -128,11 +131,11 @@ impl StepContext<'_> {
     /// A decision that a disabled rule has changed gets a line that names the rule, even if it is otherwise routine.
     fn decision_line(&self, event: &Event, server: NodeId, reason: &Reason) -> Option<Story> {
         match event.missing_rule {
-            None => self.decided(event, server, reason),
+            None => self.refined_decision_line(event, server, reason),
             // The line about the answer to the read names the rule.
             Some(_) if matches!(reason, Reason::ReadConfirmed { .. } | Reason::LeaseHolds { .. }) => None,
             rule => {
-                let line = self.decided(event, server, reason);
+                let line = self.refined_decision_line(event, server, reason);
                 let line = line.unwrap_or_else(|| self.plain_line(event, server, reason));
                 Some(line.without(rule))
             }
@@ -147,47 +150,6 @@ impl StepContext<'_> {
         };
         let line = Story::new(event, Actor::Server(server.0), what).see(section);
         Story { why, ..line }
-    }
-
-    /// The line about a server that has restarted, or has started for the first time because it is being added.
-    fn started(&self, event: &Event, server: NodeId, term: Term) -> Story {
-        let is_change = |event: &Event| {
-            let EventKind::Commanded(command) = &event.kind else {
-                return false;
-            };
-            matches!(command, Command::ChangeMembers { .. } | Command::ChangeMembersAt { .. })
-        };
-        let who = Actor::Server(server.0);
-        if self.events.iter().any(is_change) {
-            let story = Story::new(event, who, story::joined(server.0));
-            return story.because(reasons::empty_disk()).see(Paper("6"));
-        }
-        let last = self.world().last_durable(server).0;
-        let why = match self.world().node_of(server).map(|node| node.snapshot().last.index.0) {
-            Some(index @ 1..) => reasons::restarted_from_snapshot(term.0, index, last.saturating_sub(index)),
-            _ => reasons::restarted(term.0, last),
-        };
-        Story::new(event, who, story::restarted(server.0))
-            .of_kind(StoryKind::Restarted)
-            .because(why)
-            .see(Paper("5.2"))
-    }
-
-    fn crashed(&self, event: &Event, server: NodeId) -> Story {
-        let is_torn = |event: &Event| matches!(event.kind, EventKind::Commanded(Command::CrashWhileWriting { .. }));
-        let what = if self.events.iter().any(is_torn) {
-            story::crashed_while_writing(server.0)
-        } else {
-            story::crashed(server.0)
-        };
-        let story = Story::new(event, Actor::Server(server.0), what);
-        // The line about the erased disk says what is lost.
-        let is_erased = |event: &Event| matches!(event.kind, EventKind::Commanded(Command::EraseDisk { .. }));
-        if self.events.iter().any(is_erased) {
-            story.of_kind(StoryKind::Crashed)
-        } else {
-            with_crash_losses(event, story)
-        }
     }
 
     /// Returns the rule if it is off.
@@ -210,7 +172,7 @@ impl StepContext<'_> {
     }
 
     /// The name of the entries from `first` to `last` within a sentence.
-    pub(super) fn entries(&self, server: NodeId, first: Index, last: Index) -> Arg {
+    pub(super) fn entries_name(&self, server: NodeId, first: Index, last: Index) -> Arg {
         label::entries_name(self.world().entry(server, last), first, last)
     }
 
@@ -223,36 +185,7 @@ impl StepContext<'_> {
     }
 }
 
-/// Adds to a crash's line what the crash destroyed.
-fn with_crash_losses(event: &Event, story: Story) -> Story {
-    let story = story.of_kind(StoryKind::Crashed);
-    let EventKind::Crashed {
-        kept: Index(kept),
-        had: Index(had),
-        on_disk: Index(on_disk),
-        lost_term,
-        lost_vote,
-    } = event.kind
-    else {
-        return story;
-    };
-    let log = match (kept, had) {
-        _ if on_disk > kept => reasons::deletion_lost(kept, on_disk - kept),
-        (_, 0) => reasons::log_was_empty(),
-        (0, _) => reasons::log_lost(had),
-        _ if kept == had => reasons::log_kept(had),
-        _ => reasons::log_partly_kept(kept, had),
-    };
-    let forgotten = match (lost_term, lost_vote) {
-        (Some(Term(term)), Some(NodeId(vote))) => reasons::term_and_vote_lost(term, vote),
-        (Some(Term(term)), None) => reasons::term_lost(term),
-        (None, Some(NodeId(vote))) => reasons::vote_lost(vote),
-        (None, None) => return story.because(log),
-    };
-    story.because(reasons::both(log, forgotten))
-}
-
-fn violated(event: &Event, violation: &Violation) -> Story {
+fn violation_line(event: &Event, violation: &Violation) -> Story {
     let property = property::name(violation.property);
     let (who, what) = match violation.server() {
         Some(NodeId(server)) => (Actor::Server(server), story::violated(server, property)),

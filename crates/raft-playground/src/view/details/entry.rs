@@ -3,11 +3,14 @@
 //! An entry is identified by its index and term (§5.3), so the details can follow it after the selected server has lost
 //! it. They use what the simulator knows, which can be more than any running server knows.
 
-use playground_text::{Text, logs};
-use raft_core::{Index, Node, NodeId, Payload, Position, Reason, Rule, Rules, Term};
-use raft_sim::{Event, EventKind, InitialDisk, MilestoneKind, Server, Timeline, World, kv};
+mod history;
 
-use crate::model::details::{EntryDetails, EventLine};
+use playground_text::{Text, logs};
+use raft_core::{Configuration, Index, Node, NodeId, Payload, Position, Rule, Rules, Term};
+use raft_sim::{InitialDisk, Server, Timeline, World, kv};
+
+use self::history::{append_line, commit_line, why_missing};
+use crate::model::details::EntryDetails;
 use crate::model::{Selection, label};
 use crate::view::majorities::{current_members, electorate};
 use crate::view::queries::{leader_node, running_nodes};
@@ -16,16 +19,16 @@ impl EntryDetails {
     /// `None` if there is no such server.
     pub(super) fn of<'a>(timeline: &'a Timeline, server: u64, at: Index, term: Term) -> Option<EntryDetails> {
         let world = timeline.world();
-        let own = world.server(NodeId(server))?;
+        let selected = world.server(NodeId(server))?;
         let in_log_of = |server: &'a Server| server.log().get(at).filter(|entry| entry.term == term);
         // If this server has lost the entry, another one may still have it.
-        let entry = in_log_of(own).or_else(|| world.servers().iter().find_map(in_log_of));
-        let is_there = in_log_of(own).is_some();
+        let entry = in_log_of(selected).or_else(|| world.servers().iter().find_map(in_log_of));
+        let is_there = in_log_of(selected).is_some();
 
         let replicas = world.servers().iter();
         let replicas = replicas.map(|server| (server.id().0, replica(world, server, at, term).text()));
         let neighbour = |index: Index| {
-            let Term(term) = own.log().get(index)?.term;
+            let Term(term) = selected.log().get(index)?.term;
             let Index(index) = index;
             Some(Selection::Entry { server, index, term })
         };
@@ -37,8 +40,8 @@ impl EntryDetails {
             Some(Payload::Command(command)) => (None, Some((command.client.0, command.serial.0))),
             Some(Payload::Configuration(_)) | None => (None, None),
         };
-        let verdict = match label::original(at, |index| own.log().get(index)) {
-            _ if !is_there => why_missing(timeline, own, at, term),
+        let verdict = match label::original(at, |index| selected.log().get(index)) {
+            _ if !is_there => why_missing(timeline, selected, at, term),
             Some(first) if world.rules().has(Rule::DeduplicateRetries) => {
                 logs::copy_of(commit_verdict(world, at, term), first.0)
             }
@@ -126,27 +129,37 @@ fn commit_verdict(world: &World, at: Index, term: Term) -> Text {
     let is_committed = |node: &Node<kv::Command>| at <= node.commit_index() && node.log().term_at(at) == Some(term);
     let is_known = committed_term(world, at) == Some(term) || running_nodes(world).any(is_committed);
     if is_known || world.config().is_committed_at_start(Position { term, index: at }) {
-        let all = voters().count() as u64;
+        let voter_count = voters().count() as u64;
         let is_on_majority = members.is_quorum(Rules::ALL, stores);
         return if is_on_majority && !is_known && world.is_sound() {
             logs::committed_at_start()
         } else if is_on_majority {
-            logs::stored_on_majority(stored, all)
+            logs::stored_on_majority(stored, voter_count)
         } else if world.is_sound() {
             logs::committed_before()
         } else if precedes_change(world, at, term) {
             logs::committed_before_change()
         } else {
-            logs::committed_on_too_few(stored, all)
+            logs::committed_on_too_few(stored, voter_count)
         };
     }
+    why_uncommitted(world, &members, at, term, &stores)
+}
 
+/// What keeps an entry from being committed. `stores` says whether a server has the entry on its disk.
+fn why_uncommitted(
+    world: &World,
+    members: &Configuration,
+    at: Index,
+    term: Term,
+    stores: &impl Fn(NodeId) -> bool,
+) -> Text {
     if world.is_sound()
         && let Some(rival) = committed_rival(world, at, term)
     {
         return logs::superseded(rival.index.0, rival.term.0);
     }
-    let tally = electorate(&members, world.rules()).count(|id| stores(NodeId(id)));
+    let tally = electorate(members, world.rules()).count(|id| stores(NodeId(id)));
     match (leader_node(world), &tally.groups[..]) {
         (None, _) => logs::no_leader(),
         (Some(leader), _) if leader.log().term_at(at) != Some(term) => logs::leader_lacks(leader.id().0),
@@ -174,94 +187,6 @@ fn committed_rival(world: &World, at: Index, term: Term) -> Option<Position> {
     let committed = world.properties()?.committed();
     let last = committed.last_position();
     committed.position_at(at).or((last.term > term).then_some(last))
-}
-
-/// Why a server does not have the entry, as far as the recorded events show.
-fn why_missing(timeline: &Timeline, server: &Server, at: Index, term: Term) -> Text {
-    let id = server.id();
-    let events = timeline.events();
-    let appended =
-        |event: &Event| matches!(event.kind, EventKind::Proposed { index, term: of } if (index, of) == (at, term));
-    let since = events.iter().position(appended).unwrap_or(0);
-    let own = events[since..].iter().filter(|event| event.server == Some(id));
-    let mut removed = own.clone().filter_map(|event| removal(timeline, event, id, at, term));
-
-    let is_lost = |event: &Event| matches!(event.kind, EventKind::Crashed { kept, had, .. } if kept < at && at <= had);
-    match removed.next() {
-        Some(removed) => removed,
-        None if own.clone().any(is_lost) => logs::lost_in_crash(id.0),
-        None => match replica(timeline.world(), server, at, term) {
-            Replica::Compacted => logs::now_in_snapshot(id.0),
-            Replica::Other(other) if other > term => logs::replaced_before(other.0, id.0),
-            _ => logs::not_there(id.0),
-        },
-    }
-}
-
-/// Describes how the leader of a later term made server `id` delete the entry, if that happened in this event.
-fn removal(timeline: &Timeline, event: &Event, id: NodeId, at: Index, term: Term) -> Option<Text> {
-    let EventKind::Because(Reason::EntriesAccepted {
-        from,
-        matched,
-        appended,
-        truncated,
-    }) = event.kind
-    else {
-        return None;
-    };
-    // After `last_kept`, the server deleted `truncated` entries and then appended new ones up to `matched`.
-    let last_kept = matched.0 - appended;
-    let in_term = leader_term(timeline, from, event).filter(|&leads| leads > term)?;
-    if at.0 <= last_kept || at.0 > last_kept + truncated {
-        None
-    } else if at <= matched {
-        Some(logs::overwritten(from.0, in_term.0, id.0))
-    } else {
-        Some(logs::removed(from.0, in_term.0, id.0))
-    }
-}
-
-/// The term in which `leader` was last elected before an event.
-fn leader_term(timeline: &Timeline, leader: NodeId, event: &Event) -> Option<Term> {
-    let before = timeline
-        .milestones()
-        .iter()
-        .rev()
-        .filter(|milestone| milestone.event < event.id);
-    let mut own = before.filter(|milestone| milestone.server == Some(leader));
-    own.find_map(|milestone| match milestone.kind {
-        MilestoneKind::Elected(term) => Some(term),
-        _ => None,
-    })
-}
-
-/// The event in which a leader first committed the entry.
-fn commit_line(timeline: &Timeline, at: Index, term: Term) -> Option<EventLine> {
-    if committed_term(timeline.world(), at).is_some_and(|committed| committed != term) {
-        return None;
-    }
-    let until = timeline.world().events();
-    let reached = timeline.milestones().iter();
-    let mut reached = reached.take_while(|milestone| milestone.event.0 <= until);
-    let found = reached.find(|milestone| matches!(milestone.kind, MilestoneKind::Committed(index) if index >= at))?;
-    Some(EventLine {
-        event: found.event.0,
-        at_us: found.moment.at.0,
-        what: logs::committed_by(found.server.unwrap_or_default().0).into(),
-    })
-}
-
-/// The event in which a leader appended the entry.
-fn append_line(timeline: &Timeline, at: Index, of: Term) -> Option<EventLine> {
-    let mut events = timeline.events().iter();
-    let event = events.find(
-        |event| matches!(event.kind, EventKind::Because(Reason::Appended { index, term }) if (index, term) == (at, of)),
-    )?;
-    Some(EventLine {
-        event: event.id.0,
-        at_us: event.at.0,
-        what: logs::appended_by(event.server.unwrap_or_default().0).into(),
-    })
 }
 
 #[cfg(test)]

@@ -9,6 +9,7 @@ mod initial_disk_tests;
 mod link;
 mod message;
 mod role_diagram;
+mod role_history;
 mod server;
 mod write;
 

@@ -45,18 +45,18 @@ fn sections(timeline: &Timeline, server: &raft_sim::Server) -> Vec<FieldSection>
     let mut disk = on_disk(timeline.world(), server);
     crashes(&mut disk, timeline, server);
     let sections = [
-        persistent(server).headed(words::persistent(), true),
-        volatile(server).headed(words::volatile(), true),
-        role_state(server, timeline.world().now()).headed(words::role_state(), true),
-        timers(server, timeline.world().now()).headed(words::timers(), true),
+        persistent_fields(server).headed(words::persistent(), true),
+        volatile_fields(server).headed(words::volatile(), true),
+        role_fields(server, timeline.world().now()).headed(words::role_state(), true),
+        timer_fields(server, timeline.world().now()).headed(words::timers(), true),
         disk.headed(words::disk_and_crash(), true),
-        configuration(server).headed(words::configuration(), false),
+        configuration_fields(server).headed(words::configuration(), false),
         sessions(server).headed(words::sessions(), false),
     ];
     sections.into_iter().flatten().collect()
 }
 
-fn persistent(server: &raft_sim::Server) -> FieldList {
+fn persistent_fields(server: &raft_sim::Server) -> FieldList {
     let mut section = FieldList::default();
     let hard_state = server.disk().stable().hard_state;
     let (term, voted_for) = match server.node() {
@@ -87,7 +87,7 @@ fn persistent(server: &raft_sim::Server) -> FieldList {
     section
 }
 
-fn volatile(server: &raft_sim::Server) -> FieldList {
+fn volatile_fields(server: &raft_sim::Server) -> FieldList {
     let mut section = FieldList::default();
     let snapshot = server.disk().stable().snapshot.last.index.0;
     let commit_index = match server.node() {
@@ -107,19 +107,10 @@ fn volatile(server: &raft_sim::Server) -> FieldList {
     section
 }
 
-fn role_state(server: &raft_sim::Server, now: Instant) -> FieldList {
+fn role_fields(server: &raft_sim::Server, now: Instant) -> FieldList {
     let mut section = FieldList::default();
     let Some(node) = server.node() else { return section };
-    let clock = server.clock();
-    let tally = |votes: &ByNode<bool>| {
-        let voters = candidate_electorate(node);
-        let tally = voters.count(|voter| votes.get(NodeId(voter)) == Some(&true));
-        let groups = tally
-            .groups
-            .iter()
-            .map(|group| words::votes_of_needed(group.count(), group.needed));
-        groups.reduce(words::old_and_new).unwrap_or_else(words::none)
-    };
+
     match node.role() {
         CoreRole::Follower(follower) => {
             section.value(words::leader(), servers(follower.leader));
@@ -130,9 +121,11 @@ fn role_state(server: &raft_sim::Server, now: Instant) -> FieldList {
                 section.value(words::last_heard(), words::last_heard_ago(us / 1_000));
             }
         }
-        CoreRole::PreCandidate(candidate) => section.value(words::pre_votes_granted(), tally(&candidate.votes)),
+        CoreRole::PreCandidate(candidate) => {
+            section.value(words::pre_votes_granted(), tally_text(node, &candidate.votes));
+        }
         CoreRole::Candidate(candidate) => {
-            section.value(words::votes_granted(), tally(&candidate.votes));
+            section.value(words::votes_granted(), tally_text(node, &candidate.votes));
             let own_vote = if !node.configuration().is_voter(node.id()) {
                 words::own_vote_does_not_count()
             } else if candidate.own_vote {
@@ -144,11 +137,7 @@ fn role_state(server: &raft_sim::Server, now: Instant) -> FieldList {
         }
         CoreRole::Leader(leader) => {
             if let Some(lease) = leader.lease {
-                let until = match age_us(server, lease.deadline, now) {
-                    Some(us @ 1..) => words::expired_ago(us / 1_000),
-                    _ => controls::seconds(clock.time_of(lease.deadline).0),
-                };
-                section.value(words::lease(), until);
+                section.value(words::lease(), lease_end_text(server, lease.deadline, now));
             } else if node.settings().lease_drift_ppm_max.is_some() {
                 section.value(words::lease(), words::none());
             }
@@ -163,13 +152,31 @@ fn role_state(server: &raft_sim::Server, now: Instant) -> FieldList {
     section
 }
 
+/// The granted and needed votes. In joint consensus, the text covers both groups.
+fn tally_text(node: &Node<kv::Command>, votes: &ByNode<bool>) -> Text {
+    let voters = candidate_electorate(node);
+    let tally = voters.count(|voter| votes.get(NodeId(voter)) == Some(&true));
+    let groups = tally
+        .groups
+        .iter()
+        .map(|group| words::votes_of_needed(group.count(), group.needed));
+    groups.reduce(words::old_and_new).unwrap_or_else(words::none)
+}
+
+fn lease_end_text(server: &raft_sim::Server, deadline: Instant, now: Instant) -> Text {
+    match age_us(server, deadline, now) {
+        Some(us @ 1..) => words::expired_ago(us / 1_000),
+        _ => controls::seconds(server.clock().time_of(deadline).0),
+    }
+}
+
 /// The age of a clock reading in the server's own time; `None` if the clock shows an earlier time. A past reading
 /// cannot be converted to cluster time, because the clock does not remember its earlier speeds.
 fn age_us(server: &raft_sim::Server, reading: Instant, now: Instant) -> Option<u64> {
     server.clock().shows_at(now).0.checked_sub(reading.0)
 }
 
-fn timers(server: &raft_sim::Server, now: Instant) -> FieldList {
+fn timer_fields(server: &raft_sim::Server, now: Instant) -> FieldList {
     let mut section = FieldList::default();
     let clock = server.clock();
     let mut add_timer = |name: Text, timer: Option<Timer>| {
@@ -219,7 +226,7 @@ fn timers(server: &raft_sim::Server, now: Instant) -> FieldList {
     section
 }
 
-fn configuration(server: &raft_sim::Server) -> FieldList {
+fn configuration_fields(server: &raft_sim::Server) -> FieldList {
     let mut section = FieldList::default();
     let configuration = server.configuration();
     let listed = |members: &[NodeId]| servers(members.iter().copied());

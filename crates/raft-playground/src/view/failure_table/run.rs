@@ -1,7 +1,7 @@
 //! One simulation behind the failure table: a leader commits a write, the outage happens, and the client writes again.
 
-use raft_core::{Node, NodeId};
-use raft_sim::{Client, ClientId, Command, Config, Moment, Recording, World};
+use raft_core::{Node, NodeId, Term};
+use raft_sim::{Client, ClientId, Command, Config, Moment, Recording, World, kv};
 
 use crate::model::zones::{Outage, ZoneFault};
 
@@ -39,10 +39,11 @@ impl Run {
             recording: Recording::new(config.clone(), SEED),
         };
         run.command(Command::TimeOut { server: leader });
-        run.wait(run.attempts_us(ATTEMPTS_SHOWN), &|world| world.leader().is_some());
+        run.run_until(run.attempts_us(ATTEMPTS_SHOWN), &|world| world.leader().is_some());
         run.write(leader, "1");
-        run.wait(run.attempts_us(ATTEMPTS_SHOWN), &is_answered);
-        run.wait(CALM_US, &|_| false);
+        run.run_until(run.attempts_us(ATTEMPTS_SHOWN), &is_answered);
+        run.run_until(CALM_US, &|_| false);
+
         match outage {
             Some(Outage::Servers(count)) => run.fail_servers(count, leader, victims),
             Some(Outage::Zone { zone, fault, server }) => run.fail_zone(zone, fault, server),
@@ -61,6 +62,7 @@ impl Run {
         }
     }
 
+    /// Takes a zone down or cuts it off. If `server` is given, that server crashes as well.
     fn fail_zone(&mut self, zone: usize, fault: ZoneFault, server: Option<u64>) {
         let config = self.world.config();
         let ids = (1..=config.servers).map(NodeId);
@@ -85,9 +87,9 @@ impl Run {
     /// visible.
     pub(super) fn try_to_write(&mut self) -> (Option<NodeId>, Moment) {
         self.command(Command::put(CLIENT, "x", "2"));
-        self.wait(self.attempts_us(ATTEMPTS_SHOWN), &is_answered);
+        self.run_until(self.attempts_us(ATTEMPTS_SHOWN), &is_answered);
         let stuck = self.world.moment();
-        match self.wait(self.attempts_us(ATTEMPTS), &is_answered) {
+        match self.run_until(self.attempts_us(ATTEMPTS), &is_answered) {
             Some(()) => (
                 self.world.client(CLIENT).and_then(Client::known_leader),
                 self.world.moment(),
@@ -107,19 +109,18 @@ impl Run {
         let patience_us = self.world.settings().election_timeout_us_min;
         let mut times_us = Vec::new();
         for value in 0..TIMED_WRITES {
-            self.wait(patience_us, &is_answered)?;
+            self.run_until(patience_us, &is_answered)?;
             let index = self.world.node_of(leader)?.log().last_index().next();
-            let holds = |world: &World, test: &dyn Fn(&Node<_>) -> bool| {
-                world
-                    .node_of(leader)
-                    .is_some_and(|node| node.current_term() == term && test(node))
-            };
+            // The values go on from 2, because the run began by writing 1.
             self.write(leader, &(value + 2).to_string());
-            self.wait(patience_us, &|world| {
-                holds(world, &|node| node.log().last_index() >= index)
+            self.run_until(patience_us, &|world| {
+                node_in_term(world, leader, term).is_some_and(|node| node.log().last_index() >= index)
             })?;
+
             let appended = self.world.now();
-            self.wait(patience_us, &|world| holds(world, &|node| node.commit_index() >= index))?;
+            self.run_until(patience_us, &|world| {
+                node_in_term(world, leader, term).is_some_and(|node| node.commit_index() >= index)
+            })?;
             times_us.push(self.world.now().since_us(appended));
         }
         times_us.sort_unstable();
@@ -141,7 +142,7 @@ impl Run {
     }
 
     /// Runs until the goal is reached. Returns `None` if that takes longer than `us`.
-    fn wait(&mut self, us: u64, is_reached: &dyn Fn(&World) -> bool) -> Option<()> {
+    fn run_until(&mut self, us: u64, is_reached: &dyn Fn(&World) -> bool) -> Option<()> {
         let deadline = self.world.now().after_us(us);
         while !is_reached(&self.world) {
             if self.world.next_step_at()? > deadline || self.world.steps() >= STEPS_MAX {
@@ -161,6 +162,11 @@ impl Run {
             .saturating_add(config.client_timeout_us);
         attempt_us.saturating_mul(attempts)
     }
+}
+
+/// A server's node, unless it is down or in another term.
+fn node_in_term(world: &World, id: NodeId, term: Term) -> Option<&Node<kv::Command>> {
+    world.node_of(id).filter(|node| node.current_term() == term)
 }
 
 fn is_answered(world: &World) -> bool {

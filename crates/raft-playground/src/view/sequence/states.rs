@@ -10,7 +10,7 @@ use crate::model::sequence::Standing;
 use crate::model::situation::Situation;
 use crate::model::states::{Count, ServerState, States};
 use crate::model::{LogTail, Outlook, Role, ServerView, TimerKind, label};
-use crate::view::majorities::copies;
+use crate::view::copies::copies;
 use crate::view::queries::leader_node;
 use crate::view::servers;
 use crate::view::tails::tails;

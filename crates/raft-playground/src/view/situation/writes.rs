@@ -1,9 +1,12 @@
 //! What has become of the reader's writes.
+//!
+//! The writes are found among the recorded commands. Each is identified by its client and serial number, and its `Fate`
+//! is worked out by looking for it in the logs, the state machines and the network.
 
 use std::collections::BTreeMap;
 
 use raft_core::{Index, Node, NodeId, Payload, Term};
-use raft_sim::{Client, Command, Operation, Packet, Serial, Server, Timeline};
+use raft_sim::{Client, Command, Operation, Packet, Serial, Server, Timeline, kv};
 
 use super::election;
 use crate::model::label;
@@ -13,47 +16,50 @@ use crate::view::queries::{past_commands, workload_clients};
 /// A write is looked for in the uncommitted end of each log, and in this many entries before it.
 const COMMITTED_ENTRIES_SEARCHED: u64 = 32;
 
+/// The writes that are under way and each client's last finished one, oldest first. The workload's don't count.
 pub(super) fn writes(timeline: &Timeline, leaders: &[Leader]) -> Vec<Write> {
     let world = timeline.world();
-    let mut requests = BTreeMap::new();
+    let mut request_counts = BTreeMap::new();
+    // Keyed by client and by whether the write is under way, so a finished write replaces the client's earlier ones.
     let mut latest = BTreeMap::new();
     for (position, (_, command)) in past_commands(timeline).iter().enumerate() {
         let Command::Ask { client, to, operation } = command else {
             continue;
         };
         // A client numbers its requests in the order in which it was given them.
-        let serial = Serial(*requests.entry(client).and_modify(|count| *count += 1).or_insert(1));
-        let client = world
-            .client(*client)
-            .filter(|client| client.id().0 > workload_clients(world));
-        if let (Operation::Write(write), Some(client)) = (operation, client)
-            && client.call().is_none_or(|call| call.serial >= serial)
-        {
-            let request = WriteRequest {
-                timeline,
-                client,
-                serial,
-                to: *to,
-            };
-            latest.insert((client.id(), request.call().is_some()), (position, write, request));
+        let count = request_counts.entry(client).or_insert(0);
+        *count += 1;
+        let serial = Serial(*count);
+
+        let (Operation::Write(write), Some(client)) = (operation, world.client(*client)) else {
+            continue;
+        };
+        let is_workload = client.id().0 <= workload_clients(world);
+        let is_queued = client.call().is_some_and(|call| call.serial < serial);
+        if is_workload || is_queued {
+            continue;
         }
+        let request = WriteRequest {
+            timeline,
+            position,
+            write,
+            client,
+            serial,
+            to: *to,
+        };
+        latest.insert((client.id(), request.call().is_some()), request);
     }
 
-    let describe = |(command, write, request): (usize, _, WriteRequest<'_>)| Write {
-        command,
-        label: label::write(write),
-        asked: request.call().map(|call| call.asked.0),
-        fate: request.committed().unwrap_or_else(|| request.pending(leaders)),
-        is_retry: request.is_retry(),
-        doubled_on: request.doubled_on(),
-    };
-    let mut writes: Vec<Write> = latest.into_values().map(describe).collect();
+    let mut writes: Vec<Write> = latest.values().map(|request| request.describe(leaders)).collect();
     writes.sort_by_key(|write| write.command);
     writes
 }
 
 struct WriteRequest<'a> {
     timeline: &'a Timeline,
+    /// The position of the write's command in the recording.
+    position: usize,
+    write: &'a kv::Write,
     client: &'a Client,
     serial: Serial,
     /// The server that was asked first, if the command says so.
@@ -61,11 +67,23 @@ struct WriteRequest<'a> {
 }
 
 impl WriteRequest<'_> {
+    fn describe(&self, leaders: &[Leader]) -> Write {
+        Write {
+            command: self.position,
+            label: label::write(self.write),
+            asked: self.call().map(|call| call.asked.0),
+            fate: self.committed_fate().unwrap_or_else(|| self.pending_fate(leaders)),
+            is_retry: self.is_retry(),
+            doubled_on: self.doubled_on(),
+        }
+    }
+
     /// `None` once the client has its answer.
     fn call(&self) -> Option<&raft_sim::Call> {
         self.client.call().filter(|call| call.serial == self.serial)
     }
 
+    /// Where a server's log has the write. A retry can add a second entry.
     fn entries(&self, server: &Server) -> impl Iterator<Item = (Index, Term)> {
         let log = server.log();
         let settled = server.node().map_or(log.last_index(), Node::commit_index);
@@ -82,7 +100,7 @@ impl WriteRequest<'_> {
         self.call().is_some_and(|call| call.tries > 1)
     }
 
-    /// Followers have the second entry too, but they only copied it.
+    /// The server that appended the write a second time as leader. Its followers only copied that entry.
     fn doubled_on(&self) -> Option<u64> {
         self.timeline.world().servers().iter().find_map(|server| {
             let (_, term) = self.entries(server).skip(1).last()?;
@@ -90,13 +108,15 @@ impl WriteRequest<'_> {
         })
     }
 
-    fn committed(&self) -> Option<Fate> {
+    /// `None` unless a server has committed or applied the write, or the client has its answer.
+    fn committed_fate(&self) -> Option<Fate> {
         let servers = self.timeline.world().servers();
         let committed_on = |server: &Server| {
             let commit_index = server.node()?.commit_index();
             self.entries(server).find(|&(index, _)| index <= commit_index)
         };
         let entry = servers.iter().find_map(committed_on);
+
         let mut sessions = servers
             .iter()
             .filter_map(Server::state)
@@ -120,7 +140,8 @@ impl WriteRequest<'_> {
         self.to.filter(|&to| election.server != Some(to)).map(|to| to.0)
     }
 
-    fn pending(&self, leaders: &[Leader]) -> Fate {
+    /// The fate of an uncommitted write. `leaders` are sorted newest first, and the first one that is involved decides.
+    fn pending_fate(&self, leaders: &[Leader]) -> Fate {
         let world = self.timeline.world();
         let holders = world
             .servers()

@@ -1,4 +1,7 @@
 //! The details of a server and of an entry.
+//!
+//! Each row names a text in `playground_text` and lists the conditions that must all hold when the page shows it.
+//! `oracle.now` is the real cluster. `claim` has the text's arguments and the server that it is about.
 
 use raft_core::Position;
 
@@ -6,15 +9,17 @@ use super::{Claim, Oracle, Table};
 
 pub(super) const SERVER: Table = &[
     ("in_earlier_term", |oracle, claim| {
+        let server = claim.server();
         vec![
-            claim.term("term") < oracle.now.term(claim.server()),
-            !oracle.now.leads(claim.server()) && !oracle.now.campaigns(claim.server()),
+            claim.term("term") < oracle.now.term(server),
+            !oracle.now.leads(server) && !oracle.now.campaigns(server),
         ]
     }),
     ("started", |oracle, claim| {
+        let server = claim.server();
         vec![
-            !oracle.now.is_down(claim.server()),
-            !oracle.now.leads(claim.server()) && !oracle.now.campaigns(claim.server()),
+            !oracle.now.is_down(server),
+            !oracle.now.leads(server) && !oracle.now.campaigns(server),
         ]
     }),
     ("majority_would_vote", |oracle, claim| {
@@ -22,9 +27,9 @@ pub(super) const SERVER: Table = &[
     }),
     ("crashed", |oracle, claim| vec![oracle.now.is_down(claim.server())]),
     ("won", |oracle, claim| {
+        let server = claim.server();
         vec![
-            !oracle.election(claim.server()).was_joint
-                && oracle.election(claim.server()).votes == claim.number("votes"),
+            !oracle.election(server).was_joint && oracle.election(server).votes == claim.number("votes"),
             claim.number("votes") >= claim.number("needed"),
         ]
     }),
@@ -33,7 +38,7 @@ pub(super) const SERVER: Table = &[
             oracle
                 .now
                 .vote_tally(claim.server())
-                .contains(&(claim.number("votes"), claim.number("needed"))),
+                .contains(&claim.count("votes", "needed")),
         ]
     }),
     ("last_heard_ago", |oracle, claim| {
@@ -41,34 +46,32 @@ pub(super) const SERVER: Table = &[
     }),
     ("old_and_new", |oracle, claim| vec![oracle.now.is_joint(claim.server())]),
     ("log_of", |oracle, claim| {
+        let server = claim.server();
         vec![
             oracle
                 .now
-                .log(claim.server())
+                .log(server)
                 .is_some_and(|log| log.first_index() == claim.index("first")),
-            oracle.now.last(claim.server()).index == claim.index("last"),
-            oracle.now.last(claim.server()).term == claim.term("term"),
+            oracle.now.last_position(server).index == claim.index("last"),
+            oracle.now.last_position(server).term == claim.term("term"),
         ]
     }),
     ("log_empty", |oracle, claim| {
+        let server = claim.server();
         vec![
             oracle
                 .now
-                .payload(claim.server(), oracle.now.last(claim.server()).index)
+                .payload(server, oracle.now.last_position(server).index)
                 .is_none(),
         ]
     }),
     ("voted_for_itself", |oracle, claim| {
-        vec![
-            oracle.now.is_candidate(claim.server()),
-            oracle.now.is_voter(claim.server()),
-        ]
+        let server = claim.server();
+        vec![oracle.now.is_candidate(server), oracle.now.is_voter(server)]
     }),
     ("own_vote_does_not_count", |oracle, claim| {
-        vec![
-            oracle.now.is_candidate(claim.server()),
-            !oracle.now.is_voter(claim.server()),
-        ]
+        let server = claim.server();
+        vec![oracle.now.is_candidate(server), !oracle.now.is_voter(server)]
     }),
     ("is_learner", |oracle, claim| {
         vec![
@@ -78,72 +81,78 @@ pub(super) const SERVER: Table = &[
         ]
     }),
     ("is_outsider", |oracle, claim| {
-        vec![!oracle.now.members(oracle.now.foremost()).contains(claim.server())]
+        vec![
+            !oracle
+                .now
+                .members(oracle.now.reference_server())
+                .contains(claim.server()),
+        ]
     }),
     ("not_in_own_log", |oracle, claim| {
-        vec![oracle.now.members(claim.server()) != oracle.now.members(oracle.now.foremost())]
+        vec![oracle.now.members(claim.server()) != oracle.now.members(oracle.now.reference_server())]
     }),
     ("leadership", |oracle, claim| vec![oracle.now.leads(claim.server())]),
 ];
 
 pub(super) const ENTRY: Table = &[
     ("durable", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.now.stores(claim.server(), claim.subject.entry),
-            !oracle.now.is_down(claim.server()),
+            oracle.now.stores(server, claim.subject.entry),
+            !oracle.now.is_down(server),
         ]
     }),
     ("durable_and_down", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.now.stores(claim.server(), claim.subject.entry),
-            oracle.now.is_down(claim.server()),
+            oracle.now.stores(server, claim.subject.entry),
+            oracle.now.is_down(server),
         ]
     }),
     ("volatile", |oracle, claim| {
-        vec![
-            oracle.now.has(claim.server(), claim.subject.entry),
-            !oracle.now.stores(claim.server(), claim.subject.entry),
-        ]
+        let server = claim.server();
+        let entry = claim.subject.entry;
+        vec![oracle.now.has_entry(server, entry), !oracle.now.stores(server, entry)]
     }),
     ("missing", |oracle, claim| {
-        vec![oracle.now.last(claim.server()).index < claim.subject.entry.index]
+        vec![oracle.now.last_position(claim.server()).index < claim.subject.entry.index]
     }),
     ("compacted", |oracle, claim| {
-        vec![
-            oracle.now.has_compacted(claim.server(), claim.subject.entry.index)
-                && oracle.now.is_entry_committed(claim.subject.entry),
-        ]
+        let entry = claim.subject.entry;
+        vec![oracle.now.has_compacted(claim.server(), entry.index) && oracle.now.is_entry_committed(entry)]
     }),
     ("other", |oracle, claim| {
+        let server = claim.server();
+        let entry = claim.subject.entry;
         let other = Position {
             term: claim.term("term"),
-            ..claim.subject.entry
+            ..entry
         };
         vec![
-            other != claim.subject.entry,
-            oracle.now.has(claim.server(), other) || oracle.now.stores(claim.server(), other),
+            other != entry,
+            oracle.now.has_entry(server, other) || oracle.now.stores(server, other),
         ]
     }),
     ("stored_on_majority", |oracle, claim| {
+        let entry = claim.subject.entry;
         vec![
-            oracle.now.is_entry_committed(claim.subject.entry),
+            oracle.now.is_entry_committed(entry),
             oracle
                 .now
-                .voters_who(oracle.now.foremost(), |id| oracle.now.stores(id, claim.subject.entry))
+                .count_voters_where(oracle.now.reference_server(), |id| oracle.now.stores(id, entry))
                 == claim.number("servers"),
-            oracle.now.voters(oracle.now.foremost()) == claim.number("voters"),
+            oracle.now.voter_count(oracle.now.reference_server()) == claim.number("voters"),
         ]
     }),
     ("committed_before", |oracle, claim| {
         vec![oracle.now.is_entry_committed(claim.subject.entry)]
     }),
     ("stored_on_too_few", |oracle, claim| {
+        let entry = claim.subject.entry;
         vec![
-            !oracle.now.is_entry_committed(claim.subject.entry) && claim.number("servers") < claim.number("needed"),
-            oracle
-                .now
-                .tally(oracle.now.leader(), |id| oracle.now.stores(id, claim.subject.entry))
-                == [(claim.number("servers"), claim.number("needed"))],
+            !oracle.now.is_entry_committed(entry) && claim.number("servers") < claim.number("needed"),
+            oracle.now.tally(oracle.now.leader(), |id| oracle.now.stores(id, entry))
+                == [claim.count("servers", "needed")],
         ]
     }),
     ("lacks_both_majorities", |oracle, claim| {
@@ -153,11 +162,13 @@ pub(super) const ENTRY: Table = &[
         ]
     }),
     ("of_earlier_term", |oracle, claim| {
+        let entry = claim.subject.entry;
+        let term = claim.term("term");
         vec![
-            !oracle.now.is_entry_committed(claim.subject.entry),
+            !oracle.now.is_entry_committed(entry),
             is_stored_on_quorum(oracle, claim),
-            claim.subject.entry.term < claim.term("term"),
-            oracle.now.term(oracle.now.leader()) == claim.term("term"),
+            entry.term < term,
+            oracle.now.term(oracle.now.leader()) == term,
         ]
     }),
     ("not_acknowledged", |oracle, claim| {
@@ -173,9 +184,10 @@ pub(super) const ENTRY: Table = &[
         ]
     }),
     ("leader_lacks", |oracle, claim| {
+        let leader = claim.leader();
         vec![
-            oracle.now.leads(claim.leader()),
-            !oracle.now.has(claim.leader(), claim.subject.entry),
+            oracle.now.leads(leader),
+            !oracle.now.has_entry(leader, claim.subject.entry),
         ]
     }),
     ("superseded", |oracle, claim| {
@@ -190,10 +202,12 @@ pub(super) const ENTRY: Table = &[
         ]
     }),
     ("copy_of", |oracle, claim| {
+        let server = claim.server();
+        let entry = claim.subject.entry;
+        let first = claim.index("first");
         vec![
-            claim.index("first") < claim.subject.entry.index,
-            oracle.now.payload(claim.server(), claim.index("first"))
-                == oracle.now.payload(claim.server(), claim.subject.entry.index),
+            first < entry.index,
+            oracle.now.payload(server, first) == oracle.now.payload(server, entry.index),
         ]
     }),
 ];

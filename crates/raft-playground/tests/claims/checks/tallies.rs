@@ -1,62 +1,73 @@
 //! The words beside the tallies, and the line below the ring.
+//!
+//! Each row names a text in `playground_text` and lists the conditions that must all hold when the page shows it.
+//! `oracle.now` is the real cluster. `claim` has the text's arguments and the server that it is about.
 
 use raft_core::{Configuration, NodeId};
 
 use super::{Claim, Oracle, Table};
+use crate::claims::cluster::Count;
+
+/// The subject of a text that names no server.
+const NO_SERVER: NodeId = NodeId(0);
 
 pub(super) const PICTURE: Table = &[
     ("votes", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.now.is_candidate(claim.server()),
-            oracle.now.vote_tally(claim.server()) == [(claim.number("votes"), claim.number("needed"))],
+            oracle.now.is_candidate(server),
+            oracle.now.vote_tally(server) == [claim.count("votes", "needed")],
         ]
     }),
     ("pre_votes", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.now.is_pre_candidate(claim.server()),
-            oracle.now.vote_tally(claim.server()) == [(claim.number("votes"), claim.number("needed"))],
+            oracle.now.is_pre_candidate(server),
+            oracle.now.vote_tally(server) == [claim.count("votes", "needed")],
         ]
     }),
     ("behind", |oracle, claim| {
+        let server = claim.server();
         let leader = oracle.now.leader();
         vec![
             oracle.now.can_commit(leader),
-            oracle.now.members(leader).contains(claim.server())
-                || oracle.committed_members().contains(claim.server())
+            oracle.now.members(leader).contains(server)
+                || oracle.committed_members().contains(server)
                 || !oracle.now.world.is_sound(),
-            oracle.now.last(claim.server()).index.0 + claim.number("count") == oracle.now.last(leader).index.0,
+            oracle.now.last_position(server).index.0 + claim.number("count")
+                == oracle.now.last_position(leader).index.0,
         ]
     }),
     ("of_its_voters", |oracle, claim| {
-        vec![oracle.now.groups(claim.server())[0].len() as u64 == claim.number("voters")]
+        vec![oracle.now.voter_groups(claim.server())[0].len() as u64 == claim.number("voters")]
     }),
     ("saving_vote", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.now.is_candidate(claim.server()),
-            oracle.now.vote(claim.server(), claim.server()).is_none(),
+            oracle.now.is_candidate(server),
+            oracle.now.vote(server, server).is_none(),
         ]
     }),
     ("won", |oracle, claim| {
-        vec![
-            !oracle.election(claim.server()).was_joint
-                && oracle.election(claim.server()).votes == claim.number("votes"),
-        ]
+        let server = claim.server();
+        vec![!oracle.election(server).was_joint && oracle.election(server).votes == claim.number("votes")]
     }),
     ("won_both", |oracle, claim| {
         vec![oracle.election(claim.server()).was_joint]
     }),
     ("joint_in_full", |oracle, claim| {
-        let tally = if oracle.now.leads(claim.server()) {
-            oracle.now.copy_tally(claim.server())
+        let server = claim.server();
+        let tally = if oracle.now.leads(server) {
+            oracle.now.copy_tally(server)
         } else {
-            oracle.now.vote_tally(claim.server())
+            oracle.now.vote_tally(server)
         };
-        let old = (claim.number("old"), claim.number("old_needed"));
-        let new = (claim.number("new"), claim.number("new_needed"));
+        let old = claim.count("old", "old_needed");
+        let new = claim.count("new", "new_needed");
         vec![tally == [old, new]]
     }),
     ("copies_of", |oracle, claim| {
-        vec![oracle.now.copy_tally(claim.server()) == [(claim.number("copies"), claim.number("needed"))]]
+        vec![oracle.now.copy_tally(claim.server()) == [claim.count("copies", "needed")]]
     }),
     ("saving_entry", |oracle, claim| {
         vec![
@@ -67,39 +78,43 @@ pub(super) const PICTURE: Table = &[
         ]
     }),
     ("own_copy_does_not_count", |oracle, claim| {
-        vec![!oracle.now.members(claim.server()).voters().contains(&claim.server())]
+        let server = claim.server();
+        vec![!oracle.now.members(server).voters().contains(&server)]
     }),
     ("committed", |oracle, claim| {
+        let server = claim.server();
         let entry = claim.word("entry");
-        let first = oracle.now.entries(claim.server(), entry).first().copied();
+        let first = oracle.now.entries_of_write(server, entry).first().copied();
         let is_write = entry.contains('=');
         vec![
-            oracle.now.commit_index(claim.server()).0 > 0,
-            !is_write || first.is_some_and(|first| first.index <= oracle.now.commit_index(claim.server())),
+            oracle.now.commit_index(server).0 > 0,
+            !is_write || first.is_some_and(|first| first.index <= oracle.now.commit_index(server)),
         ]
     }),
     ("old_term", |oracle, claim| {
+        let server = claim.server();
         vec![
             oracle
                 .now
-                .term_at(claim.server(), oracle.now.commit_index(claim.server()).next())
-                .is_some_and(|term| term < oracle.now.term(claim.server())),
+                .term_at(server, oracle.now.commit_index(server).next())
+                .is_some_and(|term| term < oracle.now.term(server)),
         ]
     }),
     ("written", |oracle, claim| {
         vec![oracle.now.commit_of(claim.write()).is_some()]
     }),
     ("stranded", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.now.is_stranded(claim.server()),
-            oracle.now.has_logged(claim.server(), claim.word("entry")),
+            oracle.now.is_stranded(server),
+            oracle.now.has_logged(server, claim.word("entry")),
         ]
     }),
     ("stranded_idle", |oracle, claim| {
         vec![oracle.now.is_stranded(claim.server())]
     }),
     ("connected", |oracle, claim| {
-        let claimed = (claim.number("connected"), claim.number("needed"));
+        let claimed = claim.count("connected", "needed");
         vec![
             !oracle.now.has_majority(),
             oracle.now.any(|id| {
@@ -112,29 +127,22 @@ pub(super) const PICTURE: Table = &[
     }),
     ("voters", |oracle, claim| {
         vec![
-            has_groups(oracle, claim, &[(claim.number("voters"), claim.number("needed"))])
+            has_groups(oracle, claim, &[claim.count("voters", "needed")])
                 && 2 * claim.number("needed") > claim.number("voters"),
         ]
     }),
     ("voters_and_quorum", |oracle, claim| {
-        vec![has_groups(
-            oracle,
-            claim,
-            &[(claim.number("voters"), claim.number("needed"))],
-        )]
+        vec![has_groups(oracle, claim, &[claim.count("voters", "needed")])]
     }),
     ("members_and_quorum", |oracle, claim| {
-        let group = (claim.number("members"), claim.number("needed"));
+        let group = claim.count("members", "needed");
         vec![has_groups(oracle, claim, &[group])]
     }),
     ("joint_voters", |oracle, claim| {
         vec![has_groups(
             oracle,
             claim,
-            &[
-                (claim.number("old"), claim.number("old_needed")),
-                (claim.number("new"), claim.number("new_needed")),
-            ],
+            &[claim.count("old", "old_needed"), claim.count("new", "new_needed")],
         )]
     }),
 ];
@@ -151,7 +159,7 @@ pub(super) const JOINT_WARNINGS: Table = &[
 /// Whether the numbers are too few of one group in joint consensus, for the named server or else the foremost one.
 fn lacks_voters(oracle: &Oracle, claim: &Claim, group: fn(&Configuration) -> &[NodeId]) -> bool {
     let members = oracle.now.members(match claim.server() {
-        NodeId(0) => oracle.now.foremost(),
+        NO_SERVER => oracle.now.reference_server(),
         server => server,
     });
     let voters = claim.number("voters");
@@ -159,13 +167,13 @@ fn lacks_voters(oracle: &Oracle, claim: &Claim, group: fn(&Configuration) -> &[N
 }
 
 /// A line that names no server speaks for every voter that is up, and for every server with a tally.
-fn has_groups(oracle: &Oracle, claim: &Claim, groups: &[(u64, u64)]) -> bool {
+fn has_groups(oracle: &Oracle, claim: &Claim, groups: &[Count]) -> bool {
     let agrees = |id| oracle.now.tally(id, |_| true) == groups;
-    let members = oracle.now.members(oracle.now.foremost());
+    let members = oracle.now.members(oracle.now.reference_server());
     let matters =
         |id| !oracle.now.is_down(id) && members.is_voter(id) || oracle.now.leads(id) || oracle.now.campaigns(id);
     match claim.server() {
-        NodeId(0) => oracle.now.all(|id| !matters(id) || agrees(id)),
+        NO_SERVER => oracle.now.all(|id| !matters(id) || agrees(id)),
         server => agrees(server),
     }
 }

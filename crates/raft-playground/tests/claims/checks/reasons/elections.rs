@@ -1,4 +1,8 @@
 //! The reasons for timeouts, votes and changes of role.
+//!
+//! Each row names a text in `playground_text` and lists the conditions that must all hold when the page shows it.
+//! `oracle.before` and `oracle.now` are the real cluster on either side of the last step. `claim` has the text's
+//! arguments and the server that it is about.
 
 use playground_text::messages;
 use raft_core::{Body, Position};
@@ -16,153 +20,169 @@ pub(super) const CHECKS: Table = &[
         vec![oracle.before.campaigns(claim.server())]
     }),
     ("ballot", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.before.votes(claim.server(), Some(true)) == claim.number("granted"),
-            oracle.before.votes(claim.server(), Some(false)) == claim.number("denied"),
-            oracle.before.votes(claim.server(), None) == claim.number("missing"),
+            oracle.before.count_votes(server, Some(true)) == claim.number("granted"),
+            oracle.before.count_votes(server, Some(false)) == claim.number("denied"),
+            oracle.before.count_votes(server, None) == claim.number("missing"),
         ]
     }),
     ("own_vote_unsaved", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.before.is_candidate(claim.server()),
-            oracle.before.vote(claim.server(), claim.server()).is_none(),
+            oracle.before.is_candidate(server),
+            oracle.before.vote(server, server).is_none(),
         ]
     }),
     ("no_reply", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.before.campaigns(claim.server()),
-            oracle.before.votes(claim.server(), None) > 0,
+            oracle.before.campaigns(server),
+            oracle.before.count_votes(server, None) > 0,
         ]
     }),
     ("higher_term", |oracle, claim| {
+        let mine = claim.term("mine");
+        let theirs = claim.term("theirs");
         vec![
-            oracle.sender_and_term() == Some((claim.id("from"), claim.term("theirs"))),
-            oracle.before.term(claim.server()) == claim.term("mine"),
-            claim.term("mine") < claim.term("theirs"),
+            oracle.sender_and_term() == Some((claim.id("from"), theirs)),
+            oracle.before.term(claim.server()) == mine,
+            mine < theirs,
         ]
     }),
     ("vote_free", |oracle, claim| {
+        let server = claim.server();
         let term = oracle.received().map(|request| request.term);
         vec![
-            oracle.is_from(claim.id("to")),
-            term > Some(oracle.before.term(claim.server()))
+            oracle.received_from(claim.id("to")),
+            term > Some(oracle.before.term(server))
                 || oracle
                     .before
                     .world
-                    .voted_for(claim.server())
+                    .voted_for(server)
                     .is_none_or(|to| to == claim.id("to")),
-            oracle.offered() >= Some(oracle.before.last(claim.server())),
+            oracle.candidate_log_end() >= Some(oracle.before.last_position(server)),
         ]
     }),
     ("vote_restarts_timer", |oracle, claim| {
+        let server = claim.server();
         vec![
-            !oracle.now.world.waits_to_campaign(claim.server()),
-            oracle.now.members(claim.server()).is_voter(claim.server()),
+            !oracle.now.world.waits_to_campaign(server),
+            oracle.now.members(server).is_voter(server),
         ]
     }),
     ("no_leader_heard", |oracle, claim| {
         vec![
-            oracle.is_from(claim.id("to")),
-            oracle.offered() >= Some(oracle.before.last(claim.server())),
+            oracle.received_from(claim.id("to")),
+            oracle.candidate_log_end() >= Some(oracle.before.last_position(claim.server())),
         ]
     }),
     ("candidate_in_lower_term", |oracle, claim| {
+        let mine = claim.term("mine");
+        let theirs = claim.term("theirs");
         vec![
-            matches!(oracle.body(), Some(Body::RequestVote { .. })),
-            oracle.sender_and_term() == Some((claim.id("to"), claim.term("theirs"))),
-            oracle.before.term(claim.server()) == claim.term("mine") && claim.term("theirs") < claim.term("mine"),
+            matches!(oracle.received_body(), Some(Body::RequestVote { .. })),
+            oracle.sender_and_term() == Some((claim.id("to"), theirs)),
+            oracle.before.term(claim.server()) == mine && theirs < mine,
         ]
     }),
     ("term_has_begun", |oracle, claim| {
+        let mine = claim.term("mine");
+        let theirs = claim.term("theirs");
         vec![
-            matches!(oracle.body(), Some(Body::RequestPreVote { next_term, .. }) if *next_term == claim.term("theirs")),
-            oracle.is_from(claim.id("to")),
-            oracle.before.term(claim.server()) == claim.term("mine") && claim.term("theirs") <= claim.term("mine"),
+            matches!(oracle.received_body(), Some(Body::RequestPreVote { next_term, .. }) if *next_term == theirs),
+            oracle.received_from(claim.id("to")),
+            oracle.before.term(claim.server()) == mine && theirs <= mine,
         ]
     }),
     ("voted_for_another", |oracle, claim| {
         vec![oracle.before.world.voted_for(claim.server()) == Some(claim.id("candidate"))]
     }),
     ("voted_for_itself", |oracle, claim| {
-        vec![oracle.before.world.voted_for(claim.server()) == Some(claim.server())]
+        let server = claim.server();
+        vec![oracle.before.world.voted_for(server) == Some(server)]
     }),
     ("log_behind", |oracle, claim| {
         let end = |last: Position| match last.index.0 {
             0 => messages::log_is_empty(),
             index => messages::log_ends_with(index, last.term.0),
         };
-        let mine = oracle.before.last(claim.server());
+        let mine = oracle.before.last_position(claim.server());
         vec![
             *claim.text("mine") == end(mine),
             oracle
-                .offered()
+                .candidate_log_end()
                 .is_some_and(|theirs| theirs < mine && *claim.text("theirs") == end(theirs)),
         ]
     }),
     ("majority_voted", |oracle, claim| {
+        let server = claim.server();
         let mut conditions = has_single_majority(oracle, claim);
-        conditions.push(oracle.now.is_quorum(claim.server(), |voter| {
-            oracle.has_voted(voter, claim.server(), oracle.now.term(claim.server()))
-        }));
+        conditions.push(
+            oracle
+                .now
+                .is_quorum(server, |voter| oracle.has_voted(voter, server, oracle.now.term(server))),
+        );
         conditions
     }),
     ("majority_would_vote", has_single_majority),
     ("both_majorities_voted", has_both_majorities),
     ("both_majorities_would_vote", has_both_majorities),
     ("votes_so_far", |oracle, claim| {
-        vec![
-            oracle
-                .now
-                .tally(claim.server(), |voter| oracle.had_vote(claim.server(), voter))
-                == [(claim.number("votes"), claim.number("needed"))],
-        ]
+        let server = claim.server();
+        vec![oracle.now.tally(server, |voter| oracle.had_vote(server, voter)) == [claim.count("votes", "needed")]]
     }),
     ("needs_both_majorities", |oracle, claim| {
-        vec![oracle.before.groups(claim.server()).len() == 2]
+        vec![oracle.before.voter_groups(claim.server()).len() == 2]
     }),
     ("another_won", |oracle, claim| {
         vec![oracle.has_won(claim.leader(), claim.term("term"))]
     }),
     ("leader_heard", |oracle, claim| {
+        let term = claim.term("term");
         vec![
-            oracle.has_won(claim.leader(), claim.term("term")),
-            oracle.now.term(claim.server()) <= claim.term("term"),
+            oracle.has_won(claim.leader(), term),
+            oracle.now.term(claim.server()) <= term,
         ]
     }),
     ("has_leader", |oracle, claim| {
-        vec![oracle.now.leads(claim.server()) || oracle.heard.contains_key(&claim.server())]
+        let server = claim.server();
+        vec![oracle.now.leads(server) || oracle.leader_heard_at.contains_key(&server)]
     }),
     ("heard_leader", |oracle, claim| {
-        vec![oracle.heard.contains_key(&claim.server())]
+        vec![oracle.leader_heard_at.contains_key(&claim.server())]
     }),
     ("may_owe_lease", |oracle, claim| {
-        vec![!oracle.heard.contains_key(&claim.server())]
+        vec![!oracle.leader_heard_at.contains_key(&claim.server())]
     }),
     ("late_heartbeat", |oracle, claim| {
+        let from = claim.id("from");
         vec![
-            oracle.is_from(claim.id("from")),
-            !oracle.now.leads(claim.id("from")) || !oracle.now.runs(claim.id("from")),
+            oracle.received_from(from),
+            !oracle.now.leads(from) || !oracle.now.is_running(from),
         ]
     }),
     ("wait_ended", |oracle, claim| {
         vec![oracle.before.world.waits_to_campaign(claim.server())]
     }),
     ("wait_ended_after_vote", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.before.world.waits_to_campaign(claim.server()),
-            oracle.before.world.voted_for(claim.server()) == Some(claim.id("candidate")),
+            oracle.before.world.waits_to_campaign(server),
+            oracle.before.world.voted_for(server) == Some(claim.id("candidate")),
         ]
     }),
     ("leader_transfers", |oracle, claim| {
         vec![
-            oracle.is_from(claim.id("from")),
-            matches!(oracle.body(), Some(Body::TimeoutNow)),
+            oracle.received_from(claim.id("from")),
+            matches!(oracle.received_body(), Some(Body::TimeoutNow)),
         ]
     }),
     ("quorum_lost", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.before.leads(claim.server()) && !oracle.now.leads(claim.server()),
-            oracle.now.world.settings_of(claim.server()).check_quorum,
+            oracle.before.leads(server) && !oracle.now.leads(server),
+            oracle.now.world.settings_of(server).check_quorum,
         ]
     }),
     ("disk_is_busy", |oracle, claim| {
@@ -181,44 +201,46 @@ pub(super) const CHECKS: Table = &[
         vec![oracle.was_timer_forced(claim.server())]
     }),
     ("pre_votes_so_far", |oracle, claim| {
-        let tally = oracle
-            .now
-            .tally(claim.server(), |voter| oracle.had_vote(claim.server(), voter));
+        let server = claim.server();
+        let tally = oracle.now.tally(server, |voter| oracle.had_vote(server, voter));
         vec![
-            oracle.before.is_pre_candidate(claim.server()),
-            tally == [(claim.number("votes"), claim.number("needed"))],
+            oracle.before.is_pre_candidate(server),
+            tally == [claim.count("votes", "needed")],
         ]
     }),
 ];
 
 fn waited_for_leader(oracle: &Oracle, claim: &Claim) -> Vec<bool> {
+    let server = claim.server();
     let is_silent =
         |heard: &raft_core::Instant| oracle.now.world.now().since_us(*heard) / 1_000 >= claim.number("waited_ms");
-    let is_timer_age = oracle.timer_age_us(claim.server()).map(|us| us / 1_000) == Some(claim.number("waited_ms"));
+    let is_timer_age = oracle.timer_age_us(server).map(|us| us / 1_000) == Some(claim.number("waited_ms"));
     vec![
-        !oracle.before.campaigns(claim.server()),
-        oracle.now.world.drift_ppm(claim.server()) != 0
-            || is_timer_age && oracle.heard.get(&claim.server()).is_none_or(is_silent),
+        !oracle.before.campaigns(server),
+        oracle.now.world.drift_ppm(server) != 0
+            || is_timer_age && oracle.leader_heard_at.get(&server).is_none_or(is_silent),
     ]
 }
 
 fn has_single_majority(oracle: &Oracle, claim: &Claim) -> Vec<bool> {
+    let server = claim.server();
     vec![
         oracle
             .now
-            .voters_who(claim.server(), |voter| oracle.had_vote(claim.server(), voter))
+            .count_voters_where(server, |voter| oracle.had_vote(server, voter))
             == claim.number("votes"),
-        !oracle.now.is_joint(claim.server()) && oracle.now.voters(claim.server()) == claim.number("voters"),
+        !oracle.now.is_joint(server) && oracle.now.voter_count(server) == claim.number("voters"),
         2 * claim.number("votes") > claim.number("voters"),
     ]
 }
 
 fn has_both_majorities(oracle: &Oracle, claim: &Claim) -> Vec<bool> {
+    let server = claim.server();
     vec![
-        oracle.now.is_joint(claim.server()),
+        oracle.now.is_joint(server),
         oracle
             .now
-            .members(claim.server())
-            .is_quorum(raft_core::Rules::ALL, |voter| oracle.had_vote(claim.server(), voter)),
+            .members(server)
+            .is_quorum(raft_core::Rules::ALL, |voter| oracle.had_vote(server, voter)),
     ]
 }

@@ -1,4 +1,8 @@
 //! The reasons for what crashes, pauses, disks and clocks do to a server.
+//!
+//! Each row names a text in `playground_text` and lists the conditions that must all hold when the page shows it.
+//! `oracle.before` and `oracle.now` are the real cluster on either side of the last step. `claim` has the text's
+//! arguments and the server that it is about.
 
 use raft_core::{HardState, Index, Rule};
 use raft_sim::{Command, EventKind};
@@ -7,10 +11,11 @@ use crate::claims::checks::{Claim, Oracle, Table};
 
 pub(super) const CHECKS: Table = &[
     ("deletion_lost", |oracle, claim| {
-        let last = oracle.now.last(claim.server());
-        let durable = oracle.before.match_index(claim.server(), claim.server());
+        let server = claim.server();
+        let last = oracle.now.last_position(server);
+        let durable = oracle.before.match_index(server, server);
         vec![
-            !oracle.before.has(claim.server(), last),
+            !oracle.before.has_entry(server, last),
             durable == Some(claim.index("kept")) && last.index.0 == claim.number("kept") + claim.number("back"),
         ]
     }),
@@ -22,16 +27,19 @@ pub(super) const CHECKS: Table = &[
     }),
     ("term_lost", |oracle, claim| vec![has_lost_term(oracle, claim)]),
     ("vote_lost", |oracle, claim| {
+        let server = claim.server();
+        let candidate = claim.id("candidate");
         vec![
-            oracle.before.world.voted_for(claim.server()) == Some(claim.id("candidate")),
-            oracle.now.saved(claim.server()).voted_for != Some(claim.id("candidate")),
+            oracle.before.world.voted_for(server) == Some(candidate),
+            oracle.now.saved_state(server).voted_for != Some(candidate),
         ]
     }),
     ("starts_from_nothing", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.now.is_down(claim.server()),
-            oracle.now.saved(claim.server()) == HardState::default()
-                && oracle.now.last(claim.server()).index == Index(0),
+            oracle.now.is_down(server),
+            oracle.now.saved_state(server) == HardState::default()
+                && oracle.now.last_position(server).index == Index(0),
         ]
     }),
     ("disk_unknown", |oracle, claim| {
@@ -50,13 +58,12 @@ pub(super) const CHECKS: Table = &[
         vec![is_stalled && oracle.now.has_rule(Rule::PersistBeforeAcknowledge)]
     }),
     ("frozen", |oracle, claim| {
-        vec![!oracle.now.is_down(claim.server()), !oracle.now.runs(claim.server())]
+        let server = claim.server();
+        vec![!oracle.now.is_down(server), !oracle.now.is_running(server)]
     }),
     ("handles_queued_messages", |oracle, claim| {
-        vec![
-            oracle.before.world.is_paused(claim.server()),
-            oracle.now.runs(claim.server()),
-        ]
+        let server = claim.server();
+        vec![oracle.before.world.is_paused(server), oracle.now.is_running(server)]
     }),
     ("clock_set_forward", |oracle, claim| {
         vec![
@@ -77,43 +84,49 @@ pub(super) const CHECKS: Table = &[
         vec![matches!(oracle.command(), Some(&Command::SetRule { rule, .. }) if !oracle.now.has_rule(rule))]
     }),
     ("log_was_empty", |oracle, claim| {
-        vec![oracle.before.last(claim.server()).index == Index(0)]
+        vec![oracle.before.last_position(claim.server()).index == Index(0)]
     }),
     ("log_kept", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.before.last(claim.server()).index == claim.index("had"),
-            oracle.now.last(claim.server()) == oracle.before.last(claim.server()),
+            oracle.before.last_position(server).index == claim.index("had"),
+            oracle.now.last_position(server) == oracle.before.last_position(server),
         ]
     }),
     ("log_lost", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.before.last(claim.server()).index == claim.index("had"),
-            oracle.now.last(claim.server()).index == Index(0),
+            oracle.before.last_position(server).index == claim.index("had"),
+            oracle.now.last_position(server).index == Index(0),
         ]
     }),
     ("log_partly_kept", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.before.last(claim.server()).index == claim.index("had"),
-            oracle.now.last(claim.server()).index == claim.index("kept"),
+            oracle.before.last_position(server).index == claim.index("had"),
+            oracle.now.last_position(server).index == claim.index("kept"),
         ]
     }),
     ("restarted", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.now.term(claim.server()) == claim.term("term"),
-            oracle.now.last(claim.server()).index == claim.index("entries"),
-            oracle.now.snapshot_index(claim.server()) == Index(0),
+            oracle.now.term(server) == claim.term("term"),
+            oracle.now.last_position(server).index == claim.index("entries"),
+            oracle.now.snapshot_index(server) == Index(0),
         ]
     }),
     ("restarted_from_snapshot", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.now.term(claim.server()) == claim.term("term"),
-            oracle.now.snapshot_index(claim.server()) == claim.index("index"),
-            oracle.now.last(claim.server()).index.0 == claim.number("index") + claim.number("entries"),
+            oracle.now.term(server) == claim.term("term"),
+            oracle.now.snapshot_index(server) == claim.index("index"),
+            oracle.now.last_position(server).index.0 == claim.number("index") + claim.number("entries"),
         ]
     }),
 ];
 
 fn has_lost_term(oracle: &Oracle, claim: &Claim) -> bool {
-    oracle.before.term(claim.server()) == claim.term("term")
-        && oracle.now.saved(claim.server()).current_term < claim.term("term")
+    let server = claim.server();
+    let term = claim.term("term");
+    oracle.before.term(server) == term && oracle.now.saved_state(server).current_term < term
 }

@@ -1,4 +1,8 @@
 //! The reasons for ignoring a message.
+//!
+//! Each row names a text in `playground_text` and lists the conditions that must all hold when the page shows it.
+//! `oracle.before` and `oracle.now` are the real cluster on either side of the last step. `claim` has the text's
+//! arguments and the server that it is about.
 
 use raft_core::{Body, Position};
 use raft_sim::kv;
@@ -7,36 +11,40 @@ use crate::claims::checks::Table;
 
 pub(super) const CHECKS: Table = &[
     ("answers_ignored", |oracle, claim| {
-        vec![oracle.is_from(claim.id("from"))]
+        vec![oracle.received_from(claim.id("from"))]
     }),
     ("second_leader", |oracle, claim| {
-        let leader = oracle.before.known_leader(claim.server());
+        let server = claim.server();
+        let leader = oracle.before.known_leader(server);
         vec![
-            leader.is_some_and(|leader| !oracle.is_from(leader)),
+            leader.is_some_and(|leader| !oracle.received_from(leader)),
             oracle
                 .sender_and_term()
-                .is_some_and(|(sender, term)| term <= oracle.now.term(claim.server()) && oracle.has_won(sender, term)),
+                .is_some_and(|(sender, term)| term <= oracle.now.term(server) && oracle.has_won(sender, term)),
         ]
     }),
     ("deletes_committed", |oracle, claim| {
+        let server = claim.server();
         let committed = claim.index("commit_index");
-        let conflicts = |entry: Position| entry.index <= committed && !oracle.now.has(claim.server(), entry);
+        let conflicts = |entry: Position| entry.index <= committed && !oracle.now.has_entry(server, entry);
         vec![
-            oracle.now.commit_index(claim.server()) == committed,
+            oracle.now.commit_index(server) == committed,
             oracle.received_entries().into_iter().any(conflicts),
         ]
     }),
     ("not_a_voter", |oracle, claim| {
+        let server = claim.server();
         vec![
-            matches!(oracle.body(), Some(Body::TimeoutNow)),
-            !oracle.now.members(claim.server()).voters().contains(&claim.server()),
+            matches!(oracle.received_body(), Some(Body::TimeoutNow)),
+            !oracle.now.members(server).voters().contains(&server),
         ]
     }),
     ("piece_out_of_order", |oracle, claim| {
         let expected = claim.number("next_offset");
         let asks_for_it =
             |body: &Body<_>| matches!(body, Body::InstallSnapshotReply { next_offset, .. } if *next_offset == expected);
-        let is_another = matches!(oracle.body(), Some(Body::InstallSnapshot(chunk)) if chunk.offset != expected);
+        let is_another =
+            matches!(oracle.received_body(), Some(Body::InstallSnapshot(chunk)) if chunk.offset != expected);
         vec![is_another && oracle.has_sent(claim.server(), asks_for_it)]
     }),
     ("from_no_member", |oracle, claim| {
@@ -51,17 +59,17 @@ pub(super) const CHECKS: Table = &[
         ]
     }),
     ("term_is_over", |oracle, claim| {
+        let term = claim.term("term");
         vec![
-            oracle
-                .received()
-                .is_some_and(|message| message.term == claim.term("term")),
-            claim.term("term") < oracle.now.term(claim.server()),
+            oracle.received().is_some_and(|message| message.term == term),
+            term < oracle.now.term(claim.server()),
         ]
     }),
     ("stale_message", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.body().is_some_and(can_be_outdated),
-            oracle.now.commit_index(claim.server()) == oracle.before.commit_index(claim.server()),
+            oracle.received_body().is_some_and(can_be_outdated),
+            oracle.now.commit_index(server) == oracle.before.commit_index(server),
         ]
     }),
 ];

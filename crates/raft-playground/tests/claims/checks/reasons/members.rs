@@ -1,4 +1,8 @@
 //! The reasons for membership changes, transfers and snapshots.
+//!
+//! Each row names a text in `playground_text` and lists the conditions that must all hold when the page shows it.
+//! `oracle.before` and `oracle.now` are the real cluster on either side of the last step. `claim` has the text's
+//! arguments and the server that it is about.
 
 use raft_core::{Body, Change, Configuration, Index, NodeId, Rule};
 use raft_sim::Command;
@@ -7,15 +11,17 @@ use crate::claims::checks::{Claim, Oracle, Table};
 
 pub(super) const CHECKS: Table = &[
     ("members_change", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.now.is_change(claim.server(), claim.index("index")),
-            !oracle.before.is_joint(claim.server()),
+            oracle.now.is_member_change(server, claim.index("index")),
+            !oracle.before.is_joint(server),
         ]
     }),
     ("leaves_joint", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.now.is_change(claim.server(), claim.index("index")),
-            oracle.before.is_joint(claim.server()),
+            oracle.now.is_member_change(server, claim.index("index")),
+            oracle.before.is_joint(server),
         ]
     }),
     ("joint_consensus", |oracle, claim| {
@@ -25,17 +31,19 @@ pub(super) const CHECKS: Table = &[
         ]
     }),
     ("latest_configuration", |oracle, claim| {
+        let server = claim.server();
         vec![
-            (claim.number("index") + 1..=oracle.now.last(claim.server()).index.0)
-                .all(|later| !oracle.now.is_change(claim.server(), Index(later))),
+            (claim.number("index") + 1..=oracle.now.last_position(server).index.0)
+                .all(|later| !oracle.now.is_member_change(server, Index(later))),
         ]
     }),
     ("configuration_deleted", |oracle, claim| {
+        let server = claim.server();
         vec![
             oracle
-                .deleted(claim.server())
+                .deleted_entries(server)
                 .iter()
-                .any(|entry| oracle.before.is_change(claim.server(), entry.index)),
+                .any(|entry| oracle.before.is_member_change(server, entry.index)),
         ]
     }),
     ("change_needs_majority", |oracle, claim| {
@@ -45,44 +53,49 @@ pub(super) const CHECKS: Table = &[
         ]
     }),
     ("removed", |oracle, claim| {
+        let server = claim.server();
         vec![
-            !oracle.now.members(claim.server()).is_voter(claim.server()),
-            claim.index("index") <= oracle.now.commit_index(claim.server()),
+            !oracle.now.members(server).is_voter(server),
+            claim.index("index") <= oracle.now.commit_index(server),
         ]
     }),
     ("change_under_way", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.now.is_joint(claim.server())
-                || oracle.now.commit_index(claim.server()) < claim.index("index")
-                || !oracle.now.members(claim.server()).is_voter(claim.server()),
+            oracle.now.is_joint(server)
+                || oracle.now.commit_index(server) < claim.index("index")
+                || !oracle.now.members(server).is_voter(server),
         ]
     }),
     ("empty_disk", |oracle, claim| {
-        vec![oracle.now.last(claim.server()).index == Index(0)]
+        vec![oracle.now.last_position(claim.server()).index == Index(0)]
     }),
     ("successor_catches_up", |oracle, claim| {
         vec![oracle.now.successor(claim.server()) == Some(claim.id("to"))]
     }),
     ("successor_has_all", |oracle, claim| {
+        let server = claim.server();
         vec![
             oracle
                 .now
                 .world
-                .stored_on(claim.server(), oracle.now.last(claim.server()).index)
+                .stored_on(server, oracle.now.last_position(server).index)
                 .contains(&claim.id("to")),
         ]
     }),
     ("successor_silent", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.before.successor(claim.server()) == Some(claim.id("to")),
-            oracle.now.leads(claim.server()),
+            oracle.before.successor(server) == Some(claim.id("to")),
+            oracle.now.leads(server),
         ]
     }),
     ("entries_compacted", |oracle, claim| {
         vec![oracle.now.has_compacted(claim.server(), Index(1))]
     }),
     ("snapshot_replaced_log", |oracle, claim| {
-        vec![oracle.now.last(claim.server()).index == oracle.now.snapshot_index(claim.server())]
+        let server = claim.server();
+        vec![oracle.now.last_position(server).index == oracle.now.snapshot_index(server)]
     }),
     ("log_compacted", |oracle, claim| {
         vec![
@@ -96,18 +109,19 @@ pub(super) const CHECKS: Table = &[
         vec![!oracle.now.has_compacted(claim.server(), Index(1))]
     }),
     ("snapshot_kept_entries", |oracle, claim| {
-        let last = oracle.now.last(claim.server());
+        let server = claim.server();
+        let last = oracle.now.last_position(server);
         vec![
-            last == oracle.before.last(claim.server()),
-            last.index.0 == oracle.now.snapshot_index(claim.server()).0 + claim.number("kept"),
+            last == oracle.before.last_position(server),
+            last.index.0 == oracle.now.snapshot_index(server).0 + claim.number("kept"),
         ]
     }),
     ("removal_reported", |oracle, claim| {
-        let Some(Body::InstallSnapshot(report)) = oracle.body() else {
+        let Some(Body::InstallSnapshot(report)) = oracle.received_body() else {
             return vec![false; 2];
         };
         vec![
-            oracle.is_from(claim.id("from")) && report.last.index == claim.index("index"),
+            oracle.received_from(claim.id("from")) && report.last.index == claim.index("index"),
             !report.configuration.contains(claim.server()) && oracle.now.is_entry_committed(report.last),
         ]
     }),
@@ -118,8 +132,9 @@ pub(super) const CHECKS: Table = &[
         vec![requested_members(oracle, claim).is_some_and(|members| members.voters().is_empty())]
     }),
     ("only_voters_lead", |oracle, claim| {
-        let members = oracle.now.members(claim.server());
-        vec![requested_successor(oracle).is_some_and(|to| to == claim.server() || !members.is_voter(to))]
+        let server = claim.server();
+        let members = oracle.now.members(server);
+        vec![requested_successor(oracle).is_some_and(|to| to == server || !members.is_voter(to))]
     }),
     ("successor_is_leaving", |oracle, claim| {
         let members = oracle.now.members(claim.server());

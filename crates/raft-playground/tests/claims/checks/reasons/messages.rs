@@ -1,4 +1,8 @@
 //! The reasons for sending a message.
+//!
+//! Each row names a text in `playground_text` and lists the conditions that must all hold when the page shows it.
+//! `oracle.before` and `oracle.now` are the real cluster on either side of the last step. `claim` has the text's
+//! arguments and the server that it is about.
 
 use raft_core::{Body, Rule};
 
@@ -6,7 +10,7 @@ use crate::claims::checks::Table;
 
 pub(super) const CHECKS: Table = &[
     ("next_piece", |oracle, _| {
-        vec![matches!(oracle.body(), Some(Body::InstallSnapshot(_)))]
+        vec![matches!(oracle.received_body(), Some(Body::InstallSnapshot(_)))]
     }),
     ("read_waits", |oracle, claim| {
         vec![
@@ -18,31 +22,36 @@ pub(super) const CHECKS: Table = &[
     }),
     ("heartbeat_due", |oracle, claim| vec![oracle.now.leads(claim.server())]),
     ("instead_of_heartbeat", |oracle, claim| {
-        let matched = oracle.now.match_index(claim.server(), claim.id("to"));
+        let server = claim.server();
+        let matched = oracle.now.match_index(server, claim.id("to"));
         vec![
-            oracle.now.leads(claim.server()),
-            matched < Some(oracle.now.last(claim.server()).index),
+            oracle.now.leads(server),
+            matched < Some(oracle.now.last_position(server).index),
         ]
     }),
     ("new_entry", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.now.leads(claim.server()),
-            oracle.before.last(claim.server()) < oracle.now.last(claim.server()),
+            oracle.now.leads(server),
+            oracle.before.last_position(server) < oracle.now.last_position(server),
         ]
     }),
     ("log_matches", |oracle, claim| {
         vec![
-            matches!(oracle.body(), Some(Body::AppendEntries(_) | Body::InstallSnapshot(_))),
-            claim.index("index") <= oracle.now.last(claim.server()).index,
+            matches!(
+                oracle.received_body(),
+                Some(Body::AppendEntries(_) | Body::InstallSnapshot(_))
+            ),
+            claim.index("index") <= oracle.now.last_position(claim.server()).index,
         ]
     }),
     ("follower_acknowledged", |oracle, claim| {
-        let acknowledged = match oracle.body() {
+        let acknowledged = match oracle.received_body() {
             Some(Body::AppendEntriesReply { match_index, .. }) => Some(*match_index),
             _ => None,
         };
         vec![
-            oracle.is_from(claim.id("from")),
+            oracle.received_from(claim.id("from")),
             acknowledged == Some(claim.index("index")),
         ]
     }),
@@ -51,14 +60,15 @@ pub(super) const CHECKS: Table = &[
     }),
     ("resends_from", |oracle, claim| {
         vec![
-            oracle.is_from(claim.id("to")),
-            matches!(oracle.body(), Some(Body::AppendEntriesRejected { .. })),
+            oracle.received_from(claim.id("to")),
+            matches!(oracle.received_body(), Some(Body::AppendEntriesRejected { .. })),
         ]
     }),
     ("is_candidate", |oracle, claim| {
+        let server = claim.server();
         vec![
-            oracle.now.is_candidate(claim.server()) && oracle.now.has_rule(Rule::Majority),
-            oracle.now.term(claim.server()) == claim.term("term"),
+            oracle.now.is_candidate(server) && oracle.now.has_rule(Rule::Majority),
+            oracle.now.term(server) == claim.term("term"),
         ]
     }),
     ("asks_before_election", |oracle, claim| {

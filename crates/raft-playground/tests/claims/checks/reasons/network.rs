@@ -1,4 +1,7 @@
 //! The reasons for lost, delayed and duplicated messages.
+//!
+//! Each row names a text in `playground_text` and lists the conditions that must all hold when the page shows it.
+//! `oracle.now` is the real cluster.
 
 use raft_core::NodeId;
 use raft_sim::{Command, EventKind, Packet};
@@ -7,17 +10,22 @@ use crate::claims::checks::{Oracle, Table};
 
 pub(super) const CHECKS: Table = &[
     ("link_is_cut", |oracle, _| {
-        vec![matches!(oracle.loss(), Some((_, true)))]
+        vec![oracle.loss().is_some_and(|loss| loss.is_cut_now)]
     }),
     ("link_was_cut", |oracle, _| {
-        vec![matches!(oracle.loss(), Some((true, _)))]
+        vec![oracle.loss().is_some_and(|loss| loss.was_cut_when_sent)]
     }),
     ("network_loses", |oracle, _| {
         let is_dropped = oracle
             .step
             .iter()
             .any(|event| matches!(event.kind, EventKind::Commanded(Command::Drop { .. })));
-        vec![is_dropped || oracle.loss() == Some((false, false))]
+        vec![
+            is_dropped
+                || oracle
+                    .loss()
+                    .is_some_and(|loss| !loss.was_cut_when_sent && !loss.is_cut_now),
+        ]
     }),
     ("network_delays", |oracle, _| {
         vec![oracle.now.world.rules().are_all_on()]

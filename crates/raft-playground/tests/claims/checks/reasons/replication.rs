@@ -1,4 +1,8 @@
 //! The reasons for appending, rejecting and committing entries.
+//!
+//! Each row names a text in `playground_text` and lists the conditions that must all hold when the page shows it.
+//! `oracle.before` and `oracle.now` are the real cluster on either side of the last step. `claim` has the text's
+//! arguments and the server that it is about.
 
 use raft_core::{Body, Index, NodeId, Payload, Position, Reason};
 use raft_sim::EventKind;
@@ -7,13 +11,10 @@ use crate::claims::checks::{Claim, Oracle, Table};
 
 pub(super) const CHECKS: Table = &[
     ("entries_restart_timer", |oracle, claim| {
-        let timeout_ms = oracle
-            .now
-            .world
-            .election_timeout_us(claim.server())
-            .map(|us| us / 1_000);
+        let server = claim.server();
+        let timeout_ms = oracle.now.world.election_timeout_us(server).map(|us| us / 1_000);
         vec![
-            oracle.heard.get(&claim.server()) == Some(&oracle.now.world.now()),
+            oracle.leader_heard_at.get(&server) == Some(&oracle.now.world.now()),
             timeout_ms == Some(claim.number("ms")),
         ]
     }),
@@ -25,12 +26,11 @@ pub(super) const CHECKS: Table = &[
         ]
     }),
     ("client_wrote", |oracle, claim| {
+        let server = claim.server();
+        let index = claim.index("index");
         vec![
-            oracle.now.last(claim.server()).index == claim.index("index"),
-            matches!(
-                oracle.now.payload(claim.server(), claim.index("index")),
-                Some(Payload::Command(_))
-            ),
+            oracle.now.last_position(server).index == index,
+            matches!(oracle.now.payload(server, index), Some(Payload::Command(_))),
         ]
     }),
     ("client_repeated", |oracle, claim| {
@@ -38,96 +38,106 @@ pub(super) const CHECKS: Table = &[
     }),
     ("request_repeated", |oracle, claim| vec![repeats(oracle, claim)]),
     ("new_leader", |oracle, claim| {
-        vec![!oracle.before.leads(claim.server()), oracle.now.leads(claim.server())]
+        let server = claim.server();
+        vec![!oracle.before.leads(server), oracle.now.leads(server)]
     }),
     ("previous_matches", |oracle, claim| {
+        let server = claim.server();
+        let from = claim.id("from");
         let agrees = |index| {
             oracle
                 .now
-                .payload(claim.server(), index)
-                .zip(oracle.now.payload(claim.id("from"), index))
+                .payload(server, index)
+                .zip(oracle.now.payload(from, index))
                 .is_none_or(|(one, other)| one == other)
         };
-        let is_current = oracle.sender_and_term() == Some((claim.id("from"), oracle.now.term(claim.id("from"))));
+        let is_current = oracle.sender_and_term() == Some((from, oracle.now.term(from)));
         vec![
-            oracle.is_from(claim.id("from")),
-            oracle.before.term_at(claim.server(), claim.index("index")) == Some(claim.term("term"))
+            oracle.received_from(from),
+            oracle.before.term_at(server, claim.index("index")) == Some(claim.term("term"))
                 && (!is_current || (1..=claim.number("index")).map(Index).all(agrees)),
         ]
     }),
     ("has_previous", |oracle, claim| {
         vec![
-            oracle.is_from(claim.id("from")),
+            oracle.received_from(claim.id("from")),
             oracle.before.term_at(claim.server(), claim.index("index")) == Some(claim.term("term")),
         ]
     }),
     ("from_first_entry", |oracle, claim| {
         vec![
-            oracle.is_from(claim.id("from")),
-            oracle.previous() == Some(Position::default()),
+            oracle.received_from(claim.id("from")),
+            oracle.received_previous() == Some(Position::default()),
         ]
     }),
     ("conflict", |oracle, claim| {
         vec![
-            oracle.is_from(claim.id("from")),
-            !oracle.deleted(claim.server()).is_empty(),
+            oracle.received_from(claim.id("from")),
+            !oracle.deleted_entries(claim.server()).is_empty(),
         ]
     }),
     ("never_committed", |oracle, claim| {
         vec![
             oracle
-                .deleted(claim.server())
+                .deleted_entries(claim.server())
                 .into_iter()
                 .all(|entry| !oracle.before.is_entry_committed(entry)),
         ]
     }),
     ("leader_in_lower_term", |oracle, claim| {
+        let mine = claim.term("mine");
+        let theirs = claim.term("theirs");
         vec![
-            oracle.sender_and_term() == Some((claim.id("from"), claim.term("theirs"))),
-            oracle.before.term(claim.server()) == claim.term("mine"),
-            claim.term("theirs") < claim.term("mine"),
+            oracle.sender_and_term() == Some((claim.id("from"), theirs)),
+            oracle.before.term(claim.server()) == mine,
+            theirs < mine,
         ]
     }),
     ("previous_missing", |oracle, claim| {
+        let last = claim.index("last");
+        let previous_index = claim.index("previous_index");
         vec![
             oracle
-                .previous()
-                .is_some_and(|entry| entry.index == claim.index("previous_index")),
-            oracle.before.last(claim.server()).index == claim.index("last"),
-            claim.index("last") < claim.index("previous_index"),
+                .received_previous()
+                .is_some_and(|entry| entry.index == previous_index),
+            oracle.before.last_position(claim.server()).index == last,
+            last < previous_index,
         ]
     }),
     ("log_empty", |oracle, claim| {
         vec![
             oracle
-                .previous()
+                .received_previous()
                 .is_some_and(|entry| entry.index == claim.index("previous_index")),
-            oracle.before.last(claim.server()).index == Index(0),
+            oracle.before.last_position(claim.server()).index == Index(0),
         ]
     }),
     ("previous_differs", |oracle, claim| {
+        let mine = claim.term("mine");
         let index = claim.index("previous_index");
         let term = claim.term("previous_term");
         vec![
-            oracle.previous() == Some(Position { index, term }),
-            oracle.before.term_at(claim.server(), index) == Some(claim.term("mine")),
-            term != claim.term("mine"),
+            oracle.received_previous() == Some(Position { index, term }),
+            oracle.before.term_at(claim.server(), index) == Some(mine),
+            term != mine,
         ]
     }),
     ("follower_differs", |oracle, claim| {
         vec![
-            oracle.is_from(claim.id("to")),
-            matches!(oracle.body(), Some(Body::AppendEntriesRejected { .. })),
+            oracle.received_from(claim.id("to")),
+            matches!(oracle.received_body(), Some(Body::AppendEntriesRejected { .. })),
         ]
     }),
     ("stored_on_majority", |oracle, claim| {
-        let members = oracle.now.members(claim.server());
+        let server = claim.server();
+        let index = claim.index("index");
+        let members = oracle.now.members(server);
         vec![
-            !oracle.before.is_joint(claim.server()) || has_switched_before_commit(oracle, claim.index("index")),
+            !oracle.before.is_joint(server) || has_switched_before_commit(oracle, index),
             is_storing_majority(oracle, claim, &claim.ids("servers"), members.voters()),
             (claim.number("count"), claim.number("of"))
-                == (claim.ids("servers").len() as u64, oracle.now.voters(claim.server())),
-            oracle.now.term_at(claim.server(), claim.index("index")) == Some(oracle.now.term(claim.server())),
+                == (claim.ids("servers").len() as u64, oracle.now.voter_count(server)),
+            oracle.now.term_at(server, index) == Some(oracle.now.term(server)),
         ]
     }),
     ("stored_on_both_majorities", |oracle, claim| {
@@ -148,30 +158,31 @@ pub(super) const CHECKS: Table = &[
         ]
     }),
     ("replicas", |oracle, claim| {
+        let server = claim.server();
         vec![
-            !oracle.before.is_joint(claim.server()),
-            claim.number("needed") == oracle.before.voters(claim.server()) / 2 + 1
-                || claim.number("needed") == oracle.now.voters(claim.server()) / 2 + 1,
+            !oracle.before.is_joint(server),
+            claim.number("needed") == oracle.before.voter_count(server) / 2 + 1
+                || claim.number("needed") == oracle.now.voter_count(server) / 2 + 1,
             claim.number("count") >= claim.number("needed"),
         ]
     }),
     ("of_earlier_term", |oracle, claim| {
+        let current_term = claim.term("current_term");
         vec![
-            oracle.now.term(claim.server()) == claim.term("current_term"),
-            claim.term("entry_term") < claim.term("current_term"),
+            oracle.now.term(claim.server()) == current_term,
+            claim.term("entry_term") < current_term,
         ]
     }),
     ("without_effect", |oracle, claim| {
-        let applied = oracle.now.commit_index(claim.server());
-        let payload = |index| oracle.now.payload(claim.server(), index);
-        vec![
-            claim.index("first") < applied,
-            payload(claim.index("first")) == payload(applied),
-        ]
+        let server = claim.server();
+        let first = claim.index("first");
+        let applied = oracle.now.commit_index(server);
+        let payload = |index| oracle.now.payload(server, index);
+        vec![first < applied, payload(first) == payload(applied)]
     }),
     ("leader_committed", |oracle, claim| {
         vec![
-            oracle.is_from(claim.id("from")),
+            oracle.received_from(claim.id("from")),
             oracle.now.commit_index(claim.server()) == claim.index("index"),
         ]
     }),
@@ -193,7 +204,8 @@ fn has_switched_before_commit(oracle: &Oracle, committed: Index) -> bool {
 }
 
 fn repeats(oracle: &Oracle, claim: &Claim) -> bool {
-    let last = oracle.now.last(claim.server()).index;
-    claim.index("first") < last
-        && oracle.now.payload(claim.server(), claim.index("first")) == oracle.now.payload(claim.server(), last)
+    let server = claim.server();
+    let first = claim.index("first");
+    let last = oracle.now.last_position(server).index;
+    first < last && oracle.now.payload(server, first) == oracle.now.payload(server, last)
 }

@@ -1,4 +1,8 @@
 //! The reasons for what happens to a client's request.
+//!
+//! Each row names a text in `playground_text` and lists the conditions that must all hold when the page shows it.
+//! `oracle.before` and `oracle.now` are the real cluster on either side of the last step. `claim` has the text's
+//! arguments and the server that it is about.
 
 use raft_core::{Index, Payload, Refusal, Rule};
 use raft_sim::{Operation, RetryReason, kv};
@@ -23,15 +27,13 @@ pub(super) const CHECKS: Table = &[
         vec![oracle.now.answer_to(claim.client(), write) == Some(kv::Answer::NotAsExpected)]
     }),
     ("too_much_uncommitted", |oracle, claim| {
-        let pending = oracle.now.commit_index(claim.server()).0 + 1..=oracle.now.last(claim.server()).index.0;
-        let bytes = pending.map(|index| match oracle.now.payload(claim.server(), Index(index)) {
+        let server = claim.server();
+        let pending = oracle.now.commit_index(server).0 + 1..=oracle.now.last_position(server).index.0;
+        let bytes = pending.map(|index| match oracle.now.payload(server, Index(index)) {
             Some(Payload::Command(command)) => raft_core::Command::size_bytes(command),
             _ => 0,
         });
-        vec![
-            oracle.now.leads(claim.server()),
-            bytes.sum::<u64>() == claim.number("bytes"),
-        ]
+        vec![oracle.now.leads(server), bytes.sum::<u64>() == claim.number("bytes")]
     }),
     ("one_request_at_a_time", |oracle, claim| {
         vec![oracle.before.operation(claim.client()).is_some()]
@@ -40,13 +42,15 @@ pub(super) const CHECKS: Table = &[
         vec![oracle.now.operation(claim.client()).is_some()]
     }),
     ("not_leader", |oracle, claim| {
+        let server = claim.server();
         vec![
-            !oracle.now.leads(claim.server()),
-            oracle.now.known_leader(claim.server()) == Some(claim.leader()),
+            !oracle.now.leads(server),
+            oracle.now.known_leader(server) == Some(claim.leader()),
         ]
     }),
     ("deposed_during_read", |oracle, claim| {
-        vec![oracle.before.leads(claim.server()), !oracle.now.leads(claim.server())]
+        let server = claim.server();
+        vec![oracle.before.leads(server), !oracle.now.leads(server)]
     }),
     ("not_leader_either", |oracle, claim| {
         vec![oracle.now.known_leader(claim.server()).is_none()]
@@ -55,18 +59,16 @@ pub(super) const CHECKS: Table = &[
         vec![oracle.now.successor(claim.server()) == Some(claim.id("to"))]
     }),
     ("nothing_committed_in_term", |oracle, claim| {
-        vec![
-            oracle
-                .now
-                .term_at(claim.server(), oracle.now.commit_index(claim.server()))
-                < Some(oracle.now.term(claim.server())),
-        ]
+        let server = claim.server();
+        vec![oracle.now.term_at(server, oracle.now.commit_index(server)) < Some(oracle.now.term(server))]
     }),
     ("may_be_deposed", |oracle, claim| {
-        vec![oracle.before.leads(claim.server()) && !oracle.now.is_sole_voter(claim.server())]
+        let server = claim.server();
+        vec![oracle.before.leads(server) && !oracle.now.is_sole_voter(server)]
     }),
     ("leadership_confirmed", |oracle, claim| {
-        vec![oracle.has_confirmed_read(claim.server()) && !oracle.now.is_sole_voter(claim.server())]
+        let server = claim.server();
+        vec![oracle.has_confirmed_read(server) && !oracle.now.is_sole_voter(server)]
     }),
     ("sole_voter", |oracle, claim| {
         vec![oracle.now.is_sole_voter(claim.server())]
@@ -107,9 +109,10 @@ pub(super) const CHECKS: Table = &[
         ]
     }),
     ("no_leader_named", |oracle, claim| {
-        let refusal = oracle.refusal(claim.client(), claim.id("from"));
+        let from = claim.id("from");
+        let refusal = oracle.refusal(claim.client(), from);
         vec![
-            refusal.is_some_and(|why| why.leader().is_none_or(|leader| leader == claim.id("from"))),
+            refusal.is_some_and(|why| why.leader().is_none_or(|leader| leader == from)),
             !matches!(refusal, Some(RetryReason::Refused(Refusal::Transferring { .. }))),
         ]
     }),
@@ -117,16 +120,22 @@ pub(super) const CHECKS: Table = &[
         vec![oracle.refusal(claim.client(), claim.id("from")).is_some()]
     }),
     ("no_answer_in_time", |oracle, claim| {
-        vec![matches!(oracle.attempt(claim.client()), Some((_, None)))]
+        vec![
+            oracle
+                .attempt(claim.client())
+                .is_some_and(|attempt| attempt.refusal.is_none()),
+        ]
     }),
     ("executed_once", |oracle, _| {
         vec![oracle.now.has_rule(Rule::DeduplicateRetries)]
     }),
     ("may_still_commit", |oracle, claim| {
-        vec![oracle.before.leads(claim.server()), !oracle.now.leads(claim.server())]
+        let server = claim.server();
+        vec![oracle.before.leads(server), !oracle.now.leads(server)]
     }),
     ("committed_and_applied", |oracle, claim| {
-        vec![oracle.before.commit_index(claim.server()) < oracle.now.commit_index(claim.server())]
+        let server = claim.server();
+        vec![oracle.before.commit_index(server) < oracle.now.commit_index(server)]
     }),
     ("server_down", |oracle, claim| {
         vec![

@@ -1,0 +1,112 @@
+//! Looks ahead for the next moment at which a followed write makes progress, so that the reader can jump there.
+
+use std::rc::Rc;
+
+use playground_text::Text;
+use raft_core::{Index, Instant, NodeId, Seq};
+use raft_sim::{Event, EventKind, Moment, Timeline, World};
+
+use super::FollowedWrite;
+use super::request_history::request_history;
+use super::stages::{APPENDED, STORED, write_details};
+
+impl FollowedWrite {
+    /// The next moment before `until` at which the write makes progress: a stage is completed, the client resends its
+    /// request, or another server learns of the commit.
+    pub(crate) fn next_progress(&self, timeline: &Timeline, until: Instant) -> Option<Moment> {
+        let current = self.progress(timeline.world(), timeline.events());
+        let mut watcher = WriteWatcher {
+            write: self,
+            indexes: self.indexes(timeline.events()),
+            pending_writes: Vec::new(),
+        };
+        for event in timeline.events() {
+            watcher.observe(event);
+        }
+
+        // Deriving the stages reads all events, so do that only after a step that concerns the write.
+        timeline.find_ahead(until, |world, events| {
+            let step_start = events.partition_point(|event| event.step < world.steps());
+            let mut concerns_write = false;
+            for event in &events[step_start..] {
+                concerns_write |= watcher.observe(event);
+            }
+            if !concerns_write {
+                return false;
+            }
+            watcher.indexes = self.indexes(events);
+            self.progress(world, events) != current
+        })
+    }
+
+    fn progress(&self, world: &World, events: &[Event]) -> WriteProgress {
+        let stages = write_details(world, events, self).stages;
+        let stages_done = stages.iter().filter(|stage| stage.done.is_some()).count();
+        let request_notes = stages[..=APPENDED].iter().map(|stage| stage.notes.clone()).collect();
+        let late_notes = [STORED, stages.len() - 1].map(|stage| stages[stage].notes.clone());
+        WriteProgress {
+            stages_done,
+            request_notes,
+            late_notes: (stages_done == stages.len()).then_some(late_notes),
+        }
+    }
+
+    /// The indexes at which leaders have appended the write.
+    fn indexes(&self, events: &[Event]) -> Vec<Index> {
+        let appended_entries = request_history(events, self).appended_entries;
+        appended_entries
+            .into_iter()
+            .map(|(_, position)| position.index)
+            .collect()
+    }
+}
+
+/// The parts of a write's details in which a change counts as progress.
+#[derive(PartialEq)]
+struct WriteProgress {
+    stages_done: usize,
+    /// The notes on sending and appending, which change when the client retries.
+    request_notes: Vec<Rc<[Text]>>,
+    /// Once all stages are done, the notes that change when a lagging server stores the entry or learns of the commit.
+    late_notes: Option<[Rc<[Text]>; 2]>,
+}
+
+/// Picks out the events that concern one write. It must see every event in order, to keep track of the disk writes.
+struct WriteWatcher<'a> {
+    write: &'a FollowedWrite,
+    /// The indexes at which leaders have appended the write.
+    indexes: Vec<Index>,
+    /// Pending disk writes that may contain the entry.
+    pending_writes: Vec<(NodeId, Seq)>,
+}
+
+impl WriteWatcher<'_> {
+    /// Returns whether the event concerns the write.
+    fn observe(&mut self, event: &Event) -> bool {
+        match &event.kind {
+            EventKind::Asked { client, serial, .. }
+            | EventKind::RequestDelivered { client, serial, .. }
+            | EventKind::TurnedAway { client, serial, .. }
+            | EventKind::Returned { client, serial, .. } => self.write.is_request(*client, *serial),
+            EventKind::Applied { index, .. } => self.indexes.contains(index),
+            EventKind::Restored { last } => self.indexes.iter().any(|index| *index <= last.index),
+            EventKind::WriteIssued {
+                seq,
+                entries: Some((first, last)),
+            } => {
+                let has_entry = self.indexes.iter().any(|index| (first..=last).contains(&index));
+                if has_entry && let Some(server) = event.server {
+                    self.pending_writes.push((server, *seq));
+                }
+                has_entry
+            }
+            EventKind::WriteDurable { seq } => {
+                let before = self.pending_writes.len();
+                self.pending_writes
+                    .retain(|(server, wanted)| event.server != Some(*server) || wanted > seq);
+                self.pending_writes.len() < before
+            }
+            _ => false,
+        }
+    }
+}

@@ -1,0 +1,116 @@
+//! What was commanded, sent, received, lost or deleted in the step that the oracle has just replayed.
+
+use raft_core::{Body, Index, Message, NodeId, Position, Term};
+use raft_sim::{Command, EventKind, Packet, Reply, kv};
+
+use super::Oracle;
+
+/// The state of a lost message's link.
+pub(crate) struct Loss {
+    pub(crate) was_cut_when_sent: bool,
+    pub(crate) is_cut_now: bool,
+}
+
+impl Oracle {
+    /// The command that the last step carried out.
+    pub(crate) fn command(&self) -> Option<&Command> {
+        match &self.step.first()?.kind {
+            EventKind::Commanded(command) => Some(command),
+            _ => None,
+        }
+    }
+
+    /// Whether a server sent such a message in the last step, or holds one back for its disk.
+    pub(crate) fn has_sent(&self, id: NodeId, is_wanted: impl Fn(&Body<kv::Command>) -> bool) -> bool {
+        let sent = self.step.iter().filter_map(|event| match event.kind {
+            EventKind::Sent { message, .. } => Some(&self.messages[&message].message),
+            _ => None,
+        });
+        sent.chain(self.now.world.held(id))
+            .any(|message| message.from == id && is_wanted(&message.body))
+    }
+
+    /// The message that arrived in the last step.
+    pub(crate) fn received(&self) -> Option<&Message<kv::Command>> {
+        self.step.iter().find_map(|event| match event.kind {
+            EventKind::Delivered { message, .. } => Some(&self.messages[&message].message),
+            _ => None,
+        })
+    }
+
+    pub(crate) fn sender_and_term(&self) -> Option<(NodeId, Term)> {
+        self.received().map(|message| (message.from, message.term))
+    }
+
+    pub(crate) fn received_from(&self, sender: NodeId) -> bool {
+        self.received().is_some_and(|message| message.from == sender)
+    }
+
+    pub(crate) fn received_body(&self) -> Option<&Body<kv::Command>> {
+        self.received().map(|message| &message.body)
+    }
+
+    /// The end of the log, according to the request for a vote that has just arrived.
+    pub(crate) fn candidate_log_end(&self) -> Option<Position> {
+        match self.received_body()? {
+            Body::RequestVote { last, .. } | Body::RequestPreVote { last, .. } => Some(*last),
+            _ => None,
+        }
+    }
+
+    /// The entry before those that have just arrived.
+    pub(crate) fn received_previous(&self) -> Option<Position> {
+        match self.received_body()? {
+            Body::AppendEntries(request) => Some(request.previous),
+            _ => None,
+        }
+    }
+
+    /// The entries that arrived in the last step.
+    pub(crate) fn received_entries(&self) -> Vec<Position> {
+        let Some(Body::AppendEntries(request)) = self.received_body() else {
+            return Vec::new();
+        };
+        let indexes = (request.previous.index.0 + 1..).map(Index);
+        let terms = request.entries.iter().map(|entry| entry.term);
+        indexes
+            .zip(terms)
+            .map(|(index, term)| Position { index, term })
+            .collect()
+    }
+
+    /// The reply that reached a client in the last step.
+    pub(crate) fn received_reply(&self) -> Option<&Reply> {
+        let has_arrived = |id| self.now.world.in_flight().all(|flight| flight.id != id);
+        self.before.world.in_flight().find_map(|flight| match &flight.packet {
+            Packet::Reply(reply) if has_arrived(flight.id) => Some(reply),
+            _ => None,
+        })
+    }
+
+    /// The state of the link on which a message was lost in the last step.
+    pub(crate) fn loss(&self) -> Option<Loss> {
+        self.step.iter().find_map(|event| match event.kind {
+            EventKind::Lost { message, from } => Some(Loss {
+                was_cut_when_sent: self.messages[&message].was_link_cut,
+                is_cut_now: self.now.world.network().is_cut(from, event.server?),
+            }),
+            _ => None,
+        })
+    }
+
+    /// The entries that a server's log lost in the last step, other than to a snapshot.
+    pub(crate) fn deleted_entries(&self, id: NodeId) -> Vec<Position> {
+        let old = self
+            .before
+            .log(id)
+            .into_iter()
+            .flat_map(|log| log.iter_from(log.first_index()));
+        old.map(|(index, entry)| Position {
+            index,
+            term: entry.term,
+        })
+        .filter(|&entry| !self.now.has_entry(id, entry) && !self.now.has_compacted(id, entry.index))
+        .collect()
+    }
+}

@@ -1,0 +1,98 @@
+//! What the oracle knows about the clients' requests. A write is identified by its label, such as `x=1`.
+
+use raft_core::{NodeId, Reason};
+use raft_sim::{ClientId, EventKind, Operation, RetryReason};
+
+use super::{Attempt, Oracle};
+use crate::claims::cluster::is_write_of;
+
+impl Oracle {
+    /// The servers that a write was sent to, in order.
+    pub(crate) fn servers_asked(&self, write: &str) -> Vec<NodeId> {
+        let request = self
+            .requests
+            .iter()
+            .rfind(|request| is_write_of(&request.operation, write));
+        request
+            .iter()
+            .flat_map(|request| &request.attempts)
+            .map(|attempt| attempt.server)
+            .collect()
+    }
+
+    /// The attempt that a client was at before the last step.
+    pub(crate) fn attempt(&self, client: ClientId) -> Option<Attempt> {
+        let tries = self.before.world.client(client)?.call()?.tries as usize;
+        self.requests
+            .iter()
+            .rfind(|request| request.client == client)?
+            .attempts
+            .get(tries - 1)
+            .copied()
+    }
+
+    pub(crate) fn latest_attempt(&self, client: ClientId) -> Option<Attempt> {
+        let request = self.requests.iter().rfind(|request| request.client == client)?;
+        request.attempts.last().copied()
+    }
+
+    /// Why `from` refused the attempt that a client was at before the last step.
+    pub(crate) fn refusal(&self, client: ClientId, from: NodeId) -> Option<RetryReason> {
+        self.attempt(client).filter(|attempt| attempt.server == from)?.refusal
+    }
+
+    /// Whether a server appended a write as leader although it already had it.
+    pub(crate) fn has_appended_again(&self, server: NodeId, write: &str) -> bool {
+        self.now
+            .entries_of_write(server, write)
+            .iter()
+            .skip(1)
+            .any(|entry| self.has_won(server, entry.term))
+    }
+
+    /// Whether a client's latest call is a read that has returned.
+    pub(crate) fn has_read(&self, client: ClientId) -> bool {
+        self.now.world.client(client).is_some_and(|client| {
+            client.call().is_none() && matches!(client.returned(), Some((_, Operation::Read { .. })))
+        })
+    }
+
+    /// Whether some client is waiting for a read of `key`, or has queued requests, which may include one.
+    pub(crate) fn is_reading_key(&self, key: &str) -> bool {
+        self.now.world.clients().iter().any(|client| {
+            client
+                .call()
+                .is_some_and(|call| is_read_of(&call.operation, key) || client.queued() > 0)
+        })
+    }
+
+    /// Whether some client's latest call is a read of `key` that has returned.
+    pub(crate) fn has_read_key(&self, key: &str) -> bool {
+        self.now.world.clients().iter().any(|client| {
+            client.call().is_none()
+                && client
+                    .returned()
+                    .is_some_and(|(_, operation)| is_read_of(operation, key))
+        })
+    }
+
+    /// Whether a leader confirmed a read in the last step, and has heard from a majority since that read began.
+    pub(crate) fn has_confirmed_read(&self, leader: NodeId) -> bool {
+        let confirmed = self.step.iter().rev().find_map(|event| match event.kind {
+            EventKind::Because(Reason::ReadConfirmed { id, .. }) => Some(id),
+            _ => None,
+        });
+        let start = self
+            .read_starts
+            .iter()
+            .rfind(|start| start.leader == leader && Some(start.id) == confirmed);
+        start.is_some_and(|start| {
+            let has_replied = |voter| voter == leader || self.arrivals.get(&(leader, voter)) >= Some(&start.at);
+            self.now.is_quorum(leader, has_replied)
+        })
+    }
+}
+
+fn is_read_of(operation: &Operation, key: &str) -> bool {
+    matches!(operation, Operation::Read { key: read, .. } if **read == *key)
+}

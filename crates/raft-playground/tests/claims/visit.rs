@@ -1,0 +1,118 @@
+//! One reader's visit to the page. After each action, everything that the page says is judged.
+
+use playground_text::{Lang, Text};
+use raft_core::{NodeId, Random, Rule};
+use raft_playground::model::Scene;
+use raft_playground::model::first_steps::Stage;
+use raft_playground::picture::{Picture, Still};
+use raft_playground::session::{Action, Session};
+use raft_playground::view::Layers;
+use raft_sim::Event;
+
+use super::claim::{Claim, Subject};
+use super::judge::Judge;
+use super::oracle::Oracle;
+use super::{page, reader};
+
+/// A session, and the oracle that follows it.
+pub(super) struct Visit {
+    pub(super) session: Session,
+    pub(super) picture: Picture,
+    pub(super) oracle: Oracle,
+    random: Random,
+}
+
+impl Visit {
+    pub(super) fn new(mut session: Session) -> Visit {
+        Visit {
+            picture: Picture::new(&session.scene(), Still::SIZE, Layers::DEFAULT, Lang::En),
+            oracle: Oracle::new(session.timeline().recording()),
+            random: Random::new(session.seed()),
+            session,
+        }
+    }
+
+    /// Takes an action, opens the inspector on something and checks the page.
+    pub(super) fn act(&mut self, action: Action, judge: &mut Judge) -> Result<(), String> {
+        let may_rewind = matches!(action, Action::Undo | Action::SeekTo { .. } | Action::TakeFirstStep(_));
+        self.session.update(action);
+        // The oracle can only move forward, so it starts over.
+        if may_rewind {
+            self.oracle = Oracle::new(self.session.timeline().recording());
+        }
+        let selection = reader::random_selection(&mut self.random, &self.session);
+        self.session.update(Action::Select(selection));
+        self.check(judge)
+            .map_err(|fault| format!("{fault} at #{}", self.session.code()))
+    }
+
+    fn check(&mut self, judge: &mut Judge) -> Result<(), String> {
+        let scene = self.session.scene();
+        self.catch_up_and_check_story(&scene, judge)?;
+        self.check_panels(&scene, judge)?;
+        judge.plant_faults(&self.oracle);
+        self.check_tasks(&scene)
+    }
+
+    /// Advances the oracle to the session's step, and judges each line of the story right after its own step.
+    fn catch_up_and_check_story(&mut self, scene: &Scene, judge: &mut Judge) -> Result<(), String> {
+        let Visit { session, oracle, .. } = self;
+        while oracle.now.world.steps() < session.world().steps() {
+            oracle.advance(session.timeline().recording());
+            for event in &oracle.step {
+                if let Some(line) = scene.story.iter().find(|line| line.event == event.id.0) {
+                    for text in line.why.iter().chain([&line.what]) {
+                        check_line(judge, oracle, event, text)?;
+                    }
+                }
+            }
+        }
+        assert_eq!(oracle.now.world.trace_hash(), session.world().trace_hash());
+        oracle.shown_at = session.world().now();
+        Ok(())
+    }
+
+    fn check_panels(&mut self, scene: &Scene, judge: &mut Judge) -> Result<(), String> {
+        let Visit { session, oracle, .. } = self;
+        let overview = page::overview(scene, &self.picture, session.now_us());
+        for (text, subject) in overview.into_iter().chain(page::inspector(scene, &oracle.step)) {
+            judge.judge(oracle, &text, subject)?;
+        }
+        for selection in reader::minor_events(&oracle.step) {
+            session.update(Action::Select(selection));
+            for (text, subject) in page::inspector(&session.scene(), &oracle.step) {
+                judge.judge(oracle, &text, subject)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// The first steps that the page suggests must be possible in the real cluster.
+    fn check_tasks(&self, scene: &Scene) -> Result<(), String> {
+        let oracle = &self.oracle;
+
+        let leads = |server| oracle.now.leads(NodeId(server));
+        let impossible = scene.first_steps.into_iter().find(|step| match step.stage {
+            Stage::AwaitLeader | Stage::AwaitSecondLeader | Stage::AwaitCommit => !oracle.now.has_majority(),
+            Stage::WriteToBoth([new, old]) => !leads(new) || !leads(old),
+            Stage::WriteTo(server) => !leads(server),
+            _ => false,
+        });
+        impossible.map_or(Ok(()), |step| Err(format!("the task {:?} cannot be done", step.stage)))
+    }
+}
+
+/// Judges a part of the line about an event in the oracle's last step.
+pub(super) fn check_line(judge: &mut Judge, oracle: &Oracle, event: &Event, text: &Text) -> Result<(), String> {
+    if rules_blamed(text).any(|rule| oracle.now.has_rule(rule)) {
+        return Err(format!("“{text:?}” blames a rule that is on"));
+    }
+    judge.judge(oracle, text, page::subject_of(event))
+}
+
+pub(super) fn rules_blamed(text: &Text) -> impl Iterator<Item = Rule> {
+    let claims = Claim::all_in(text, Subject::default())
+        .into_iter()
+        .filter(|claim| claim.kind.0 == "rule_off");
+    claims.map(|claim| Rule::from_id(&claim.kind.1.replace('_', "-")).expect("the text is named after its rule"))
+}
