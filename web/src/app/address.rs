@@ -3,9 +3,11 @@
 use std::cell::Cell;
 
 use raft_playground::model::example::TOUR;
+use raft_playground::session::Session;
 
 use super::App;
-use super::host::ElementScript;
+use super::element_script::ElementScript;
+use crate::page::options::Options;
 
 /// The values currently in the address.
 pub(super) struct Address {
@@ -17,12 +19,23 @@ pub(super) struct Address {
     pub(super) is_overridden: Cell<bool>,
 }
 
+impl Address {
+    pub(super) fn new(session: &Session, options: &Options) -> Address {
+        Address {
+            seed: session.seed().to_string(),
+            options: session.options(),
+            example: String::new(),
+            is_overridden: options.state.is_some().into(),
+        }
+    }
+}
+
 impl App {
     /// Writes the seed and the cluster's options to the address, so that a reload restores them. An example defines its
     /// own cluster, so its link omits them. `has_changed` is true if the cluster no longer matches a linked recording.
-    pub(super) fn sync_options_to_address(&mut self, host: &ElementScript, has_changed: bool) {
+    pub(super) fn sync_options_to_address(&mut self, script: &ElementScript, has_changed: bool) {
         if has_changed {
-            host.setting_changed("state", "");
+            script.report_setting("state", "");
         }
 
         let writes_all = has_changed && self.address.is_overridden.take();
@@ -35,11 +48,13 @@ impl App {
         }
 
         if writes_all || seed != self.address.seed {
-            host.setting_changed("seed", &seed);
+            script.report_setting("seed", &seed);
         }
-        let pairs = options.iter().zip(&self.address.options);
-        for ((name, value), _) in pairs.filter(|(new, old)| writes_all || new != old) {
-            host.setting_changed(name, value);
+        for (new, old) in options.iter().zip(&self.address.options) {
+            if writes_all || new != old {
+                let (name, value) = new;
+                script.report_setting(name, value);
+            }
         }
         self.address.seed = seed;
         self.address.options = options;
@@ -47,23 +62,32 @@ impl App {
 
     /// The open example and the position in it, in link syntax. Empty if the cluster is no longer the example's.
     pub(super) fn example_address(&self) -> String {
+        let address = &self.address.example;
+        if address.is_empty() {
+            return String::new();
+        }
+
+        // An attempt at a puzzle replaces everything after the example's ID.
+        let session = self.session.borrow();
+        if let Some(proof) = session.proof() {
+            let id = address.split('&').next().unwrap_or(address);
+            return format!("{id}&{proof}");
+        }
+
         // A link to an answer that is shared while the example is starting must open at the first caption.
         let open = self.drawing.scene.example.as_ref();
         let is_at_stop = open.is_some_and(|open| open.is_at_stop || open.reached == 0 && open.answer.is_some());
-        let session = self.session.borrow();
-        match &*self.address.example {
-            "" => String::new(),
-            address if let Some(proof) = session.proof() => {
-                format!("{}&{proof}", address.split('&').next().unwrap_or(address))
-            }
-            step if is_at_stop => step.to_owned(),
-            step if session.shows_example() => format!("{step}&at={}", session.now_us()),
-            _ => String::new(),
+        if is_at_stop {
+            address.clone()
+        } else if session.shows_example() {
+            format!("{address}&at={}", session.now_us())
+        } else {
+            String::new()
         }
     }
 
     /// Writes the open example to the address, so that it can be linked to.
-    pub(super) fn sync_example_to_address(&mut self, host: &ElementScript) {
+    pub(super) fn sync_example_to_address(&mut self, script: &ElementScript) {
         let open = self.drawing.scene.example.as_ref();
         let open = open.filter(|open| !open.has_left && !open.example.id.is_empty());
         let address = open.map_or("", |open| &open.address);
@@ -72,10 +96,10 @@ impl App {
             && tour.reached.max(1) != self.panels.tour_step
         {
             self.panels.tour_step = tour.reached.max(1);
-            host.setting_changed("tour", &self.panels.tour_step.to_string());
+            script.report_setting("tour", &self.panels.tour_step.to_string());
         }
         if address != self.address.example {
-            host.setting_changed("example", address);
+            script.report_setting("example", address);
             self.address.example = address.to_owned();
         }
     }

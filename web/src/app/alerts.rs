@@ -8,33 +8,57 @@ use yew::prelude::*;
 use super::App;
 use crate::ui::{Intent, dom};
 
+/// The messages that the page shows below its header.
+pub(super) struct Alerts {
+    /// Error messages about anything that could not be read or loaded.
+    pub(super) problems: Rc<[Text]>,
+    /// The latest of those messages that said why the requested content did not open.
+    pub(super) opening_problems: Rc<[Text]>,
+    /// Whether a newer build has been published, so that the page offers to reload.
+    pub(super) is_outdated: bool,
+}
+
+impl Alerts {
+    pub(super) fn new(problems: Rc<[Text]>) -> Alerts {
+        Alerts {
+            problems,
+            opening_problems: Rc::new([]),
+            is_outdated: false,
+        }
+    }
+
+    pub(super) fn clear_problems(&mut self) {
+        self.problems = Rc::new([]);
+    }
+}
+
 impl App {
     /// Shows the problems and reports them to the host page.
     pub(super) fn report_problems(&mut self, ctx: &Context<App>, problems: Rc<[Text]>) {
         if !problems.is_empty() {
-            ctx.props().host.error(&self.in_one_line(&problems));
+            ctx.props().script.report_error(&self.join_problems(&problems));
         }
-        self.problems = problems;
+        self.alerts.problems = problems;
     }
 
-    pub(super) fn in_one_line(&self, problems: &[Text]) -> String {
+    pub(super) fn join_problems(&self, problems: &[Text]) -> String {
         let lines: Vec<_> = problems.iter().map(|problem| problem.text(self.ui.locale)).collect();
         lines.join(" ")
     }
 
-    pub(super) fn alerts(&self) -> Html {
+    pub(super) fn view_alerts(&self) -> Html {
         let reload = Callback::from(|_| dom::reload());
         let load_again = self.ui.click(Intent::LoadExamples);
         let paragraph = |problem: &Text| html! { <p>{ problem.text(self.ui.locale) }</p> };
         html! {
             <>
-                if self.is_outdated {
+                if self.alerts.is_outdated {
                     { self.alert(&problems::outdated(), &problems::reload(), reload) }
                 } else if self.examples.has_failed_to_open() {
                     { self.alert(&problems::examples_not_loaded(), &problems::try_again(), load_again) }
                 }
-                if !self.problems.is_empty() {
-                    <div class="problem" role="alert">{ for self.problems.iter().map(paragraph) }</div>
+                if !self.alerts.problems.is_empty() {
+                    <div class="problem" role="alert">{ for self.alerts.problems.iter().map(paragraph) }</div>
                 }
             </>
         }

@@ -36,16 +36,16 @@ impl Announcer {
                 self.queue.push(sentence);
             }
         }
-        self.pause.is_none() && self.next()
+        self.pause.is_none() && self.announce_queued()
     }
 
     /// Ends the pause. Returns whether there is a new text.
     pub(crate) fn resume(&mut self) -> bool {
         self.pause = None;
-        self.next()
+        self.announce_queued()
     }
 
-    fn next(&mut self) -> bool {
+    fn announce_queued(&mut self) -> bool {
         if self.queue.is_empty() {
             return false;
         }

@@ -1,6 +1,6 @@
 //! Handles lesson intents, including the keys of a presenter's remote.
 //!
-//! A lesson is a list of moments. The [`Classroom`] holds the lesson that the user is preparing (`mine`) and the
+//! A lesson is a list of moments. The [`Classroom`] holds the lesson that the user is preparing (`own_lesson`) and the
 //! position in the lesson that is being shown (`progress`).
 //!
 //! An intent is handled in two steps. It first edits a copy of the classroom, and may return a [`Navigation`]. The copy
@@ -16,7 +16,7 @@ use raft_playground::session::{Action, example_text};
 use yew::prelude::*;
 
 use super::{App, Msg, examples};
-use crate::guide::lesson::{self, Direction};
+use crate::guide::remote::{self, Direction};
 use crate::menus::share::ShareStatus;
 use crate::page::classroom::Classroom;
 use crate::page::frame;
@@ -57,7 +57,7 @@ impl App {
         let open = scene.example.as_ref();
         let share = |kind: &str, lesson: &Lesson| {
             if let Some(link) = lesson.link() {
-                ctx.props().host.notify("share", &[kind, link.as_str()]);
+                ctx.props().script.notify("share", &[kind, link.as_str()]);
             }
         };
         match intent {
@@ -83,22 +83,25 @@ impl App {
             LessonIntent::Edit(edit) => classroom.edit(edit, lang),
             LessonIntent::Undo => classroom.undo(),
             LessonIntent::ShowMoment(nth) => {
-                return Some(Navigation::to(classroom.mine.moments.get(nth)?.target.clone(), open));
+                return Some(Navigation::to(
+                    classroom.own_lesson.moments.get(nth)?.target.clone(),
+                    open,
+                ));
             }
-            LessonIntent::CopyLink => share("lesson", &classroom.mine),
+            LessonIntent::CopyLink => share("lesson", &classroom.own_lesson),
             LessonIntent::CopyHomework(nth) => {
                 let library = self.examples.library(lang).map(|library| &**library);
-                share("lesson", &classroom.mine.homework(nth, library)?);
+                share("lesson", &classroom.own_lesson.homework(nth, library)?);
             }
-            LessonIntent::Save => share("lesson-file", &classroom.mine),
+            LessonIntent::Save => share("lesson-file", &classroom.own_lesson),
             LessonIntent::Teach(source) => {
-                let mut progress = self.lesson_of(classroom, source)?;
+                let mut progress = self.find_lesson(classroom, source)?;
                 let target = progress.go_to(progress.nth())?;
                 self.start_lesson(ctx, classroom, progress);
                 return Some(Navigation::to(target, open));
             }
             LessonIntent::AddToMine(source) => {
-                let moments = self.lesson_of(classroom, source)?.lesson().moments.clone();
+                let moments = self.find_lesson(classroom, source)?.lesson().moments.clone();
                 classroom.edit(Edit::Add(moments), lang);
             }
             LessonIntent::GoTo(nth) => return Some(Navigation::to(classroom.progress.as_mut()?.go_to(nth)?, open)),
@@ -124,10 +127,10 @@ impl App {
         None
     }
 
-    fn lesson_of(&self, classroom: &Classroom, source: LessonSource) -> Option<LessonProgress> {
+    fn find_lesson(&self, classroom: &Classroom, source: LessonSource) -> Option<LessonProgress> {
         match source {
-            LessonSource::Mine => LessonProgress::new((*classroom.mine).clone()),
-            LessonSource::Last => classroom.last.clone(),
+            LessonSource::Mine => LessonProgress::new((*classroom.own_lesson).clone()),
+            LessonSource::Last => classroom.last_taught.clone(),
             LessonSource::Course(nth) => {
                 let course = self.examples.library(self.ui.locale.lang)?.courses().nth(nth)?;
                 LessonProgress::new(Lesson::of_course(course))
@@ -165,7 +168,7 @@ impl App {
 
         if has_audience && (open.is_some() || progress.is_some()) {
             // Menus and details opened for an audience question would cover the next step.
-            lesson::close_menus(&root);
+            remote::close_menus(&root);
             if scene.selection != Selection::Nothing {
                 self.act(Action::Select(Selection::Nothing));
             }
@@ -173,10 +176,10 @@ impl App {
                 self.panels.tab = Tab::Example;
             }
             let is_reading_caption = !has_left && !open.is_some_and(|open| open.is_running);
-            if is_lecture && is_reading_caption && lesson::scroll_page(&root, direction) {
+            if is_lecture && is_reading_caption && remote::scroll_page(&root, direction) {
                 return None;
             }
-            lesson::scroll_back(&root);
+            remote::scroll_to_top(&root);
         }
 
         let remote = Remote {
@@ -195,8 +198,8 @@ impl App {
     fn open_target(&mut self, ctx: &Context<App>, target: LinkTarget) {
         let (id, position) = match target {
             LinkTarget::Recording(code) => {
-                self.announce_leaving(&ctx.props().host);
-                ctx.props().host.setting_changed("state", "");
+                self.announce_leaving(&ctx.props().script);
+                ctx.props().script.report_setting("state", "");
                 return self.open_recording(ctx, &code);
             }
             LinkTarget::Example { id, step, us } => (id, examples::Position::new(step, us.map(|us| us as f64), None)),
@@ -206,7 +209,7 @@ impl App {
                 (id, position)
             }
         };
-        self.problems = Rc::new([]);
+        self.alerts.clear_problems();
         let msg = match ExampleOrigin::of(&id) {
             ExampleOrigin::BuiltIn => examples::Msg::Open(id.to_string(), position),
             ExampleOrigin::Custom => {
@@ -220,7 +223,7 @@ impl App {
     /// Opens the recording with this code. If it is the user's own cluster, which was set aside, the session returns to
     /// it. Otherwise the recording is replayed, and the previous cluster is kept for Undo.
     pub(super) fn open_recording(&mut self, ctx: &Context<App>, code: &str) {
-        self.abandon_opening(&ctx.props().host);
+        self.abandon_opening(&ctx.props().script);
         self.reset_playback();
         let mut problem = None;
         if !self.session.get_mut().return_home_to(code) {
@@ -236,7 +239,7 @@ impl App {
     }
 
     /// Updates the lesson's progress from the new scene. Returns whether a render is needed.
-    pub(super) fn follow_scene(&mut self) -> bool {
+    pub(super) fn update_lesson_progress(&mut self) -> bool {
         let Some(classroom) = self.panels.classroom.as_deref() else {
             return false;
         };

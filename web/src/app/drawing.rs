@@ -61,6 +61,7 @@ pub(super) enum Pace {
     Seeking,
     /// After a seek, one of the remaining parts is rendered.
     CatchingUp,
+    /// Every part is rendered at once.
     Whole,
 }
 
@@ -102,9 +103,10 @@ impl Drawing {
 
     /// Whether reaching `us` took a seek. Commands round the time up slightly, which doesn't count as one.
     pub(super) fn has_jumped_to(&self, us: u64) -> bool {
-        self.ran_to_us
-            .get()
-            .is_none_or(|before| !(before..=before + ROUNDING_US_MAX).contains(&us))
+        let Some(last_us) = self.ran_to_us.get() else {
+            return true;
+        };
+        !(last_us..=last_us + ROUNDING_US_MAX).contains(&us)
     }
 
     /// Called before every render, whatever caused it.
@@ -118,7 +120,7 @@ impl Drawing {
     }
 
     /// Called once everything due at this pace is on screen.
-    fn settle(&mut self, pace: Pace, ctx: &Context<App>) {
+    fn finish_pace(&mut self, pace: Pace, ctx: &Context<App>) {
         self.phase = Phase::Shown;
         if matches!(pace, Pace::Seeking | Pace::CatchingUp) && self.scheduler.is_some() {
             self.phase = Phase::Behind;
@@ -139,17 +141,17 @@ impl App {
         }
         self.drawing.painter.begin_frame(elapsed.us);
         // One render at a time: if every frame started a new one, none would ever finish.
-        let renders = !self.drawing.is_rendering() && self.show(ctx, Pace::Playing);
+        let needs_render = !self.drawing.is_rendering() && self.refresh_and_paint(ctx, Pace::Playing);
         let can_rest = !self.drawing.is_rendering() && self.drawing.painter.moves_only_timers();
         self.drawing.frames.request_next(can_rest);
-        renders
+        needs_render
     }
 
     /// Fetches the session's current scene. Returns whether a render is needed.
     pub(super) fn refresh(&mut self, ctx: &Context<App>, pace: Pace) -> bool {
         let mut scene = self.next_scene(pace);
         self.ui.locale = self.locale_for(&scene);
-        let has_new_look = self.appearance.present(&scene);
+        let has_new_look = self.appearance.derive_for_scene(&scene);
         // The scene's example may be what asks for the diagram.
         let tab = self.appearance.shown_tab(&self.panels, &scene);
         let shows_sequence = self.appearance.shows_sequence(tab, &scene);
@@ -162,7 +164,7 @@ impl App {
 
         // Adopt the scene, report it, and start or stop the frame loop to match.
         let before = std::mem::replace(&mut self.drawing.scene, scene);
-        needs_render |= self.report(ctx, &before);
+        needs_render |= self.report_changes(ctx, &before);
         let is_playing = self.drawing.scene.playing;
         self.viewport.is_asked_to_play &= is_playing;
         self.drawing
@@ -172,7 +174,7 @@ impl App {
         if needs_render || self.drawing.is_rendering() {
             self.drawing.phase = Phase::Rendering(pace);
         } else {
-            self.drawing.settle(pace, ctx);
+            self.drawing.finish_pace(pace, ctx);
         }
         needs_render
     }
@@ -224,15 +226,18 @@ impl App {
     }
 
     /// Like [`App::refresh`], but also paints the moving parts if no render is going to.
-    pub(super) fn show(&mut self, ctx: &Context<App>, pace: Pace) -> bool {
+    pub(super) fn refresh_and_paint(&mut self, ctx: &Context<App>, pace: Pace) -> bool {
         let needs_render = self.refresh(ctx, pace);
         let now = self.now();
-        match pace {
-            _ if needs_render => {}
-            Pace::Playing => self.drawing.painter.paint(now),
-            _ => self.drawing.painter.paint_all(now),
+        if needs_render {
+            return true;
         }
-        needs_render
+        if pace == Pace::Playing {
+            self.drawing.painter.paint(now);
+        } else {
+            self.drawing.painter.paint_all(now);
+        }
+        false
     }
 
     /// Called once the components have rendered the scene.
@@ -246,8 +251,8 @@ impl App {
         let ring = self.appearance.layers.ring_of(&scene);
         self.drawing
             .painter
-            .bind(root, &ring, &self.drawing.picture, now, is_running);
-        self.drawing.settle(pace, ctx);
+            .after_render(root, &ring, &self.drawing.picture, now, is_running);
+        self.drawing.finish_pace(pace, ctx);
 
         if pace == Pace::CatchingUp {
             let root = root.clone();
@@ -257,7 +262,7 @@ impl App {
                 Msg::LogsRendered(Rc::clone(&scene))
             }));
         } else {
-            self.logs_rendered(&scene);
+            self.after_logs_render(&scene);
         }
     }
 
@@ -269,7 +274,7 @@ impl App {
         if Rc::ptr_eq(&self.player().scene(), &self.drawing.scene) {
             self.drawing.phase = Phase::Shown;
         } else {
-            frames::after_yew(ctx.link().callback(|()| Msg::NextPart));
+            frames::after_yew(ctx.link().callback(|()| Msg::RenderNextPart));
         }
     }
 }

@@ -15,10 +15,10 @@ use serde::Serialize;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::element_script::ElementScript;
 use super::examples::UserScenario;
-use super::host::ElementScript;
 use super::job::Job;
-use super::{App, script};
+use super::{App, scenarios};
 use crate::ui::{Intent, Tab};
 
 #[derive(Default)]
@@ -37,9 +37,11 @@ struct Draft {
 }
 
 pub(crate) enum Msg {
+    /// Opens or closes the editor.
     Show(bool),
     /// Plays a draft. If a line is given, the draft then replaces the cluster and opens at that line's moment.
     Play(UserScenario, Option<usize>),
+    /// The draft and the line of a [`Msg::Play`], with the result of playing it.
     Played(UserScenario, Option<usize>, Result<Box<PlayedExample>, Text>),
     GoToLine(usize),
 }
@@ -59,21 +61,21 @@ struct Outcome<'a> {
 
 impl App {
     /// Asks the script to open the editor with the example's source, or with a scenario that reproduces the cluster.
-    pub(super) fn ask_for_editor(&self, host: &ElementScript, is_example: bool) {
+    pub(super) fn ask_for_editor(&self, script: &ElementScript, is_example: bool) {
         let id = match &self.drawing.scene.example {
             // An example with its rule switched back on has no source of its own.
             Some(open) if is_example && !open.example.has_rule_on() => &*open.example.id,
             _ => "",
         };
-        let script = id.is_empty().then(|| {
+        let source = id.is_empty().then(|| {
             let (recording, end) = self.session.borrow().recorded();
             script_of(&recording, end, &words::my_scenario().text(self.ui.locale))
         });
-        host.notify("edit", &[id, script.as_deref().unwrap_or_default()]);
+        script.notify("edit", &[id, source.as_deref().unwrap_or_default()]);
     }
 
     pub(super) fn update_editor(&mut self, ctx: &Context<App>, msg: Msg) {
-        let host = &ctx.props().host;
+        let script = &ctx.props().script;
         let lang = self.ui.locale.lang;
         match msg {
             Msg::Show(is_shown) => {
@@ -92,7 +94,7 @@ impl App {
                     column: 0,
                     message: why.text(lang),
                 };
-                report_unplayable(host, remark);
+                report_unplayable(script, remark);
             }
             Msg::Played(scenario, line, Ok(played)) => self.on_draft_played(ctx, scenario, line, *played),
             Msg::GoToLine(line) => {
@@ -111,13 +113,13 @@ impl App {
         let lang = self.ui.locale.lang;
         let mut runner = self.editor.job.begin(ctx.link());
         match ScenarioRun::of_draft(&scenario.text, lang) {
-            Ok(script) => spawn_local(async move {
-                let played = script::run(script, scenario.id.clone(), lang, &mut runner).await;
+            Ok(run) => spawn_local(async move {
+                let played = scenarios::run(run, scenario.id.clone(), lang, &mut runner).await;
                 if let Some(played) = played.transpose() {
                     runner.finish(super::Msg::Editor(Msg::Played(scenario, line, played)));
                 }
             }),
-            Err(mistake) => report_unplayable(&ctx.props().host, mistake),
+            Err(mistake) => report_unplayable(&ctx.props().script, mistake),
         }
     }
 
@@ -137,7 +139,7 @@ impl App {
             remarks: &played.remarks,
             note: played.note.as_ref().map(|note| note.text(lang)).unwrap_or_default(),
         };
-        ctx.props().host.notify("played", &outcome);
+        ctx.props().script.notify("played", &outcome);
 
         self.editor.draft = Some(Draft {
             scenario,
@@ -160,8 +162,8 @@ impl App {
         if replaces_cluster {
             self.examples
                 .remember_scenario(draft.scenario.clone(), self.ui.locale.lang);
-            self.problems = Rc::new([]);
-            self.abandon_opening(&ctx.props().host);
+            self.alerts.clear_problems();
+            self.abandon_opening(&ctx.props().script);
             if matches!(self.panels.tab, Tab::Start | Tab::Example) {
                 self.panels.tab = Tab::Example;
             }
@@ -175,7 +177,7 @@ impl App {
     }
 
     /// Tells the editor which line is being played, if that has changed.
-    pub(super) fn mark_played_line(&mut self, host: &ElementScript) {
+    pub(super) fn mark_played_line(&mut self, script: &ElementScript) {
         let Some(draft) = &self.editor.draft else { return };
         // Lines count from 1, so 0 marks none.
         let line = match draft.lines.line_at(self.session.get_mut().timeline()) {
@@ -183,12 +185,12 @@ impl App {
             _ => 0,
         };
         if self.editor.marked_line.replace(line) != Some(line) {
-            host.notify("line", &line);
+            script.notify("line", &line);
         }
     }
 }
 
-fn report_unplayable(host: &ElementScript, why: Remark) {
+fn report_unplayable(script: &ElementScript, why: Remark) {
     let outcome = Outcome {
         is_playable: false,
         is_puzzle: false,
@@ -196,5 +198,5 @@ fn report_unplayable(host: &ElementScript, why: Remark) {
         remarks: &[why],
         note: String::new(),
     };
-    host.notify("played", &outcome);
+    script.notify("played", &outcome);
 }

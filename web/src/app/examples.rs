@@ -98,7 +98,7 @@ impl Examples {
     }
 
     /// Returns whether the caller should request this language's example file, and if so marks it as loading.
-    pub(crate) fn needs_file(&mut self, lang: Lang) -> bool {
+    pub(crate) fn begin_loading(&mut self, lang: Lang) -> bool {
         let needs = self.library(lang).is_none() && self.state != Loading::Running;
         if needs {
             self.state = Loading::Running;
@@ -106,7 +106,7 @@ impl Examples {
         needs
     }
 
-    pub(crate) fn arrived(&mut self, lang: Lang, library: Option<Library>) {
+    pub(crate) fn finish_loading(&mut self, lang: Lang, library: Option<Library>) {
         let Some(library) = library else {
             self.state = Loading::Failed;
             return;

@@ -8,14 +8,14 @@ use super::App;
 impl App {
     /// Returns whether the highlights have changed.
     pub(super) fn update_lights(&mut self) -> bool {
-        let is_shown = self.appearance.shows_figure(self.panels.tab) && self.drawing.scene.trace.is_none();
+        let is_shown = self.appearance.shows_rules_figure(self.panels.tab) && self.drawing.scene.trace.is_none();
         let lights = is_shown.then(|| self.session.get_mut().lights());
         let has_changed = lights.as_ref() != self.panels.lights.as_deref();
         if has_changed {
             self.panels.lights = lights.map(Rc::new);
         }
         if !is_shown {
-            self.panels.clause = None;
+            self.panels.pointed_clause = None;
         }
         has_changed
     }

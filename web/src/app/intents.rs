@@ -7,14 +7,13 @@
 use std::rc::Rc;
 
 use playground_text::problems;
-use raft_playground::model::Selection;
 use raft_playground::session::Action;
 use raft_playground::trace;
 use yew::prelude::*;
 
 use super::drawing::Pace;
+use super::element_script::{ElementScript, PageLanguage};
 use super::examples::{self, Position};
-use super::host::{ElementScript, PageLanguage};
 use super::{App, Msg};
 use crate::guide::story;
 use crate::menus::share::ShareStatus;
@@ -30,11 +29,11 @@ impl App {
     /// Handles one intent. Returns whether a render is needed, which it is unless an arm returns early. An arm that
     /// affects the scene has to fetch the new scene itself.
     pub(super) fn on_intent(&mut self, ctx: &Context<App>, intent: Intent) -> bool {
-        let host = &ctx.props().host;
+        let script = &ctx.props().script;
         match intent {
             Intent::Act(action) => return self.on_action(ctx, action),
             Intent::NewCluster => {
-                self.problems = Rc::new([]);
+                self.alerts.clear_problems();
                 self.on_action(ctx, Action::Reset { seed: random_seed() });
             }
             Intent::ToggleLanguage => {
@@ -44,13 +43,13 @@ impl App {
                 });
                 self.change_language(ctx);
             }
-            Intent::ToggleTheme => self.toggle_theme(host),
+            Intent::ToggleTheme => self.toggle_theme(script),
             Intent::Help => {
                 if let Some(root) = self.root.element() {
                     help::open(&root);
                 }
             }
-            Intent::OpenPopover => return !std::mem::replace(&mut self.panels.has_menus, true),
+            Intent::OpenPopover => return set_if_changed(&mut self.panels.has_opened_menu, true),
             Intent::OpenMenu(shape, at) => menu::open(&shape, at),
             Intent::ToggleLecture => self.toggle_lecture(ctx),
             Intent::Classroom(intent) => {
@@ -76,24 +75,23 @@ impl App {
                 self.appearance.has_countdowns = Some(is_on);
                 self.refresh(ctx, Pace::Whole);
             }
-            Intent::StartOver => host.notify("start-over", &()),
-            Intent::DrawLine => self.partitioning.is_drawing_mode ^= true,
+            Intent::StartOver => script.notify("start-over", &()),
+            Intent::ToggleLineDrawing => self.partitioning.is_drawing_mode ^= true,
             // `side` has one bit for each server.
             Intent::ChooseSide(server) => self.partitioning.side ^= 1 << server,
             Intent::LogsFocused(index) => {
-                self.panels.pointed = index;
-                self.panels.log_scroll.focus_moved();
+                self.panels.pointed_index = index;
+                self.panels.log_scroll.note_focus_moved();
             }
             Intent::LogsScrolled => {
                 let root = self.root.element();
                 return root.is_some_and(|root| self.panels.log_scroll.measure(&root, self.drawing.is_rendering()));
             }
             Intent::StoryScrolled(list) => {
-                let seen = story::Viewport::of(&list);
-                return std::mem::replace(&mut self.panels.lines, seen) != seen;
+                return set_if_changed(&mut self.panels.story_viewport, story::Viewport::of(&list));
             }
-            Intent::PointAtLogIndex(pointed) => return std::mem::replace(&mut self.panels.pointed, pointed) != pointed,
-            Intent::PointAtClause(clause) => self.panels.clause = clause,
+            Intent::PointAtLogIndex(pointed) => return set_if_changed(&mut self.panels.pointed_index, pointed),
+            Intent::PointAtClause(clause) => self.panels.pointed_clause = clause,
             Intent::LoadExamples => self.update_examples(ctx, examples::Msg::Load),
             Intent::Search(query) => self.panels.query = query,
             Intent::OpenExample(id, step) => {
@@ -105,110 +103,34 @@ impl App {
             }
             Intent::OpenClass => {
                 self.session.get_mut().update(Action::Pause);
-                host.notify("class", &());
+                script.notify("class", &());
                 self.refresh(ctx, Pace::Whole);
             }
-            Intent::EditExample => self.ask_for_editor(host, true),
+            Intent::EditExample => self.ask_for_editor(script, true),
             Intent::EditCluster => {
                 let session = self.session.get_mut();
                 let is_example = session.shows_example() && session.proof().is_none();
-                self.ask_for_editor(host, is_example);
+                self.ask_for_editor(script, is_example);
             }
             Intent::ForgetSolved => Solved::forget(),
-            Intent::Cancel => self.cancel_job(host),
+            Intent::Cancel => self.cancel_job(script),
             Intent::CloseTrace => {
                 self.trace.take();
                 self.panels.tab = Tab::Story;
-                host.setting_changed("trace", "");
+                script.report_setting("trace", "");
                 self.refresh(ctx, Pace::Whole);
             }
         }
         true
     }
 
-    /// Applies an action, and updates playback, the selected tab and the address to match. Returns whether a render is
-    /// needed.
-    fn on_action(&mut self, ctx: &Context<App>, action: Action) -> bool {
-        let host = &ctx.props().host;
-        let changes_cluster = action.changes_cluster();
-        if self.appearance.is_readonly && changes_cluster {
-            return false;
-        }
-
-        // The "Copied" message refers to the previous state.
-        self.panels.share_status = ShareStatus::Nothing;
-        let pace = match action {
-            Action::SeekTo { .. } => Pace::Seeking,
-            _ => Pace::Whole,
-        };
-        let tab = self.tab_after(&action);
-
-        self.prepare_to_leave(host, &action);
-
-        // Applying the action consumes it, so classify it first.
-        let can_start_playback = matches!(action, Action::WriteNext | Action::ReadNext | Action::Toggle { .. });
-        let closes_outage = matches!(action, Action::CloseExample) && self.drawing.scene.example.is_none();
-        let leaves_address = changes_cluster || closes_outage || matches!(action, Action::OpenOutage(_));
-        // A click on a server focuses it first.
-        let only_selects = matches!(action, Action::Mark { .. } | Action::Select(_));
-        let resumes_playback = self.note_action(&action);
-
-        self.act(action);
-        if resumes_playback || self.awaits_play && can_start_playback {
-            self.session.get_mut().update(Action::Play);
-        }
-        self.awaits_play &= only_selects;
-
-        if let Some(tab) = tab {
-            self.panels.tab = tab;
-        }
-        self.sync_options_to_address(host, leaves_address);
-        self.show(ctx, pace)
-    }
-
-    /// If an action leaves what is on screen, remembers the way back and gives up what is still loading. This must run
-    /// before the action is applied.
-    fn prepare_to_leave(&mut self, host: &ElementScript, action: &Action) {
-        // An example or an outage sets the reader's own cluster aside, together with its tab.
-        let sets_cluster_aside = matches!(action, Action::OpenExample { .. } | Action::OpenOutage(_));
-        if sets_cluster_aside && !self.drawing.scene.is_away && self.panels.tab != Tab::Example {
-            self.panels.home_tab = self.panels.tab;
-        }
-        // The editor reopens its draft after every change, which must not add to the browser's history.
-        if sets_cluster_aside && !self.panels.is_editing
-            || matches!(action, Action::CloseExample | Action::Reset { .. })
-        {
-            self.announce_leaving(host);
-        }
-        if action.replaces_cluster() {
-            self.abandon_opening(host);
-        }
-        // The reader has settled for the cluster that stands in for an example that failed to load.
-        if action.changes_cluster() && self.examples.has_failed_to_open() {
-            self.restoring = None;
-        }
-    }
-
-    /// The tab that shows an action's result, if the action calls for one.
-    fn tab_after(&self, action: &Action) -> Option<Tab> {
-        let scene = &self.drawing.scene;
-        match action {
-            Action::OpenExample { .. } => Some(Tab::Example),
-            Action::CloseExample if scene.is_away => Some(self.panels.home_tab),
-            Action::CloseExample | Action::OpenOutage(_) => Some(Tab::Story),
-            // For a trace, the example tab explains which guarantees are violated.
-            Action::Select(Selection::Guarantees) if scene.trace.is_some() => Some(Tab::Example),
-            _ => None,
-        }
-    }
-
-    fn toggle_theme(&mut self, host: &ElementScript) {
+    fn toggle_theme(&mut self, script: &ElementScript) {
         self.appearance.theme = if self.appearance.is_dark() {
             Theme::Light
         } else {
             Theme::Dark
         };
-        host.setting_changed("theme", self.appearance.theme.name());
+        script.report_setting("theme", self.appearance.theme.name());
     }
 
     fn toggle_lecture(&mut self, ctx: &Context<App>) {
@@ -221,12 +143,12 @@ impl App {
     }
 
     fn fill_legend(&mut self) {
-        self.panels.signs = Rc::default();
+        self.panels.legend_signs = Rc::default();
         let latest = match self.drawing.scene.trace {
             Some(_) => Vec::new(),
             None => self.session.get_mut().latest_messages(),
         };
-        legend::add(&mut self.panels.signs, &self.drawing.scene, &latest);
+        legend::add(&mut self.panels.legend_signs, &self.drawing.scene, &latest);
     }
 
     /// Tells the element's script to share something of this kind, and gives it what it needs for that.
@@ -251,15 +173,15 @@ impl App {
                 }
             }
         };
-        ctx.props().host.notify("share", &[kind, &content]);
+        ctx.props().script.notify("share", &[kind, &content]);
     }
 
-    fn cancel_job(&self, host: &ElementScript) {
+    fn cancel_job(&self, script: &ElementScript) {
         self.job.cancel();
         // Point the address back at what is open, and stop scripts from waiting for `ready`.
-        host.setting_changed("example", &self.address.example);
-        host.setting_changed("state", "");
-        host.error(&problems::cancelled().text(self.ui.locale));
+        script.report_setting("example", &self.address.example);
+        script.report_setting("state", "");
+        script.report_error(&problems::cancelled().text(self.ui.locale));
     }
 
     /// Switches to the requested language. If its texts are missing, requests them and keeps the current language until
@@ -268,20 +190,25 @@ impl App {
         let Some(LanguageRequest { lang, is_users_choice }) = self.appearance.next_lang else {
             return;
         };
-        let host = &ctx.props().host;
+        let script = &ctx.props().script;
         if !playground_text::is_installed(lang) {
-            host.ask_for_texts(lang);
+            script.ask_for_texts(lang);
             return;
         }
         self.appearance.next_lang = None;
         self.ui.locale.lang = lang;
         self.announcer.text = AttrValue::default();
-        host.notify("lang", &PageLanguage::of(lang));
+        script.notify("lang", &PageLanguage::of(lang));
         if self.drawing.scene.example.is_some() {
             ctx.link().send_message(Msg::Examples(examples::Msg::Load));
         }
         if is_users_choice {
-            host.setting_changed("lang", lang.tag());
+            script.report_setting("lang", lang.tag());
         }
     }
+}
+
+/// Stores a value. Returns whether it differs from the old one.
+fn set_if_changed<T: Copy + PartialEq>(field: &mut T, value: T) -> bool {
+    std::mem::replace(field, value) != value
 }

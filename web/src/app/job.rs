@@ -76,7 +76,7 @@ impl<M: From<Progress>> JobRunner<M> {
         if now >= self.yield_at_ms {
             if now >= self.show_at_ms {
                 self.show_at_ms = now + PROGRESS_INTERVAL_MS;
-                self.show(progress());
+                self.show_progress(progress());
             }
             next_task().await;
             self.yield_at_ms = Date::now() + SLICE_MS;
@@ -84,7 +84,7 @@ impl<M: From<Progress>> JobRunner<M> {
         self.progress.strong_count() > 0
     }
 
-    pub(super) fn show(&self, progress: Text) {
+    pub(super) fn show_progress(&self, progress: Text) {
         if let Some(slot) = self.progress.upgrade() {
             let is_first = slot.replace(Some(progress)).is_none();
             self.send.emit(Progress { is_first }.into());

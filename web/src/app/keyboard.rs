@@ -3,7 +3,6 @@
 //! [`on_key`] works in three steps. It classifies the focused element as a [`Focus`], looks up the [`KeyCommand`] for
 //! the key and that focus, and runs the command. A key without a command is left to the browser and the host page.
 
-use raft_playground::layout::SERVERS_MAX;
 use raft_playground::model::{Scene, Selection, TimePanel};
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
@@ -11,6 +10,7 @@ use web_sys::Element;
 use yew::html::Scope;
 use yew::prelude::*;
 
+use crate::app::key_commands::{Focus, KeyCommand, command_for, focus_of, key_of, server_of};
 use crate::app::{App, queue};
 use crate::guide::panel_focus;
 use crate::logs;
@@ -21,37 +21,6 @@ use crate::ui::{Intent, dom, popover};
 
 /// The elements inside which no key is a shortcut.
 const TAKES_ALL_KEYS: &str = "dialog, input[type=search], textarea, .editor, :is(.hand-in, .zone-editor) input";
-
-/// The kind of element that has the focus.
-#[derive(Clone, Copy)]
-enum Focus {
-    Server(u64),
-    /// A link between two servers in the ring.
-    Link(u64, u64),
-    /// A log entry's button in the log table.
-    Entry,
-    /// A button or a hyperlink, which handles Enter and Space itself.
-    Button,
-    /// A slider or a scrollable list, which handles the arrow keys itself, but not Space.
-    Slider,
-    Playground,
-}
-
-enum KeyCommand {
-    /// Crashes or restarts the focused server, or cuts or heals the focused link.
-    Press(Action),
-    FocusServer(u64),
-    /// Moves the focus around the ring by this many servers.
-    FocusNextServer(i64),
-    /// Moves the focus by this many links.
-    FocusNextLink(i64),
-    /// Moves the focus by this many columns and rows.
-    FocusNextEntry {
-        columns: i64,
-        rows: i64,
-    },
-    Control(&'static Control),
-}
 
 /// Handles a key, and stops the event if the key has a meaning, so that the surrounding page does not handle it too.
 /// `by_tab` is whether the element was focused with Tab; if so, Space presses it instead of playing or pausing.
@@ -90,75 +59,10 @@ pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, scope: &Scope<App>) {
     if event.repeat() && !command.repeats() {
         return;
     }
-    run(command, &target, scope);
+    run_command(command, &target, scope);
 }
 
-/// What a key does. The focused element's own keys come first, then the shortcuts, then the servers' numbers.
-fn command_for(key: &str, focus: Focus, by_tab: bool) -> Option<KeyCommand> {
-    let is_press = matches!(key, "Enter" | "x" | "X") || key == " " && by_tab;
-    let step = match key {
-        "ArrowRight" | "ArrowDown" => 1,
-        "ArrowLeft" | "ArrowUp" => -1,
-        _ => 0,
-    };
-    match focus {
-        Focus::Server(server) if is_press || key == " " => return Some(KeyCommand::Press(Action::Toggle { server })),
-        Focus::Server(_) if step != 0 => return Some(KeyCommand::FocusNextServer(step)),
-        Focus::Link(a, b) if is_press => return Some(KeyCommand::Press(Action::ToggleLink { a, b })),
-        Focus::Link(a, b) if matches!(key, "m" | "M" | "ContextMenu") => {
-            return Some(KeyCommand::Press(Action::Select(Selection::Link(a, b))));
-        }
-        Focus::Link(..) if step != 0 => return Some(KeyCommand::FocusNextLink(step)),
-        Focus::Entry if matches!(key, "ArrowLeft" | "ArrowRight") => {
-            return Some(KeyCommand::FocusNextEntry { columns: step, rows: 0 });
-        }
-        Focus::Entry if step != 0 => return Some(KeyCommand::FocusNextEntry { columns: 0, rows: step }),
-        // Let the browser turn the key press into a click.
-        Focus::Button | Focus::Entry if key == " " && by_tab => return None,
-        Focus::Button | Focus::Entry | Focus::Slider if key == "Enter" => return None,
-        // These keys scroll long text.
-        Focus::Slider if matches!(key, "PageUp" | "PageDown") => return None,
-        _ => {}
-    }
-
-    if let Some(control) = Control::of_key(key) {
-        return Some(KeyCommand::Control(control));
-    }
-    let server = key.parse().ok()?;
-    (1..=SERVERS_MAX as u64)
-        .contains(&server)
-        .then_some(KeyCommand::FocusServer(server))
-}
-
-/// The event's key as `controls.rs` spells it, or `None` if the playground should ignore the key.
-fn key_of(event: &KeyboardEvent) -> Option<String> {
-    let key = event.key();
-    let ctrl = event.ctrl_key();
-    let alt = event.alt_key();
-    let meta = event.meta_key();
-    if event.is_composing() {
-        return None;
-    }
-    if (ctrl || meta) && !alt && !event.shift_key() && matches!(&*key, "z" | "Z") {
-        return Some("ctrl+z".to_owned());
-    }
-    // Some layouts need AltGr (reported as Ctrl+Alt) or Option to type brackets.
-    let is_bracket = matches!(&*key, "[" | "]") && !meta && (alt || !ctrl);
-    (is_bracket || !(ctrl || alt || meta)).then_some(key)
-}
-
-impl KeyCommand {
-    /// Whether the effect repeats while the key is held.
-    fn repeats(&self) -> bool {
-        match self {
-            KeyCommand::Press(_) | KeyCommand::FocusServer(_) => false,
-            KeyCommand::FocusNextServer(_) | KeyCommand::FocusNextLink(_) | KeyCommand::FocusNextEntry { .. } => true,
-            KeyCommand::Control(control) => control.repeats,
-        }
-    }
-}
-
-fn run(command: KeyCommand, target: &Element, scope: &Scope<App>) {
+fn run_command(command: KeyCommand, target: &Element, scope: &Scope<App>) {
     match command {
         KeyCommand::Press(action) => queue::send(scope, Intent::Act(action)),
         KeyCommand::FocusServer(server) => focus_server(target, |_, _| server),
@@ -182,7 +86,7 @@ fn run_control(control: &Control, target: &Element, scope: &Scope<App>) {
             .and_then(|server| dom::find_near(target, &format!("[data-server='{server}']")))
             .map(|shape| Intent::OpenMenu(shape, None)),
         Effect::Open(id) => return popover::open(target, id),
-        Effect::Close if is_drawing_line(scope) => Some(Intent::DrawLine),
+        Effect::Close if is_drawing_line(scope) => Some(Intent::ToggleLineDrawing),
         // In full screen, the browser handles Escape itself.
         Effect::Close if escape_ends_lecture(target, scope) => Some(Intent::ToggleLecture),
         Effect::Close => scope
@@ -234,29 +138,6 @@ fn target_server(target: &Element, scope: &Scope<App>) -> Option<u64> {
         let app = scope.get_component()?;
         app.scene().marked.or_else(|| app.scene().leaders.first().copied())
     })
-}
-
-fn server_of(element: &Element) -> Option<u64> {
-    element.get_attribute("data-server")?.parse().ok()
-}
-
-fn focus_of(target: &Element) -> Focus {
-    if let Some(server) = server_of(target) {
-        return Focus::Server(server);
-    }
-    if let Some((a, b)) = links::ends(target) {
-        return Focus::Link(a, b);
-    }
-    let inside = |selector| dom::is_inside(target, selector);
-    if inside(".entry") {
-        Focus::Entry
-    } else if inside("button, a, summary") {
-        Focus::Button
-    } else if inside("input, [role=slider], .scroller") {
-        Focus::Slider
-    } else {
-        Focus::Playground
-    }
 }
 
 /// Moves the focus to a server, which selects it. `choose` gets the focused server and the number of servers.

@@ -17,12 +17,12 @@ use yew::prelude::*;
 
 use super::drawing::Pace;
 use super::examples::{self, Loading, Position, UserScenario};
-use super::{App, Msg, practice, script};
+use super::{App, Msg, practice, scenarios};
 use crate::ui::Intent;
 
 impl App {
     pub(super) fn update_examples(&mut self, ctx: &Context<App>, msg: examples::Msg) {
-        let host = &ctx.props().host;
+        let script = &ctx.props().script;
         let needs_library = matches!(msg, examples::Msg::Load | examples::Msg::Open(..));
         // If the language has changed while a library was loading, another library is needed.
         let has_arrived = matches!(msg, examples::Msg::Arrived(_, Some(_)));
@@ -33,10 +33,10 @@ impl App {
                 return;
             }
             examples::Msg::Arrived(lang, library) => {
-                self.examples.arrived(lang, library);
+                self.examples.finish_loading(lang, library);
                 if self.examples.has_failed_to_open() {
-                    host.notify("unopened", &());
-                    host.error(&problems::examples_not_loaded().text(self.ui.locale));
+                    script.notify("unopened", &());
+                    script.report_error(&problems::examples_not_loaded().text(self.ui.locale));
                 }
             }
             examples::Msg::Play(Some(scenario), position) => {
@@ -59,8 +59,8 @@ impl App {
 
         // The whole page suggests other examples, but a figure with its own script needs none.
         let suggests_others = self.appearance.show == PartSet::ALL && self.examples.state != Loading::Failed;
-        if (needs_library || has_arrived || suggests_others) && self.examples.needs_file(self.ui.locale.lang) {
-            host.ask_for_examples(self.ui.locale.lang);
+        if (needs_library || has_arrived || suggests_others) && self.examples.begin_loading(self.ui.locale.lang) {
+            script.ask_for_examples(self.ui.locale.lang);
         }
         match self.examples.take_pending(self.ui.locale.lang) {
             Some(Ok((example, position))) => open_example(ctx, example, position),
@@ -76,7 +76,7 @@ impl App {
         let note = self.examples.file_note.take();
         let problems: Rc<[_]> = played.failure.into_iter().chain(note).collect();
         // A message about a wrong attribute stays while an embed's own scenario opens.
-        let keeps_message = !self.appearance.is_full_page && self.problems == ctx.props().options.problems;
+        let keeps_message = !self.appearance.is_full_page && self.alerts.problems == ctx.props().options.problems;
         if !problems.is_empty() || !keeps_message {
             self.report_problems(ctx, problems);
         }
@@ -96,7 +96,7 @@ impl App {
             names: self.names.get(),
             ..self.ui.locale
         };
-        spawn_local(script::play(scenario, locale, position, runner));
+        spawn_local(scenarios::play(scenario, locale, position, runner));
     }
 
     /// Translates the open example once the current language's library has loaded.

@@ -40,7 +40,7 @@ pub(super) fn open(session: &mut Session, code: &str, runner: Option<JobRunner<M
         session.replace_with(opened);
         replay = Some(outcome);
     } else if let Some(runner) = runner {
-        runner.show(link.progress());
+        runner.show_progress(link.progress());
         spawn_local(finish(link, runner));
     }
     OpenedLink {

@@ -1,26 +1,23 @@
 //! The messages that the app receives, and their dispatch.
 //!
 //! Messages come from the user, the frame loop, the browser's observers, a *job* (long work, such as replaying a link)
-//! and *the script*, which is the custom element's JavaScript. The app reports back to the script through `host`.
+//! and *the script*, which is the custom element's JavaScript. The app reports back to the script through `script`.
 //! *Problems* are the error messages that the page shows.
 
 use std::rc::Rc;
 
-use playground_text::{Lang, Text, problems};
-use raft_playground::model::{Highlight, PartSet, Scene};
+use playground_text::{Text, problems};
+use raft_playground::model::Scene;
 use raft_playground::session::{Action, Player, Session};
-use raft_playground::view::Layers;
 use wasm_bindgen::JsValue;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::drawing::{Pace, Phase};
-use super::host::ElementScript;
+use super::element_script::ElementScript;
 use super::viewport_observer::ViewportChange;
-use super::{App, editor, examples, frames, job, script, traces};
+use super::{App, AttributeChange, editor, examples, files, frames, job, traces};
 use crate::menus::share::ShareStatus;
-use crate::page::options::Theme;
-use crate::page::state::LanguageRequest;
 use crate::ring::canvas_renderer::CanvasRenderer;
 use crate::ui::{Intent, Tab};
 
@@ -36,7 +33,7 @@ pub(crate) enum Msg {
     /// After a seek, there is time to render the next part.
     CatchUp,
     /// The scene has been built, and its next part should be rendered.
-    NextPart,
+    RenderNextPart,
     /// The script has changed an attribute.
     AttributeChanged(AttributeChange),
     /// Whether the requested language's texts have loaded.
@@ -47,7 +44,7 @@ pub(crate) enum Msg {
     /// Whether the element is in a document.
     Connected(bool),
     /// The live region is ready for the next announcement.
-    PauseOver,
+    AnnouncerReady,
     /// The playground or its ring has been resized.
     Resized,
     /// Another example is open, or other parts are shown.
@@ -102,52 +99,36 @@ impl From<ViewportChange> for Msg {
     }
 }
 
-/// A change that the script has made to a running playground.
-pub(crate) enum AttributeChange {
-    /// The session has already applied the change.
-    Applied,
-    /// The session has moved to the time in the `at` attribute, or has opened the failure table.
-    Moved,
-    Lang(Lang),
-    Theme(Theme),
-    Show(Option<PartSet>),
-    Layers(Option<Layers>),
-    Highlight(Highlight),
-    Readonly(bool),
-    /// The value is invalid.
-    Problem(Text),
-}
-
 impl App {
     /// Handles one message. Returns whether a render is needed.
     ///
     /// An arm that returns makes that decision itself. All other arms go on to fetch the whole scene and render.
-    pub(super) fn handle(&mut self, ctx: &Context<App>, msg: Msg) -> bool {
-        let host = &ctx.props().host;
+    pub(super) fn handle_message(&mut self, ctx: &Context<App>, msg: Msg) -> bool {
+        let script = &ctx.props().script;
         match msg {
             Msg::User(intent) => return self.on_intent(ctx, intent),
             Msg::Frame(elapsed) => return self.on_frame(ctx, elapsed),
-            Msg::Refresh => return self.show(ctx, Pace::Whole),
-            Msg::TimeMoved => return self.show(ctx, Pace::Seeking),
+            Msg::Refresh => return self.refresh_and_paint(ctx, Pace::Whole),
+            Msg::TimeMoved => return self.refresh_and_paint(ctx, Pace::Seeking),
             Msg::CatchUp => {
                 self.catch_up(ctx);
                 return false;
             }
-            Msg::NextPart => return self.drawing.phase == Phase::Behind && self.refresh(ctx, Pace::CatchingUp),
+            Msg::RenderNextPart => return self.drawing.phase == Phase::Behind && self.refresh(ctx, Pace::CatchingUp),
             Msg::LogsRendered(scene) => {
-                self.logs_rendered(&scene);
+                self.after_logs_render(&scene);
                 return false;
             }
             Msg::Play => {
                 self.viewport.is_asked_to_play = !self.viewport.is_on_screen;
-                return self.show(ctx, Pace::Whole);
+                return self.refresh_and_paint(ctx, Pace::Whole);
             }
             Msg::ExampleOpened => {
-                self.has_new_example = true;
+                self.due_notices.example_opened = true;
                 // The language may have changed while the example was being played.
                 self.translate_example(ctx);
             }
-            Msg::PauseOver => return self.announcer.resume(),
+            Msg::AnnouncerReady => return self.announcer.resume(),
             Msg::Resized => {
                 let root = self.root.element();
                 return root.is_some_and(|root| self.appearance.measure(&root, &self.drawing.scene));
@@ -169,20 +150,20 @@ impl App {
             Msg::OnScreen(is_on_screen) => {
                 self.viewport.is_on_screen = is_on_screen;
                 self.viewport.is_asked_to_play &= !is_on_screen;
-                return self.show(ctx, Pace::Whole);
+                return self.refresh_and_paint(ctx, Pace::Whole);
             }
             Msg::Connected(is_connected) => {
                 self.viewport.is_connected = is_connected;
                 if is_connected && let Some(root) = self.root.element() {
                     self.viewport.start(&root);
                 }
-                return self.show(ctx, Pace::Whole);
+                return self.refresh_and_paint(ctx, Pace::Whole);
             }
             Msg::RenderInWorker(worker) => self.drawing.painter.render_in_worker(worker),
             Msg::AttributeChanged(change) => self.on_attribute(ctx, change),
             Msg::TextsArrived(true) => {
-                if *self.problems == [problems::language_not_loaded()] {
-                    self.problems = Rc::new([]);
+                if *self.alerts.problems == [problems::language_not_loaded()] {
+                    self.alerts.clear_problems();
                 }
                 self.change_language(ctx);
             }
@@ -192,81 +173,45 @@ impl App {
             }
             Msg::Examples(msg) => self.update_examples(ctx, msg),
             Msg::Editor(msg) => self.update_editor(ctx, msg),
-            Msg::OpenFile(file) => spawn_local(script::identify(file, self.job.begin(ctx.link()))),
+            Msg::OpenFile(file) => spawn_local(files::identify(file, self.job.begin(ctx.link()))),
             Msg::ReadTrace(source) => {
                 self.cancel_opening();
                 spawn_local(traces::read(source, self.job.begin(ctx.link())));
             }
-            Msg::TraceOpened(player) => self.on_trace_opened(host, player),
+            Msg::TraceOpened(player) => self.on_trace_opened(script, player),
             Msg::Progress(job::Progress { is_first }) => {
                 if is_first {
                     // Pause the cluster that the job's result will replace.
                     self.session.get_mut().update(Action::Pause);
                 }
-                host.notify("busy", &());
+                script.notify("busy", &());
             }
             Msg::Replayed(session, problem) => {
                 self.session.get_mut().replace_with(*session);
                 self.report_problems(ctx, problem.into_iter().collect());
-                host.notify("opened", &"recording");
+                script.notify("opened", &"recording");
             }
             Msg::Failed(problem) => {
-                host.notify("unopened", &());
+                script.notify("unopened", &());
                 let note = self.examples.file_note.take();
-                self.opening_problems = [problem].into_iter().chain(note).collect();
-                self.report_problems(ctx, Rc::clone(&self.opening_problems));
+                self.alerts.opening_problems = [problem].into_iter().chain(note).collect();
+                self.report_problems(ctx, Rc::clone(&self.alerts.opening_problems));
             }
             Msg::Shared(status) => self.panels.share_status = status,
-            Msg::ConfirmRender => self.confirms_render = true,
-            Msg::Outdated => self.is_outdated = true,
+            Msg::ConfirmRender => self.due_notices.rendered = true,
+            Msg::Outdated => self.alerts.is_outdated = true,
         }
         self.refresh(ctx, Pace::Whole);
         true
     }
 
     /// Shows a trace in place of the session, which is paused and kept.
-    fn on_trace_opened(&mut self, host: &ElementScript, player: Box<dyn Player>) {
+    fn on_trace_opened(&mut self, script: &ElementScript, player: Box<dyn Player>) {
         self.trace.replace(Some(player));
         self.session.get_mut().update(Action::Pause);
-        self.problems = Rc::new([]);
+        self.alerts.clear_problems();
         self.panels.tab = Tab::Example;
         self.awaits_play = false;
-        host.notify("opened", &"trace");
-    }
-
-    /// Applies a changed attribute, after clearing the error messages that the change makes obsolete.
-    fn on_attribute(&mut self, ctx: &Context<App>, change: AttributeChange) {
-        // The script sets the theme and the time as soon as the playground appears; that must not clear the problems.
-        let shows_opening_problems = self.problems == self.opening_problems;
-        let keeps_problems = match change {
-            AttributeChange::Theme(_) => true,
-            AttributeChange::Moved => shows_opening_problems || self.problems == ctx.props().options.problems,
-            // These come with every new start.
-            AttributeChange::Applied | AttributeChange::Highlight(_) => false,
-            _ => shows_opening_problems,
-        };
-        if !keeps_problems {
-            self.problems = Rc::new([]);
-        }
-
-        match change {
-            AttributeChange::Applied | AttributeChange::Moved => {}
-            AttributeChange::Lang(lang) => {
-                self.appearance.next_lang = Some(LanguageRequest {
-                    lang,
-                    is_users_choice: false,
-                });
-                self.change_language(ctx);
-            }
-            AttributeChange::Theme(theme) => self.appearance.theme = theme,
-            AttributeChange::Show(show) => self.appearance.asked.show = show,
-            AttributeChange::Layers(layers) => {
-                self.appearance.asked.layers = layers;
-                self.appearance.has_countdowns = None;
-            }
-            AttributeChange::Highlight(highlight) => self.drawing.picture.highlight = highlight,
-            AttributeChange::Readonly(readonly) => self.appearance.is_readonly = readonly,
-            AttributeChange::Problem(problem) => self.report_problems(ctx, Rc::new([problem])),
-        }
+        script.notify("opened", &"trace");
     }
 }

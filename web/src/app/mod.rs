@@ -5,25 +5,30 @@
 //! returns whether a render is needed. If so, `view` builds the page. `rendered` then does whatever needs the finished
 //! document: painting, scrolling, moving the focus and notifying the script.
 //!
-//! "The script", or the host, is the custom element's JavaScript. Its calls must take effect at once, so it also uses
-//! the app between messages, through a shared reference. That is why the session and some other fields are in cells.
+//! *The script* is the custom element's JavaScript, which the app notifies through [`ElementScript`]. The script's
+//! calls must take effect at once, so it also uses the app between messages, through a shared reference. That is why
+//! the session and some other fields are in cells.
 //!
 //! The scene comes from the *player*: the open trace if there is one, or else the session. Many of the submodules add
 //! the methods for one topic to `App`.
 
+mod actions;
 mod address;
 mod alerts;
 mod announcer;
+mod attributes;
 mod classroom;
 mod drawing;
 pub(crate) mod editor;
+pub(crate) mod element_script;
 pub(crate) mod examples;
 mod figure;
+mod files;
 mod focus_origin;
 mod frames;
-pub(crate) mod host;
 mod intents;
 mod job;
+mod key_commands;
 mod keyboard;
 mod library;
 pub(crate) mod links;
@@ -35,8 +40,9 @@ pub(crate) mod queue;
 mod reader;
 mod reporting;
 mod root;
-mod script;
+mod scenarios;
 pub(crate) mod snapshot;
+mod startup;
 pub(crate) mod still;
 mod traces;
 mod viewport_observer;
@@ -45,7 +51,7 @@ mod visits;
 use std::cell::{Cell, RefCell, RefMut};
 use std::rc::Rc;
 
-use playground_text::{Locale, ServerNames, Text};
+use playground_text::{Locale, ServerNames};
 use raft_playground::layout::Frame;
 use raft_playground::model::Scene;
 use raft_playground::session::{Action, Player, Session};
@@ -54,13 +60,15 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use crate::app::address::Address;
+use crate::app::alerts::Alerts;
 use crate::app::announcer::Announcer;
 use crate::app::drawing::Drawing;
+use crate::app::element_script::{ElementScript, PageLanguage};
 use crate::app::examples::{Examples, Loading};
-use crate::app::host::{ElementScript, PageLanguage};
 use crate::app::job::Job;
 use crate::app::reader::Reader;
 use crate::app::root::Root;
+use crate::app::startup::Startup;
 use crate::app::viewport_observer::{ViewportChange, ViewportObserver};
 use crate::page::moving_element::PaintTime;
 use crate::page::options::Options;
@@ -72,19 +80,20 @@ use crate::ring::message_drag::MessageDrag;
 use crate::ring::partition_line::Partitioning;
 use crate::ui::{Ui, dom, translation};
 
-pub(crate) use messages::{AttributeChange, Msg};
+pub(crate) use attributes::AttributeChange;
+pub(crate) use messages::Msg;
 
 #[derive(Properties, Clone)]
 pub(crate) struct AppProps {
     pub(crate) options: Options,
     /// The width and height of the mount point.
     pub(crate) size: (f64, f64),
-    pub(crate) host: ElementScript,
+    pub(crate) script: ElementScript,
     pub(crate) renderer: CanvasRenderer,
     pub(crate) handle: mount_point::PlaygroundHandle,
 }
 
-/// Settings never change during a playground's lifetime.
+/// The properties never change during a playground's lifetime.
 impl PartialEq for AppProps {
     fn eq(&self, other: &AppProps) -> bool {
         self.handle == other.handle
@@ -92,6 +101,7 @@ impl PartialEq for AppProps {
 }
 
 pub(crate) struct App {
+    // What is open, or is being opened.
     /// The only owner of the cluster. The script also borrows it between messages.
     session: RefCell<Session>,
     /// An open trace is shown instead of the session.
@@ -99,36 +109,42 @@ pub(crate) struct App {
     /// Whether the page opened paused on the first steps and has not played yet. If so, the first write or crash starts
     /// playback.
     awaits_play: bool,
+    /// Whether the user has changed or paused this cluster.
     reader: Cell<Reader>,
     examples: Examples,
     /// Long work that opens something, such as replaying a link or reading a trace.
     job: Job,
     editor: editor::Editor,
-    /// Error messages about anything that could not be read or loaded.
-    problems: Rc<[Text]>,
-    /// The latest of those messages that said why the requested content did not open.
-    opening_problems: Rc<[Text]>,
-    /// Whether a newer build has been published, so that the page offers to reload.
-    is_outdated: bool,
-    /// Whether the script is waiting for the next render.
-    confirms_render: bool,
-    /// Whether an example has opened since the last render.
-    has_new_example: bool,
+    alerts: Alerts,
+    due_notices: DueNotices,
     /// The visit that the page is returning to, while its content is still loading.
-    restoring: Option<Rc<str>>,
+    loading_visit: Option<Rc<str>>,
 
+    // How the page presents it.
     ui: Ui,
     /// The `names` attribute. The script sets it between messages, so that its next call can use the names.
     pub(crate) names: Cell<ServerNames>,
     appearance: Appearance,
     panels: Panels,
+    /// The partition that the user is drawing or picking.
     partitioning: Partitioning,
 
+    // The connections to the browser.
     drawing: Drawing,
     root: Root,
     viewport: ViewportObserver,
     announcer: Announcer,
+    /// What the page's URL currently says.
     address: Address,
+}
+
+/// The notices that the script gets once the next render is in the document.
+#[derive(Default)]
+struct DueNotices {
+    /// An example has opened since the last render.
+    example_opened: bool,
+    /// The script has asked to be told about the next render.
+    rendered: bool,
 }
 
 impl Component for App {
@@ -138,25 +154,14 @@ impl Component for App {
     fn create(ctx: &Context<App>) -> App {
         let AppProps { options, size, .. } = ctx.props();
         let link = ctx.link();
-        ctx.props().handle.started(link);
-        let reduced_motion = dom::media("(prefers-reduced-motion: reduce)");
-        let mut session = first_session(options, reduced_motion);
-
-        // Open the recording in the `state` attribute, if any. A long one is replayed as a job.
-        let job = Job::default();
-        let open = |code| links::open(&mut session, code, Some(job.begin(link)));
-        let opened = options.state.as_deref().map(open);
-        if job.progress().is_some() {
-            ctx.props().host.notify("busy", &());
-        }
-
-        // Start paused on a shared moment so that it can be studied.
-        let starts_paused = opened.as_ref().is_some_and(|opened| opened.is_exact);
-        let problem = opened.and_then(|opened| opened.problem);
-        let problems = options.problems.iter().cloned().chain(problem).collect();
-        // With reduced motion, nothing moves until the user presses play.
-        let plays = options.autoplay && !reduced_motion && !starts_paused;
-        session.update(if plays { Action::Play } else { Action::Pause });
+        ctx.props().handle.mark_running(link);
+        let reduced_motion = dom::matches_media("(prefers-reduced-motion: reduce)");
+        let Startup {
+            mut session,
+            job,
+            problems,
+            awaits_play,
+        } = Startup::run(ctx, reduced_motion);
 
         let scene = session.scene();
         let appearance = Appearance::new(options, Frame::of(size.0, size.1, scene.servers.len()));
@@ -172,25 +177,17 @@ impl Component for App {
         let app = link.clone();
         let ui = Ui::new(locale, Callback::from(move |intent| queue::send(&app, intent)));
         App {
-            address: Address {
-                seed: session.seed().to_string(),
-                options: session.options(),
-                example: String::new(),
-                is_overridden: options.state.is_some().into(),
-            },
+            address: Address::new(&session, options),
             session: RefCell::new(session),
             trace: RefCell::default(),
-            awaits_play: options.is_plain_address && !plays,
+            awaits_play,
             reader: Cell::default(),
             examples: Examples::default(),
             job,
             editor: editor::Editor::default(),
-            problems,
-            opening_problems: Rc::new([]),
-            is_outdated: false,
-            confirms_render: false,
-            has_new_example: false,
-            restoring: None,
+            alerts: Alerts::new(problems),
+            due_notices: DueNotices::default(),
+            loading_visit: None,
             names: Cell::new(options.presentation.names),
             appearance,
             panels: Panels::new(options),
@@ -198,15 +195,15 @@ impl Component for App {
             drawing,
             root: Root::new(MessageDrag::new(canvas, ui.clone())),
             viewport: ViewportObserver::new(&link.callback(|change: ViewportChange| Msg::from(change))),
-            announcer: Announcer::new(link.callback(|()| Msg::PauseOver)),
+            announcer: Announcer::new(link.callback(|()| Msg::AnnouncerReady)),
             ui,
         }
     }
 
     fn update(&mut self, ctx: &Context<App>, msg: Msg) -> bool {
-        let needs_render = self.handle(ctx, msg);
+        let needs_render = self.handle_message(ctx, msg);
         if !self.is_opening() {
-            self.restoring = None;
+            self.loading_visit = None;
         }
         if needs_render {
             self.drawing.begin_render();
@@ -236,7 +233,7 @@ impl Component for App {
         };
         let content = html! {
             <>
-                { page.view(self.alerts()) }
+                { page.view(self.view_alerts()) }
                 <div class="unseen" role="status">{ &self.announcer.text }</div>
             </>
         };
@@ -250,29 +247,31 @@ impl Component for App {
         self.end_render(ctx, &root);
         // Notify only after the render, because an element that is waiting for an example becomes visible when
         // notified.
-        self.sync_example_to_address(&ctx.props().host);
-        if std::mem::take(&mut self.has_new_example) {
-            ctx.props().host.notify("opened", &"example");
+        self.sync_example_to_address(&ctx.props().script);
+        if std::mem::take(&mut self.due_notices.example_opened) {
+            ctx.props().script.notify("opened", &"example");
         }
 
-        self.mark_played_line(&ctx.props().host);
+        self.mark_played_line(&ctx.props().script);
         self.panels.scroll_to_new_content(&root, &self.drawing.scene);
         let (width, _) = self.appearance.sequence_size;
-        self.panels.sequence_scroll.rendered(&root, &self.drawing.scene, width);
-        self.panels.focus.rendered(&root, &self.drawing.scene);
+        self.panels
+            .sequence_scroll
+            .after_render(&root, &self.drawing.scene, width);
+        self.panels.focus.after_render(&root, &self.drawing.scene);
 
         if first {
             self.after_first_render(ctx, &root);
         }
 
-        if std::mem::take(&mut self.confirms_render) {
-            ctx.props().host.notify("rendered", &());
+        if std::mem::take(&mut self.due_notices.rendered) {
+            ctx.props().script.notify("rendered", &());
         }
         self.viewport.observe_parts(&root);
     }
 
     fn destroy(&mut self, ctx: &Context<App>) {
-        ctx.props().handle.stopped();
+        ctx.props().handle.mark_stopped();
         self.viewport.stop();
     }
 }
@@ -284,17 +283,23 @@ impl App {
         ctx.link().send_message(Msg::Resized);
         self.root.message_drag.start(root);
         self.viewport.start(root);
-        ctx.props().host.notify("shown", &PageLanguage::of(self.ui.locale.lang));
-        if !self.problems.is_empty() {
+        ctx.props()
+            .script
+            .notify("shown", &PageLanguage::of(self.ui.locale.lang));
+        if !self.alerts.problems.is_empty() {
             // The content still opens, with defaults for these attributes.
-            ctx.props().host.notify("ignored", &self.in_one_line(&self.problems));
+            ctx.props()
+                .script
+                .notify("ignored", &self.join_problems(&self.alerts.problems));
         }
     }
 
     /// The open trace, or else the session.
     fn player(&self) -> RefMut<'_, dyn Player> {
-        let trace = RefMut::filter_map(self.trace.borrow_mut(), Option::as_deref_mut);
-        trace.unwrap_or_else(|_| RefMut::map(self.session.borrow_mut(), |session| session as &mut dyn Player))
+        if let Ok(trace) = RefMut::filter_map(self.trace.borrow_mut(), Option::as_deref_mut) {
+            return trace;
+        }
+        RefMut::map(self.session.borrow_mut(), |session| session as &mut dyn Player)
     }
 
     pub(crate) fn scene(&self) -> &Scene {
@@ -315,9 +320,9 @@ impl App {
     }
 
     /// Like [`App::cancel_opening`], when the reader has chosen something else. The script may be waiting.
-    fn abandon_opening(&self, host: &ElementScript) {
+    fn abandon_opening(&self, script: &ElementScript) {
         if self.is_opening() {
-            host.notify("abandoned", &());
+            script.notify("abandoned", &());
         }
         self.cancel_opening();
     }
@@ -361,20 +366,4 @@ impl App {
         let [us, end_us] = self.player().time_us();
         PaintTime { us, end_us }
     }
-}
-
-/// The session that a playground starts with. The full page without parameters shows a fixed opening, or only its
-/// result if the user prefers reduced motion. Any other playground gets the cluster that its attributes describe.
-fn first_session(options: &Options, reduced_motion: bool) -> Session {
-    let mut session = if !options.is_plain_address {
-        Session::with_config(options.config.clone(), options.seed)
-    } else if reduced_motion {
-        Session::opening_result()
-    } else {
-        Session::opening()
-    };
-    if let Some(milli) = options.slowdown_milli {
-        session.update(Action::SetSlowdown { milli });
-    }
-    session
 }

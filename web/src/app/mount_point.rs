@@ -50,13 +50,13 @@ impl PlaygroundHandle {
         }
     }
 
-    pub(crate) fn started(&self, app: &Scope<App>) {
+    pub(crate) fn mark_running(&self, app: &Scope<App>) {
         if let MountState::Waiting(messages) = self.0.replace(MountState::Running(app.clone())) {
             app.send_message_batch(messages);
         }
     }
 
-    pub(crate) fn stopped(&self) {
+    pub(crate) fn mark_stopped(&self) {
         self.0.replace(MountState::Stopped);
     }
 }

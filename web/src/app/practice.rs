@@ -7,7 +7,7 @@ use raft_playground::model::library::Library;
 use raft_playground::session::Session;
 use serde::Serialize;
 
-use super::host::ElementScript;
+use super::element_script::ElementScript;
 use crate::ui::solved::Solved;
 
 /// The payload of the `solved` event.
@@ -29,7 +29,7 @@ pub(super) fn find(library: &Library, id: &str) -> Option<Rc<Example>> {
 }
 
 /// Records a newly solved puzzle and notifies the script.
-pub(super) fn report(session: &mut Session, host: &ElementScript, is_full_page: bool) {
+pub(super) fn report(session: &mut Session, script: &ElementScript, is_full_page: bool) {
     let Some(solution) = session.take_solution() else {
         return;
     };
@@ -40,5 +40,5 @@ pub(super) fn report(session: &mut Session, host: &ElementScript, is_full_page: 
     if ExampleOrigin::of(puzzle) == ExampleOrigin::BuiltIn {
         Solved::record(puzzle, moves, is_full_page);
     }
-    host.notify("solved", &SolvedEvent { puzzle, moves, code });
+    script.notify("solved", &SolvedEvent { puzzle, moves, code });
 }

@@ -42,6 +42,6 @@ impl App {
         let open = scene.example.as_ref();
         let has_task = open.is_some_and(|open| open.kind != ExampleKind::Plain);
         let is_figure = self.appearance.show != PartSet::ALL && scene.trace.is_none() && !has_task;
-        is_figure && !dom::media("(prefers-reduced-motion: reduce)")
+        is_figure && !dom::matches_media("(prefers-reduced-motion: reduce)")
     }
 }

@@ -3,30 +3,31 @@
 
 use playground_text::controls;
 use raft_playground::model::{MarkKind, Scene};
-use raft_playground::session::Wait;
+use raft_playground::session::{Notice, Wait};
 use raft_playground::view::{SceneChange, changes};
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::drawing::Drawing;
-use super::host::ChangeEvent;
+use super::element_script::{ChangeEvent, ElementScript};
 use super::{App, practice};
 use crate::ring::legend;
-use crate::ui::Intent;
+use crate::ui::{Intent, dom};
 
 impl App {
     /// Reports the changes since `before`. Returns whether a render is needed.
-    pub(super) fn report(&mut self, ctx: &Context<App>, before: &Scene) -> bool {
-        let host = &ctx.props().host;
+    pub(super) fn report_changes(&mut self, ctx: &Context<App>, before: &Scene) -> bool {
+        let script = &ctx.props().script;
         let locale = self.ui.locale;
         let root = self.root.element();
-        practice::report(self.session.get_mut(), host, self.appearance.is_full_page);
-        let wait = self.session.get_mut().take_wait().map(|wait| match wait {
+        practice::report(self.session.get_mut(), script, self.appearance.is_full_page);
+        // The script can ask playback to run until a condition holds.
+        let wait_outcome = self.session.get_mut().take_wait().map(|wait| match wait {
             Wait::Reached => SceneChange::reached(),
             Wait::Interrupted => SceneChange::interrupted(),
         });
 
-        let has_lesson_changed = self.follow_scene();
+        let has_lesson_changed = self.update_lesson_progress();
         let has_new_lights = self.update_lights();
         let mut spoken = self.player().announcements(self.appearance.layers);
         let notices = self.player().notices();
@@ -37,29 +38,52 @@ impl App {
         let scene = &*self.drawing.scene;
         if !std::ptr::eq(before, scene) && !scene.differs_in_motion_only(before) {
             self.panels.log_scroll.note_focus(root.as_ref());
-            self.panels.focus.before_scene_change(root.as_ref(), before, scene);
+            self.panels.focus.plan_move(root.as_ref(), before, scene);
         }
         if scene.branches > before.branches {
             spoken.push(controls::new_branch());
         }
 
-        for notice in &notices {
-            host.notify("change", &ChangeEvent::of(notice, locale));
-        }
-        // One event is enough to make the host page refresh.
-        let is_worth_reporting = |change: &SceneChange| change.kind != SceneChange::OTHER || notices.is_empty();
-        let changes = changes(before, scene, has_jumped.then_some(now_us));
-        for change in changes.into_iter().filter(is_worth_reporting).chain(wait) {
-            host.notify("change", &ChangeEvent::between_scenes(&change, now_us, locale));
+        let scene_changes = changes(before, scene, has_jumped.then_some(now_us));
+        self.send_change_events(script, &notices, scene_changes, now_us);
+        if let Some(wait_outcome) = wait_outcome {
+            script.notify("change", &ChangeEvent::between_scenes(&wait_outcome, now_us, locale));
         }
 
         let announced = notices.into_iter().filter(|notice| notice.kind != MarkKind::Committed);
         spoken.extend(announced.map(|notice| notice.text));
+        let has_new_signs = self.extend_open_legend(root.as_ref());
+        let has_announcement = self.announcer.say(&spoken, locale);
+        has_announcement || has_new_signs || has_lesson_changed || has_new_lights
+    }
 
-        let is_legend_open = |root: Element| matches!(root.query_selector("#signs:popover-open"), Ok(Some(_)));
-        let has_legend = !self.panels.signs.is_empty() && root.is_some_and(is_legend_open);
-        let has_new_signs = has_legend && legend::add(&mut self.panels.signs, scene, &[]);
-        self.announcer.say(&spoken, locale) || has_new_signs || has_lesson_changed || has_new_lights
+    /// Tells the host page about events in the cluster (`notices`) and about other differences between two scenes.
+    fn send_change_events(
+        &self,
+        script: &ElementScript,
+        notices: &[Notice],
+        scene_changes: Vec<SceneChange>,
+        now_us: u64,
+    ) {
+        let locale = self.ui.locale;
+        for notice in notices {
+            script.notify("change", &ChangeEvent::of(notice, locale));
+        }
+        for change in scene_changes {
+            // An unspecific change only makes the host page refresh, which any notice has done already.
+            if change.kind != SceneChange::OTHER || notices.is_empty() {
+                script.notify("change", &ChangeEvent::between_scenes(&change, now_us, locale));
+            }
+        }
+    }
+
+    /// Adds the scene's symbols to the legend while it is open. Returns whether any of them is new.
+    fn extend_open_legend(&mut self, root: Option<&Element>) -> bool {
+        let Some(root) = root else { return false };
+        if self.panels.legend_signs.is_empty() || dom::find(root, "#signs:popover-open").is_none() {
+            return false;
+        }
+        legend::add(&mut self.panels.legend_signs, &self.drawing.scene, &[])
     }
 
     pub(super) fn before_render(&mut self) {
@@ -67,14 +91,14 @@ impl App {
         *picture = picture.updated(scene, self.appearance.ring_size, self.appearance.layers, self.ui.locale);
         // The user may have switched to the figure's tab.
         self.update_lights();
-        self.panels.focus.before_render(self.root.element().as_ref());
+        self.panels.focus.remember_focus(self.root.element().as_ref());
     }
 
     /// Called once the log table shows this scene and has been laid out.
-    pub(super) fn logs_rendered(&mut self, scene: &Scene) {
+    pub(super) fn after_logs_render(&mut self, scene: &Scene) {
         let root = self.root.element();
         let highlighted = self.drawing.picture.pointed_at(scene).first_index();
-        if root.is_some_and(|root| self.panels.log_scroll.rendered(&root, &scene.logs, highlighted)) {
+        if root.is_some_and(|root| self.panels.log_scroll.after_render(&root, &scene.logs, highlighted)) {
             self.ui.send(Intent::LogsScrolled);
         }
     }

@@ -69,7 +69,7 @@ impl Root {
                 onmousedown={listener(origin, |origin, _| origin.on_press())}
                 onfocusin={listener(origin, FocusOrigin::on_focus)}
                 onpointerdown={listener(long_press, LongPress::begin)}
-                onpointermove={listener(long_press, LongPress::moved)}
+                onpointermove={listener(long_press, LongPress::cancel_if_moved)}
                 onpointercancel={listener(long_press, |press, _| press.cancel())}
                 ontouchend={listener(long_press, LongPress::end)}
             >

@@ -15,7 +15,7 @@ use serde::{Serialize, Serializer};
 use wasm_bindgen::JsValue;
 
 use super::App;
-use super::host::to_js;
+use super::element_script::to_js;
 use crate::ring::server::role_class;
 
 #[derive(Serialize)]

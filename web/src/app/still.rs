@@ -34,11 +34,11 @@ impl App {
             Some(viewer) => Clip::of_trace(viewer, locale),
             None => Clip::of_session(&mut self.session.borrow_mut(), locale),
         };
-        (clip, self.look(), locale.lang)
+        (clip, self.clip_look(), locale.lang)
     }
 
     /// The look of a clip that resembles what is on screen.
-    fn look(&self) -> Look {
+    fn clip_look(&self) -> Look {
         let appearance = &self.appearance;
         let scene = &self.drawing.scene;
         // The full page shows every part, so there the example's choice counts.
@@ -84,7 +84,7 @@ impl App {
     }
 
     /// Writes a scenario that reproduces the cluster up to a time, or else up to the cursor.
-    pub(crate) fn script(&self, until_us: Option<u64>) -> String {
+    pub(crate) fn write_scenario(&self, until_us: Option<u64>) -> String {
         let (recording, cursor) = self.session.borrow().recorded();
         let end = until_us.map_or(cursor, |us| Moment {
             // Only the time limits the script.
@@ -96,7 +96,7 @@ impl App {
 
     /// Draws the current moment: as a figure for a printed embed, as a sequence diagram if one is shown, and otherwise
     /// as the ring and the logs.
-    pub(crate) fn still(&self, purpose: Purpose) -> Element {
+    pub(crate) fn draw_still(&self, purpose: Purpose) -> Element {
         let show = self.appearance.show;
         let is_dark = self.appearance.is_dark() && purpose != Purpose::Print;
         let theme = if is_dark { Theme::Dark } else { Theme::Light };

@@ -15,19 +15,21 @@ const PIECE_BYTES: usize = 16_384;
 
 /// Reads a `TraceSource` created by `files.js`.
 pub(super) async fn read(source: JsValue, mut runner: JobRunner<Msg>) {
-    let opened = open(&source, &mut runner).await.transpose();
+    let outcome = parse_chunks(&source, &mut runner).await;
     // Aborts the download if it is still running.
     let _ = call(&source, "stop").await;
-    if let Some(Ok(_)) = opened {
-        let _ = call(&source, "accept").await;
-    }
-    if let Some(opened) = opened {
-        runner.finish(opened.map_or_else(Msg::Failed, Msg::TraceOpened));
+    match outcome {
+        Ok(Some(player)) => {
+            let _ = call(&source, "accept").await;
+            runner.finish(Msg::TraceOpened(player));
+        }
+        Ok(None) => {}
+        Err(problem) => runner.finish(Msg::Failed(problem)),
     }
 }
 
 /// Returns `Ok(None)` if the job is cancelled.
-async fn open(source: &JsValue, runner: &mut JobRunner<Msg>) -> Result<Option<Box<dyn Player>>, Text> {
+async fn parse_chunks(source: &JsValue, runner: &mut JobRunner<Msg>) -> Result<Option<Box<dyn Player>>, Text> {
     let get = |name: &str| Reflect::get(source, &name.into()).unwrap_or_default();
     let name = get("name").as_string().unwrap_or_default();
     let problem = |why: JsValue| {
@@ -40,9 +42,14 @@ async fn open(source: &JsValue, runner: &mut JobRunner<Msg>) -> Result<Option<Bo
 
     let size = call(source, "open").await.map_err(problem)?;
     let mut opening = Opening::new(&name, size.as_f64().map(|size| size as u64))?;
-    runner.show(opening.progress());
-    while let Ok(piece) = call(source, "next").await.map_err(problem)?.dyn_into::<Uint8Array>() {
-        for piece in piece.to_vec().chunks(PIECE_BYTES) {
+    runner.show_progress(opening.progress());
+    loop {
+        let next = call(source, "next").await.map_err(problem)?;
+        // Anything other than bytes marks the end of the file.
+        let Ok(chunk) = next.dyn_into::<Uint8Array>() else {
+            break;
+        };
+        for piece in chunk.to_vec().chunks(PIECE_BYTES) {
             opening.push(piece)?;
             if !runner.checkpoint(|| opening.progress()).await {
                 return Ok(None);

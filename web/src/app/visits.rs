@@ -17,7 +17,7 @@ use raft_playground::model::exercise::ExerciseInput;
 use raft_playground::session::Action;
 use yew::prelude::*;
 
-use super::host::ElementScript;
+use super::element_script::ElementScript;
 use super::{App, Msg};
 use crate::page::classroom::{Classroom, Experiment};
 use crate::ui::Tab;
@@ -52,7 +52,7 @@ impl App {
     /// Serializes what the page shows, for [`App::restore_visit`] to read.
     pub(crate) fn visit(&self) -> String {
         // While a visit is still loading, it must not be replaced by the temporary cluster on screen.
-        if let Some(visit) = &self.restoring {
+        if let Some(visit) = &self.loading_visit {
             return visit.to_string();
         }
         let scene = self.player().scene();
@@ -69,9 +69,9 @@ impl App {
     }
 
     /// Lets the script add an entry to the browser's history before the cluster is replaced; see `history.js`.
-    pub(super) fn announce_leaving(&self, host: &ElementScript) {
+    pub(super) fn announce_leaving(&self, script: &ElementScript) {
         if self.appearance.is_full_page {
-            host.notify("leaving", &self.visit());
+            script.notify("leaving", &self.visit());
         }
     }
 
@@ -85,7 +85,7 @@ impl App {
     /// Reads a visit, which remains the page's state until its content has loaded.
     pub(super) fn begin_restoring(&mut self, text: Rc<str>) -> Option<Visit> {
         let visit = Visit::read(&text)?;
-        self.restoring = Some(text);
+        self.loading_visit = Some(text);
         Some(visit)
     }
 

@@ -14,7 +14,7 @@ use wasm_bindgen::prelude::*;
 
 use super::Playground;
 use crate::app::App;
-use crate::app::host::to_js;
+use crate::app::element_script::to_js;
 
 #[wasm_bindgen]
 impl Playground {
@@ -31,7 +31,7 @@ impl Playground {
 
     /// A scenario that reproduces the cluster up to a time, or else up to the cursor.
     pub fn script(&self, until_us: Option<f64>) -> Option<String> {
-        self.with_app(|app| app.script(until_us.map(|us| us as u64)))
+        self.with_app(|app| app.write_scenario(until_us.map(|us| us as u64)))
     }
 }
 

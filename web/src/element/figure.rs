@@ -22,7 +22,7 @@ use raft_playground::view::{ImageSetting, ScenarioRun, with_heading};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-use crate::app::host::to_js;
+use crate::app::element_script::to_js;
 use crate::page::options::{self, Attributes, Options};
 use crate::ring::shapes::node_of;
 

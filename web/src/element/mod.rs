@@ -9,7 +9,9 @@
 
 mod attributes;
 mod clip;
+mod commands;
 mod figure;
+mod opening;
 mod target;
 mod teaching;
 
@@ -17,13 +19,12 @@ use std::cell::Cell;
 
 use playground_text::{Lang, Text, problems};
 use raft_playground::model::library::Library;
-use raft_playground::session::{Action, Command, NodeId, Rule};
+use raft_playground::session::Action;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::{AppHandle, Renderer};
 
-use self::target::Target;
-use crate::app::host::ElementScript;
+use crate::app::element_script::ElementScript;
 use crate::app::mount_point::{self, MountPoint};
 use crate::app::snapshot::snapshot;
 use crate::app::still::Purpose;
@@ -31,7 +32,6 @@ use crate::app::{App, AppProps, AttributeChange, Msg, examples, queue};
 use crate::menus::share::ShareStatus;
 use crate::page::options::Attributes;
 use crate::ring::shapes::node_of;
-use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::{dom, translation};
 
 pub use figure::{Figure, script_with_heading};
@@ -120,7 +120,7 @@ impl Playground {
         let settings = AppProps {
             options: Attributes(attributes).parse(),
             size: dom::layout_size(&self.root),
-            host: ElementScript(notify),
+            script: ElementScript(notify),
             renderer: renderer.unchecked_into(),
             handle: self.app.clone(),
         };
@@ -149,92 +149,6 @@ impl Playground {
         self.send(Msg::Outdated);
     }
 
-    // Playback and commands for the cluster.
-
-    /// Starts playback.
-    pub fn play(&self) {
-        self.with_app(|app| app.act(Action::Play));
-        self.send(Msg::Play);
-    }
-
-    /// Pauses playback.
-    pub fn pause(&self) {
-        self.act(Action::Pause);
-    }
-
-    /// Pauses at the next event.
-    pub fn step(&self) {
-        self.act(Action::StepForward);
-    }
-
-    /// Seeks to a simulated time in microseconds.
-    pub fn seek(&self, us: f64) {
-        self.act(Action::SeekTo { us: us as u64 });
-    }
-
-    /// Crashes the server with this ID.
-    pub fn crash(&self, server: f64) {
-        self.act(Action::Crash { server: server as u64 });
-    }
-
-    /// Restarts a crashed server from its disk.
-    pub fn restart(&self, server: f64) {
-        self.act(Action::Restart { server: server as u64 });
-    }
-
-    /// Makes a client send a write to the leader. Returns whether there is a leader; if not, the client tries each
-    /// server in turn until one is elected.
-    pub fn write(&self, key: &str, value: &str) -> bool {
-        let has_leader = self.with_app(|app| app.read(|_, scene, _| scene.leader.is_some()));
-        self.act(Action::Write {
-            key: key.into(),
-            value: value.into(),
-        });
-        has_leader.unwrap_or_default()
-    }
-
-    /// Partitions the network. `groups` holds each server's group, or a negative number for an isolated server.
-    pub fn partition(&self, groups: &[i32]) {
-        let servers = || (1..).map(NodeId).zip(groups);
-        let members = |wanted: i32| servers().filter(move |(_, group)| **group == wanted);
-        let last_group = groups.iter().copied().max().unwrap_or_default();
-        let groups: Vec<_> = (0..=last_group)
-            .map(|group| members(group).map(|(id, _)| id).collect())
-            .collect();
-        self.act(Action::Do(Command::Partition { groups }));
-    }
-
-    /// Heals all links.
-    pub fn heal(&self) {
-        self.act(Action::Do(Command::HealAll));
-    }
-
-    /// Switches a rule on or off. The script has checked its ID.
-    #[wasm_bindgen(js_name = setRule)]
-    pub fn set_rule(&self, id: &str, on: bool) {
-        if let Some(rule) = Rule::from_id(id) {
-            self.act(Action::Do(Command::SetRule { rule, on }));
-        }
-    }
-
-    /// Answers a request in the scenario language; see `phrases.js`.
-    ///
-    /// # Errors
-    /// Fails if the text cannot be parsed or executed.
-    pub fn phrase(&self, kind: &str, text: &str) -> Result<bool, JsError> {
-        let Some(answer) = self.with_app(|app| app.answer(kind, text)) else {
-            return Err(JsError::new("The playground has stopped."));
-        };
-        answer.map_err(|problem| {
-            let error = JsError::new(&self.localize(&problem));
-            // Only scripts evaluate conditions, and readers need not see a script's mistakes.
-            if kind != "holds" {
-                self.send(Msg::AttributeChanged(AttributeChange::Problem(problem)));
-            }
-            error
-        })
-    }
-
     // Reading the current moment.
 
     /// The current state as a plain object.
@@ -251,116 +165,15 @@ impl Playground {
     /// The current moment as the text of an SVG file.
     pub fn svg(&self, is_slide: bool) -> String {
         let purpose = if is_slide { Purpose::Slide } else { Purpose::Script };
-        self.with_app(|app| app.still(purpose).to_string()).unwrap_or_default()
+        self.with_app(|app| app.draw_still(purpose).to_string())
+            .unwrap_or_default()
     }
 
     /// The current moment as an SVG element for printing.
     pub fn sheet(&self) -> Option<Element> {
         // A script can change an attribute and print in one task.
         queue::run_now();
-        node_of(&self.with_app(|app| app.still(Purpose::Print))?)
-    }
-
-    // Opening a recording, an example, a lesson or a file.
-
-    /// Opens a code. Returns whether the result exactly matches the playground that produced the code.
-    ///
-    /// # Errors
-    /// Fails if the code is invalid, leaving the playground unchanged.
-    #[wasm_bindgen(js_name = setState)]
-    pub fn open(&self, code: &str) -> Result<bool, JsError> {
-        self.open_code(code, false)
-    }
-
-    /// Opens a code and shows any problem with it. If `may_take_time` is set, a long history is replayed as a job.
-    fn open_code(&self, code: &str, may_take_time: bool) -> Result<bool, JsError> {
-        let scope = if may_take_time { self.app.get() } else { None };
-        let Some(opened) = self.with_app(|app| app.open(code, scope.as_ref())) else {
-            return Ok(false);
-        };
-        let error = opened.problem.as_ref().map(|problem| self.localize(problem));
-        let change = match opened.problem {
-            Some(problem) => AttributeChange::Problem(problem),
-            None => AttributeChange::Applied,
-        };
-        self.send(Msg::AttributeChanged(change));
-        if !opened.is_valid {
-            return Err(JsError::new(&error.unwrap_or_default()));
-        }
-        Ok(opened.is_exact)
-    }
-
-    /// Opens a built-in example.
-    #[wasm_bindgen(js_name = openExample)]
-    pub fn open_example(&self, target: &Target) {
-        self.send(Msg::Examples(examples::Msg::Open(target.id(), target.position())));
-    }
-
-    /// Plays a scenario and opens it as an example. A missing `text` means that the link is damaged.
-    #[wasm_bindgen(js_name = playScenario)]
-    pub fn play_scenario(&self, text: Option<String>, target: &Target) {
-        let scenario = text.map(|text| examples::UserScenario {
-            text: text.into(),
-            id: target.id().into(),
-        });
-        self.send(Msg::Examples(examples::Msg::Play(scenario, target.position())));
-    }
-
-    /// Opens the lesson in a link, if it has one. The script opens the link's moment itself.
-    #[wasm_bindgen(js_name = openLesson)]
-    pub fn open_lesson(&self, link: &str) {
-        self.send(Msg::User(LessonIntent::LinkOpened(link.into()).into()));
-    }
-
-    /// Detects the type of a file from `files.js`, and calls the file's method for that type.
-    #[wasm_bindgen(js_name = openFile)]
-    pub fn open_file(&self, file: JsValue) {
-        self.send(Msg::OpenFile(file));
-    }
-
-    /// Reads and shows a trace from a `TraceSource` created by `files.js`.
-    #[wasm_bindgen(js_name = readTrace)]
-    pub fn read_trace(&self, source: JsValue) {
-        self.send(Msg::ReadTrace(source));
-    }
-
-    /// Gives up the example, trace or recording that is still loading.
-    #[wasm_bindgen(js_name = cancelOpening)]
-    pub fn cancel_opening(&self) {
-        self.with_app(App::cancel_opening);
-    }
-
-    /// Shows why the script could not load the requested file.
-    #[wasm_bindgen(js_name = notOpened)]
-    pub fn not_opened(&self, why: &str) {
-        self.send(Msg::Failed(playground_text::trace::name(why)));
-    }
-
-    // Visits: what the page shows, as text for a reload or the browser's history.
-
-    /// Serializes what the page shows, for an entry in the browser's history.
-    pub fn visit(&self) -> String {
-        queue::run_now();
-        self.with_app(App::visit).unwrap_or_default()
-    }
-
-    /// Restores a state that `visit` returned earlier.
-    #[wasm_bindgen(js_name = returnTo)]
-    pub fn return_to(&self, visit: &str) {
-        self.send(Msg::User(LessonIntent::Returned(visit.into()).into()));
-    }
-
-    /// Stores what the page shows, for a reload.
-    #[wasm_bindgen(js_name = storeVisit)]
-    pub fn store_visit(&self) {
-        queue::run_now();
-        self.with_app(App::store_visit);
-    }
-
-    /// Restores what the page showed before it was loaded again: this visit, or else the one that `storeVisit` stored.
-    #[wasm_bindgen(js_name = restoreVisit)]
-    pub fn restore_visit(&self, visit: Option<String>) {
-        self.send(Msg::User(LessonIntent::PageReloaded(visit.map(Into::into)).into()));
+        node_of(&self.with_app(|app| app.draw_still(Purpose::Print))?)
     }
 
     // Answers and errors from the script.

@@ -6,8 +6,8 @@ use raft_playground::{lesson, view};
 use wasm_bindgen::prelude::*;
 
 use super::Playground;
+use crate::app::element_script::to_js;
 use crate::app::examples::UserScenario;
-use crate::app::host::to_js;
 use crate::app::{Msg, editor};
 use crate::ui::Intent;
 

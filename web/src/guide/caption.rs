@@ -1,4 +1,7 @@
 //! The words below a figure: an example's caption, or else the latest news.
+//!
+//! All captions are rendered on top of each other, so that the box is as tall as the longest one at every step. The
+//! style sheet normally shows only the current caption.
 
 use raft_playground::model::example::{OpenExample, Stop};
 use raft_playground::model::exercise::ExerciseInput;
@@ -21,23 +24,34 @@ pub(crate) struct Props {
 
 pub(crate) fn view(props: &Props) -> Html {
     let Props { open, ui, .. } = props;
-    let captions = open.as_ref().map(|open| captions(open, props)).unwrap_or_default();
+    let captions = open
+        .as_ref()
+        .map(|open| render_captions(open, props))
+        .unwrap_or_default();
+    // `None` if there are no captions, or the reader has taken over the cluster.
     let followed = open.as_ref().filter(|open| !open.has_left && !captions.is_empty());
-    let shown = followed.and_then(|open| open.reached.checked_sub(1));
+    // Before the first caption is reached, the example's title takes its place.
+    let current_index = followed.and_then(|open| open.reached.checked_sub(1));
     let is_past = followed.is_some_and(|open| open.is_running);
-    let current = followed.map(|open| match shown {
+    let current = followed.map(|open| match current_index {
         Some(nth) => captions[nth].clone(),
         None => html! { <p>{ prose(&open.example.title, ui.locale) }</p> },
     });
+
     let is_numbered = props.is_numbered && captions.len() > 1;
-    let (told, later) = match shown {
+    let (earlier, later) = match current_index {
         Some(nth) => (&captions[..nth], &captions[nth + 1..]),
         None => (&[][..], &captions[..]),
     };
-    let current_class = classes!("now", is_past.then_some("past"), shown.is_none().then_some("before"));
+
+    let current_class = classes!(
+        "now",
+        is_past.then_some("past"),
+        current_index.is_none().then_some("before")
+    );
     html! {
         <div class={classes!("caption", is_numbered.then_some("numbered"))}>
-            { for told.iter().map(|caption| html! { <div class="other told">{ caption.clone() }</div> }) }
+            { for earlier.iter().map(|caption| html! { <div class="other told">{ caption.clone() }</div> }) }
             <div class={current_class} aria-live="polite">{ current }</div>
             { if followed.is_none() { props.headline.html() } else { Part::default().html() } }
             // The other captions are invisible, and make the height the same at every step.
@@ -47,7 +61,7 @@ pub(crate) fn view(props: &Props) -> Html {
 }
 
 /// One for each stop. A scenario without captions has only its description, if that.
-fn captions(open: &OpenExample, Props { guess, ui, .. }: &Props) -> Vec<Html> {
+fn render_captions(open: &OpenExample, Props { guess, ui, .. }: &Props) -> Vec<Html> {
     let example = &open.example;
     if !example.has_captions() && example.text.is_empty() {
         return Vec::new();

@@ -55,7 +55,7 @@ pub(crate) fn view(props: &Props) -> Html {
 
 /// Scrolls a write's details so that its next stage is in view, or its last stage once all are done. The panel's
 /// heading and the write's outcome (`.fate`) stick to the top, and the list of stages scrolls below them.
-pub(crate) fn show_stage(root: &Element) {
+pub(crate) fn scroll_to_stage(root: &Element) {
     const ROOM_PX_MIN: f64 = 40.0;
     const MARGIN_PX: f64 = 8.0;
     let Some(panel) = dom::find(root, ".write-details") else {

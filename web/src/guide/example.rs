@@ -1,18 +1,20 @@
 //! The guide to an example: each stop's caption, what to look at, and the navigation buttons.
 //!
 //! An example is a history with *stops*, at each of which a caption appears. `open.reached` counts the stops reached so
-//! far, while `Action::GoToStop` takes an index. The current stop's index is therefore `reached - 1`, and the previous
-//! one's is `reached - 2`. While playback is on its way to the next stop, the example `is_running`. Once the reader
-//! takes over the cluster, `has_left` is set, and the guide offers a way back instead of a caption.
+//! far, so the current stop's index is `reached - 1`, and the previous one's is `reached - 2`. While playback is on its
+//! way to the next stop, the example `is_running`. Once the reader takes over the cluster, `has_left` is set, and the
+//! guide offers a way back instead of a caption.
 //!
 //! From top to bottom, the panel has a progress bar, the scrolling text, the current task if there is one, and the
 //! buttons.
 
+mod navigation;
+
 use std::rc::Rc;
 
-use playground_text::{Locale, Text, examples as words, lesson, practice, story};
+use playground_text::{Locale, Text, examples as words, practice, story};
 use raft_playground::model::LogRow;
-use raft_playground::model::example::{Example, ExampleKind, OpenExample, Stop, TOUR};
+use raft_playground::model::example::{Example, ExampleKind, OpenExample, Stop};
 use raft_playground::model::exercise::{ExerciseInput, Subject};
 use raft_playground::model::library::Library;
 use raft_playground::session::Action;
@@ -20,7 +22,6 @@ use yew::prelude::*;
 
 use super::{goals, prediction};
 use crate::logs::few_entries;
-use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::prose::prose;
 use crate::ui::{Intent, Ui};
 
@@ -74,7 +75,7 @@ pub(crate) fn view(props: &Props) -> Html {
                     <p>{ words::has_left().text(ui.locale) }</p>
                 } else {
                     if let Some(question) = question {
-                        { answer(question, ui.locale) }
+                        { question_and_answer(question, ui.locale) }
                     }
                     <div aria-live="polite">{ caption(props) }</div>
                 }
@@ -83,7 +84,7 @@ pub(crate) fn view(props: &Props) -> Html {
             if let Some(hint) = open.hint {
                 <p class="task" aria-live="polite">{ goals::instruction(hint).text(ui.locale) }</p>
             }
-            { navigation_buttons(props) }
+            { navigation::view(props) }
         </section>
     }
 }
@@ -114,7 +115,7 @@ fn progress_bar(props: &Props) -> Html {
     }
 }
 
-fn button(class: Option<&'static str>, label: &Text, intent: impl Into<Intent>, ui: &Ui) -> Html {
+pub(super) fn button(class: Option<&'static str>, label: &Text, intent: impl Into<Intent>, ui: &Ui) -> Html {
     html! { <button {class} onclick={ui.click(intent)}>{ label.text(ui.locale) }</button> }
 }
 
@@ -142,7 +143,7 @@ fn caption(props: &Props) -> Html {
     let look_at = if open.is_tour() || shows_outcomes {
         None
     } else {
-        look_at(stop, entries, logs.is_none())
+        describe_targets(stop, entries, logs.is_none())
     };
     let is_about_entries = open.is_tour() || !entries.is_empty();
     let shown_logs = if is_about_entries { logs.as_ref() } else { None };
@@ -176,17 +177,17 @@ fn caption(props: &Props) -> Html {
                 <p class="think">{ words::think_first().text(ui.locale) }</p>
             }
             if is_last {
-                { outcomes(&open.example, ui.locale) }
+                { outcomes_table(&open.example, ui.locale) }
             }
             if is_last && !props.is_in_article {
-                { for other_questions.map(|(_, question)| answer(question, ui.locale)) }
-                { end_of_course(props) }
+                { for other_questions.map(|(_, question)| question_and_answer(question, ui.locale)) }
+                { course_summary(props) }
             }
         </>
     }
 }
 
-fn answer((question, answer): &(Rc<str>, Rc<str>), locale: Locale) -> Html {
+fn question_and_answer((question, answer): &(Rc<str>, Rc<str>), locale: Locale) -> Html {
     html! { <p class="answer"><b>{ prose(question, locale) }</b>{ " " }{ prose(answer, locale) }</p> }
 }
 
@@ -201,7 +202,7 @@ pub(crate) fn verdict(open: &OpenExample, guess: Option<usize>, locale: Locale) 
 }
 
 /// After a course's last example: the questions it answered, each linking to its example.
-fn end_of_course(props: &Props) -> Option<Html> {
+fn course_summary(props: &Props) -> Option<Html> {
     let Props { open, ui, .. } = props;
     let course = props.library.as_ref()?.course_that_ends_with(&open.example.id)?;
     let item = |example: &Rc<Example>| {
@@ -225,7 +226,7 @@ fn example_button(props: &Props, example: &Rc<Example>, name: String) -> Html {
 }
 
 /// The outcomes without and with the rule, side by side.
-fn outcomes(example: &Example, locale: Locale) -> Html {
+fn outcomes_table(example: &Example, locale: Locale) -> Html {
     let is_on = example.has_rule_on();
     if example.outcomes.is_empty() {
         return Html::default();
@@ -252,7 +253,7 @@ fn outcomes(example: &Example, locale: Locale) -> Html {
 }
 
 /// "Look at S1, S3 and entries 3 and 4 in the logs." If the logs are hidden, the entries are shown below this text.
-fn look_at(stop: &Stop, entries: &[u64], has_logs: bool) -> Option<Text> {
+fn describe_targets(stop: &Stop, entries: &[u64], has_logs: bool) -> Option<Text> {
     let servers = stop.servers.iter().map(|&server| story::server(server));
     let clients = stop.clients.iter().map(|&client| words::client(client));
     let entries = name_entries(entries, has_logs);
@@ -269,79 +270,4 @@ fn name_entries(indexes: &[u64], has_logs: bool) -> Option<Text> {
         _ if has_logs => Some(words::entries(list())),
         _ => Some(words::entries_below(list())),
     }
-}
-
-/// The forward and back buttons. At the last stop, the way forward leads to the lesson's next moment or another
-/// example.
-fn navigation_buttons(props: &Props) -> Html {
-    let Props { open, ui, .. } = props;
-    let reached = open.reached;
-    let stops = open.example.stops.len();
-    if open.has_left {
-        let stop = reached.saturating_sub(1);
-        return html! {
-            <div class="ways">
-                { button(Some("primary"), &words::back_to_example(), Action::GoToStop(stop), ui) }
-            </div>
-        };
-    }
-
-    let forward_label = match open.stop() {
-        _ if open.is_running => words::skip(),
-        _ if open.is_tour() => words::show_me(),
-        Some(stop) if stop.is_question => words::show_answer(),
-        _ => words::next(),
-    };
-    // In the tour, the user advances by acting, so the button is not emphasised.
-    let class = (!open.is_tour()).then_some("primary");
-    let open_example = |example| Action::OpenExample { example, stop: 0 };
-    let suggestion = |((label, example), class)| button(class, &label, open_example(example), ui);
-
-    html! {
-        <div class="ways">
-            // The forward button comes first, so that it stays under the pointer.
-            if reached < stops {
-                { button(class, &forward_label, Action::NextStop, ui) }
-            } else if props.lesson_has_next && open.example.with_rule.is_none() {
-                { button(Some("primary"), &lesson::next_moment(), LessonIntent::Forward, ui) }
-            } else {
-                { for suggested_next(props).into_iter().zip([Some("primary"), None]).map(suggestion) }
-            }
-            if reached > 1 {
-                { button(None, &words::back(), Action::GoToStop(reached - 2), ui) }
-            }
-            if let Some(example) = without_rule(props) {
-                { button(None, &words::same_without_rule(), open_example(example), ui) }
-            }
-            // The counter is hidden at the end to make room for the next example's name.
-            if reached < stops {
-                <span>{ words::step_of(reached.max(1) as u64, open.steps() as u64).text(ui.locale) }</span>
-            }
-        </div>
-    }
-}
-
-/// The examples to suggest next, each with its button's label.
-fn suggested_next(props: &Props) -> Vec<(Text, Rc<Example>)> {
-    let example = &props.open.example;
-    if let Some(variant) = &example.with_rule {
-        return vec![(words::same_with_rule(), variant.clone())];
-    }
-    let library = match &props.library {
-        Some(library) if !props.is_in_article => library,
-        _ => return Vec::new(),
-    };
-    if library.course_that_ends_with(&example.id).is_some() {
-        let tour = library.find(TOUR).map(|tour| (words::now_the_tour(), tour));
-        let rules = library.first_with_rule().map(|rule| (words::what_breaks_next(), rule));
-        return tour.into_iter().chain(rules).collect();
-    }
-    let next = library.after(&example.id);
-    Vec::from_iter(next.map(|next| (words::next_example(&next.title), next)))
-}
-
-/// The variant of this example with its rule switched off.
-fn without_rule(props: &Props) -> Option<Rc<Example>> {
-    let example = &props.open.example;
-    props.library.as_ref()?.without_rule(example)
 }

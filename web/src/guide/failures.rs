@@ -46,7 +46,7 @@ pub(crate) fn view(props: &Props) -> Html {
     html! {
         <section class="panel failures" aria-label={title.clone()}>
             { panel_heading(false, html! { title }, copy_button, ui) }
-            <div role="status">{ share::result(&props.share_status, ui) }</div>
+            <div role="status">{ share::status_message(&props.share_status, ui) }</div>
             <p class="summary" aria-live="polite"><b>{ verdict }</b>{ quorum }</p>
             if table.has_other_members {
                 <p class="caution">{ words::other_members().text(locale) }</p>
@@ -60,7 +60,7 @@ pub(crate) fn view(props: &Props) -> Html {
             if let Some(short) = table.short_timeout {
                 { timeout_warning(table, short, props) }
             }
-            { outages(table, ui) }
+            { outage_table(table, ui) }
             <p class="remark">{ words::no_prediction().text(locale) }</p>
             <>{ for table.notes().iter().map(|note| html! { <p class="remark">{ note.text(locale) }</p> }) }</>
             <p class="hint">{ method.text(locale) }</p>
@@ -68,7 +68,7 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-fn outages(table: &FailureTable, ui: &Ui) -> Html {
+fn outage_table(table: &FailureTable, ui: &Ui) -> Html {
     let config = &table.config;
     let locale = ui.locale;
     let headings = [words::failure(), words::voters(), words::writes()];
@@ -76,7 +76,7 @@ fn outages(table: &FailureTable, ui: &Ui) -> Html {
         .rows
         .iter()
         .enumerate()
-        .map(|(nth, failure)| row(nth, failure, &config.zones, ui));
+        .map(|(nth, failure)| outage_row(nth, failure, &config.zones, ui));
     html! {
         <table class={names_class(&config.zones)}>
             <thead>
@@ -129,7 +129,7 @@ fn timeout_warning(table: &FailureTable, ShortTimeout { slowest_us, better_us }:
 
 /// The whole row is clickable. The button inside is for keyboard users, and its click bubbles up to the row. The key
 /// keeps a pressed row in place when zones are added or removed.
-fn row(nth: usize, row: &FailureRow, zones: &Zones, ui: &Ui) -> Html {
+fn outage_row(nth: usize, row: &FailureRow, zones: &Zones, ui: &Ui) -> Html {
     // `server` is set if one more server fails in addition to the zone.
     let (name, server) = match row.outage {
         None => (words::no_failure(), None),

@@ -143,7 +143,7 @@ fn prompt(props: &Props) -> Html {
 fn buttons(Props { controls, ui, .. }: &Props) -> Html {
     match controls {
         Controls::None => Html::default(),
-        Controls::Steps { open, .. } => steps(open, ui),
+        Controls::Steps { open, .. } => step_buttons(open, ui),
         Controls::Cluster { actions, playing } => {
             let name = if *playing { controls::pause() } else { controls::play() };
             html! {
@@ -160,7 +160,7 @@ fn buttons(Props { controls, ui, .. }: &Props) -> Html {
 
 /// Back, the step counter and the forward button. At the last step, that button starts again, or lets the cluster run
 /// if there is only one step.
-fn steps(open: &OpenExample, ui: &Ui) -> Html {
+fn step_buttons(open: &OpenExample, ui: &Ui) -> Html {
     let (forward, action) = match open.steps() {
         steps if open.reached < steps => (words::next(), Action::NextStop),
         1 => (controls::play(), Action::LeaveExample),

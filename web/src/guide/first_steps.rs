@@ -79,7 +79,7 @@ pub(crate) fn view(props: &Props) -> Html {
             if let Some(invitation) = &props.invitation {
                 <p class="invitation">{ invitation.text(ui.locale) }</p>
             } else {
-                <ol role="list">{ for ORDER.map(|index| step(props, index)) }</ol>
+                <ol role="list">{ for ORDER.map(|index| step_item(props, index)) }</ol>
                 <div class="then">
                     { practice::then().text(ui.locale) }
                     <button class="tour" onclick={ui.click(Intent::OpenExample(TOUR, tour_step))}>
@@ -119,7 +119,7 @@ pub(crate) fn invited_leader(scene: &Scene) -> Option<u64> {
     }
 }
 
-fn step(props: &Props, index: usize) -> Html {
+fn step_item(props: &Props, index: usize) -> Html {
     let locale = props.ui.locale;
     // A finished step can still have an instruction, such as to heal the network, and that must not look done.
     let is_done = props.done[index] && props.instructions[index].is_none();

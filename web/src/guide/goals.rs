@@ -49,7 +49,7 @@ pub(crate) fn list(goals: &[Rc<str>], percents: &[u8], locale: Locale) -> Html {
 }
 
 /// Scrolls a puzzle's panel until the first open goal is in sight, or the result once there is none.
-pub(crate) fn show_current(root: &Element) {
+pub(crate) fn scroll_to_open_goal(root: &Element) {
     let Some(panel) = dom::find(root, ".puzzle .said") else {
         return;
     };

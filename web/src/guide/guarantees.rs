@@ -32,17 +32,17 @@ pub(crate) fn view(props: &Props) -> Html {
     html! {
         <section class="panel guarantees" aria-label={title.clone()}>
             { panel_heading(props.can_go_back, html! { title }, Html::default(), &props.ui) }
-            <ul role="list">{ for violated.chain(held).map(|property| item(property, props)) }</ul>
+            <ul role="list">{ for violated.chain(held).map(|property| guarantee_item(property, props)) }</ul>
             <details>
                 <summary>{ words::seen_here().text(locale) }</summary>
-                <ul role="list">{ for props.seen.iter().map(|seen| seen_item(seen, props)) }</ul>
+                <ul role="list">{ for props.seen.iter().map(|seen| situation_item(seen, props)) }</ul>
             </details>
             <p class="seed">{ controls::seed(props.seed).text(locale) }</p>
         </section>
     }
 }
 
-fn item(property: &Property, props: &Props) -> Html {
+fn guarantee_item(property: &Property, props: &Props) -> Html {
     let locale = props.ui.locale;
     let meaning = property.meaning.text(locale);
     let name = property.name.text(locale);
@@ -69,7 +69,7 @@ fn item(property: &Property, props: &Props) -> Html {
                             { for violation.answers.iter().map(|line| event_item(line, &props.ui)) }
                         </ol>
                     }
-                    { cause(violation, props) }
+                    { violation_causes(violation, props) }
                 </div>
             </li>
         },
@@ -77,7 +77,7 @@ fn item(property: &Property, props: &Props) -> Html {
 }
 
 /// The disabled rules that may have caused the violation, with buttons that seek to the violation and explain it.
-fn cause(violation: &ViolationView, props: &Props) -> Html {
+fn violation_causes(violation: &ViolationView, props: &Props) -> Html {
     let locale = props.ui.locale;
     let event = violation.event;
     html! {
@@ -102,7 +102,7 @@ fn cause(violation: &ViolationView, props: &Props) -> Html {
 }
 
 /// A situation that can occur in a history. Once it has, its name is a button that seeks to it.
-fn seen_item(seen: &SometimesProperty, props: &Props) -> Html {
+fn situation_item(seen: &SometimesProperty, props: &Props) -> Html {
     let locale = props.ui.locale;
     let name = seen.name.text(locale);
     let meaning = seen.meaning.text(locale);

@@ -76,7 +76,7 @@ pub(crate) fn form((hand_in, share_status, ui): &(HandIn, ShareStatus, Ui)) -> H
             <button class="primary" onclick={ui.click(Intent::Share("link"))}>
                 { words::hand_in().text(ui.locale) }
             </button>
-            <div class="shared" role="status">{ share::result(share_status, ui) }</div>
+            <div class="shared" role="status">{ share::status_message(share_status, ui) }</div>
         </div>
     }
 }

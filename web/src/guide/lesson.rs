@@ -1,27 +1,19 @@
 //! The current lesson or homework task, shown above the guide on every tab.
 //!
 //! A lesson is a teacher's list of moments. The panel shows the current moment's title and note, and a progress bar.
-//! For homework, it shows the student's answer and the button that hands it in instead of the bar. The functions at the
-//! end let a presenter's remote, which has only two keys, page through long texts.
+//! For homework, it shows the student's answer and the button that hands it in instead of the bar.
 
 use std::rc::Rc;
 
 use playground_text::lesson as words;
 use raft_playground::lesson::{HandIn, LessonProgress};
 use raft_playground::model::library::Library;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::hand_in;
 use crate::menus::share::{self, ShareStatus};
 use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::{Intent, Ui};
-
-/// Selectors for the texts that a class reads, in reading order.
-const TEXTS: [&str; 2] = [".lesson > .words-of-author", ".example > .said"];
-/// Overflow smaller than this is just a margin.
-const UNREAD_PX_MIN: i32 = 12;
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
@@ -129,47 +121,7 @@ fn homework_buttons(props: &Props) -> Html {
             <button class="plain" onclick={ui.click(LessonIntent::GoTo(0))}>
                 { words::start_again().text(ui.locale) }
             </button>
-            <div class="shared lesson-status" role="status">{ share::result(&props.share_status, ui) }</div>
+            <div class="shared lesson-status" role="status">{ share::status_message(&props.share_status, ui) }</div>
         </div>
-    }
-}
-
-/// The two keys of a presenter's remote.
-#[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Direction {
-    Forward,
-    Backward,
-}
-
-fn texts(root: &Element) -> impl Iterator<Item = Element> {
-    TEXTS.into_iter().filter_map(|text| root.query_selector(text).ok()?)
-}
-
-/// Scrolls an overflowing text by most of a page, since a remote cannot scroll. Returns whether anything moved.
-pub(crate) fn scroll_page(root: &Element, direction: Direction) -> bool {
-    for text in texts(root) {
-        let before = text.scroll_top();
-        let height = text.client_height();
-        // A fifth of the page stays in sight, so that readers keep their place.
-        let distance = height * 4 / 5;
-        if direction == Direction::Backward {
-            text.set_scroll_top(before - distance);
-        } else if text.scroll_height() - height - before >= UNREAD_PX_MIN {
-            text.set_scroll_top(before + distance);
-        }
-        if text.scroll_top() != before {
-            return true;
-        }
-    }
-    false
-}
-
-pub(crate) fn scroll_back(root: &Element) {
-    texts(root).for_each(|text| text.set_scroll_top(0));
-}
-
-pub(crate) fn close_menus(root: &Element) {
-    if let Ok(Some(menu)) = root.query_selector(":popover-open") {
-        let _ = menu.unchecked_into::<HtmlElement>().hide_popover();
     }
 }

@@ -16,6 +16,7 @@ pub(crate) mod panel_focus;
 pub(crate) mod prediction;
 pub(crate) mod progress;
 pub(crate) mod puzzle;
+pub(crate) mod remote;
 mod role_diagram;
 pub(crate) mod story;
 pub(crate) mod tabs;

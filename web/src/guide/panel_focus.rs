@@ -2,8 +2,11 @@
 //! moves into the panel and returns when it closes. If a render removes the focused element, the focus stays nearby.
 //!
 //! The work is split around each render, because the old focus can only be read before it and the new elements only
-//! exist after it. [`PanelFocus::before_scene_change`] and [`PanelFocus::before_render`] take notes, and
-//! [`PanelFocus::rendered`] moves the focus.
+//! exist after it. The app calls these methods in order:
+//!
+//! 1. [`PanelFocus::plan_move`], if the scene has changed, decides whether the focus has to follow a panel.
+//! 2. [`PanelFocus::remember_focus`] notes the focused element, in case the render removes it.
+//! 3. [`PanelFocus::after_render`] acts on both notes and clears them.
 
 use raft_playground::model::details::Details;
 use raft_playground::model::{Scene, Selection};
@@ -19,10 +22,10 @@ pub(crate) struct PanelFocus {
     opener: Option<Element>,
     /// Whether the focus was moved into the open panel, and so has to be moved back.
     has_moved_in: bool,
-    /// Whether a panel is opening or closing in a way that may move the focus after the render.
+    /// Set by `plan_move` and consumed by `after_render`: whether the focus may have to enter or leave a panel.
     is_move_pending: bool,
-    /// The element that had the focus before the render.
-    before: Option<FocusedElement>,
+    /// Set by `remember_focus` and consumed by `after_render`.
+    focused_before_render: Option<FocusedElement>,
 }
 
 struct FocusedElement {
@@ -52,48 +55,52 @@ fn takes_focus(scene: &Scene) -> bool {
 
 impl PanelFocus {
     /// Notes whether a new scene opens or closes a panel, and which element opened it.
-    pub(crate) fn before_scene_change(&mut self, root: Option<&Element>, before: &Scene, after: &Scene) {
-        let is_open = has_panel(after);
+    pub(crate) fn plan_move(&mut self, root: Option<&Element>, old_scene: &Scene, new_scene: &Scene) {
+        let is_open = has_panel(new_scene);
         // A question can directly replace the notice that says questions are enabled.
-        let is_new_question = after.awaits_guess() && !before.awaits_guess() && has_panel(before);
-        let has_new_controls = (takes_focus(after) && before.selection != after.selection) || is_new_question;
-        if has_panel(before) == is_open && !has_new_controls {
+        let is_new_question = new_scene.awaits_guess() && !old_scene.awaits_guess() && has_panel(old_scene);
+        let has_new_controls =
+            (takes_focus(new_scene) && old_scene.selection != new_scene.selection) || is_new_question;
+        if has_panel(old_scene) == is_open && !has_new_controls {
             return;
         }
 
         let focused = root.and_then(focused);
         let is_in = |area| focused.as_ref().is_some_and(|element| dom::is_inside(element, area));
         let is_in_panel = is_in(PANEL);
-        if is_open {
-            self.is_move_pending = (has_new_controls || is_in(".body")) && !is_in_panel;
-            if self.is_move_pending {
-                // A menu item is hidden by then, so the focus returns to the menu's button instead.
-                let menu = focused.as_ref().and_then(|element| element.closest(".popover").ok()?);
-                self.opener = menu
-                    .and_then(|menu| menu.previous_element_sibling())
-                    .or(focused)
-                    .or_else(|| dom::find_near(root?, ".stage"));
-            }
-        } else {
-            self.is_move_pending = std::mem::take(&mut self.has_moved_in) && is_in_panel;
+        if !is_open {
+            self.is_move_pending = self.has_moved_in && is_in_panel;
+            self.has_moved_in = false;
+            return;
+        }
+
+        self.is_move_pending = (has_new_controls || is_in(".body")) && !is_in_panel;
+        if self.is_move_pending {
+            self.opener = find_opener(root, focused);
         }
     }
 
-    pub(crate) fn before_render(&mut self, root: Option<&Element>) {
+    pub(crate) fn remember_focus(&mut self, root: Option<&Element>) {
         if let Some(element) = root.and_then(focused) {
             let part = element.closest(".body > *").ok().flatten();
-            self.before = Some(FocusedElement { element, part });
+            self.focused_before_render = Some(FocusedElement { element, part });
         }
     }
 
-    pub(crate) fn rendered(&mut self, root: &Element, scene: &Scene) {
-        self.follow_panel(root, scene);
+    pub(crate) fn after_render(&mut self, root: &Element, scene: &Scene) {
+        if std::mem::take(&mut self.is_move_pending) {
+            if has_panel(scene) {
+                self.enter_panel(root, scene);
+            } else if let Some(opener) = self.opener.take() {
+                return_focus(root, &opener);
+            }
+        }
         self.recover_lost_focus(root);
     }
 
     /// If the render has removed or disabled the focused element, focuses its part, or else a panel or the root.
     fn recover_lost_focus(&mut self, root: &Element) {
-        let Some(FocusedElement { element, part }) = self.before.take() else {
+        let Some(FocusedElement { element, part }) = self.focused_before_render.take() else {
             return;
         };
         let is_lost = match focused(root) {
@@ -111,26 +118,33 @@ impl PanelFocus {
         focus_without_scrolling(near.as_ref().unwrap_or(root));
     }
 
-    /// Moves the focus into a panel that has opened, or back to the opener of one that has closed.
-    fn follow_panel(&mut self, root: &Element, scene: &Scene) {
-        if !std::mem::take(&mut self.is_move_pending) {
-            return;
-        }
-        if !has_panel(scene) {
-            if let Some(opener) = self.opener.take() {
-                move_back(root, &opener);
-            }
-        } else if let (Some(opener), Some(panel)) = (&self.opener, dom::find(root, PANEL)) {
-            self.has_moved_in = takes_focus(scene) || !is_visible(opener);
-            if self.has_moved_in {
-                let _ = panel.set_attribute("tabindex", "-1");
-                focus_without_scrolling(&panel);
-            }
+    /// Focuses a panel that has opened, if it takes the focus or hides its opener.
+    fn enter_panel(&mut self, root: &Element, scene: &Scene) {
+        let Some(opener) = &self.opener else { return };
+        let Some(panel) = dom::find(root, PANEL) else { return };
+        self.has_moved_in = takes_focus(scene) || !is_visible(opener);
+        if self.has_moved_in {
+            let _ = panel.set_attribute("tabindex", "-1");
+            focus_without_scrolling(&panel);
         }
     }
 }
 
-fn move_back(root: &Element, opener: &Element) {
+/// The element to return the focus to: normally the focused one, or the ring if nothing has the focus.
+fn find_opener(root: Option<&Element>, focused: Option<Element>) -> Option<Element> {
+    let Some(focused) = focused else {
+        return dom::find_near(root?, ".stage");
+    };
+    // A menu item will be hidden when the panel closes, so the menu's button takes its place.
+    if let Ok(Some(menu)) = focused.closest(".popover")
+        && let Some(button) = menu.previous_element_sibling()
+    {
+        return Some(button);
+    }
+    Some(focused)
+}
+
+fn return_focus(root: &Element, opener: &Element) {
     focus_without_scrolling(opener);
     if focused(root).as_ref() != Some(opener)
         && let Ok(Some(tab)) = root.query_selector(".tabs [aria-selected=true]")

@@ -12,14 +12,14 @@ use crate::ui::prose::prose;
 
 /// A button for each choice. After a guess, the buttons remain until the answer is shown.
 pub(crate) fn choices(
-    all: &[impl AsRef<str>],
+    options: &[impl AsRef<str>],
     guess: Option<usize>,
     reply: fn(usize) -> ExerciseInput,
     ui: &Ui,
 ) -> Html {
     html! {
         <div class="choices" role="group" aria-label={words::your_guess().text(ui.locale)}>
-            { for all.iter().enumerate().map(|(index, choice)| html! {
+            { for options.iter().enumerate().map(|(index, choice)| html! {
                 <button
                     aria-pressed={guess.map(|guess| (guess == index).to_string())}
                     onclick={ui.click(Action::Reply(reply(index)))}
@@ -32,8 +32,8 @@ pub(crate) fn choices(
 }
 
 /// Tells the user whether the guess was right.
-pub(crate) fn verdict(all: &[impl AsRef<str>], guess: usize, right: usize, locale: Locale) -> Html {
-    let choice = |nth: usize| plain(all[nth].as_ref(), locale.names);
+pub(crate) fn verdict(options: &[impl AsRef<str>], guess: usize, right: usize, locale: Locale) -> Html {
+    let choice = |nth: usize| plain(options[nth].as_ref(), locale.names);
     let (class, sign, words) = if guess == right {
         ("guess right", "✓ ", words::right(&choice(guess)))
     } else {
@@ -43,7 +43,7 @@ pub(crate) fn verdict(all: &[impl AsRef<str>], guess: usize, right: usize, local
 }
 
 pub(crate) fn view((prediction, ui): &(Prediction, Ui)) -> Html {
-    let all: Vec<String> = prediction.choices.iter().map(|choice| choice.text(ui.locale)).collect();
+    let options: Vec<String> = prediction.choices.iter().map(|choice| choice.text(ui.locale)).collect();
     let question = prediction.question.text(ui.locale);
     let dismiss = Action::Reply(ExerciseInput::Dismiss);
     html! {
@@ -59,15 +59,15 @@ pub(crate) fn view((prediction, ui): &(Prediction, Ui)) -> Html {
             <div aria-live="polite">
                 if let Some((right, why)) = &prediction.answer {
                     if let Some(guess) = prediction.guess {
-                        { verdict(&all, guess, *right, ui.locale) }
+                        { verdict(&options, guess, *right, ui.locale) }
                     }
                     <p>{ why.text(ui.locale) }</p>
                 }
             </div>
             if prediction.answer.is_some() {
                 <button class="primary" onclick={ui.click(Action::Play)}>{ words::go_on().text(ui.locale) }</button>
-            } else if !all.is_empty() {
-                { choices(&all, prediction.guess, ExerciseInput::Predict, ui) }
+            } else if !options.is_empty() {
+                { choices(&options, prediction.guess, ExerciseInput::Predict, ui) }
             }
         </section>
     }

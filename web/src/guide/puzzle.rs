@@ -20,11 +20,16 @@ use raft_playground::model::practice::{Attempt, AttemptResult};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
+use super::example::button;
 use super::{goals, hand_in};
 use crate::menus::share::{self, ShareStatus};
 use crate::ui::prose::prose;
 use crate::ui::solved::Solved;
 use crate::ui::{Intent, Ui};
+
+const RESTART: Action = Action::GoToStop(0);
+/// The class of an emphasized button.
+const PRIMARY: Option<&str> = Some("primary");
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
@@ -175,7 +180,7 @@ fn feedback(props: &Props) -> Html {
         AttemptResult::Void(why) if attempt.is_from_link => refusal(words::link_does_not_count(why.clone())),
         AttemptResult::Void(why) => refusal(words::does_not_count(why.clone())),
         AttemptResult::Solved { .. } if props.share_status != ShareStatus::Nothing => {
-            share::result(&props.share_status, ui)
+            share::status_message(&props.share_status, ui)
         }
         AttemptResult::Solved { .. } if props.library.is_some() && are_all_solved(props) => task(words::all_solved()),
         AttemptResult::Solved { .. } => Html::default(),
@@ -198,39 +203,45 @@ fn are_all_solved(props: &Props) -> bool {
 /// The first button keeps its element, and therefore the focus, when "Hint" is replaced by the solution button.
 fn buttons(props: &Props, puzzle: &Puzzle) -> Vec<Html> {
     let Props { attempt, ui, .. } = props;
-    let button = |class: Option<&'static str>, name: Text, intent: Intent| {
-        html! { <button {class} onclick={ui.click(intent)}>{ name.text(ui.locale) }</button> }
-    };
-    let restart = |class, name| button(class, name, Action::GoToStop(0).into());
     match attempt.outcome {
-        AttemptResult::Solved { .. } if attempt.is_from_link => vec![restart(Some("primary"), words::solve_yourself())],
-        AttemptResult::Solved { .. } => {
-            let open = |example| Action::OpenExample { example, stop: 0 }.into();
-            let next = next_puzzle(props).map(|next| button(Some("primary next"), words::next_puzzle(), open(next)));
-            let copy = button(None, words::copy_solution(), Intent::Share("link"));
-            next.into_iter()
-                .chain([copy, restart(None, words::start_again())])
-                .collect()
+        AttemptResult::Solved { .. } if attempt.is_from_link => {
+            vec![button(PRIMARY, &words::solve_yourself(), RESTART, ui)]
         }
-        AttemptResult::Void(_) => vec![restart(Some("primary"), words::start_again())],
-        AttemptResult::Open { .. } => {
-            let solution = || button(None, words::show_solution(), Action::NextStop.into());
-            let help = if !puzzle.hint.is_empty() && !attempt.shows_hint {
-                let show_hint = Action::Reply(ExerciseInput::ShowHint);
-                Some(button(None, words::hint(), show_hint.into()))
-            } else {
-                puzzle.has_solution.then(solution)
-            };
-            // Moves that came with a link, or from before a reload, cannot be undone.
-            let offers_undo = props.open.hint == Some(Hint::DeadEnd) && props.can_undo;
-            let retry = if offers_undo {
-                button(Some("primary"), words::undo_move(), Action::Undo.into())
-            } else {
-                restart(None, words::start_again())
-            };
-            help.into_iter().chain([retry]).collect()
-        }
+        AttemptResult::Solved { .. } => buttons_when_solved(props),
+        AttemptResult::Void(_) => vec![button(PRIMARY, &words::start_again(), RESTART, ui)],
+        AttemptResult::Open { .. } => buttons_while_open(props, puzzle),
     }
+}
+
+fn buttons_when_solved(props: &Props) -> Vec<Html> {
+    let ui = &props.ui;
+    let mut buttons = Vec::new();
+    if let Some(example) = next_puzzle(props) {
+        let open_next = Action::OpenExample { example, stop: 0 };
+        buttons.push(button(Some("primary next"), &words::next_puzzle(), open_next, ui));
+    }
+    buttons.push(button(None, &words::copy_solution(), Intent::Share("link"), ui));
+    buttons.push(button(None, &words::start_again(), RESTART, ui));
+    buttons
+}
+
+/// A button that helps, if the puzzle has a hint or a solution, and one for another try.
+fn buttons_while_open(props: &Props, puzzle: &Puzzle) -> Vec<Html> {
+    let ui = &props.ui;
+    let mut buttons = Vec::new();
+    if !puzzle.hint.is_empty() && !props.attempt.shows_hint {
+        buttons.push(button(None, &words::hint(), Action::Reply(ExerciseInput::ShowHint), ui));
+    } else if puzzle.has_solution {
+        buttons.push(button(None, &words::show_solution(), Action::NextStop, ui));
+    }
+
+    // Moves that came with a link, or from before a reload, cannot be undone.
+    if props.open.hint == Some(Hint::DeadEnd) && props.can_undo {
+        buttons.push(button(PRIMARY, &words::undo_move(), Action::Undo, ui));
+    } else {
+        buttons.push(button(None, &words::start_again(), RESTART, ui));
+    }
+    buttons
 }
 
 /// The next unsolved built-in puzzle. If all the others are solved, simply the next puzzle.

@@ -53,7 +53,7 @@ pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
 
     let width = center_x(stages.len() - 1) + HALF_WIDTH + MARGIN;
     let height = return_y(stages.len() - 1) + MARGIN / 2;
-    let label = server::role_diagram(current.map_or_else(ring::crashed, name));
+    let label = server::role_diagram(current.map_or_else(ring::crashed, role_name));
     html! {
         <div class="role-diagram">
             <svg viewBox={format!("0 0 {width} {height}")} role="img" aria-label={label.text(ui.locale)}>
@@ -79,7 +79,7 @@ fn return_y(index: usize) -> usize {
 fn stage_box(index: usize, stage: RoleState, is_current: bool, ui: &Ui) -> Html {
     let x = center_x(index);
     html! {
-        <g class={classes!("stage-box", class(stage), is_current.then_some("now"))}>
+        <g class={classes!("stage-box", role_class(stage), is_current.then_some("now"))}>
             <rect
                 x={(x - HALF_WIDTH).to_string()}
                 y={TOP.to_string()}
@@ -87,7 +87,7 @@ fn stage_box(index: usize, stage: RoleState, is_current: bool, ui: &Ui) -> Html 
                 width={(2 * HALF_WIDTH).to_string()}
                 height={(2 * HALF_HEIGHT).to_string()}
             />
-            <text x={x.to_string()} y={CENTER_Y.to_string()}>{ name(stage).text(ui.locale) }</text>
+            <text x={x.to_string()} y={CENTER_Y.to_string()}>{ role_name(stage).text(ui.locale) }</text>
         </g>
     }
 }
@@ -210,7 +210,7 @@ fn last_transition(diagram: &RoleDiagram, ui: &Ui) -> Html {
     }
 }
 
-fn name(stage: RoleState) -> Text {
+fn role_name(stage: RoleState) -> Text {
     match stage {
         RoleState::Waiting => server::random_wait(),
         RoleState::Follower => ring::follower(),
@@ -220,7 +220,7 @@ fn name(stage: RoleState) -> Text {
     }
 }
 
-fn class(stage: RoleState) -> &'static str {
+fn role_class(stage: RoleState) -> &'static str {
     match stage {
         RoleState::Follower | RoleState::Waiting => "follower",
         RoleState::PreCandidate => "pre-candidate",

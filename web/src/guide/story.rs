@@ -48,7 +48,7 @@ impl Viewport {
     }
 
     /// How many of the latest lines to render.
-    pub(crate) fn lines(self, total: usize) -> usize {
+    pub(crate) fn lines_to_render(self, total: usize) -> usize {
         if self.shows_all {
             total
         } else {
@@ -62,7 +62,7 @@ pub(crate) struct Props {
     pub(crate) story: Rc<[Story]>,
     pub(crate) quorum: Option<Quorum>,
     /// The number of older lines that have been dropped from the list.
-    pub(crate) before: u64,
+    pub(crate) dropped_lines: u64,
     /// How many of the latest lines are rendered.
     pub(crate) lines: usize,
     /// True until the cluster has started.
@@ -80,7 +80,7 @@ pub(crate) fn view(props: &Props) -> Html {
     html! {
         <section class="story" role="tabpanel" aria-label={controls::what_happened().text(ui.locale)}>
             if let Some(count) = props.quorum {
-                { quorum(count, ui.locale) }
+                { quorum_banner(count, ui.locale) }
             }
             <ol
                 class="scroller"
@@ -118,12 +118,12 @@ fn line(index: usize, props: &Props) -> Html {
         is_tab_stop: index == 0,
         ui: props.ui.clone(),
     };
-    let number = props.before + (story.len() - 1 - index) as u64;
+    let number = props.dropped_lines + (story.len() - 1 - index) as u64;
     Part::new(item, item_props).keyed(props.keys.key(number))
 }
 
 /// Without a majority, the list is all retries, none of which says why the cluster is stuck.
-fn quorum(quorum: Quorum, locale: Locale) -> Html {
+fn quorum_banner(quorum: Quorum, locale: Locale) -> Html {
     let [verdict, detail] = quorum.summary().map(|text| text.text(locale));
     html! { <p class={classes!("quorum", (!quorum.is_met()).then_some("lost"))}><b>{ verdict }</b>{ detail }</p> }
 }
@@ -182,26 +182,26 @@ fn on_key(event: &KeyboardEvent) {
     if dom::has_modifier(event) {
         return;
     }
-    let target_line: fn(&Element) -> Option<Element> = match event.key().as_str() {
-        "ArrowDown" => Element::next_element_sibling,
-        "ArrowUp" => Element::previous_element_sibling,
-        "ArrowRight" | "ArrowLeft" => |line| Some(line.clone()),
-        _ => return,
-    };
-    let Some(button) = dom::target(event) else {
-        return;
-    };
-    let is_on_timestamp = button.matches(".when").unwrap_or(false);
-    let wants_timestamp = match event.key().as_str() {
-        "ArrowRight" => false,
-        "ArrowLeft" => true,
-        _ => is_on_timestamp,
-    };
-    let Some(line) = button.closest("li").ok().flatten().and_then(|line| target_line(&line)) else {
-        return;
-    };
-    if let Some(button) = dom::find(&line, if wants_timestamp { ".when" } else { ".ask" }) {
+    if let Some(focused) = dom::target(event)
+        && let Some(button) = button_for_key(&focused, &event.key())
+    {
         dom::focus(&button);
         dom::consume(event);
+    }
+}
+
+/// The button that a key leads to. Each line has a timestamp on the left and a "Why?" button on the right.
+fn button_for_key(focused: &Element, key: &str) -> Option<Element> {
+    const TIMESTAMP: &str = ".when";
+    const WHY: &str = ".ask";
+    let line = focused.closest("li").ok()??;
+    let is_on_timestamp = focused.matches(TIMESTAMP).unwrap_or(false);
+    let same_column = if is_on_timestamp { TIMESTAMP } else { WHY };
+    match key {
+        "ArrowDown" => dom::find(&line.next_element_sibling()?, same_column),
+        "ArrowUp" => dom::find(&line.previous_element_sibling()?, same_column),
+        "ArrowLeft" => dom::find(&line, TIMESTAMP),
+        "ArrowRight" => dom::find(&line, WHY),
+        _ => None,
     }
 }

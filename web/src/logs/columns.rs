@@ -52,7 +52,7 @@ impl Default for Viewport {
 impl Viewport {
     /// Measures the table. `end_px` is how far it was scrolled when the user was last at the end: they count as being
     /// there until they scroll back from that position, however many columns were added.
-    pub(super) fn of(scroller: &Element, end_px: Option<i32>) -> Option<Viewport> {
+    pub(super) fn measure(scroller: &Element, end_px: Option<i32>) -> Option<Viewport> {
         let width_of = |selector| Some(scroller.query_selector(selector).ok()??.client_width());
         let column_px = width_of("th.index")?.max(1);
         let left_px = scroller.scroll_left();

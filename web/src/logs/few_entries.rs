@@ -14,6 +14,10 @@ const SERVERS_WITH_VALUES: usize = 6;
 
 pub(crate) fn view(logs: &Rc<[LogRow]>, highlighted: &[u64], locale: Locale) -> Option<Html> {
     let last = logs.iter().map(LogRow::last_index).max().unwrap_or_default();
+    if last == 0 {
+        return None;
+    }
+
     let latest: Vec<u64> = (last.saturating_sub(LATEST_SHOWN) + 1..=last).collect();
     let indices = if highlighted.is_empty() { &latest } else { highlighted };
     let table = html! {
@@ -27,30 +31,31 @@ pub(crate) fn view(logs: &Rc<[LogRow]>, highlighted: &[u64], locale: Locale) -> 
                 </tr>
             </thead>
             <tbody>
-                { for indices.iter().map(|&index| line(logs, index, !highlighted.is_empty(), locale)) }
+                { for indices.iter().map(|&index| index_row(logs, index, !highlighted.is_empty(), locale)) }
             </tbody>
         </table>
     };
-    (last > 0).then_some(table)
+    Some(table)
 }
 
 /// The entries at one index. To save space, a term they all share is shown once, beside the index.
-fn line(logs: &[LogRow], index: u64, is_lit: bool, locale: Locale) -> Html {
+fn index_row(logs: &[LogRow], index: u64, is_lit: bool, locale: Locale) -> Html {
     let mut terms = logs.iter().filter_map(|row| Some(row.entry(index)?.term));
     let common = terms.next().filter(|&first| terms.all(|term| term == first));
     html! {
         <tr class={is_lit.then_some("lit")} data-index={index.to_string()}>
             <th scope="row">{ index }if let Some(term) = common { { " " }<small class="of-term">{ term }</small> }</th>
-            { for logs.iter().map(|row| html! { <td>{ entry(row, index, common.is_none(), locale) }</td> }) }
+            { for logs.iter().map(|row| html! { <td>{ entry_view(row, index, common.is_none(), locale) }</td> }) }
         </tr>
     }
 }
 
-fn entry(row: &LogRow, index: u64, has_term: bool, locale: Locale) -> Option<Html> {
+fn entry_view(row: &LogRow, index: u64, has_term: bool, locale: Locale) -> Option<Html> {
     let entry = row.entry(index)?;
-    let (state, class) = match entry.committed {
-        true => (words::committed(), "committed"),
-        false => (words::uncommitted(), "uncommitted"),
+    let (state, class) = if entry.committed {
+        (words::committed(), "committed")
+    } else {
+        (words::uncommitted(), "uncommitted")
     };
     let title = words::entry_facts(index, row.entries.name(index), entry.term, state).text(locale);
     Some(html! {

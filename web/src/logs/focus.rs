@@ -56,9 +56,14 @@ impl FocusedEntry {
     /// longer rendered, the table gets the focus.
     pub(super) fn restore(self, root: &Element) {
         // If another element has the focus, the user moved it there during the render.
-        if dom::focused(root).is_some_and(|current| current != self.element || index_of(&current) == Some(self.index)) {
-            return;
+        if let Some(current) = dom::focused(root) {
+            let has_user_moved_on = current != self.element;
+            let shows_same_entry = index_of(&current) == Some(self.index);
+            if has_user_moved_on || shows_same_entry {
+                return;
+            }
         }
+
         let entry = dom::find(&self.row, &format!("[data-index='{}'] .entry", self.index));
         if let Some(to) = entry.or_else(|| dom::find(root, SCROLLER)) {
             dom::focus_without_scrolling(&to);
@@ -69,10 +74,15 @@ impl FocusedEntry {
 /// Scrolls a focused entry out from under the fixed cells on both sides of the table.
 pub(super) fn scroll_focus_into_view(root: &Element) {
     // Only for the keyboard: an entry that is clicked has to stay under the pointer.
-    let entry = dom::focused(root).filter(|focused| focused.matches(".entry:focus-visible").unwrap_or(false));
-    let Some((index, scroller)) = entry.as_ref().and_then(index_of).zip(dom::find(root, SCROLLER)) else {
+    let Some(entry) = dom::focused(root) else { return };
+    if !entry.matches(".entry:focus-visible").unwrap_or(false) {
+        return;
+    }
+    let Some(index) = index_of(&entry) else { return };
+    let Some(scroller) = dom::find(root, SCROLLER) else {
         return;
     };
+
     let bounds_of = |selector: &str| Some(dom::find(&scroller, selector)?.get_bounding_client_rect());
     // Measure the column header: Yew renders the headers first, and the entries are misaligned until their rows follow.
     let column = bounds_of(&format!("th[data-column='{index}']"));

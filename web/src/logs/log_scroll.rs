@@ -4,8 +4,8 @@
 //! the user scrolls back, it stays put. Only the columns near the visible area are rendered, so scrolling can require a
 //! render, and a render can require a new measurement.
 //!
-//! For a new scene, the app calls [`LogScroll::note_focus`], [`LogScroll::columns`] and [`LogScroll::rendered`], in
-//! that order. It calls [`LogScroll::measure`] after a scroll or a resize, and whenever `rendered` asks for it.
+//! For a new scene, the app calls [`LogScroll::note_focus`], [`LogScroll::columns`] and [`LogScroll::after_render`], in
+//! that order. It calls [`LogScroll::measure`] after a scroll or a resize, and whenever `after_render` asks for it.
 
 use std::cell::Cell;
 
@@ -30,7 +30,7 @@ pub(crate) struct LogScroll {
     scroller: Option<Element>,
     left_px: i32,
     /// Whether the table must be measured once it is fully rendered.
-    is_unmeasured: bool,
+    needs_measuring: bool,
     /// The entry that had the focus before the cells were recycled.
     focused: Option<FocusedEntry>,
     /// Whether the focus has moved since the last render, and may be out of sight.
@@ -56,7 +56,7 @@ impl LogScroll {
     }
 
     /// Records that the focus has moved within the table, so that the next render scrolls it into view.
-    pub(crate) fn focus_moved(&mut self) {
+    pub(crate) fn note_focus_moved(&mut self) {
         self.has_focus_moved = true;
     }
 
@@ -66,21 +66,21 @@ impl LogScroll {
     /// measured afterwards.
     pub(crate) fn measure(&mut self, root: &Element, is_half_rendered: bool) -> bool {
         if is_half_rendered {
-            self.is_unmeasured = true;
+            self.needs_measuring = true;
             return false;
         }
         let before = self.viewport;
-        let Some(scroller) = self.find_scroller(root) else {
+        let Some(scroller) = self.attach_scroller(root) else {
             return false;
         };
 
         let end_px = if before.at_end { self.end_px } else { None };
         let stays_at_end = end_px.is_some_and(|end_px| scroller.scroll_left() >= end_px);
-        self.viewport = Viewport::of(&scroller, end_px).unwrap_or(before);
+        self.viewport = Viewport::measure(&scroller, end_px).unwrap_or(before);
         if stays_at_end {
             // A narrower window moves the end further right. A user who scrolls back slowly is not pulled forward
             // again.
-            go_to_end(&scroller);
+            scroll_to_end(&scroller);
         }
         self.left_px = scroller.scroll_left();
         self.end_px = self.viewport.at_end.then_some(self.left_px);
@@ -96,25 +96,25 @@ impl LogScroll {
     }
 
     /// Finds the scrolling element. A new one is given the previous one's position.
-    fn find_scroller(&mut self, root: &Element) -> Option<Element> {
+    fn attach_scroller(&mut self, root: &Element) -> Option<Element> {
         let scroller = dom::find(root, SCROLLER);
         if let Some(scroller) = &scroller
             && self.scroller.as_ref() != Some(scroller)
         {
             if self.viewport.at_end {
-                go_to_end(scroller);
+                scroll_to_end(scroller);
                 self.end_px = Some(scroller.scroll_left());
             } else {
                 scroller.set_scroll_left(self.left_px);
             }
-            self.is_unmeasured = true;
+            self.needs_measuring = true;
         }
         self.scroller.clone_from(&scroller);
         scroller
     }
 
     /// Call this after the table has been rendered. Returns whether it has to be measured again.
-    pub(crate) fn rendered(&mut self, root: &Element, logs: &[LogRow], highlighted: Option<u64>) -> bool {
+    pub(crate) fn after_render(&mut self, root: &Element, logs: &[LogRow], highlighted: Option<u64>) -> bool {
         if let Some(focused) = self.focused.take() {
             focused.restore(root);
         }
@@ -122,42 +122,42 @@ impl LogScroll {
             scroll_focus_into_view(root);
         }
 
-        let scroller = self.find_scroller(root);
+        let scroller = self.attach_scroller(root);
         let has_spare_column = true;
         let extent = Extent::of(logs, has_spare_column);
-        let has_grown = std::mem::replace(&mut self.extent, extent) != extent;
+        let has_new_extent = std::mem::replace(&mut self.extent, extent) != extent;
 
         // A changed highlight decides where to scroll. Otherwise, the table follows the growing logs.
         if let Some(scroller) = &scroller
             && self.highlighted != highlighted
         {
             self.highlighted = highlighted;
-            show_column(scroller, highlighted.map(|index| index.saturating_sub(extent.first)));
+            scroll_to_column(scroller, highlighted.map(|index| index.saturating_sub(extent.first)));
             return true;
         }
-        if has_grown
+        if has_new_extent
             && self.viewport.at_end
             && let Some(scroller) = scroller
             // The user may have just scrolled back, before the browser has sent the event.
             && self.end_px.is_none_or(|end_px| scroller.scroll_left() + scroller.client_width() >= end_px)
         {
-            go_to_end(&scroller);
+            scroll_to_end(&scroller);
             self.end_px = Some(scroller.scroll_left());
         }
         // The column width may have changed.
-        std::mem::take(&mut self.is_unmeasured) || has_grown
+        std::mem::take(&mut self.needs_measuring) || has_new_extent
     }
 }
 
 /// Scrolls to the end, but no further than keeps the `nth` column in sight, along with the one before it.
-fn show_column(scroller: &Element, nth: Option<u64>) {
+fn scroll_to_column(scroller: &Element, nth: Option<u64>) {
     let width = dom::find(scroller, "th.index").map_or(0.0, |column| dom::layout_size(&column).0);
     match nth {
         Some(nth) => scroller.set_scroll_left((nth.saturating_sub(1) as f64 * width) as i32),
-        None => go_to_end(scroller),
+        None => scroll_to_end(scroller),
     }
 }
 
-pub(crate) fn go_to_end(scroller: &Element) {
+pub(crate) fn scroll_to_end(scroller: &Element) {
     scroller.set_scroll_left(scroller.scroll_width());
 }

@@ -25,7 +25,7 @@ use yew::prelude::*;
 
 use crate::logs::columns::Columns;
 use crate::logs::focus::index_of;
-use crate::logs::log_scroll::go_to_end;
+use crate::logs::log_scroll::scroll_to_end;
 use crate::ui::{Intent, Ui, dom};
 
 /// The selector for the table's scroll container.
@@ -149,6 +149,6 @@ fn index_under(event: &Event) -> Option<u64> {
 fn on_go_to_end(click: &MouseEvent) {
     let panel = dom::closest(click, ".logs");
     if let Some(Ok(Some(scroller))) = panel.map(|panel| panel.query_selector(".scroller")) {
-        go_to_end(&scroller);
+        scroll_to_end(&scroller);
     }
 }

@@ -106,7 +106,7 @@ fn view(props: &RowProps) -> Html {
         <tr {class}>
             { heading(props, on_select.clone()) }
             <td class="left-out"></td>
-            { snapshot(props) }
+            { snapshot_cell(props) }
             // The cells get their own fragment, because Yew ignores a list's keys if any element lacks one. With keys,
             // the cells keep their elements when columns are added or removed.
             <>{ for cells }</>
@@ -129,7 +129,7 @@ fn heading(props: &RowProps, on_select: Callback<MouseEvent>) -> Html {
         .map(|title| title.text(ui.locale))
         .unwrap_or_default();
     let mut description = facts.text(ui.locale);
-    if let Some(progress) = progress(row) {
+    if let Some(progress) = describe_progress(row) {
         description = format!("{description}. {}", progress.text(ui.locale));
     }
     let accessible_name = match &props.note {
@@ -161,7 +161,7 @@ fn heading(props: &RowProps, on_select: Callback<MouseEvent>) -> Html {
 }
 
 /// What the leader knows about this server's log.
-fn progress(row: &LogRow) -> Option<Text> {
+fn describe_progress(row: &LogRow) -> Option<Text> {
     row.progress.map(|progress| match progress.match_index {
         0 => logs::progress_without_match(row.server, progress.next_index),
         match_index => logs::progress(row.server, match_index, progress.next_index),
@@ -201,7 +201,7 @@ fn highlight_class(highlight: &Highlight, server: u64, index: u64) -> Option<&'s
 }
 
 /// One block for all compacted entries, as wide as their rendered columns.
-fn snapshot(props: &RowProps) -> Html {
+fn snapshot_cell(props: &RowProps) -> Html {
     let row = &props.row;
     let locale = props.ui.locale;
     let Columns { from, to, .. } = props.columns;

@@ -14,6 +14,14 @@ const PAIRS_EMS_MAX: f64 = 14.5;
 const GAP_EMS: f64 = 0.8;
 const MORE_EMS: f64 = 2.0;
 
+/// A key and its value, as text.
+struct Pair {
+    text: String,
+    /// Whether the leader has another value for this key.
+    differs: bool,
+}
+
+/// As many pairs as fit, followed by a count of the others.
 pub(super) fn view(row: &LogRow, locale: Locale) -> Html {
     if row.crashed {
         let after_restart = match row.snapshot_index {
@@ -23,47 +31,55 @@ pub(super) fn view(row: &LogRow, locale: Locale) -> Html {
         let title = after_restart.text(locale);
         return html! { <span class="empty" {title}>{ logs::state_down().text(locale) }</span> };
     }
-    let worded = row.values().map(|value| (value.text.text(locale), value.differs));
-    let values: Vec<(String, bool)> = worded.collect();
-    if values.is_empty() {
+
+    let pairs: Vec<Pair> = row
+        .values()
+        .map(|value| Pair {
+            text: value.text.text(locale),
+            differs: value.differs,
+        })
+        .collect();
+    if pairs.is_empty() {
         return html! { <span class="empty">{ logs::state_empty().text(locale) }</span> };
     }
-    let shown = (1..=PAIRS_MAX).rev().find(|&shown| fit(&values, shown));
-    let is_long = shown.is_none();
-    let shown = shown.unwrap_or(1);
-    // The count is rendered twice, once for phones and once for wider screens. The style sheet picks one.
-    let more = |class: &'static str, shown: usize| {
-        let more = values.get(shown..).filter(|more| !more.is_empty())?;
-        let title = more.iter().map(|(text, _)| &**text).collect::<Vec<_>>().join(", ");
-        let class = classes!(
-            "more",
-            class,
-            more.iter().any(|(_, differs)| *differs).then_some("differs")
-        );
-        Some(html! { <span {class} role="img" {title}>{ format!("+{}", more.len()) }</span> })
-    };
+
+    // If not even one pair fits, the style sheet shortens the first.
+    let fitting_count = (1..=PAIRS_MAX).rev().find(|&count| fits_column(&pairs, count));
+    let shown = fitting_count.unwrap_or(1);
     html! {
-        <div class={classes!("pairs", is_long.then_some("long"))}>
-            { for values.iter().take(shown).map(|(text, differs)| pair(text, *differs, locale)) }
-            { more("than-few", PAIRS_MAX_PHONE) }
-            { more("than-many", shown) }
+        <div class={classes!("pairs", fitting_count.is_none().then_some("long"))}>
+            { for pairs.iter().take(shown).map(|pair| pair_view(pair, locale)) }
+            // The count is rendered twice, once for phones and once for wider screens. The style sheet picks one.
+            { omitted_count(&pairs, PAIRS_MAX_PHONE, "than-few") }
+            { omitted_count(&pairs, shown, "than-many") }
         </div>
     }
 }
 
-/// Whether the first `shown` values fit into their column.
-fn fit(values: &[(String, bool)], shown: usize) -> bool {
-    let more = if shown < values.len() { MORE_EMS } else { 0.0 };
-    let widths = values.iter().take(shown).map(|(text, _)| layout::ems(text) + GAP_EMS);
-    widths.sum::<f64>() + more <= PAIRS_EMS_MAX
+/// A count such as "+3" for the pairs after the first `shown`, which its tooltip lists.
+fn omitted_count(pairs: &[Pair], shown: usize, class: &'static str) -> Option<Html> {
+    if pairs.len() <= shown {
+        return None;
+    }
+    let omitted = &pairs[shown..];
+    let title = omitted.iter().map(|pair| &*pair.text).collect::<Vec<_>>().join(", ");
+    let any_differs = omitted.iter().any(|pair| pair.differs);
+    let class = classes!("more", class, any_differs.then_some("differs"));
+    Some(html! { <span {class} role="img" {title}>{ format!("+{}", omitted.len()) }</span> })
 }
 
-/// A key and its value, highlighted if the leader's value is different.
-fn pair(text: &str, differs: bool, locale: Locale) -> Html {
+/// Whether the first `shown` pairs fit into their column.
+fn fits_column(pairs: &[Pair], shown: usize) -> bool {
+    let count_ems = if shown < pairs.len() { MORE_EMS } else { 0.0 };
+    let widths = pairs.iter().take(shown).map(|pair| layout::ems(&pair.text) + GAP_EMS);
+    widths.sum::<f64>() + count_ems <= PAIRS_EMS_MAX
+}
+
+fn pair_view(Pair { text, differs }: &Pair, locale: Locale) -> Html {
     let remark = differs.then(|| logs::value_differs().text(locale));
     let title = match &remark {
         Some(remark) => format!("{text}: {remark}"),
-        None => text.to_owned(),
+        None => text.clone(),
     };
     html! {
         <span class={classes!("pair", differs.then_some("differs"))} {title}>

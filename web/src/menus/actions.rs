@@ -1,11 +1,10 @@
 //! The row of cluster actions below the ring. Its buttons are declared in `controls.rs`.
 //!
-//! The row has two menus, whose contents are separate parts: [`presets`] for partitions, and [`more`] for the less
+//! The row has two menus, whose contents are separate parts: `partition_menu.rs`, and [`more_menu`] for the less
 //! common actions. A button that the open puzzle forbids is marked as disabled, and its tooltip gives the reason.
 
-use playground_text::{Text, cluster, controls as words, details, practice, story};
+use playground_text::{Text, controls as words, details, practice};
 use raft_playground::model::exercise::ExerciseInput;
-use raft_playground::model::network::Preset;
 use raft_playground::model::practice::RowButton;
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
@@ -13,7 +12,6 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::menus::controls::{ALL, Button, Control, Effect, FOLLOW_WRITE, NEXT_MESSAGE, READ, RowState, UNDO};
-use crate::ui::limited::limited;
 use crate::ui::{Intent, Part, dom, popover};
 
 const UNDO_ICON: &str = "M6.2 3L2.8 6.4L6.2 9.8V7.4H10A2.6 2.6 0 0 1 10 12.6H6V14H10A4 4 0 0 0 10 6H6.2Z";
@@ -92,7 +90,7 @@ fn button(control: &Control, button: Button, state: &RowState, presets: &Part) -
 }
 
 /// The menu of less common actions.
-pub(crate) fn more(state: &RowState) -> Html {
+pub(crate) fn more_menu(state: &RowState) -> Html {
     let ui = &state.ui;
     let item = |class: Option<&'static str>, name: Text, about: Text, on_click: Option<Callback<MouseEvent>>| {
         html! {
@@ -148,68 +146,5 @@ pub(crate) fn more(state: &RowState) -> Html {
 pub(super) fn close_menu(event: &MouseEvent) {
     if let Some(menu) = dom::closest(event, ".popover") {
         let _ = menu.unchecked_into::<HtmlElement>().hide_popover();
-    }
-}
-
-/// The preset partitions, each with the servers on either side.
-pub(crate) fn presets((state, side): &(RowState, u64)) -> Html {
-    let plans = Preset::ALL
-        .into_iter()
-        .filter_map(|preset| Some((preset, preset.plan(state.servers, state.leader())?)));
-    let items = plans.map(|(preset, plan)| {
-        let on_click = state.ui.click(Action::Partition(preset));
-        html! {
-            <li>
-                <button popovertarget="partition" popovertargetaction="hide" onclick={on_click}>
-                    { plan.name.text(state.ui.locale) }<small>{ plan.groups.text(state.ui.locale) }</small>
-                </button>
-            </li>
-        }
-    });
-    let all = html! {
-        <ul>
-            { for items }
-            <li>
-                <button
-                    popovertarget="partition"
-                    popovertargetaction="hide"
-                    aria-pressed={state.draws_line.to_string()}
-                    onclick={state.ui.click(Intent::DrawLine)}
-                >
-                    { cluster::draw_line().text(state.ui.locale) }
-                    <small>{ cluster::draw_line_where().text(state.ui.locale) }</small>
-                </button>
-            </li>
-            <li>{ side_picker(state, *side) }</li>
-        </ul>
-    };
-    limited(state.why_not(RowButton::Partition), state.ui.locale, all)
-}
-
-/// Lets the user pick a partition without drawing a line. `side` has one bit per chosen server.
-fn side_picker(state: &RowState, side: u64) -> Html {
-    let ui = &state.ui;
-    let sides: Vec<bool> = (1..=state.servers).map(|server| side >> server & 1 == 1).collect();
-    let has_two_sides = sides.contains(&true) && sides.contains(&false);
-    let name = words::one_side().text(ui.locale);
-    html! {
-        <div class="sides" role="group" aria-label={name.clone()}>
-            <small aria-hidden="true">{ name }</small>
-            { for (1..).zip(&sides).map(|(server, is_chosen)| html! {
-                <button aria-pressed={is_chosen.to_string()} onclick={ui.click(Intent::ChooseSide(server))}>
-                    { story::server(server).text(ui.locale) }
-                </button>
-            }) }
-            <button
-                popovertarget={has_two_sides.then_some("partition")}
-                popovertargetaction="hide"
-                aria-disabled={(!has_two_sides).then_some("true")}
-                onclick={has_two_sides.then(|| {
-                    ui.click(Action::PartitionAlongLine { sides: sides.as_slice().into() })
-                })}
-            >
-                { words::split_off().text(ui.locale) }
-            </button>
-        </div>
     }
 }

@@ -91,10 +91,10 @@ fn content(props: &Props, library: &Library) -> Html {
                 { is_search.then(|| controls::results(found.len() as u64).text(props.ui.locale)) }
             </span>
             if is_search {
-                { results(props, &found) }
+                { search_results(props, &found) }
             }
             if found.is_empty() {
-                { for library.chapters.iter().map(|section| chapter(props, section)) }
+                { for library.chapters.iter().map(|section| chapter_section(props, section)) }
                 <a class="to-tutorial" href={first_steps::comparison_address().text(props.ui.locale)}>
                     { first_steps::comparison().text(props.ui.locale) }
                 </a>
@@ -104,7 +104,7 @@ fn content(props: &Props, library: &Library) -> Html {
 }
 
 /// The puzzle chapter also counts solved puzzles and ends with buttons for managing solutions.
-fn chapter(props: &Props, chapter: &Chapter) -> Html {
+fn chapter_section(props: &Props, chapter: &Chapter) -> Html {
     let ui = &props.ui;
     let all = &chapter.examples;
     let has_puzzles = all.iter().all(|example| example.puzzle().is_some());
@@ -119,7 +119,7 @@ fn chapter(props: &Props, chapter: &Chapter) -> Html {
     html! {
         <details name="chapter">
             <summary>{ chapter.title.to_string() }<small>{ count }</small></summary>
-            <>{ for all.iter().map(|example| item(props, example, None)) }</>
+            <>{ for all.iter().map(|example| example_button(props, example, None)) }</>
             if has_puzzles {
                 <button
                     class="plain"
@@ -141,7 +141,7 @@ fn chapter(props: &Props, chapter: &Chapter) -> Html {
     }
 }
 
-fn results(props: &Props, found: &[SearchHit]) -> Html {
+fn search_results(props: &Props, found: &[SearchHit]) -> Html {
     html! {
         <div role="group">
             if found.is_empty() {
@@ -150,13 +150,13 @@ fn results(props: &Props, found: &[SearchHit]) -> Html {
             if found.first().is_some_and(|best| best.is_weak) {
                 <p>{ words::weak_match().text(props.ui.locale) }</p>
             }
-            { for found.iter().map(|found| item(props, &found.example, found.question)) }
+            { for found.iter().map(|found| example_button(props, &found.example, found.question)) }
         </div>
     }
 }
 
 /// One example. A search result also shows the matching question and its answer.
-fn item(props: &Props, example: &Rc<Example>, question: Option<usize>) -> Html {
+fn example_button(props: &Props, example: &Rc<Example>, question: Option<usize>) -> Html {
     let is_open = props.open.as_ref() == Some(&example.id);
     let on_click = props.ui.click(match question {
         Some(question) => Intent::OpenAnswer(example.id.clone(), question),

@@ -19,9 +19,9 @@ use crate::ui::{Intent, Ui, dom, popover};
 #[derive(PartialEq)]
 pub(crate) struct Props {
     /// The user's own lesson. `None` in an embed, which stores nothing.
-    pub(crate) mine: Option<Rc<Lesson>>,
+    pub(crate) own_lesson: Option<Rc<Lesson>>,
     /// The most recently taught lesson, and how far it got.
-    pub(crate) last: Option<LessonProgress>,
+    pub(crate) last_taught: Option<LessonProgress>,
     pub(crate) can_undo: bool,
     pub(crate) problem: Option<Text>,
     pub(crate) share_status: ShareStatus,
@@ -34,11 +34,11 @@ pub(crate) struct Props {
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
     let on_open = ui.on_some(|event: MouseEvent| dom::closest(&event, ".opens").map(|_| LessonIntent::OpenMenu));
-    let menu_button = |mine: &Lesson| {
-        let class = (!mine.moments.is_empty()).then_some("in-use");
+    let menu_button = |own_lesson: &Lesson| {
+        let class = (!own_lesson.moments.is_empty()).then_some("in-use");
         let label = html! { words::lesson().text(ui.locale) };
         let hint = words::about().text(ui.locale);
-        popover::with_class("lesson", class, label, Some(hint), None, menu(props, mine))
+        popover::with_class("lesson", class, label, Some(hint), None, menu(props, own_lesson))
     };
     html! {
         <span class="to-lesson" onclick={on_open}>
@@ -51,16 +51,17 @@ pub(crate) fn view(props: &Props) -> Html {
             >
                 { words::pointer().text(ui.locale) }
             </button>
-            if let Some(mine) = &props.mine {
-                { menu_button(mine) }
+            if let Some(own_lesson) = &props.own_lesson {
+                { menu_button(own_lesson) }
             }
         </span>
     }
 }
 
-fn menu(props: &Props, mine: &Lesson) -> Html {
+fn menu(props: &Props, own_lesson: &Lesson) -> Html {
     let ui = &props.ui;
-    let is_empty = mine.moments.is_empty();
+    let moments = &own_lesson.moments;
+    let is_empty = moments.is_empty();
     let name = words::name().text(ui.locale);
     html! {
         <div class="lesson-menu">
@@ -73,7 +74,7 @@ fn menu(props: &Props, mine: &Lesson) -> Html {
                     placeholder={name.clone()}
                     aria-label={name}
                     maxlength={TITLE_MAX.to_string()}
-                    value={mine.title.to_string()}
+                    value={own_lesson.title.to_string()}
                     oninput={on_input(ui, Edit::Name)}
                     onkeydown={stop_shortcuts}
                 />
@@ -84,7 +85,7 @@ fn menu(props: &Props, mine: &Lesson) -> Html {
                 { words::how_to().text(ui.locale) }
             </p>
             <ol class="scroller">
-                { for mine.moments.iter().enumerate().map(|(nth, item)| moment(props, nth, item, mine.moments.len())) }
+                { for moments.iter().enumerate().map(|(nth, moment)| moment_row(props, nth, moment, moments.len())) }
             </ol>
             <div class="ways" hidden={is_empty}>
                 { tool_button(ui, &words::hold(), LessonIntent::Teach(LessonSource::Mine).into()) }
@@ -92,10 +93,10 @@ fn menu(props: &Props, mine: &Lesson) -> Html {
                 { button(ui, None, &words::save(), LessonIntent::Save) }
                 { button(ui, Some("plain"), &words::clear(), LessonIntent::Edit(Edit::Clear)) }
             </div>
-            <p class="hint" hidden={!mine.has_solution(props.library.as_deref())}>
+            <p class="hint" hidden={!own_lesson.has_solution(props.library.as_deref())}>
                 { words::has_solution().text(ui.locale) }
             </p>
-            <div class="shared lesson-status" role="status">{ status(props) }</div>
+            <div class="shared lesson-status" role="status">{ status_line(props) }</div>
             { other_lessons(props) }
             <div class="ways">
                 { tool_button(ui, &words::write_own(), Intent::EditCluster) }
@@ -105,7 +106,7 @@ fn menu(props: &Props, mine: &Lesson) -> Html {
     }
 }
 
-fn moment(props: &Props, nth: usize, moment: &Moment, count: usize) -> Html {
+fn moment_row(props: &Props, nth: usize, moment: &Moment, count: usize) -> Html {
     let ui = &props.ui;
     let number = nth as u64 + 1;
     let move_up = nth.checked_sub(1).map(|to| Edit::Swap(nth, to));
@@ -166,11 +167,11 @@ fn edit_button(ui: &Ui, sign: &'static str, name: &Text, edit: Option<Edit>) -> 
 }
 
 /// The outcome of sharing, or else a problem, or else an offer to undo a removal.
-fn status(props: &Props) -> Html {
+fn status_line(props: &Props) -> Html {
     let ui = &props.ui;
     match &props.problem {
         _ if props.share_status != ShareStatus::Nothing => {
-            share::result_or_save(&props.share_status, LessonIntent::Save.into(), ui)
+            share::status_message_or_save(&props.share_status, LessonIntent::Save.into(), ui)
         }
         Some(problem) => html! { <p class="bad">{ problem.text(ui.locale) }</p> },
         None if props.can_undo => html! {
@@ -198,7 +199,7 @@ fn other_lessons(props: &Props) -> Html {
             </li>
         }
     };
-    let last = props.last.as_ref().map(|progress| {
+    let last = props.last_taught.as_ref().map(|progress| {
         let about = words::go_on_at(progress.nth() as u64 + 1, progress.lesson().moments.len() as u64);
         row(
             progress.lesson().name(library, ui.locale.lang),

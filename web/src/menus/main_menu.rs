@@ -11,31 +11,12 @@ use crate::menus::help;
 use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::{Intent, Tab, Ui};
 
+// The classes with which `header.css` decides whether an item is shown.
+const EVERYWHERE: &str = "";
+const NARROW_ONLY: &str = "narrow";
+
 pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, ui: &Ui) -> Html {
     let locale = ui.locale;
-    let item = |class: &'static str, name: Text, key: Option<String>, on_click: Option<Callback<MouseEvent>>| {
-        // The menu closes first, so that a dialog returns the focus to the menu's button.
-        let on_click = move |event: MouseEvent| {
-            close_menu(&event);
-            on_click.iter().for_each(|on_click| on_click.emit(event.clone()));
-        };
-        html! {
-            <li {class}>
-                <button aria-keyshortcuts={key.clone()} onclick={on_click}>
-                    { name.text(locale) }<small aria-hidden="true">{ key }</small>
-                </button>
-            </li>
-        }
-    };
-    let control = |class, name, control: &Control| item(class, name, control.shortcut(), control.on_click(ui));
-    let example = |name, id, step| item("", name, None, Some(ui.click(Intent::OpenExample(id, step))));
-    let submenu = |id: &'static str, class: &'static str, name: Text, intent: Intent| {
-        let on_click = ui.on(move |event: MouseEvent| {
-            close_menu(&event);
-            intent.clone()
-        });
-        html! { <li {class}><button popovertarget={id} onclick={on_click}>{ name.text(locale) }</button></li> }
-    };
     let theme = if is_dark {
         controls::light_theme()
     } else {
@@ -45,28 +26,70 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, ui: &Ui)
         <>
             <ul>
                 <li>{ help::tutorial_link(locale) }</li>
-                { example(tour_name(tour_step), TOUR, tour_step) }
-                { example(practice::solve_a_puzzle(), NEXT_PUZZLE, 1) }
+                { example_item(&tour_name(tour_step), TOUR, tour_step, ui) }
+                { example_item(&practice::solve_a_puzzle(), NEXT_PUZZLE, 1, ui) }
             </ul>
             <ul>
                 // Unless the header is narrow, it has its own buttons for these two menus and the language.
-                { submenu("share", "narrow", share::share(), Intent::OpenPopover) }
-                { submenu("settings", "narrow", cluster::settings(), Intent::OpenPopover) }
-                { submenu("rules", "", rules::rules(), Intent::OpenPopover) }
-                { item("narrow", figure::open(), None, Some(ui.click(Intent::Tab(Tab::Rules)))) }
-                { control("narrow", controls::other_language(), &LANGUAGE) }
-                { control("", theme, &THEME) }
-                { control("", controls::help(), &HELP) }
+                { submenu_item("share", NARROW_ONLY, &share::share(), Intent::OpenPopover, ui) }
+                { submenu_item("settings", NARROW_ONLY, &cluster::settings(), Intent::OpenPopover, ui) }
+                { submenu_item("rules", EVERYWHERE, &rules::rules(), Intent::OpenPopover, ui) }
+                { item(NARROW_ONLY, &figure::open(), None, Some(ui.click(Intent::Tab(Tab::Rules))), ui) }
+                { control_item(NARROW_ONLY, &controls::other_language(), &LANGUAGE, ui) }
+                { control_item(EVERYWHERE, &theme, &THEME, ui) }
+                { control_item(EVERYWHERE, &controls::help(), &HELP, ui) }
             </ul>
             <h2>{ lesson::for_teachers().text(locale) }</h2>
             <ul>
                 if is_full_page {
-                    { submenu("lesson", "", lesson::lesson(), LessonIntent::OpenMenu.into()) }
+                    { submenu_item("lesson", EVERYWHERE, &lesson::lesson(), LessonIntent::OpenMenu.into(), ui) }
                 }
-                { control("for-projectors", controls::lecture(), &LECTURE) }
+                { control_item("for-projectors", &controls::lecture(), &LECTURE, ui) }
             </ul>
         </>
     }
+}
+
+fn control_item(class: &'static str, name: &Text, control: &Control, ui: &Ui) -> Html {
+    item(class, name, control.shortcut(), control.on_click(ui), ui)
+}
+
+/// An item that opens an example at a step, counted from 1.
+fn example_item(name: &Text, id: &'static str, step: usize, ui: &Ui) -> Html {
+    let on_click = ui.click(Intent::OpenExample(id, step));
+    item(EVERYWHERE, name, None, Some(on_click), ui)
+}
+
+fn item(
+    class: &'static str,
+    name: &Text,
+    shortcut: Option<String>,
+    on_click: Option<Callback<MouseEvent>>,
+    ui: &Ui,
+) -> Html {
+    // The menu closes first, so that a dialog returns the focus to the menu's button.
+    let on_click = move |event: MouseEvent| {
+        close_menu(&event);
+        if let Some(on_click) = &on_click {
+            on_click.emit(event);
+        }
+    };
+    html! {
+        <li {class}>
+            <button aria-keyshortcuts={shortcut.clone()} onclick={on_click}>
+                { name.text(ui.locale) }<small aria-hidden="true">{ shortcut }</small>
+            </button>
+        </li>
+    }
+}
+
+/// An item that replaces this menu with the popover `id`.
+fn submenu_item(id: &'static str, class: &'static str, name: &Text, intent: Intent, ui: &Ui) -> Html {
+    let on_click = ui.on(move |event: MouseEvent| {
+        close_menu(&event);
+        intent.clone()
+    });
+    html! { <li {class}><button popovertarget={id} onclick={on_click}>{ name.text(ui.locale) }</button></li> }
 }
 
 /// The label of the button that opens the tour at `step`.

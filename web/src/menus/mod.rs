@@ -9,6 +9,7 @@ pub(crate) mod lesson_menu;
 pub(crate) mod main_menu;
 pub(crate) mod menu;
 pub(crate) mod network_sliders;
+pub(crate) mod partition_menu;
 pub(crate) mod rules;
 pub(crate) mod settings_panel;
 pub(crate) mod share;

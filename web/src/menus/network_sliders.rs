@@ -1,4 +1,6 @@
 //! Sliders for the network and the disks: delay, loss and duplication of messages, and the duration of disk writes.
+//!
+//! A [`Dial`] is one such quantity. It offers a fixed list of values, and a *stop* is an index into that list.
 
 use playground_text::cluster as words;
 use raft_playground::model::network::{Dial, Setting};
@@ -10,17 +12,14 @@ use crate::ui::{Ui, dom};
 
 /// The sliders that apply to all links and all disks.
 pub(crate) fn all(settings: &[Setting], ui: &Ui) -> Html {
-    let of_disks = |disks: bool| {
-        settings
-            .iter()
-            .filter(move |setting| (setting.dial == Dial::Disk) == disks)
-    };
+    let of_links = settings.iter().filter(|setting| setting.dial != Dial::Disk);
+    let of_disks = settings.iter().filter(|setting| setting.dial == Dial::Disk);
     html! {
         <>
             <h2>{ words::all_links().text(ui.locale) }</h2>
-            { view(of_disks(false), None, ui) }
+            { view(of_links, None, ui) }
             <h2>{ words::all_disks().text(ui.locale) }</h2>
-            { view(of_disks(true), None, ui) }
+            { view(of_disks, None, ui) }
         </>
     }
 }
@@ -35,13 +34,15 @@ fn slider_of(setting: &Setting, on: Option<(u64, u64)>, ui: &Ui) -> Html {
     let Setting { dial, value, back } = *setting;
     let name = dial.name().text(ui.locale);
     let mut amount = dial.amount(value).text(ui.locale);
+    // `back` is the value for the link's opposite direction.
     if let Some(back) = back {
         amount += &(" / ".to_owned() + &dial.amount(back).text(ui.locale));
     }
+
     let locale = ui.locale;
     let on_input = Callback::from(move |event: InputEvent| {
         if let Some(slider) = dom::target_as::<HtmlInputElement>(&event) {
-            let amount = dial.amount(dial.value(stop(&slider))).text(locale);
+            let amount = dial.amount(dial.value(current_stop(&slider))).text(locale);
             let _ = slider.set_attribute("aria-valuetext", &amount);
             if let Some(output) = slider.next_element_sibling() {
                 output.set_text_content(Some(&amount));
@@ -49,7 +50,7 @@ fn slider_of(setting: &Setting, on: Option<(u64, u64)>, ui: &Ui) -> Html {
         }
     });
     let on_change = ui.on_some(move |event: Event| {
-        let stop = stop(&dom::target_as::<HtmlInputElement>(&event)?);
+        let stop = current_stop(&dom::target_as::<HtmlInputElement>(&event)?);
         Some(Action::SetDial { dial, on, stop })
     });
     html! {
@@ -70,6 +71,6 @@ fn slider_of(setting: &Setting, on: Option<(u64, u64)>, ui: &Ui) -> Html {
 }
 
 /// A slider's position, which is an index into its dial's values.
-fn stop(slider: &HtmlInputElement) -> usize {
+fn current_stop(slider: &HtmlInputElement) -> usize {
     slider.value().parse().unwrap_or(0)
 }

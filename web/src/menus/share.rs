@@ -54,7 +54,7 @@ pub(crate) fn menu(props: &Props) -> Html {
             hint
         }
     };
-    let small = |intent: Intent, name: Text, hint: Text| {
+    let small_button = |intent: Intent, name: Text, hint: Text| {
         html! { <button title={hint.text(ui.locale)} onclick={ui.click(intent)}>{ name.text(ui.locale) }</button> }
     };
     let save = if props.link_has_solution {
@@ -84,14 +84,14 @@ pub(crate) fn menu(props: &Props) -> Html {
             <ul>{ item("strip", words::strip(), or_warning(words::strip_hint())) }</ul>
             <div class="in-a-row">
                 { words::this_moment().text(ui.locale) }
-                { small(Intent::Share("svg"), words::svg(), words::svg_hint()) }
-                { small(Intent::Share("png"), words::png(), words::png_hint()) }
+                { small_button(Intent::Share("svg"), words::svg(), words::svg_hint()) }
+                { small_button(Intent::Share("png"), words::png(), words::png_hint()) }
             </div>
             <div class="in-a-row files for-cluster">
-                { small(Intent::Share("save"), save, words::save_hint()) }
-                { small(Intent::Share("trace"), words::trace(), words::trace_hint()) }
+                { small_button(Intent::Share("save"), save, words::save_hint()) }
+                { small_button(Intent::Share("trace"), words::trace(), words::trace_hint()) }
                 if !props.is_readonly {
-                    { small(Intent::Share("open"), words::open(), words::open_hint()) }
+                    { small_button(Intent::Share("open"), words::open(), words::open_hint()) }
                 }
                 if props.can_edit {
                     <button
@@ -104,18 +104,18 @@ pub(crate) fn menu(props: &Props) -> Html {
                     </button>
                 }
             </div>
-            <div class="shared" role="status">{ result(&props.share_status, ui) }</div>
+            <div class="shared" role="status">{ status_message(&props.share_status, ui) }</div>
         </>
     }
 }
 
 /// The outcome of the last share action.
-pub(crate) fn result(share_status: &ShareStatus, ui: &Ui) -> Html {
-    result_or_save(share_status, Intent::Share("save"), ui)
+pub(crate) fn status_message(share_status: &ShareStatus, ui: &Ui) -> Html {
+    status_message_or_save(share_status, Intent::Share("save"), ui)
 }
 
-/// Like [`result`], with the intent that saves a file if the link is too long.
-pub(crate) fn result_or_save(share_status: &ShareStatus, save: Intent, ui: &Ui) -> Html {
+/// Like [`status_message`], with the intent that saves a file if the link is too long.
+pub(crate) fn status_message_or_save(share_status: &ShareStatus, save: Intent, ui: &Ui) -> Html {
     match share_status {
         ShareStatus::Nothing => Html::default(),
         ShareStatus::Copied { length } if *length > LINK_LEN_MAX => html! {

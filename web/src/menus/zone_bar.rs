@@ -10,9 +10,23 @@ use yew::prelude::*;
 
 use crate::ui::Ui;
 
-/// A read-only playground gets only the failure table's button. While one of the table's outages is playing, that
-/// button returns to the original cluster.
-pub(crate) fn view((zones, is_readonly, is_outage, ui): &(Rc<[ZoneView]>, bool, bool, Ui)) -> Html {
+#[derive(PartialEq)]
+pub(crate) struct Props {
+    pub(crate) zones: Rc<[ZoneView]>,
+    /// A read-only playground gets only the failure table's button.
+    pub(crate) is_readonly: bool,
+    /// While one of the table's outages is playing, that button returns to the original cluster.
+    pub(crate) is_outage: bool,
+    pub(crate) ui: Ui,
+}
+
+pub(crate) fn view(props: &Props) -> Html {
+    let Props {
+        zones,
+        is_readonly,
+        is_outage,
+        ui,
+    } = props;
     let group = |(zone, view): (usize, &ZoneView)| {
         let button = |fault, is_on: bool, name: Text, hint: Text| {
             let title = if is_on { words::undo_hint(hint) } else { hint };

@@ -44,7 +44,7 @@ pub(crate) fn view(page: &Page) -> Html {
             if show.has(PartSet::SEQUENCE) { { parts::sequence(page).html() } }
             // Readers who can switch a rule off must see what breaks.
             if show.has(PartSet::GUARANTEES) || show.has(PartSet::RULES) {
-                <div class="tabs">{ parts::verdict(page).html() }</div>
+                <div class="tabs">{ parts::guide::verdict(page).html() }</div>
             }
             if show.has(PartSet::GUIDE) { { page.guide(tab).html() } }
             if show.has(PartSet::HEADLINE) { { parts::headline(page).html() } }

@@ -1,4 +1,7 @@
 //! The page's lesson state and its persistence.
+//!
+//! Local storage holds two lessons: the one that the user is preparing, and the one last taught. Other tabs share that
+//! storage, so every edit first rereads it. A stored lesson that cannot be decoded is never overwritten.
 
 use std::rc::Rc;
 
@@ -9,23 +12,26 @@ use raft_playground::model::example::OpenExample;
 use crate::ui::storage::StorageItem;
 
 /// This item is written only when the user edits the lesson, never when they open a link.
-const MINE: StorageItem = StorageItem::local("raft-playground-lesson");
-const LAST: StorageItem = StorageItem::local("raft-playground-last-lesson");
+const OWN_LESSON: StorageItem = StorageItem::local("raft-playground-lesson");
+const LAST_TAUGHT: StorageItem = StorageItem::local("raft-playground-last-lesson");
 
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(crate) struct Classroom {
     /// The lesson that the user is preparing.
-    pub(crate) mine: Rc<Lesson>,
+    pub(crate) own_lesson: Rc<Lesson>,
     /// The lesson before the last removal; kept until the next edit.
     pub(crate) before_removal: Option<Rc<Lesson>>,
     /// Whether the latest edit is missing from storage.
     is_unstored: bool,
     /// Why the last edit failed or could not be stored.
     pub(crate) problem: Option<Text>,
+    /// The lesson or homework that is open, and the position in it.
     pub(crate) progress: Option<LessonProgress>,
     /// The lesson most recently taught in this browser.
-    pub(crate) last: Option<LessonProgress>,
+    pub(crate) last_taught: Option<LessonProgress>,
+    /// The student's name and written answer.
     pub(crate) hand_in: HandIn,
+    /// Whether the lecturer's pointer is switched on.
     pub(crate) is_pointing: bool,
     pub(crate) experiment: Option<Experiment>,
     /// After a reload: whether the puzzle attempt being opened is the user's own.
@@ -54,10 +60,10 @@ impl Classroom {
     /// Rereads the stored lesson, because another tab may have changed it. Returns whether the lesson may be
     /// overwritten.
     pub(crate) fn read_stored(&mut self) -> bool {
-        self.last = LAST.read().and_then(|text| LessonProgress::read(&text));
-        match MINE.read().map(|code| Lesson::decode(&code)) {
-            Some(Ok(stored)) if !self.is_unstored && stored != *self.mine => {
-                self.mine = Rc::new(stored);
+        self.last_taught = LAST_TAUGHT.read().and_then(|text| LessonProgress::read(&text));
+        match OWN_LESSON.read().map(|code| Lesson::decode(&code)) {
+            Some(Ok(stored)) if !self.is_unstored && stored != *self.own_lesson => {
+                self.own_lesson = Rc::new(stored);
                 self.before_removal = None;
             }
             Some(Err(_)) => {
@@ -69,13 +75,14 @@ impl Classroom {
         true
     }
 
+    /// Applies an edit to the user's lesson and stores the result. A failure is left in `problem`.
     pub(crate) fn edit(&mut self, edit: Edit, lang: Lang) {
         self.problem = None;
         let may_store = self.read_stored();
-        let before = self.mine.clone();
+        let before = self.own_lesson.clone();
         let removes = matches!(edit, Edit::Remove(_) | Edit::Clear);
         let adds = matches!(edit, Edit::Add(_));
-        if Rc::make_mut(&mut self.mine).edit(edit, lang) {
+        if Rc::make_mut(&mut self.own_lesson).edit(edit, lang) {
             self.before_removal = removes.then_some(before);
             self.store(may_store);
         } else if adds {
@@ -86,13 +93,13 @@ impl Classroom {
     pub(crate) fn undo(&mut self) {
         let may_store = self.read_stored();
         if let Some(before) = self.before_removal.take() {
-            self.mine = before;
+            self.own_lesson = before;
             self.store(may_store);
         }
     }
 
     fn store(&mut self, may_store: bool) {
-        self.is_unstored = !may_store || MINE.write(&self.mine.encode()).is_none();
+        self.is_unstored = !may_store || OWN_LESSON.write(&self.own_lesson.encode()).is_none();
         if self.is_unstored {
             self.problem.get_or_insert_with(words::not_stored);
         }
@@ -103,7 +110,7 @@ impl Classroom {
         if let Some(progress) = &self.progress
             && !progress.lesson().is_homework()
         {
-            LAST.write(&progress.write());
+            LAST_TAUGHT.write(&progress.write());
         }
     }
 }

@@ -20,7 +20,7 @@ use crate::ui::Part;
 
 /// Whether this layout is enough for the embed. Tasks, lessons, traces, the rules and the list of events all need a
 /// panel beside the ring, which only the article layout has.
-pub(super) fn suffices(page: &Page) -> bool {
+pub(super) fn is_sufficient_for(page: &Page) -> bool {
     let show = page.appearance.show;
     let has_panel = match &page.scene.example {
         Some(open) => open.kind != ExampleKind::Plain,
@@ -62,7 +62,7 @@ pub(super) fn view(page: &Page) -> Html {
             if show.has(PartSet::LOGS) { { parts::logs(page).html() } }
             if has_table_key(page) { { table_key(page).html() } }
             if show.has(PartSet::SEQUENCE) { { parts::sequence(page).html() } }
-            if show.has(PartSet::GUARANTEES) { <div class="tabs">{ parts::verdict(page).html() }</div> }
+            if show.has(PartSet::GUARANTEES) { <div class="tabs">{ parts::guide::verdict(page).html() }</div> }
             if show.has_captions() { { caption(page).html() } }
             { row(page).unwrap_or_default().html() }
             { page.open_panels() }

@@ -16,6 +16,7 @@ pub(crate) mod options;
 pub(crate) mod painter;
 pub(crate) mod panels;
 mod parts;
+mod root_classes;
 mod scrubbed_animation;
 pub(crate) mod state;
 
@@ -24,14 +25,13 @@ use std::rc::Rc;
 use playground_text::{Text, cluster, controls, examples as words, practice, trace as trace_words};
 use raft_playground::model::example::ExampleKind;
 use raft_playground::model::library::Library;
-use raft_playground::model::sequence_options::StopPicture;
 use raft_playground::model::{LinkView, PartSet, Scene, ServerView, Target};
 use raft_playground::picture::Picture;
 use raft_playground::session::{SPEED_STEPS, TRACE_SPEED_STEPS};
 use raft_playground::view::Layers;
 use yew::prelude::*;
 
-use crate::guide::{first_steps, goals, tabs, trace};
+use crate::guide::{first_steps, tabs, trace};
 use crate::menus::controls::RowState;
 use crate::menus::{actions, header};
 use crate::page::panels::Panels;
@@ -65,53 +65,13 @@ pub(crate) struct Page<'a> {
 }
 
 impl Page<'_> {
-    /// The root element's CSS classes, which tell the style sheets the layout and the current modes.
-    pub(crate) fn classes(&self) -> Classes {
-        let Appearance { show, frame, .. } = self.appearance;
-        let arrangement = if show == PartSet::ALL {
-            classes!(
-                if frame.is_wide { "wide" } else { "tall" },
-                frame.is_low.then_some("low"),
-                (frame.is_wide && !frame.has_logs).then_some("short"),
-                self.second_picture_classes(),
-            )
-        } else if figure::suffices(self) {
-            figure::classes(self)
-        } else {
-            article::classes(article::shown_parts(self))
-        };
-        classes!(
-            "playground",
-            arrangement,
-            self.appearance.is_full_page.then_some("full-page"),
-            self.appearance.is_lecture.then_some("lecture"),
-            self.scene.playing.then_some("playing"),
-            self.awaits_play.then_some("unplayed"),
-            self.editor_class(),
-            hint_classes(self),
-            hidden_layers(self),
-            self.scene.trace.is_some().then_some("trace"),
-        )
-    }
-
-    fn second_picture_classes(&self) -> Option<&'static str> {
-        let replaces_sequence =
-            self.tab() == Tab::Example && state::wanted_picture(self.scene) != StopPicture::Sequence;
-        Some(match self.second_picture()? {
-            // The caption keeps its height, so that its buttons stay in place.
-            SecondPicture::Logs if replaces_sequence => "logs-below with-sequence",
-            SecondPicture::Logs => "logs-below",
-            SecondPicture::Sequence => "with-sequence",
-        })
-    }
-
     fn tab(&self) -> Tab {
         self.appearance.shown_tab(self.panels, self.scene)
     }
 
     /// What the whole layout shows in addition to the ring: the logs or a sequence diagram.
     fn second_picture(&self) -> Option<SecondPicture> {
-        self.appearance.below_guide(self.tab(), self.scene)
+        self.appearance.second_picture(self.tab(), self.scene)
     }
 
     fn shows_logs(&self) -> bool {
@@ -123,18 +83,7 @@ impl Page<'_> {
     }
 
     fn is_captioned_figure(&self) -> bool {
-        self.appearance.show != PartSet::ALL && figure::suffices(self) && figure::has_steps(self)
-    }
-
-    /// The CSS class that positions the editor, if the editor is visible.
-    fn editor_class(&self) -> Option<&'static str> {
-        if !self.is_editing() {
-            return None;
-        }
-        if self.appearance.frame.has_editor_column {
-            return Some("editor-in-column");
-        }
-        (self.panels.tab == Tab::Script).then_some("editor-in-tab")
+        self.appearance.show != PartSet::ALL && figure::is_sufficient_for(self) && figure::has_steps(self)
     }
 
     fn is_editing(&self) -> bool {
@@ -145,7 +94,7 @@ impl Page<'_> {
     pub(crate) fn view(&self, notes: Html) -> Html {
         let show = self.appearance.show;
         let is_full_page = self.appearance.is_full_page;
-        let is_figure = figure::suffices(self);
+        let is_figure = figure::is_sufficient_for(self);
         let key = format!("{}{is_figure}", article::shown_parts(self).0);
         let role = if is_full_page { "main" } else { "group" };
         let label = controls::title().text(self.ui.locale);
@@ -163,10 +112,10 @@ impl Page<'_> {
                 // The key forces a new element when the parts change: Yew 0.23 panics if some are added and others
                 // removed at once.
                 <div {key} class="body" {role} aria-label={label}>{ body }</div>
-                { parts::server_menu(self).html() }
+                { parts::menus::server(self).html() }
                 <div class="popover" id="signs" popover="auto">{ parts::legend(self).html() }</div>
-                { parts::help(self).html() }
-                { parts::hand_in_form(self).unwrap_or_default().html() }
+                { parts::menus::help(self).html() }
+                { parts::menus::hand_in_form(self).unwrap_or_default().html() }
                 // `web/teaching/class.js` fills this in.
                 <dialog class="class" />
                 // `web/clips/clip.js` fills this in.
@@ -182,11 +131,11 @@ impl Page<'_> {
             full_page: self.appearance.is_full_page,
             tour_step: self.panels.tour_step,
             menus: header::Menus {
-                lesson: parts::lesson_menu(self),
-                examples: self.lazy_menu(parts::examples_menu),
-                share: self.lazy_menu(parts::share_menu),
-                settings: self.lazy_menu(parts::settings_menu),
-                rules: self.lazy_menu(parts::rules_menu),
+                lesson: parts::menus::lesson(self),
+                examples: self.lazy_menu(parts::menus::examples),
+                share: self.lazy_menu(parts::menus::share),
+                settings: self.lazy_menu(parts::menus::settings),
+                rules: self.lazy_menu(parts::menus::rules),
             },
             ui: self.ui.clone(),
         };
@@ -195,7 +144,7 @@ impl Page<'_> {
 
     /// A menu's content, which stays empty until the user first opens a menu.
     fn lazy_menu(&self, content: fn(&Page) -> Part) -> Part {
-        if self.panels.has_menus {
+        if self.panels.has_opened_menu {
             content(self)
         } else {
             Part::default()
@@ -244,7 +193,7 @@ impl Page<'_> {
             has_script: self.is_editing() && !frame.has_editor_column,
             is_editing: self.is_editing(),
             has_violation: scene.properties.iter().any(|property| property.violation.is_some()),
-            verdict: parts::verdict(self),
+            verdict: parts::guide::verdict(self),
             ui: self.ui.clone(),
         }
     }
@@ -302,8 +251,8 @@ impl Page<'_> {
             None if has_buttons && self.appearance.layers.has(Layers::ACTIONS) => {
                 let props = actions::Props {
                     state: self.row_state(),
-                    presets: self.lazy_menu(parts::presets),
-                    more: self.lazy_menu(parts::more_actions),
+                    presets: self.lazy_menu(parts::menus::presets),
+                    more: self.lazy_menu(parts::menus::more_actions),
                 };
                 Part::new(actions::view, props)
             }
@@ -325,13 +274,13 @@ impl Page<'_> {
     /// The content of a guide tab, except for the logs.
     fn guide(&self, tab: Tab) -> Part {
         match tab {
-            Tab::Start => parts::first_steps(self),
-            Tab::Story => parts::story(self),
+            Tab::Start => parts::guide::first_steps(self),
+            Tab::Story => parts::guide::story(self),
             Tab::Example if let Some(open) = &self.scene.trace => {
                 Part::new(trace::violations, (open.clone(), self.ui.clone()))
             }
-            Tab::Example => parts::example_or_puzzle(self).unwrap_or_default(),
-            Tab::Rules => parts::rules_figure(self).unwrap_or_default(),
+            Tab::Example => parts::guide::example_or_puzzle(self).unwrap_or_default(),
+            Tab::Rules => parts::guide::rules_figure(self).unwrap_or_default(),
             Tab::Logs | Tab::Sequence | Tab::Script => Part::default(),
         }
     }
@@ -339,13 +288,13 @@ impl Page<'_> {
     /// The open panels: a lesson above the guide, and details and branches over it.
     fn open_panels(&self) -> Html {
         let panels = [
-            parts::lesson(self),
-            Some(parts::details(self)),
-            parts::guarantees(self),
-            parts::failures(self),
-            parts::branches(self),
-            parts::prediction(self),
-            parts::progress(self),
+            parts::panels::lesson(self),
+            Some(parts::panels::details(self)),
+            parts::panels::guarantees(self),
+            parts::panels::failures(self),
+            parts::panels::branches(self),
+            parts::panels::prediction(self),
+            parts::panels::progress(self),
             parts::pointer(self),
         ];
         html! { <>{ for panels.map(|panel| panel.unwrap_or_default().html()) }</> }
@@ -383,36 +332,4 @@ impl Page<'_> {
             ui: self.ui.clone(),
         }
     }
-}
-
-/// The CSS classes that highlight what to press next in the tour, a puzzle or the first steps.
-fn hint_classes(page: &Page) -> Option<&'static str> {
-    let hint = match &page.scene.example {
-        Some(open) => open.hint,
-        None if page.panels.tab == Tab::Start && !page.scene.awaits_guess() => first_steps::hint(page.scene),
-        None => None,
-    };
-    goals::hint_classes(hint?)
-}
-
-/// The CSS classes with which `layers.css` hides marks.
-fn hidden_layers(page: &Page) -> Classes {
-    let layers = page.table_layers();
-    let hidden = [
-        (Layers::TERMS, "without-terms"),
-        (Layers::COMMITS, "without-commits"),
-        (Layers::PROGRESS, "without-progress"),
-        (Layers::DETAILS, "without-details"),
-        (Layers::TIMELINE, "without-timeline"),
-    ];
-    let mut classes = Classes::new();
-    if !layers.shows_states() || !page.scene.has_values() {
-        classes.push("without-states");
-    }
-    for (layer, class) in hidden {
-        if !layers.has(layer) {
-            classes.push(class);
-        }
-    }
-    classes
 }

@@ -52,9 +52,9 @@ enum WrittenValue {
 }
 
 impl MovingElement {
-    /// If the element is among those from `before` the last render, it takes over its value and its animation.
-    pub(super) fn new(element: Element, kind: MovingKind, before: &mut [MovingElement]) -> MovingElement {
-        let old = before.iter_mut().find(|moving| moving.element == element);
+    /// If the element is among the `old_elements` of the last render, it takes over its value and its animation.
+    pub(super) fn new(element: Element, kind: MovingKind, old_elements: &mut [MovingElement]) -> MovingElement {
+        let old = old_elements.iter_mut().find(|moving| moving.element == element);
         let value = old.as_ref().and_then(|moving| moving.value);
         let old_animation = old.and_then(|moving| moving.animation.take());
         let animation = match keyframes(kind) {

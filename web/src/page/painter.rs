@@ -6,9 +6,9 @@
 //! writes only values that have visibly changed, and never reads from the DOM. Elements that move often are in separate
 //! layers above the others, so that the browser repaints only those.
 //!
-//! The app calls [`Painter::bind`] after each render. In each frame, it calls [`Painter::begin_frame`] and then, unless
-//! a render is due, [`Painter::paint`]. Messages move in every painted frame. Timers, the clock and the slider each
-//! have an [`Interval`], and the clock and the slider are updated only in frames in which the timers move.
+//! The app calls [`Painter::after_render`] after each render. In each frame, it calls [`Painter::begin_frame`] and
+//! then, unless a render is due, [`Painter::paint`]. Messages move in every painted frame. Timers, the clock and the
+//! slider each have an [`Interval`], and the clock and the slider are updated only in frames in which the timers move.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -41,13 +41,13 @@ pub(crate) struct Painter {
     picture: Picture,
     canvas: Rc<RefCell<RingCanvas>>,
     elements: Vec<MovingElement>,
-    timers: Interval,
+    timers_interval: Interval,
     /// The real time since the timers last moved.
     since_timers_us: u64,
     /// The time that the timers show.
     timers_us: u64,
-    clock: Interval,
-    slider: Interval,
+    clock_interval: Interval,
+    slider_interval: Interval,
     /// Set if the user prefers reduced motion.
     slides: Option<Interval>,
     /// The time shown by the last full paint.
@@ -80,11 +80,11 @@ impl Painter {
             picture,
             canvas,
             elements: Vec::new(),
-            timers: every(TIMERS_EVERY_US),
+            timers_interval: every(TIMERS_EVERY_US),
             since_timers_us: 0,
             timers_us: 0,
-            clock: every(CLOCK_EVERY_US),
-            slider: every(SLIDER_EVERY_US),
+            clock_interval: every(CLOCK_EVERY_US),
+            slider_interval: every(SLIDER_EVERY_US),
             slides: reduced_motion.then(|| every(SLIDES_EVERY_US)),
             painted_at: None,
             elapsed_us: 0,
@@ -95,7 +95,7 @@ impl Painter {
     /// Finds and paints the moving elements after a render. While the cluster `is_running`, renders are more frequent
     /// than most elements' updates, so only new elements are painted immediately. With reduced motion, they show the
     /// last slide's time.
-    pub(crate) fn bind(
+    pub(crate) fn after_render(
         &mut self,
         root: &Element,
         scene: &Rc<Scene>,
@@ -105,21 +105,36 @@ impl Painter {
     ) {
         let is_running = is_running && *picture == self.picture;
         // Reuse each element's animation: creating one costs more than all the DOM writes together.
-        let mut before = std::mem::take(&mut self.elements);
+        let mut old_elements = std::mem::take(&mut self.elements);
         let has_same_scale = scene.span_us == self.scene.span_us;
         if !is_running || !has_same_scale {
-            before.iter_mut().for_each(MovingElement::invalidate);
+            old_elements.iter_mut().for_each(MovingElement::invalidate);
         }
         self.scene = Rc::clone(scene);
         self.picture = picture.clone();
         self.canvas.borrow_mut().attach(root);
 
         let countdowns = (0..scene.servers.len()).filter(|&index| has_countdown(&scene.servers[index]));
-        self.track(&mut before, root, ".remaining", countdowns.map(MovingKind::Countdown));
-        self.track(&mut before, root, ".to-come", std::iter::once(MovingKind::LanesFuture));
-        self.track(&mut before, root, ".cursor", std::iter::once(MovingKind::LanesCursor));
-        self.track(&mut before, root, ".clock", std::iter::once(MovingKind::Clock));
-        self.track(&mut before, root, ".lanes", std::iter::once(MovingKind::Slider));
+        self.track_elements(
+            &mut old_elements,
+            root,
+            ".remaining",
+            countdowns.map(MovingKind::Countdown),
+        );
+        self.track_elements(
+            &mut old_elements,
+            root,
+            ".to-come",
+            std::iter::once(MovingKind::LanesFuture),
+        );
+        self.track_elements(
+            &mut old_elements,
+            root,
+            ".cursor",
+            std::iter::once(MovingKind::LanesCursor),
+        );
+        self.track_elements(&mut old_elements, root, ".clock", std::iter::once(MovingKind::Clock));
+        self.track_elements(&mut old_elements, root, ".lanes", std::iter::once(MovingKind::Slider));
 
         match self.painted_at {
             Some(last_slide) if is_running && self.slides.is_some() => {
@@ -137,7 +152,7 @@ impl Painter {
 
     /// Hands drawing of the canvas to a worker.
     pub(crate) fn render_in_worker(&mut self, worker: CanvasRenderer) {
-        self.canvas.borrow_mut().move_to(worker);
+        self.canvas.borrow_mut().move_to_worker(worker);
     }
 
     /// Keeps the canvas sharp after the page's scale or the screen's resolution has changed.
@@ -151,7 +166,7 @@ impl Painter {
     }
 
     /// Shows a scene that differs from the rendered one only in messages and timers. If anything else has changed, the
-    /// next render calls [`Painter::bind`].
+    /// next render calls [`Painter::after_render`].
     pub(crate) fn update_motion(&mut self, scene: &Rc<Scene>) {
         if !scene.differs_in_motion_only(&self.scene) {
             return;
@@ -190,15 +205,15 @@ impl Painter {
 
         let is_fast = self.scene.slowdown_milli < TIMERS_SLOWDOWN_MILLI_MIN;
         self.since_timers_us += elapsed_us;
-        let timers_due = self.timers.advance(elapsed_us) || is_fast;
+        let timers_due = self.timers_interval.advance(elapsed_us) || is_fast;
         // Batch these into the same frames: a repaint costs about the same however much has changed.
         let since_us = if timers_due {
             std::mem::take(&mut self.since_timers_us)
         } else {
             0
         };
-        let clock_due = timers_due && self.clock.advance(since_us);
-        let slider_due = timers_due && self.slider.advance(since_us);
+        let clock_due = timers_due && self.clock_interval.advance(since_us);
+        let slider_due = timers_due && self.slider_interval.advance(since_us);
         let cursor_due = clock_due || timers_due && self.scene.slowdown_milli < CURSOR_SLOWDOWN_MILLI_MIN;
 
         self.paint_canvas(now, timers_due);
@@ -225,10 +240,11 @@ impl Painter {
         });
     }
 
-    /// Adds the elements that match a selector, one for each of `kinds`, and reuses their animations from `before`.
-    fn track(
+    /// Adds the elements that match a selector, one for each of `kinds`, and reuses their animations from
+    /// `old_elements`.
+    fn track_elements(
         &mut self,
-        before: &mut [MovingElement],
+        old_elements: &mut [MovingElement],
         root: &Element,
         selector: &str,
         kinds: impl Iterator<Item = MovingKind>,
@@ -238,7 +254,7 @@ impl Painter {
         };
         for (index, kind) in (0..found.length()).zip(kinds) {
             if let Some(element) = found.item(index).and_then(|node| node.dyn_into::<Element>().ok()) {
-                self.elements.push(MovingElement::new(element, kind, before));
+                self.elements.push(MovingElement::new(element, kind, old_elements));
             }
         }
     }

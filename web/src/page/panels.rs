@@ -30,11 +30,11 @@ pub(crate) struct Panels {
     /// The user's current or last step in the tour.
     pub(crate) tour_step: usize,
     /// The legend's symbols: those on screen since just before it was opened.
-    pub(crate) signs: Rc<[Sign]>,
+    pub(crate) legend_signs: Rc<[Sign]>,
     /// The query in the example search.
     pub(crate) query: Rc<str>,
     /// Until a menu is opened, none of their contents are rendered, so that the page starts sooner.
-    pub(crate) has_menus: bool,
+    pub(crate) has_opened_menu: bool,
     pub(crate) share_status: ShareStatus,
     pub(crate) sequence_scroll: SequenceScroll,
     pub(crate) is_editing: bool,
@@ -42,14 +42,14 @@ pub(crate) struct Panels {
     pub(crate) classroom: Option<Rc<Classroom>>,
     pub(crate) log_scroll: LogScroll,
     /// The hovered or focused log index.
-    pub(crate) pointed: Option<u64>,
+    pub(crate) pointed_index: Option<u64>,
     /// The highlighted clauses, while the figure of the rules is shown.
     pub(crate) lights: Option<Rc<Lights>>,
     /// The figure's hovered or focused clause.
-    pub(crate) clause: Option<Clause>,
+    pub(crate) pointed_clause: Option<Clause>,
     /// How much of the list of events is rendered.
-    pub(crate) lines: story::Viewport,
-    pub(super) line_keys: Cell<RecycledKeys>,
+    pub(crate) story_viewport: story::Viewport,
+    pub(super) story_keys: Cell<RecycledKeys>,
     pub(crate) focus: PanelFocus,
     /// How many stages of the followed write were done at the last render.
     stages_done: usize,
@@ -96,16 +96,16 @@ impl Panels {
         let stages_before = std::mem::replace(&mut self.stages_done, stages);
         let was_compared = std::mem::replace(&mut self.was_compared, is_compared);
         if is_compared && !was_compared {
-            branches::show_comparison(root);
+            branches::scroll_to_comparison(root);
         }
         if stages != stages_before {
-            details::show_stage(root);
+            details::scroll_to_stage(root);
         }
 
         let goals = scene.practice.iter().flat_map(|practice| &practice.goals);
         let goals_met = goals.filter(|&&percent| percent == 100).count();
         if std::mem::replace(&mut self.goals_met, goals_met) != goals_met {
-            goals::show_current(root);
+            goals::scroll_to_open_goal(root);
         }
     }
 }

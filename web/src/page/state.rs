@@ -1,9 +1,9 @@
 //! View state that is not part of the scene. None of it affects the cluster.
 //!
 //! The app owns one [`Appearance`] and one [`Panels`], and the page reads them in each render. Some of the appearance's
-//! fields are inputs, which the attributes and the user set. The others are derived: [`Appearance::present`] computes
-//! the parts and layers for each new scene, and [`Appearance::measure`] reads the sizes from the document. A changed
-//! input reaches the derived fields only with the next such call.
+//! fields are inputs, which the attributes and the user set. The others are derived: [`Appearance::derive_for_scene`]
+//! computes the parts and layers for each new scene, and [`Appearance::measure`] reads the sizes from the document. A
+//! changed input reaches the derived fields only with the next such call.
 //!
 //! *Parts* are the areas of the page, such as the ring and the logs, and `PartSet::ALL` means the whole page's layout.
 //! *Layers* are kinds of marks within them, such as terms and votes. A *stop* is the moment at which one of an
@@ -31,10 +31,10 @@ pub(crate) struct Appearance {
     /// The language to switch to as soon as its texts are loaded.
     pub(crate) next_lang: Option<LanguageRequest>,
     /// The parts and layers that the attributes ask for.
-    pub(crate) asked: Presentation,
+    pub(crate) requested: Presentation,
     /// Whether the reader has switched the countdowns on or off. `None` leaves that to the layers.
     pub(crate) has_countdowns: Option<bool>,
-    /// The parts and layers in effect, derived from `asked`, `has_countdowns` and the open example.
+    /// The parts and layers in effect, derived from `requested`, `has_countdowns` and the open example.
     pub(crate) show: PartSet,
     pub(crate) layers: Layers,
     pub(crate) omissions: Omissions,
@@ -61,7 +61,7 @@ impl Appearance {
         Appearance {
             theme: options.theme,
             next_lang: None,
-            asked: options.presentation,
+            requested: options.presentation,
             has_countdowns: None,
             show: options.presentation.show.unwrap_or(PartSet::ARTICLE),
             layers: options.presentation.layers.unwrap_or(Layers::DEFAULT),
@@ -78,7 +78,7 @@ impl Appearance {
 
     /// Whether the element chooses the parts, rather than its example.
     pub(crate) fn has_own_parts(&self) -> bool {
-        self.asked.show.is_some()
+        self.requested.show.is_some()
     }
 
     /// Whether the buttons that act on the cluster are shown.
@@ -90,7 +90,7 @@ impl Appearance {
     /// cause.
     pub(crate) fn stop_look<'a>(&self, scene: &'a Scene) -> Option<&'a StopLook> {
         let open = scene.example.as_ref()?;
-        let is_overridden = self.asked.layers.is_some() || open.has_left;
+        let is_overridden = self.requested.layers.is_some() || open.has_left;
         if is_overridden { None } else { open.look() }
     }
 
@@ -98,21 +98,21 @@ impl Appearance {
     ///
     /// The attributes come first, then the current caption's look, the example's choices and the defaults. The reader's
     /// choice of countdowns is applied on top.
-    pub(crate) fn present(&mut self, scene: &Scene) -> bool {
+    pub(crate) fn derive_for_scene(&mut self, scene: &Scene) -> bool {
         let before = *self;
         // A figure keeps its look, but on the whole page, a reader who leaves an example gets every mark back.
         let has_left =
-            self.asked.show == Some(PartSet::ALL) && scene.example.as_ref().is_some_and(|open| open.has_left);
+            self.requested.show == Some(PartSet::ALL) && scene.example.as_ref().is_some_and(|open| open.has_left);
         let wanted = if has_left {
-            self.asked
+            self.requested
         } else {
-            self.asked.or(scene.presentation())
+            self.requested.or(scene.presentation())
         };
 
         self.stop_picture = if self.has_own_parts() {
             StopPicture::Sequence
         } else {
-            wanted_picture(scene)
+            caption_picture(scene)
         };
         // A sequence diagram applies its caption's look by itself.
         let look = match self.stop_picture {
@@ -150,26 +150,26 @@ impl Appearance {
 
     pub(crate) fn is_dark(&self) -> bool {
         match self.theme {
-            Theme::Auto => dom::media("(prefers-color-scheme: dark)"),
+            Theme::Auto => dom::matches_media("(prefers-color-scheme: dark)"),
             Theme::Light => false,
             Theme::Dark => true,
         }
     }
 
     /// Whether the figure of the rules is visible while this tab is selected.
-    pub(crate) fn shows_figure(&self, tab: Tab) -> bool {
+    pub(crate) fn shows_rules_figure(&self, tab: Tab) -> bool {
         self.show.has(PartSet::RULES) && (self.show != PartSet::ALL || tab == Tab::Rules)
     }
 
     pub(crate) fn shows_sequence(&self, tab: Tab, scene: &Scene) -> bool {
-        let is_on_page = tab == Tab::Sequence || self.below_guide(tab, scene) == Some(SecondPicture::Sequence);
+        let is_on_page = tab == Tab::Sequence || self.second_picture(tab, scene) == Some(SecondPicture::Sequence);
         self.show.has(PartSet::SEQUENCE) || self.show == PartSet::ALL && is_on_page
     }
 
     /// Whether the logs can be seen while this tab is shown.
     pub(super) fn shows_logs(&self, tab: Tab, scene: &Scene) -> bool {
         if self.show == PartSet::ALL {
-            self.below_guide(tab, scene) == Some(SecondPicture::Logs)
+            self.second_picture(tab, scene) == Some(SecondPicture::Logs)
         } else {
             self.show.has(PartSet::LOGS) || self.stop_picture == StopPicture::Logs
         }
@@ -177,18 +177,18 @@ impl Appearance {
 
     /// What the whole page shows below a tab of the guide. An example can choose. In a tall window, its choice takes
     /// the ring's place for as long as the reader follows its captions.
-    pub(super) fn below_guide(&self, tab: Tab, scene: &Scene) -> Option<SecondPicture> {
+    pub(super) fn second_picture(&self, tab: Tab, scene: &Scene) -> Option<SecondPicture> {
         let frame = self.frame;
         let chosen = scene.presentation().show.unwrap_or(PartSet::RING);
         let is_followed = scene.example.as_ref().is_some_and(OpenExample::is_followed);
         let has_room = if frame.is_wide {
             !frame.is_low
         } else {
-            is_followed && !chosen.has(PartSet::RING) && wanted_picture(scene) != StopPicture::Ring
+            is_followed && !chosen.has(PartSet::RING) && caption_picture(scene) != StopPicture::Ring
         };
         match tab {
             _ if self.show != PartSet::ALL => None,
-            Tab::Example if has_room && wanted_picture(scene) != StopPicture::Sequence => Some(SecondPicture::Logs),
+            Tab::Example if has_room && caption_picture(scene) != StopPicture::Sequence => Some(SecondPicture::Logs),
             Tab::Example if has_room && chosen.has(PartSet::SEQUENCE) => Some(SecondPicture::Sequence),
             Tab::Example if has_room && chosen.has(PartSet::LOGS) => Some(SecondPicture::Logs),
             Tab::Start | Tab::Story if frame.fits_logs => Some(SecondPicture::Logs),
@@ -213,7 +213,7 @@ impl Appearance {
 }
 
 /// What the current caption shows in the place of its example's sequence diagram.
-pub(super) fn wanted_picture(scene: &Scene) -> StopPicture {
+pub(super) fn caption_picture(scene: &Scene) -> StopPicture {
     let look = scene.example.as_ref().and_then(OpenExample::look);
     look.map(|look| look.picture).unwrap_or_default()
 }

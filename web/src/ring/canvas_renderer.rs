@@ -28,7 +28,7 @@ extern "C" {
 
 impl CanvasRenderer {
     /// Hands over the canvas to draw on.
-    pub(crate) fn take(&self, canvas: &OffscreenCanvas) {
+    pub(crate) fn set_canvas(&self, canvas: &OffscreenCanvas) {
         self.post_moving(canvas, &Array::of1(canvas));
     }
 
@@ -40,13 +40,13 @@ impl CanvasRenderer {
     }
 
     /// Registers the next sprite. `drawing` holds the instructions for drawing it.
-    pub(crate) fn add(&self, drawing: &JsValue) {
+    pub(crate) fn add_sprite(&self, drawing: &JsValue) {
         self.post(drawing);
     }
 
     /// Clears the canvas and draws these marks.
     pub(crate) fn draw(&self, marks: &DisplayList, buffer: &mut SendBuffer) {
-        self.post(&buffer.holding(&marks.0));
+        self.post(&buffer.fill_with(&marks.0));
     }
 }
 
@@ -56,7 +56,7 @@ impl CanvasRenderer {
 pub(crate) struct SendBuffer(Float32Array);
 
 impl SendBuffer {
-    fn holding(&mut self, numbers: &[f32]) -> Float32Array {
+    fn fill_with(&mut self, numbers: &[f32]) -> Float32Array {
         let length = numbers.len() as u32;
         if self.0.length() < length {
             self.0 = Float32Array::new_with_length(length.next_power_of_two());
@@ -77,33 +77,34 @@ const CURVE: f64 = -2.0;
 const TRIANGLE: f64 = -3.0;
 
 impl DisplayList {
-    pub(crate) fn sprite(&mut self, number: usize, opacity: f64, top_left: Point) {
+    pub(crate) fn push_sprite(&mut self, number: usize, opacity: f64, top_left: Point) {
         self.push(&[number as f64, opacity, top_left.x, top_left.y]);
     }
 
     /// An arc that covers `share` of a circle, clockwise from the top.
-    pub(crate) fn arc(
+    pub(crate) fn push_arc(
         &mut self,
         style: &CanvasStyle,
-        (pen, opacity): (Pen, f64),
+        pen: Pen,
+        opacity: f64,
         center: Point,
         radius: f64,
         share: f64,
     ) {
         self.push(&[ARC, opacity]);
-        self.push(&style.pen(pen, style.unit));
+        self.push(&style.encode_pen(pen, style.unit));
         self.push_points(style, &[center]);
         self.push(&[radius * style.unit, share]);
     }
 
-    pub(crate) fn curve(&mut self, style: &CanvasStyle, (pen, opacity): (Pen, f64), points: &[Point; 4]) {
+    pub(crate) fn push_curve(&mut self, style: &CanvasStyle, pen: Pen, opacity: f64, points: &[Point; 4]) {
         self.push(&[CURVE, opacity]);
-        self.push(&style.pen(pen, style.unit));
+        self.push(&style.encode_pen(pen, style.unit));
         self.push_points(style, points);
     }
 
-    pub(crate) fn triangle(&mut self, style: &CanvasStyle, (fill, opacity): (Shade, f64), corners: &[Point; 3]) {
-        self.push(&[TRIANGLE, opacity, style.position(fill) as f64]);
+    pub(crate) fn push_triangle(&mut self, style: &CanvasStyle, fill: Shade, opacity: f64, corners: &[Point; 3]) {
+        self.push(&[TRIANGLE, opacity, style.color_index(fill) as f64]);
         self.push_points(style, corners);
     }
 

@@ -61,15 +61,15 @@ impl CanvasStyle {
         self.origin + at * self.unit
     }
 
-    pub(crate) fn position(&self, shade: Shade) -> usize {
+    pub(crate) fn color_index(&self, shade: Shade) -> usize {
         self.positions[shade.name]
     }
 
     /// A pen in the renderer's format: color, width, dash length and gap length.
-    pub(crate) fn pen(&self, pen: Pen, scale: f64) -> [f64; 4] {
+    pub(crate) fn encode_pen(&self, pen: Pen, scale: f64) -> [f64; 4] {
         let [dash, gap] = pen.dashes().unwrap_or_default();
         [
-            self.position(pen.color) as f64,
+            self.color_index(pen.color) as f64,
             pen.width.get() * scale,
             dash * scale,
             gap * scale,

@@ -57,12 +57,12 @@ pub(crate) fn view(props: &Props) -> Html {
         >
             { for props.links.iter().map(|link| {
                 let ends = (link.a, link.b);
-                self::link(link, props.selected == Some(ends), tab_stop == ends, props)
+                link_button(link, props.selected == Some(ends), tab_stop == ends, props)
             }) }
             // Barriers are drawn above all the lines.
             { shapes::group("barriers", &props.picture.barriers(&props.links)) }
             <g aria-hidden="true">
-                { for barriers.into_iter().map(|target| barrier(target, &props.ui)) }
+                { for barriers.into_iter().map(|target| barrier_target(target, &props.ui)) }
             </g>
         </g>
     }
@@ -70,7 +70,7 @@ pub(crate) fn view(props: &Props) -> Html {
 
 /// A barrier's click target, which heals its link, or the whole network if the barrier is a wall. The keyboard needs no
 /// such target, because it reaches every link and the Heal button.
-fn barrier(BarrierTarget { path, middle, link }: BarrierTarget, ui: &Ui) -> Html {
+fn barrier_target(BarrierTarget { path, middle, link }: BarrierTarget, ui: &Ui) -> Html {
     let heal = link.map_or(Action::Do(Command::HealAll), |(a, b)| Action::ToggleLink { a, b });
     let on_menu = link.map(|(a, b)| {
         ui.on(move |event: MouseEvent| {
@@ -88,7 +88,7 @@ fn barrier(BarrierTarget { path, middle, link }: BarrierTarget, ui: &Ui) -> Html
 }
 
 /// The ends of the link nearest to the pointer. `hit` holds the ends of the link whose element received the event.
-fn nearest(event: &MouseEvent, hit: Ends, ring: &Ring) -> Ends {
+fn nearest_link(event: &MouseEvent, hit: Ends, ring: &Ring) -> Ends {
     let Some(layer) = dom::closest(event, ".ring") else {
         return hit;
     };
@@ -109,7 +109,7 @@ fn highlight_nearest(ring: Rc<Ring>) -> Callback<PointerEvent> {
         };
         // There is none if the pointer is on a barrier.
         let hit = dom::closest(&event, "[data-link]").and_then(|link| ends(&link));
-        let nearest = hit.map(|hit| nearest(&event, hit, &ring));
+        let nearest = hit.map(|hit| nearest_link(&event, hit, &ring));
         let pointed = nearest.and_then(|(a, b)| dom::find(&group, &format!("[data-link='{a} {b}']")));
         let before = dom::find(&group, "[data-pointed]");
         if before != pointed {
@@ -123,7 +123,7 @@ fn highlight_nearest(ring: Rc<Ring>) -> Callback<PointerEvent> {
     })
 }
 
-fn link(link: &LinkView, selected: bool, tab_stop: bool, props: &Props) -> Html {
+fn link_button(link: &LinkView, selected: bool, tab_stop: bool, props: &Props) -> Html {
     let ui = &props.ui;
     let LinkView { a, b, .. } = *link;
     let [from, to] = props.picture.ring.link(a, b);
@@ -134,7 +134,7 @@ fn link(link: &LinkView, selected: bool, tab_stop: bool, props: &Props) -> Html 
         ui.on(move |event: MouseEvent| {
             // The secondary button would open the browser's menu.
             event.prevent_default();
-            let (a, b) = nearest(&event, (a, b), &ring);
+            let (a, b) = nearest_link(&event, (a, b), &ring);
             action(a, b)
         })
     };
@@ -162,13 +162,13 @@ fn link(link: &LinkView, selected: bool, tab_stop: bool, props: &Props) -> Html 
         >
             <line class="link-hit" {x1} {y1} {x2} {y2} />
             { shapes::group("link-line", [&props.picture.link(link)]) }
-            { hint(link, from.toward(to, 0.5), props) }
+            { click_hint(link, from.toward(to, 0.5), props) }
         </g>
     }
 }
 
 /// The text beside a link's middle that says what a click does.
-fn hint(link: &LinkView, middle: Point, props: &Props) -> Html {
+fn click_hint(link: &LinkView, middle: Point, props: &Props) -> Html {
     let ui = &props.ui;
     let hint = if link.is_cut() {
         cluster::click_to_heal()
@@ -221,10 +221,13 @@ pub(crate) fn focus_next(target: &Element, step: i64) {
         .and_then(|group| group.query_selector_all("[data-link]").ok());
     let Some(links) = links else { return };
     let count = links.length();
-    let here = (0..count).find(|&index| links.item(index).as_ref() == Some(target.as_ref()));
-    let next = here.map(|here| (i64::from(here) + step).rem_euclid(i64::from(count)));
-    let next = next.and_then(|next| links.item(u32::try_from(next).ok()?));
-    if let Some(next) = next {
+    let Some(current) = (0..count).find(|&index| links.item(index).as_ref() == Some(target.as_ref())) else {
+        return;
+    };
+    let wrapped = (i64::from(current) + step).rem_euclid(i64::from(count));
+    if let Ok(index) = u32::try_from(wrapped)
+        && let Some(next) = links.item(index)
+    {
         dom::focus(&next);
     }
 }

@@ -49,7 +49,7 @@ struct DragState {
     ui: Ui,
     pressed: Option<PressedMessage>,
     /// Whether the last press hit a message. If so, its follow-up events are also kept from the ring's elements.
-    took_press: bool,
+    was_aimed_at_message: bool,
     /// The server, link or client that was pressed.
     pressed_button: Option<Element>,
 }
@@ -69,7 +69,7 @@ impl MessageDrag {
             canvas,
             ui,
             pressed: None,
-            took_press: false,
+            was_aimed_at_message: false,
             pressed_button: None,
         };
         MessageDrag {
@@ -115,11 +115,11 @@ impl DragState {
                 false
             }
             "pointerup" | "pointercancel" => {
-                self.release(event.unchecked_ref());
+                self.release_message(event.unchecked_ref());
                 false
             }
             // Keep the element below from taking the focus, and a touch from scrolling.
-            "mousedown" if self.took_press => {
+            "mousedown" if self.was_aimed_at_message => {
                 event.prevent_default();
                 // Focus the stage, so that shortcuts work.
                 dom::closest(event, ".stage").inspect(dom::focus_without_scrolling);
@@ -143,19 +143,19 @@ impl DragState {
     fn on_pointer_down(&mut self, event: &PointerEvent) -> bool {
         let pressed = pressed_element(event);
         self.pressed_button = pressed.as_ref().and_then(button_of);
-        self.took_press = pressed.as_ref().is_some_and(is_background) && self.press(event);
-        self.took_press
+        self.was_aimed_at_message = pressed.as_ref().is_some_and(yields_to_messages) && self.grab_message(event);
+        self.was_aimed_at_message
     }
 
     /// Updates the hovered or the dragged message. Returns whether to stop the event.
     fn on_pointer_move(&mut self, event: &PointerEvent, target: Option<&Element>) -> bool {
         if self.pressed.is_none() {
             let is_mouse = event.pointer_type() != "touch" && event.buttons() == 0;
-            let is_hovering = is_mouse && target.is_some_and(is_background);
+            let is_hovering = is_mouse && target.is_some_and(yields_to_messages);
             let pointer = is_hovering.then(|| dom::client_position(event));
             self.canvas.borrow_mut().set_pointer(pointer);
         }
-        self.drag(event)
+        self.drag_message(event)
     }
 
     /// Returns whether to stop a click, because its press was aimed at something other than its target.
@@ -165,22 +165,22 @@ impl DragState {
         // Browsers snap taps to nearby targets, and a near miss must not crash a server.
         let button = target.and_then(button_of);
         let is_near_miss = button.is_some() && button != self.pressed_button;
-        !is_by_key && (std::mem::take(&mut self.took_press) || is_near_miss)
+        !is_by_key && (std::mem::take(&mut self.was_aimed_at_message) || is_near_miss)
     }
 
     /// Returns whether the press was aimed at a message.
-    fn press(&mut self, event: &PointerEvent) -> bool {
+    fn grab_message(&mut self, event: &PointerEvent) -> bool {
         if !event.is_primary() || event.button() != 0 {
             return false;
         }
         let canvas = self.canvas.borrow();
         let (x, y) = dom::client_position(event);
-        let message = match canvas.aim(x, y) {
+        let message = match canvas.hit_test(x, y) {
             HitTarget::Message(message) => message,
             HitTarget::Missed => return true,
             HitTarget::Elsewhere => return false,
         };
-        let (Some(from), Some(picture)) = (canvas.point(x, y), canvas.area()) else {
+        let (Some(from), Some(picture)) = (canvas.to_ring_point(x, y), canvas.covered_element()) else {
             return false;
         };
         let _ = picture.set_pointer_capture(event.pointer_id());
@@ -198,7 +198,7 @@ impl DragState {
     }
 
     /// Returns whether a message is being dragged.
-    fn drag(&mut self, event: &PointerEvent) -> bool {
+    fn drag_message(&mut self, event: &PointerEvent) -> bool {
         let is_same_pointer = |pressed: &&mut PressedMessage| pressed.pointer_id == event.pointer_id();
         let Some(pressed) = self.pressed.as_mut().filter(is_same_pointer) else {
             return false;
@@ -211,11 +211,11 @@ impl DragState {
         true
     }
 
-    fn release(&mut self, event: &PointerEvent) {
+    fn release_message(&mut self, event: &PointerEvent) {
         let Some(pressed) = self.pressed.take_if(|pressed| pressed.pointer_id == event.pointer_id()) else {
             return;
         };
-        if let Some(picture) = self.canvas.borrow().area() {
+        if let Some(picture) = self.canvas.borrow().covered_element() {
             let _ = picture.remove_attribute("data-message");
         }
         let message = pressed.message.id;
@@ -235,7 +235,9 @@ impl DragState {
 impl PressedMessage {
     /// The delay that moves the message to this window position.
     fn delay_at(&self, canvas: &RingCanvas, (x, y): (f64, f64)) -> u64 {
-        let Some(point) = canvas.point(x, y) else { return 0 };
+        let Some(point) = canvas.to_ring_point(x, y) else {
+            return 0;
+        };
         let (dx, dy) = (point.x - self.from.x, point.y - self.from.y);
         if dx * dx + dy * dy < DRAG_DISTANCE_MIN * DRAG_DISTANCE_MIN {
             return 0;
@@ -252,7 +254,7 @@ fn button_of(element: &Element) -> Option<Element> {
 }
 
 /// Whether messages take priority over an element.
-fn is_background(element: &Element) -> bool {
+fn yields_to_messages(element: &Element) -> bool {
     let is_in = |selector| matches!(element.closest(selector), Ok(Some(_)));
     is_in(".picture:not(.draws)") && !is_in(".shape, .vote-mark, .client")
 }

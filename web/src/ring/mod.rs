@@ -15,6 +15,7 @@ pub(crate) mod ring_canvas;
 pub(crate) mod server;
 pub(crate) mod shapes;
 mod sprites;
+mod style_observer;
 
 use std::rc::Rc;
 
@@ -126,7 +127,7 @@ pub(crate) fn upper_layers(props: &UpperLayers) -> Html {
     };
     let labels = |server: &ServerView| {
         let props = (picture.clone(), server.clone(), ui.clone());
-        Part::new(server::words, props).keyed(server.id)
+        Part::new(server::labels, props).keyed(server.id)
     };
     html! {
         <>

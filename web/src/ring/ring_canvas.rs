@@ -8,7 +8,7 @@
 //! discards the style. The next [`RingCanvas::draw`] then reads it again, resizes the canvas and clears the sprites.
 //!
 //! There are three kinds of coordinates: pointer events use the window's CSS pixels, the picture uses ring units, and
-//! the display list uses canvas pixels. A message has no element to click, so [`RingCanvas::aim`] does the hit-testing.
+//! the display list uses canvas pixels. A message has no element to click, so [`RingCanvas::hit_test`] finds it.
 
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -17,12 +17,13 @@ use raft_playground::layout::Point;
 use raft_playground::model::{MessageView, Scene};
 use raft_playground::picture::{Clock, Flight, Mark, Picture};
 use wasm_bindgen::prelude::*;
-use web_sys::{Element, HtmlCanvasElement, MediaQueryList, ResizeObserver};
+use web_sys::{Element, HtmlCanvasElement};
 
 use crate::ring::canvas_renderer::{CanvasRenderer, DisplayList, SendBuffer};
 use crate::ring::canvas_style::CanvasStyle;
 use crate::ring::point_in;
 use crate::ring::sprites::Sprites;
+use crate::ring::style_observer::StyleObserver;
 
 /// A press up to this many CSS pixels outside a message hits it.
 const REACH_PX: f64 = 10.0;
@@ -49,12 +50,12 @@ pub(crate) struct RingCanvas {
     /// The mouse position, in window CSS pixels.
     pointer: Option<(f64, f64)>,
     /// The message under the mouse.
-    pointed: Option<u64>,
+    hovered: Option<u64>,
     /// The list that was last sent to the renderer.
     drawn: DisplayList,
     buffer: SendBuffer,
     /// Triggers a redraw when the size or the colors may have changed.
-    observer: Option<Observer>,
+    observer: Option<StyleObserver>,
 }
 
 /// The canvas and the elements around it.
@@ -91,13 +92,18 @@ impl RingCanvas {
             sprites: Sprites::default(),
             shown,
             pointer: None,
-            pointed: None,
+            hovered: None,
             drawn: DisplayList::default(),
             buffer: SendBuffer::default(),
             observer: None,
         };
-        Rc::new_cyclic(|this| {
-            let observer = Observer::new(this.clone());
+        Rc::new_cyclic(|this: &Weak<RefCell<RingCanvas>>| {
+            let this = this.clone();
+            let observer = StyleObserver::new(move || {
+                if let Some(canvas) = this.upgrade() {
+                    canvas.borrow_mut().restyle();
+                }
+            });
             RefCell::new(RingCanvas { observer, ..canvas })
         })
     }
@@ -124,13 +130,12 @@ impl RingCanvas {
         self.surface = holder.and_then(|holder| Surface::new(holder, &self.renderer));
         self.style = None;
         if let (Some(observer), Some(surface)) = (&self.observer, &self.surface) {
-            observer.sizes.disconnect();
-            observer.sizes.observe(&surface.picture);
+            observer.observe_size(&surface.picture);
         }
     }
 
     /// Hands drawing to a worker, on a new canvas. The script removes the old canvas once the worker has drawn a frame.
-    pub(crate) fn move_to(&mut self, worker: CanvasRenderer) {
+    pub(crate) fn move_to_worker(&mut self, worker: CanvasRenderer) {
         self.renderer = worker;
         self.mount(self.surface.as_ref().map(|surface| surface.holder.clone()));
         self.draw();
@@ -160,7 +165,7 @@ impl RingCanvas {
 
     /// Draws the current moment, unless the canvas already shows it.
     pub(crate) fn draw(&mut self) {
-        self.update_pointed();
+        self.update_hovered();
         let Some(surface) = &self.surface else { return };
         let needs_reset = self.style.is_none() || self.sprites.is_full();
         if needs_reset {
@@ -188,7 +193,7 @@ impl RingCanvas {
             return list;
         };
         let is_smooth = scene.playing && scene.slowdown_milli >= SMOOTH_SLOWDOWN_MILLI;
-        for mark in self.shown.marks(self.pointed) {
+        for mark in self.shown.marks(self.hovered) {
             match mark {
                 Mark::Stamp {
                     glyph,
@@ -196,12 +201,12 @@ impl RingCanvas {
                     opacity,
                     message,
                 } => {
-                    let Some(sprite) = self.sprites.get(&glyph, style, &self.renderer) else {
+                    let Some(sprite) = self.sprites.get_or_create(&glyph, style, &self.renderer) else {
                         continue;
                     };
                     let exact = style.to_pixels(at) - sprite.half;
                     let whole = Point::new(exact.x.round(), exact.y.round());
-                    list.sprite(
+                    list.push_sprite(
                         sprite.number,
                         opacity,
                         if is_smooth && message.is_some() { exact } else { whole },
@@ -213,17 +218,17 @@ impl RingCanvas {
                     share,
                     pen,
                     opacity,
-                } => list.arc(style, (pen, opacity), center, radius, share),
-                Mark::Curve { curve, pen, opacity } => list.curve(style, (pen, opacity), &curve.0),
-                Mark::Triangle { corners, fill, opacity } => list.triangle(style, (fill, opacity), &corners),
+                } => list.push_arc(style, pen, opacity, center, radius, share),
+                Mark::Curve { curve, pen, opacity } => list.push_curve(style, pen, opacity, &curve.0),
+                Mark::Triangle { corners, fill, opacity } => list.push_triangle(style, fill, opacity, &corners),
             }
         }
         list
     }
 
     /// Hit-tests a press at this window position.
-    pub(crate) fn aim(&self, x: f64, y: f64) -> HitTarget {
-        let (Some(point), Some(style)) = (self.point(x, y), &self.style) else {
+    pub(crate) fn hit_test(&self, x: f64, y: f64) -> HitTarget {
+        let (Some(point), Some(style)) = (self.to_ring_point(x, y), &self.style) else {
             return HitTarget::Elsewhere;
         };
         let CanvasMoment { scene, picture, clock } = &self.shown;
@@ -248,12 +253,12 @@ impl RingCanvas {
     }
 
     /// Converts a window position to ring units.
-    pub(crate) fn point(&self, x: f64, y: f64) -> Option<Point> {
-        Some(point_in(&self.shown.picture.ring, self.area()?, (x, y)))
+    pub(crate) fn to_ring_point(&self, x: f64, y: f64) -> Option<Point> {
+        Some(point_in(&self.shown.picture.ring, self.covered_element()?, (x, y)))
     }
 
     /// The element that the canvas covers.
-    pub(crate) fn area(&self) -> Option<&Element> {
+    pub(crate) fn covered_element(&self) -> Option<&Element> {
         Some(&self.surface.as_ref()?.picture)
     }
 
@@ -273,24 +278,23 @@ impl RingCanvas {
 
     /// Updates the hovered message, which can change even if the pointer is still. It determines the tooltip and,
     /// through the style sheet, the cursor.
-    fn update_pointed(&mut self) {
-        let pointed = match self.pointer.map(|(x, y)| self.aim(x, y)) {
+    fn update_hovered(&mut self) {
+        let hovered = match self.pointer.map(|(x, y)| self.hit_test(x, y)) {
             Some(HitTarget::Message(message)) => Some(message),
             _ => None,
         };
-        let id = pointed.as_ref().map(|message| message.id);
-        if std::mem::replace(&mut self.pointed, id) == id {
+        let id = hovered.as_ref().map(|message| message.id);
+        if std::mem::replace(&mut self.hovered, id) == id {
             return;
         }
-        let Some(picture) = self.area() else { return };
-        let _ = match pointed {
-            Some(message) => picture
-                .set_attribute("title", &message.text.text(self.shown.picture.locale))
-                .and_then(|()| picture.set_attribute("data-message", "")),
-            None => picture
-                .remove_attribute("title")
-                .and_then(|()| picture.remove_attribute("data-message")),
-        };
+        let Some(picture) = self.covered_element() else { return };
+        if let Some(message) = hovered {
+            let _ = picture.set_attribute("title", &message.text.text(self.shown.picture.locale));
+            let _ = picture.set_attribute("data-message", "");
+        } else {
+            let _ = picture.remove_attribute("title");
+            let _ = picture.remove_attribute("data-message");
+        }
     }
 }
 
@@ -299,7 +303,7 @@ impl Surface {
         let canvas = holder.owner_document()?.create_element("canvas").ok()?;
         let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
         let content = canvas.transfer_control_to_offscreen().ok()?;
-        renderer.take(&content);
+        renderer.set_canvas(&content);
         holder.append_child(&canvas).ok()?;
         Some(Surface {
             picture: holder.parent_element()?,
@@ -319,57 +323,18 @@ impl Surface {
 
 impl CanvasMoment {
     /// The picture's marks, and the rings around the selected message and the one under the mouse.
-    fn marks(&self, pointed: Option<u64>) -> Vec<Mark> {
+    fn marks(&self, hovered: Option<u64>) -> Vec<Mark> {
         let CanvasMoment { scene, picture, clock } = self;
         let mut marks = picture.marks(scene, *clock);
         let selected = scene.selected_message().map(|message| message.id);
-        if selected.or(pointed).is_some() {
+        if selected.or(hovered).is_some() {
             for flight in picture.flights(scene, *clock) {
                 let id = Some(flight.message.id);
-                if id == selected || id == pointed {
+                if id == selected || id == hovered {
                     marks.extend(flight.highlight(clock.now_us, id == selected));
                 }
             }
         }
         marks
-    }
-}
-
-/// Redraws the canvas when something outside the program changes its appearance.
-struct Observer {
-    sizes: ResizeObserver,
-    on_change: Closure<dyn FnMut()>,
-    themes: Vec<MediaQueryList>,
-}
-
-impl Observer {
-    fn new(canvas: Weak<RefCell<RingCanvas>>) -> Option<Observer> {
-        let on_change = Closure::new(move || {
-            if let Some(canvas) = canvas.upgrade() {
-                canvas.borrow_mut().restyle();
-            }
-        });
-        let callback: &js_sys::Function = on_change.as_ref().unchecked_ref();
-        let window = web_sys::window()?;
-        let themes = ["(prefers-color-scheme: dark)", "(forced-colors: active)"];
-        let themes = Vec::from_iter(themes.iter().filter_map(|query| window.match_media(query).ok()?));
-        for theme in &themes {
-            theme.add_event_listener_with_callback("change", callback).ok()?;
-        }
-        Some(Observer {
-            sizes: ResizeObserver::new(callback).ok()?,
-            on_change,
-            themes,
-        })
-    }
-}
-
-impl Drop for Observer {
-    fn drop(&mut self) {
-        self.sizes.disconnect();
-        let callback = self.on_change.as_ref().unchecked_ref();
-        for theme in &self.themes {
-            let _ = theme.remove_event_listener_with_callback("change", callback);
-        }
     }
 }

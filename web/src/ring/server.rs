@@ -1,7 +1,7 @@
 //! One server in the ring, as a button with an accessible name.
 //!
 //! The [`Picture`] supplies the shapes; this module adds the listeners, the hit areas and the texts for screen readers.
-//! A server is rendered in two layers, with the canvas of messages between them: [`view`] below and [`words`] above.
+//! A server is rendered in two layers, with the canvas of messages between them: [`view`] below and [`labels`] above.
 
 use playground_text::{Locale, Text, picture, ring as words};
 use raft_playground::layout::tenths;
@@ -73,7 +73,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 <title>{ tooltip(server, layers, ui.locale) }</title>
             </g>
             <g class="tray" onclick={ui.click(Action::Select(Selection::Server(id)))}>{ tray.map(shapes::hit_area) }</g>
-            { votes(picture, server, ui) }
+            { vote_hit_areas(picture, server, ui) }
         </g>
     }
 }
@@ -104,7 +104,7 @@ fn server_classes(server: &ServerView, is_selected: bool) -> Classes {
 }
 
 /// A server's labels, drawn above the messages. Clicking its title selects it.
-pub(crate) fn words((picture, server, ui): &(Picture, ServerView, Ui)) -> Html {
+pub(crate) fn labels((picture, server, ui): &(Picture, ServerView, Ui)) -> Html {
     html! {
         <g>
             <g transform={svg::translate(picture.ring.center(server.id))}>
@@ -142,7 +142,7 @@ pub(crate) fn role_class(role: Role) -> &'static str {
 }
 
 /// A click on a vote in a candidate's tally explains that vote.
-fn votes(picture: &Picture, server: &ServerView, ui: &Ui) -> Html {
+fn vote_hit_areas(picture: &Picture, server: &ServerView, ui: &Ui) -> Html {
     let candidate = server.id;
     let votes = picture.vote_places(server).into_iter().map(|(mark, place)| {
         let on_click = ui.click(Action::SelectVote {
@@ -160,7 +160,7 @@ fn votes(picture: &Picture, server: &ServerView, ui: &Ui) -> Html {
 }
 
 /// How many votes a candidate has. Its own vote counts once it is on disk, and the candidate waits for that first.
-fn tally(server: &ServerView) -> Text {
+fn describe_tally(server: &ServerView) -> Text {
     let mut votes = server.votes.iter();
     if votes.any(|mark| mark.from == server.id && mark.state == VoteState::Pending) {
         return words::writing_own_vote();
@@ -204,7 +204,7 @@ fn accessible_name(server: &ServerView, layers: Layers, locale: Locale) -> Strin
         facts.push(words::log_facts(server.log_len, server.commit_index));
     }
     if is_candidate && layers.has(Layers::VOTES) {
-        facts.push(tally(server));
+        facts.push(describe_tally(server));
     }
 
     let voted_for = server.follower_vote();

@@ -25,7 +25,12 @@ pub(crate) struct Sprites {
 }
 
 impl Sprites {
-    pub(crate) fn get(&mut self, glyph: &Glyph, style: &CanvasStyle, renderer: &CanvasRenderer) -> Option<Sprite> {
+    pub(crate) fn get_or_create(
+        &mut self,
+        glyph: &Glyph,
+        style: &CanvasStyle,
+        renderer: &CanvasRenderer,
+    ) -> Option<Sprite> {
         if let Some(sprite) = self.drawn.get(glyph) {
             return Some(*sprite);
         }
@@ -40,7 +45,7 @@ impl Sprites {
             scale: style.unit,
             steps: glyph.shapes().into_iter().map(|shape| Step::of(shape, style)).collect(),
         };
-        renderer.add(&serde_wasm_bindgen::to_value(&drawing).ok()?);
+        renderer.add_sprite(&serde_wasm_bindgen::to_value(&drawing).ok()?);
         self.drawn.insert(glyph.clone(), sprite);
         Some(sprite)
     }
@@ -83,8 +88,8 @@ impl Step {
                 content: d,
                 font: None,
                 place: [0.0; 3],
-                fill: fill.map(|fill| style.position(fill)),
-                pen: pen.map(|pen| style.pen(pen, 1.0)),
+                fill: fill.map(|fill| style.color_index(fill)),
+                pen: pen.map(|pen| style.encode_pen(pen, 1.0)),
                 opacity,
             },
             Shape::Label(label) => {
@@ -93,8 +98,10 @@ impl Step {
                 Step {
                     font: Some(format!("{weight} {size}px {FONT_FAMILY}")),
                     place: [label.center.x, label.baseline(), label.width()],
-                    fill: Some(style.position(label.color)),
-                    pen: label.halo.map(|halo| style.pen(Pen::new(halo, Label::HALO_WIDTH), 1.0)),
+                    fill: Some(style.color_index(label.color)),
+                    pen: label
+                        .halo
+                        .map(|halo| style.encode_pen(Pen::new(halo, Label::HALO_WIDTH), 1.0)),
                     opacity: 1.0,
                     content: label.text,
                 }

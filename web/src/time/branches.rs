@@ -45,7 +45,7 @@ pub(crate) fn view((branches, ui): &(Rc<Branches>, Ui)) -> Html {
 }
 
 /// Scrolls to the comparison, which can be out of sight below the list.
-pub(crate) fn show_comparison(root: &Element) {
+pub(crate) fn scroll_to_comparison(root: &Element) {
     let find = |selector| dom::find(root, selector);
     if let (Some(comparison), Some(panel), Some(heading)) =
         (find(".comparison"), find(".branches"), find(".branches > .heading"))

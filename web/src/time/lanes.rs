@@ -36,7 +36,7 @@ pub(crate) struct Props {
     pub(crate) ui: Ui,
 }
 
-/// The results of [`past`] and [`marks`]. They rarely change, so they are separate parts.
+/// The results of [`stretches`] and [`marks`]. They rarely change, so they are separate parts.
 #[derive(PartialEq)]
 pub(crate) struct History {
     pub(crate) stretches: Part,
@@ -98,7 +98,7 @@ pub(crate) fn view(props: &Props, history: &History) -> Html {
 }
 
 /// Draws the history in all lanes.
-pub(crate) fn past(props: &Props) -> Html {
+pub(crate) fn stretches(props: &Props) -> Html {
     let part = |(row, data): (u64, &Lane)| {
         let lane_props = LaneProps {
             lane: data.clone(),
@@ -124,7 +124,7 @@ fn lane(LaneProps { lane, row, span_us }: &LaneProps) -> Html {
             { empty_lane(*row) }
             { for lane.stretches.iter().enumerate().map(|(index, &period)| {
                 let next = lane.stretches.get(index + 1);
-                stretch(period, next.map_or(*span_us, |next| next.from_us), *row, *span_us)
+                stretch_bar(period, next.map_or(*span_us, |next| next.from_us), *row, *span_us)
             }) }
         </g>
     }
@@ -137,7 +137,7 @@ fn empty_lane(row: u64) -> Html {
 }
 
 /// A period that a server spends in one role and term.
-fn stretch(Stretch { from_us, role, term }: Stretch, until_us: u64, row: u64, span_us: u64) -> Html {
+fn stretch_bar(Stretch { from_us, role, term }: Stretch, until_us: u64, row: u64, span_us: u64) -> Html {
     // Roles differ in height as well as in color.
     let height = match role {
         Role::Leader => 11,
@@ -178,11 +178,11 @@ pub(crate) fn marks(props: &Props) -> Html {
 }
 
 fn mark_group(props: &MarksProps) -> Html {
-    html! { <>{ for keyed(&props.marks).map(|(key, mark)| self::mark(mark, key, props)) }</> }
+    html! { <>{ for assign_keys(&props.marks).map(|(key, mark)| mark_symbol(mark, key, props)) }</> }
 }
 
 /// Gives each mark a key, so that it keeps its element when others are added.
-fn keyed(marks: &[Mark]) -> impl Iterator<Item = (u64, &Mark)> {
+fn assign_keys(marks: &[Mark]) -> impl Iterator<Item = (u64, &Mark)> {
     let mut previous_us = 0;
     let mut nth = 0;
     marks.iter().map(move |mark| {
@@ -193,7 +193,7 @@ fn keyed(marks: &[Mark]) -> impl Iterator<Item = (u64, &Mark)> {
     })
 }
 
-fn mark(mark: &Mark, key: u64, props: &MarksProps) -> Html {
+fn mark_symbol(mark: &Mark, key: u64, props: &MarksProps) -> Html {
     let MarksProps { names, height, .. } = props;
     let span_us = props.span_us;
     let locale = props.locale;

@@ -24,7 +24,7 @@ pub(super) enum Gesture {
 }
 
 /// Follows a pointer as it is pressed, moved and released. Returns `None` if this event does not seek.
-pub(super) fn follow(slider: &Element, event: &PointerEvent) -> Option<Gesture> {
+pub(super) fn track_pointer(slider: &Element, event: &PointerEvent) -> Option<Gesture> {
     if event.type_() == "pointerdown" {
         return press(slider, event);
     }

@@ -6,35 +6,41 @@ use web_sys::Element;
 
 use crate::ui::dom;
 
+/// What the diagram showed at the last render. A difference from the new scene is a reason to scroll.
 #[derive(Default)]
 pub(crate) struct SequenceScroll {
-    /// The selected event, and the number of captions that had been reached.
-    before: (Option<u64>, usize),
-    down_before: Vec<u64>,
+    selected_event: Option<u64>,
+    captions_reached: usize,
+    down_servers: Vec<u64>,
     /// The leader that has been brought into view, and the width that the diagram was laid out for then.
     leader_shown: Option<(u64, f64)>,
 }
 
 impl SequenceScroll {
-    pub(crate) fn rendered(&mut self, root: &Element, scene: &Scene, width: f64) {
+    pub(crate) fn after_render(&mut self, root: &Element, scene: &Scene, width: f64) {
         let Some(sequence) = &scene.sequence else {
             self.leader_shown = None;
             return;
         };
         let reached = scene.example.as_ref().map_or(0, |open| open.reached);
-        let (selected_before, reached_before) = std::mem::replace(&mut self.before, (sequence.selected, reached));
-        let down_before = std::mem::replace(&mut self.down_before, scene.situation.down.clone());
+        let has_new_selection = sequence.selected != self.selected_event;
+        let has_moved_on = reached != self.captions_reached || scene.situation.down != self.down_servers;
+        self.selected_event = sequence.selected;
+        self.captions_reached = reached;
+        self.down_servers.clone_from(&scene.situation.down);
+
         let Some(scroller) = dom::find(root, ".sequence") else {
             return;
         };
         if let Some(leader) = scene.leader
-            && self.leader_shown.replace((leader, width)) != Some((leader, width))
+            && self.leader_shown != Some((leader, width))
         {
-            show_lifeline(&scroller, leader);
+            self.leader_shown = Some((leader, width));
+            scroll_to_lifeline(&scroller, leader);
         }
-        if sequence.selected.is_some() && sequence.selected != selected_before {
-            show_selected(&scroller);
-        } else if sequence.selected.is_none() && (reached != reached_before || down_before != self.down_before) {
+        if sequence.selected.is_some() && has_new_selection {
+            scroll_to_selected(&scroller);
+        } else if sequence.selected.is_none() && has_moved_on {
             // The column is reversed, so this is its end.
             scroller.set_scroll_top(0);
         }
@@ -42,7 +48,7 @@ impl SequenceScroll {
 }
 
 /// Scrolls sideways, in a diagram that is too wide.
-fn show_lifeline(scroller: &Element, server: u64) {
+fn scroll_to_lifeline(scroller: &Element, server: u64) {
     let Some(head) = dom::find(scroller, &format!("[data-lifeline='{server}']")) else {
         return;
     };
@@ -55,7 +61,7 @@ fn show_lifeline(scroller: &Element, server: u64) {
 }
 
 /// Unlike `scrollIntoView`, this never moves the host page.
-fn show_selected(scroller: &Element) {
+fn scroll_to_selected(scroller: &Element) {
     let (Some(row), Some(heads)) = (dom::find(scroller, ".row.selected"), dom::find(scroller, ".heads")) else {
         return;
     };

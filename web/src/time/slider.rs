@@ -25,7 +25,7 @@ const PAGE_STEPS: u64 = 20;
 pub(super) fn seek_by_key(span_us: u64, ui: &Ui) -> Callback<KeyboardEvent> {
     let sender = ui.clone();
     ui.on_some(move |event: KeyboardEvent| {
-        let us = time_for_key(&slider(&event)?, &event, span_us)?;
+        let us = time_for_key(&slider_of(&event)?, &event, span_us)?;
         sender.send(Action::Pause);
         dom::consume(&event);
         Some(Action::SeekTo { us })
@@ -38,12 +38,12 @@ pub(super) fn seek_to_pointer(lanes: &[Lane], marks: &Rc<[Mark]>, span_us: u64, 
     let marks = Rc::clone(marks);
     let sender = ui.clone();
     ui.on_some(move |event: PointerEvent| {
-        let slider = slider(&event)?;
+        let slider = slider_of(&event)?;
         let area = slider.get_bounding_client_rect();
         let x_fraction = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
         show_time_under_pointer(&slider, x_fraction, span_us, sender.locale);
 
-        let gesture = seek_gesture::follow(&slider, &event)?;
+        let gesture = seek_gesture::track_pointer(&slider, &event)?;
         // Seeking pauses playback, or the chosen moment would pass immediately.
         if gesture != Gesture::Drag {
             sender.send(Action::Pause);
@@ -51,11 +51,7 @@ pub(super) fn seek_to_pointer(lanes: &[Lane], marks: &Rc<[Mark]>, span_us: u64, 
 
         let mut us = time_at(x_fraction, span_us);
         if gesture == Gesture::Press {
-            let lanes = dom::find(&slider, ".past")?.get_bounding_client_rect();
-            // The style sheet scales the lanes, so their height has to be measured.
-            let y_fraction = (f64::from(event.client_y()) - lanes.top()) / lanes.height().max(1.0);
-            let row = y_fraction * servers.len() as f64;
-            let server = servers.get(row.max(0.0) as usize).copied().unwrap_or_default();
+            let server = server_under_pointer(&slider, &event, &servers)?;
             let reach_us = (REACH_PX / area.width().max(1.0) * span_us as f64) as u64;
             us = mark_at(&marks, server, us, reach_us).map_or(us, |mark| mark.at_us);
         }
@@ -63,8 +59,17 @@ pub(super) fn seek_to_pointer(lanes: &[Lane], marks: &Rc<[Mark]>, span_us: u64, 
     })
 }
 
+/// The server whose lane is under the pointer, or 0 below the last lane.
+fn server_under_pointer(slider: &Element, event: &PointerEvent, servers: &[u64]) -> Option<u64> {
+    let lanes = dom::find(slider, ".past")?.get_bounding_client_rect();
+    // The style sheet scales the lanes, so their height has to be measured.
+    let y_fraction = (f64::from(event.client_y()) - lanes.top()) / lanes.height().max(1.0);
+    let row = y_fraction * servers.len() as f64;
+    Some(servers.get(row.max(0.0) as usize).copied().unwrap_or_default())
+}
+
 /// The slider that received the event.
-fn slider(event: &Event) -> Option<Element> {
+fn slider_of(event: &Event) -> Option<Element> {
     dom::closest(event, ".lanes")
 }
 

@@ -68,7 +68,7 @@ pub(crate) fn view(props: &Props) -> Html {
                         { words::open_in_full().text(ui.locale) }
                     </button>
                 } else {
-                    { speed(props) }
+                    { speed_slider(props) }
                     { history_buttons(props) }
                 }
             </div>
@@ -107,7 +107,7 @@ fn history_buttons(props: &Props) -> Html {
 }
 
 /// A logarithmic slider, faster to the right, and the speed in words.
-fn speed(props: &Props) -> Html {
+fn speed_slider(props: &Props) -> Html {
     let on_input = props.ui.on_some(|event: InputEvent| {
         let slider = dom::target_as::<HtmlInputElement>(&event)?;
         let milli = slowdown_milli(slider.value().parse().ok()?);

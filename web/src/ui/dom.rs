@@ -93,7 +93,7 @@ pub(crate) fn write_text(element: &Element, text: &str) {
     }
 }
 
-pub(crate) fn media(query: &str) -> bool {
+pub(crate) fn matches_media(query: &str) -> bool {
     let list = web_sys::window().and_then(|window| window.match_media(query).ok().flatten());
     list.is_some_and(|list| list.matches())
 }

@@ -28,7 +28,7 @@ pub(crate) enum Intent {
     /// Opens the context menu for the server with this shape, optionally at a window position.
     OpenMenu(Element, Option<(f64, f64)>),
     /// Starts or cancels drawing a partition line.
-    DrawLine,
+    ToggleLineDrawing,
     ShowCountdowns(bool),
     Draw(PartitionGesture),
     /// Toggles whether a server is on the chosen side of the next partition.

@@ -17,15 +17,22 @@ const LONG_PRESS_MOVE_MAX_PX: f64 = 10.0;
 /// Detects a long press on a server or a link, because not every browser sends `contextmenu` for it.
 #[derive(Default)]
 pub(crate) struct LongPress {
-    /// The running timer, and the position of the finger when it started.
-    pending: RefCell<Option<(Timeout, f64, f64)>>,
+    pending: RefCell<Option<PendingPress>>,
     /// Whether the press has become a long press, in which case lifting the finger is not a click.
-    opened: Rc<Cell<bool>>,
+    has_fired: Rc<Cell<bool>>,
+}
+
+/// A touch that becomes a long press unless it moves or ends first.
+struct PendingPress {
+    /// Dropping the timer cancels it.
+    _timer: Timeout,
+    start_x: f64,
+    start_y: f64,
 }
 
 impl LongPress {
     pub(crate) fn begin(&self, event: &PointerEvent) {
-        self.opened.set(false);
+        self.has_fired.set(false);
         self.pending.take();
         if event.pointer_type() != "touch" || !event.is_primary() {
             return;
@@ -33,27 +40,30 @@ impl LongPress {
         if let Some(shape) = dom::closest(event, "[data-server], [data-link]") {
             let (x, y) = dom::client_position(event);
             let at = (event.client_x(), event.client_y());
-            let opened = Rc::clone(&self.opened);
+            let has_fired = Rc::clone(&self.has_fired);
             let timeout = Timeout::new(LONG_PRESS_MS, move || {
-                opened.set(true);
+                has_fired.set(true);
                 dispatch_contextmenu(&shape, at);
             });
-            *self.pending.borrow_mut() = Some((timeout, x, y));
+            *self.pending.borrow_mut() = Some(PendingPress {
+                _timer: timeout,
+                start_x: x,
+                start_y: y,
+            });
         }
     }
 
-    pub(crate) fn moved(&self, event: &PointerEvent) {
+    pub(crate) fn cancel_if_moved(&self, event: &PointerEvent) {
         let (x, y) = dom::client_position(event);
-        let is_too_far =
-            |&(_, from_x, from_y): &(Timeout, f64, f64)| (x - from_x).hypot(y - from_y) >= LONG_PRESS_MOVE_MAX_PX;
+        let is_too_far = |press: &PendingPress| (x - press.start_x).hypot(y - press.start_y) >= LONG_PRESS_MOVE_MAX_PX;
         if self.pending.borrow().as_ref().is_some_and(is_too_far) {
-            self.pending.take();
+            self.cancel();
         }
     }
 
     pub(crate) fn end(&self, event: &TouchEvent) {
         self.pending.take();
-        if self.opened.replace(false) {
+        if self.has_fired.replace(false) {
             event.prevent_default();
         }
     }

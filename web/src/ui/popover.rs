@@ -59,7 +59,7 @@ pub(crate) fn open(target: &Element, id: &str) {
 pub(crate) fn focus_search(within: &Element) {
     let field = dom::find(within, ".popover:popover-open input[type=search]");
     if let Some(field) = field
-        && dom::media("(pointer: fine)")
+        && dom::matches_media("(pointer: fine)")
     {
         dom::focus(&field);
     }

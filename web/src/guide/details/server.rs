@@ -39,15 +39,19 @@ pub(super) fn view(details: &ServerDetails, props: &Props) -> Html {
     };
 
     // Each insertion goes before the previous one, so the order is votes, state machine, followers.
-    let mut sections: Vec<Html> = details.sections.iter().map(|fields| section(fields, locale)).collect();
+    let mut sections: Vec<Html> = details
+        .sections
+        .iter()
+        .map(|fields| field_section(fields, locale))
+        .collect();
     if !details.peers.is_empty() {
-        sections.insert(COMMON_SECTIONS, peers(details, locale));
+        sections.insert(COMMON_SECTIONS, followers_section(details, locale));
     }
     if !details.state.is_empty() {
-        sections.insert(COMMON_SECTIONS, state(details, locale));
+        sections.insert(COMMON_SECTIONS, state_machine_section(details, locale));
     }
     if !details.votes.is_empty() {
-        sections.insert(COMMON_SECTIONS, votes(details, props));
+        sections.insert(COMMON_SECTIONS, votes_section(details, props));
     }
 
     html! {
@@ -59,16 +63,16 @@ pub(super) fn view(details: &ServerDetails, props: &Props) -> Html {
     }
 }
 
-fn section(section: &FieldSection, locale: Locale) -> Html {
+fn field_section(section: &FieldSection, locale: Locale) -> Html {
     html! {
         <details open={section.is_open}>
             <summary>{ section.name.text(locale) }</summary>
-            <dl>{ for section.fields.iter().map(|field| self::field(field, locale)) }</dl>
+            <dl>{ for section.fields.iter().map(|field| field_row(field, locale)) }</dl>
         </details>
     }
 }
 
-fn field(field: &Field, locale: Locale) -> Html {
+fn field_row(field: &Field, locale: Locale) -> Html {
     let name = match &field.name {
         FieldName::Paper(name) => html! { <code>{ *name }</code> },
         FieldName::Words(name) => html! { name.text(locale) },
@@ -82,7 +86,7 @@ fn field(field: &Field, locale: Locale) -> Html {
 }
 
 /// A candidate's votes, each with a button that explains the vote.
-fn votes(details: &ServerDetails, props: &Props) -> Html {
+fn votes_section(details: &ServerDetails, props: &Props) -> Html {
     let candidate = details.id;
     let locale = props.ui.locale;
     let heading = match details.role {
@@ -111,7 +115,7 @@ fn votes(details: &ServerDetails, props: &Props) -> Html {
 }
 
 /// The whole state machine; the log table shows only a part.
-fn state(details: &ServerDetails, locale: Locale) -> Html {
+fn state_machine_section(details: &ServerDetails, locale: Locale) -> Html {
     html! {
         <details open=true>
             <summary>{ words::state_machine().text(locale) }</summary>
@@ -125,7 +129,7 @@ fn state(details: &ServerDetails, locale: Locale) -> Html {
 }
 
 /// What a leader knows about each follower's log.
-fn peers(details: &ServerDetails, locale: Locale) -> Html {
+fn followers_section(details: &ServerDetails, locale: Locale) -> Html {
     html! {
         <details open=true>
             <summary>{ words::on_leaders().text(locale) }</summary>

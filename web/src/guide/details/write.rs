@@ -35,7 +35,7 @@ pub(super) fn view(details: &WriteDetails, props: &Props) -> Html {
                 }
             </div>
             <ol role="list">
-                { for details.stages.iter().zip(1..).map(|(stage, number)| item(stage, number, props)) }
+                { for details.stages.iter().zip(1..).map(|(stage, number)| stage_item(stage, number, props)) }
             </ol>
         </section>
     }
@@ -63,7 +63,7 @@ fn buttons(details: &WriteDetails, ui: &Ui) -> Html {
     }
 }
 
-fn item(stage: &WriteStage, number: u64, props: &Props) -> Html {
+fn stage_item(stage: &WriteStage, number: u64, props: &Props) -> Html {
     let locale = props.ui.locale;
     let class = match stage {
         WriteStage { done: Some(_), .. } => "done",
@@ -72,9 +72,11 @@ fn item(stage: &WriteStage, number: u64, props: &Props) -> Html {
         _ => "later",
     };
     let what = stage.what.text(locale);
-    let notes = stage
-        .done
-        .and(stage.notes.iter().cloned().reduce(situations::semicolon));
+    let notes = if stage.done.is_some() {
+        stage.notes.iter().cloned().reduce(situations::semicolon)
+    } else {
+        None
+    };
     html! {
         <li key={number} {class} aria-current={stage.is_next.then_some("step")}>
             <span class="number">{ number }</span>

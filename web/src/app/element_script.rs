@@ -14,7 +14,7 @@ pub(crate) struct ElementScript(pub(crate) js_sys::Function);
 
 impl ElementScript {
     /// Reports a setting that the user has changed, as an attribute's name and value.
-    pub(crate) fn setting_changed(&self, name: &str, value: &str) {
+    pub(crate) fn report_setting(&self, name: &str, value: &str) {
         self.notify("chosen", &[name, value]);
     }
 
@@ -28,7 +28,7 @@ impl ElementScript {
         self.notify("examples", &lang.file_tag());
     }
 
-    pub(super) fn error(&self, message: &str) {
+    pub(super) fn report_error(&self, message: &str) {
         self.notify("error", &message);
     }
 

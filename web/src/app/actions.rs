@@ -1,0 +1,92 @@
+//! Applies one of the user's actions to the cluster or the open trace, and keeps the rest of the page in step.
+//!
+//! Opening an example, or an *outage* from the failure table, sets the user's own cluster aside. The scene then
+//! `is_away`, and `Action::CloseExample` returns to that cluster and to its tab, the `home_tab`.
+
+use raft_playground::model::Selection;
+use raft_playground::session::Action;
+use yew::prelude::*;
+
+use super::App;
+use super::drawing::Pace;
+use super::element_script::ElementScript;
+use crate::menus::share::ShareStatus;
+use crate::ui::Tab;
+
+impl App {
+    /// Applies an action, and updates playback, the selected tab and the address to match. Returns whether a render is
+    /// needed.
+    pub(super) fn on_action(&mut self, ctx: &Context<App>, action: Action) -> bool {
+        let script = &ctx.props().script;
+        let changes_cluster = action.changes_cluster();
+        if self.appearance.is_readonly && changes_cluster {
+            return false;
+        }
+
+        // The "Copied" message refers to the previous state.
+        self.panels.share_status = ShareStatus::Nothing;
+        let pace = match action {
+            Action::SeekTo { .. } => Pace::Seeking,
+            _ => Pace::Whole,
+        };
+        let tab = self.tab_after(&action);
+
+        self.prepare_to_leave(script, &action);
+
+        // Applying the action consumes it, so classify it first.
+        let can_start_playback = matches!(action, Action::WriteNext | Action::ReadNext | Action::Toggle { .. });
+        let closes_outage = matches!(action, Action::CloseExample) && self.drawing.scene.example.is_none();
+        let leaves_address = changes_cluster || closes_outage || matches!(action, Action::OpenOutage(_));
+        // A click on a server focuses it first.
+        let only_selects = matches!(action, Action::Mark { .. } | Action::Select(_));
+        let resumes_playback = self.note_action(&action);
+
+        self.act(action);
+        if resumes_playback || self.awaits_play && can_start_playback {
+            self.session.get_mut().update(Action::Play);
+        }
+        self.awaits_play &= only_selects;
+
+        if let Some(tab) = tab {
+            self.panels.tab = tab;
+        }
+        self.sync_options_to_address(script, leaves_address);
+        self.refresh_and_paint(ctx, pace)
+    }
+
+    /// If an action leaves what is on screen, remembers the way back and gives up what is still loading. This must run
+    /// before the action is applied.
+    fn prepare_to_leave(&mut self, script: &ElementScript, action: &Action) {
+        // An example or an outage sets the reader's own cluster aside, together with its tab.
+        let sets_cluster_aside = matches!(action, Action::OpenExample { .. } | Action::OpenOutage(_));
+        if sets_cluster_aside && !self.drawing.scene.is_away && self.panels.tab != Tab::Example {
+            self.panels.home_tab = self.panels.tab;
+        }
+        // The editor reopens its draft after every change, which must not add to the browser's history.
+        if sets_cluster_aside && !self.panels.is_editing
+            || matches!(action, Action::CloseExample | Action::Reset { .. })
+        {
+            self.announce_leaving(script);
+        }
+        if action.replaces_cluster() {
+            self.abandon_opening(script);
+        }
+        // The reader has settled for the cluster that stands in for an example that failed to load.
+        if action.changes_cluster() && self.examples.has_failed_to_open() {
+            self.loading_visit = None;
+        }
+    }
+
+    /// The tab that shows an action's result, if the action calls for one.
+    fn tab_after(&self, action: &Action) -> Option<Tab> {
+        let scene = &self.drawing.scene;
+        match action {
+            Action::OpenExample { .. } => Some(Tab::Example),
+            Action::CloseExample if scene.is_away => Some(self.panels.home_tab),
+            Action::CloseExample | Action::OpenOutage(_) => Some(Tab::Story),
+            // For a trace, the example tab explains which guarantees are violated.
+            Action::Select(Selection::Guarantees) if scene.trace.is_some() => Some(Tab::Example),
+            _ => None,
+        }
+    }
+}

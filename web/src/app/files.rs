@@ -1,0 +1,48 @@
+//! Detects the type of a file that the user has opened, and hands the file back to the element's script.
+
+use js_sys::{Function, Reflect, Uint8Array};
+use playground_text::problems;
+use raft_playground::view::OpenedFile;
+use wasm_bindgen::{JsCast, JsValue};
+
+use super::Msg;
+use super::examples;
+use super::job::JobRunner;
+
+/// Detects the type of a `ShortFile` from `files.js`, and calls the file's `scenario` or `other` method. Those methods
+/// call into the playground, so this must run outside an update.
+pub(super) async fn identify(file: JsValue, runner: JobRunner<Msg>) {
+    let bytes = property(&file, "bytes").unchecked_into::<Uint8Array>().to_vec();
+    let likely_encoding = property(&file, "guess").as_string().unwrap_or_default();
+    let identified = OpenedFile::identify(
+        &bytes,
+        &|encoding, _| call_method(&file, "decode", encoding)?.as_string(),
+        &likely_encoding,
+    );
+
+    match identified {
+        Ok((OpenedFile::Scenario(text), guessed_encoding)) => {
+            let note = guessed_encoding.map(|encoding| problems::guessed_encoding(&encoding));
+            runner.finish(Msg::Examples(examples::Msg::FileNote(note)));
+            call_method(&file, "scenario", &text);
+        }
+        Ok((OpenedFile::Other(text), guessed_encoding)) => {
+            let method: Function = property(&file, "other").unchecked_into();
+            let _ = method.call2(&file, &text.into(), &guessed_encoding.into());
+        }
+        Ok((OpenedFile::Trace, _)) => {
+            call_method(&file, "other", "");
+        }
+        Err(why) => runner.finish(Msg::Failed(why)),
+    }
+}
+
+fn property(file: &JsValue, name: &str) -> JsValue {
+    Reflect::get(file, &name.into()).unwrap_or_default()
+}
+
+/// Returns `None` if the method throws.
+fn call_method(file: &JsValue, name: &str, argument: &str) -> Option<JsValue> {
+    let method: Function = property(file, name).unchecked_into();
+    method.call1(file, &argument.into()).ok()
+}

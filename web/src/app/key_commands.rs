@@ -1,0 +1,131 @@
+//! Decides what a key means, given the element that has the focus. `keyboard.rs` runs the resulting command.
+
+use raft_playground::layout::SERVERS_MAX;
+use raft_playground::model::Selection;
+use raft_playground::session::Action;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::menus::controls::Control;
+use crate::ring::links;
+use crate::ui::dom;
+
+/// The kind of element that has the focus.
+#[derive(Clone, Copy)]
+pub(super) enum Focus {
+    Server(u64),
+    /// A link between two servers in the ring.
+    Link(u64, u64),
+    /// A log entry's button in the log table.
+    Entry,
+    /// A button or a hyperlink, which handles Enter and Space itself.
+    Button,
+    /// A slider or a scrollable list, which handles the arrow keys itself, but not Space.
+    Slider,
+    Playground,
+}
+
+pub(super) enum KeyCommand {
+    /// Crashes or restarts the focused server, or cuts or heals the focused link.
+    Press(Action),
+    FocusServer(u64),
+    /// Moves the focus around the ring by this many servers.
+    FocusNextServer(i64),
+    /// Moves the focus by this many links.
+    FocusNextLink(i64),
+    /// Moves the focus by this many columns and rows.
+    FocusNextEntry {
+        columns: i64,
+        rows: i64,
+    },
+    Control(&'static Control),
+}
+
+/// What a key does. The focused element's own keys come first, then the shortcuts, then the servers' numbers.
+/// `by_tab` is whether the element was focused with Tab, in which case Space presses it.
+pub(super) fn command_for(key: &str, focus: Focus, by_tab: bool) -> Option<KeyCommand> {
+    let is_press = matches!(key, "Enter" | "x" | "X") || key == " " && by_tab;
+    let step = match key {
+        "ArrowRight" | "ArrowDown" => 1,
+        "ArrowLeft" | "ArrowUp" => -1,
+        _ => 0,
+    };
+    match focus {
+        Focus::Server(server) if is_press || key == " " => return Some(KeyCommand::Press(Action::Toggle { server })),
+        Focus::Server(_) if step != 0 => return Some(KeyCommand::FocusNextServer(step)),
+        Focus::Link(a, b) if is_press => return Some(KeyCommand::Press(Action::ToggleLink { a, b })),
+        Focus::Link(a, b) if matches!(key, "m" | "M" | "ContextMenu") => {
+            return Some(KeyCommand::Press(Action::Select(Selection::Link(a, b))));
+        }
+        Focus::Link(..) if step != 0 => return Some(KeyCommand::FocusNextLink(step)),
+        Focus::Entry if matches!(key, "ArrowLeft" | "ArrowRight") => {
+            return Some(KeyCommand::FocusNextEntry { columns: step, rows: 0 });
+        }
+        Focus::Entry if step != 0 => return Some(KeyCommand::FocusNextEntry { columns: 0, rows: step }),
+        // Let the browser turn the key press into a click.
+        Focus::Button | Focus::Entry if key == " " && by_tab => return None,
+        Focus::Button | Focus::Entry | Focus::Slider if key == "Enter" => return None,
+        // These keys scroll long text.
+        Focus::Slider if matches!(key, "PageUp" | "PageDown") => return None,
+        _ => {}
+    }
+
+    if let Some(control) = Control::of_key(key) {
+        return Some(KeyCommand::Control(control));
+    }
+    let server = key.parse().ok()?;
+    (1..=SERVERS_MAX as u64)
+        .contains(&server)
+        .then_some(KeyCommand::FocusServer(server))
+}
+
+/// The event's key as `controls.rs` spells it, or `None` if the playground should ignore the key.
+pub(super) fn key_of(event: &KeyboardEvent) -> Option<String> {
+    let key = event.key();
+    let ctrl = event.ctrl_key();
+    let alt = event.alt_key();
+    let meta = event.meta_key();
+    if event.is_composing() {
+        return None;
+    }
+    if (ctrl || meta) && !alt && !event.shift_key() && matches!(&*key, "z" | "Z") {
+        return Some("ctrl+z".to_owned());
+    }
+    // Some layouts need AltGr (reported as Ctrl+Alt) or Option to type brackets.
+    let is_bracket = matches!(&*key, "[" | "]") && !meta && (alt || !ctrl);
+    (is_bracket || !(ctrl || alt || meta)).then_some(key)
+}
+
+impl KeyCommand {
+    /// Whether the effect repeats while the key is held.
+    pub(super) fn repeats(&self) -> bool {
+        match self {
+            KeyCommand::Press(_) | KeyCommand::FocusServer(_) => false,
+            KeyCommand::FocusNextServer(_) | KeyCommand::FocusNextLink(_) | KeyCommand::FocusNextEntry { .. } => true,
+            KeyCommand::Control(control) => control.repeats,
+        }
+    }
+}
+
+pub(super) fn server_of(element: &Element) -> Option<u64> {
+    element.get_attribute("data-server")?.parse().ok()
+}
+
+pub(super) fn focus_of(target: &Element) -> Focus {
+    if let Some(server) = server_of(target) {
+        return Focus::Server(server);
+    }
+    if let Some((a, b)) = links::ends(target) {
+        return Focus::Link(a, b);
+    }
+    let inside = |selector| dom::is_inside(target, selector);
+    if inside(".entry") {
+        Focus::Entry
+    } else if inside("button, a, summary") {
+        Focus::Button
+    } else if inside("input, [role=slider], .scroller") {
+        Focus::Slider
+    } else {
+        Focus::Playground
+    }
+}

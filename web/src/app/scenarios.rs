@@ -1,0 +1,46 @@
+//! Plays a user-written scenario as a job, so that a long one does not block the page.
+
+use std::rc::Rc;
+
+use playground_text::{Lang, Locale, Text};
+use raft_playground::view::{PlayedExample, ScenarioRun};
+
+use super::Msg;
+use super::examples::{self, Position, UserScenario};
+use super::job::JobRunner;
+
+/// Plays a scenario and opens it at `position`. Without a position, the scenario is already open and is only
+/// translated.
+pub(super) async fn play(
+    scenario: UserScenario,
+    locale: Locale,
+    position: Option<Position>,
+    mut runner: JobRunner<Msg>,
+) {
+    let played = match ScenarioRun::with_names(&scenario.text, locale.names) {
+        Ok(script) => run(script, scenario.id, locale.lang, &mut runner).await,
+        Err(mistake) => Err(mistake),
+    };
+    match played {
+        Ok(Some(played)) => runner.finish(Msg::Examples(examples::Msg::Played(played, position))),
+        Ok(None) => {}
+        Err(problem) => runner.finish(Msg::Failed(problem)),
+    }
+}
+
+/// Returns `Ok(None)` if the job is cancelled.
+pub(super) async fn run(
+    mut script: ScenarioRun,
+    id: Rc<str>,
+    lang: Lang,
+    runner: &mut JobRunner<Msg>,
+) -> Result<Option<Box<PlayedExample>>, Text> {
+    while script.advance() {
+        if !runner.checkpoint(|| script.progress()).await {
+            return Ok(None);
+        }
+    }
+    let mut played = script.finish(lang)?;
+    played.example.id = id;
+    Ok(Some(Box::new(played)))
+}

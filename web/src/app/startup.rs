@@ -1,0 +1,67 @@
+//! Decides what a new playground shows first, and whether it starts playing.
+
+use std::rc::Rc;
+
+use playground_text::Text;
+use raft_playground::session::{Action, Session};
+use yew::prelude::*;
+
+use crate::app::job::Job;
+
+use super::{App, links};
+use crate::page::options::Options;
+
+pub(super) struct Startup {
+    pub(super) session: Session,
+    /// Still running if the `state` attribute holds a long recording.
+    pub(super) job: Job,
+    /// The error messages about invalid attributes.
+    pub(super) problems: Rc<[Text]>,
+    /// Whether the page has opened paused on the first steps.
+    pub(super) awaits_play: bool,
+}
+
+impl Startup {
+    pub(super) fn run(ctx: &Context<App>, reduced_motion: bool) -> Startup {
+        let options = &ctx.props().options;
+        let mut session = first_session(options, reduced_motion);
+        let job = Job::default();
+        let mut problems = options.problems.to_vec();
+
+        let mut shows_shared_moment = false;
+        if let Some(code) = &options.state {
+            let opened = links::open(&mut session, code, Some(job.begin(ctx.link())));
+            shows_shared_moment = opened.is_exact;
+            problems.extend(opened.problem);
+        }
+        if job.progress().is_some() {
+            ctx.props().script.notify("busy", &());
+        }
+
+        // A shared moment starts paused so that it can be studied. With reduced motion, everything does.
+        let plays = options.autoplay && !reduced_motion && !shows_shared_moment;
+        session.update(if plays { Action::Play } else { Action::Pause });
+        Startup {
+            session,
+            job,
+            problems: problems.into(),
+            awaits_play: options.is_plain_address && !plays,
+        }
+    }
+}
+
+/// The session that a playground starts with. The full page without parameters shows a fixed opening, or only its
+/// result if the user prefers reduced motion. Any other playground gets the cluster that its attributes describe.
+fn first_session(options: &Options, reduced_motion: bool) -> Session {
+    let mut session = if !options.is_plain_address {
+        Session::with_config(options.config.clone(), options.seed)
+    } else if reduced_motion {
+        Session::opening_result()
+    } else {
+        Session::opening()
+    };
+    if let Some(milli) = options.slowdown_milli {
+        session.update(Action::SetSlowdown { milli });
+    }
+    session
+}

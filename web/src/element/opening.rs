@@ -1,0 +1,114 @@
+//! The methods with which the element's script opens a recording, an example, a lesson or a file.
+//!
+//! A *code* is a recording as text, as it appears in links. Most methods only start the work, and the app notifies the
+//! script of the outcome.
+
+use wasm_bindgen::prelude::*;
+
+use super::Playground;
+use super::target::Target;
+use crate::app::{App, AttributeChange, Msg, examples, queue};
+use crate::ui::lesson_intent::LessonIntent;
+
+#[wasm_bindgen]
+impl Playground {
+    /// Opens a code. Returns whether the result exactly matches the playground that produced the code.
+    ///
+    /// # Errors
+    /// Fails if the code is invalid, leaving the playground unchanged.
+    #[wasm_bindgen(js_name = setState)]
+    pub fn open(&self, code: &str) -> Result<bool, JsError> {
+        self.open_code(code, false)
+    }
+
+    /// Opens a code and shows any problem with it. If `may_take_time` is set, a long history is replayed as a job.
+    pub(super) fn open_code(&self, code: &str, may_take_time: bool) -> Result<bool, JsError> {
+        let scope = if may_take_time { self.app.get() } else { None };
+        let Some(opened) = self.with_app(|app| app.open(code, scope.as_ref())) else {
+            return Ok(false);
+        };
+        let error = opened.problem.as_ref().map(|problem| self.localize(problem));
+        let change = match opened.problem {
+            Some(problem) => AttributeChange::Problem(problem),
+            None => AttributeChange::Applied,
+        };
+        self.send(Msg::AttributeChanged(change));
+        if !opened.is_valid {
+            return Err(JsError::new(&error.unwrap_or_default()));
+        }
+        Ok(opened.is_exact)
+    }
+
+    /// Opens a built-in example.
+    #[wasm_bindgen(js_name = openExample)]
+    pub fn open_example(&self, target: &Target) {
+        self.send(Msg::Examples(examples::Msg::Open(target.id(), target.position())));
+    }
+
+    /// Plays a scenario and opens it as an example. A missing `text` means that the link is damaged.
+    #[wasm_bindgen(js_name = playScenario)]
+    pub fn play_scenario(&self, text: Option<String>, target: &Target) {
+        let scenario = text.map(|text| examples::UserScenario {
+            text: text.into(),
+            id: target.id().into(),
+        });
+        self.send(Msg::Examples(examples::Msg::Play(scenario, target.position())));
+    }
+
+    /// Opens the lesson in a link, if it has one. The script opens the link's moment itself.
+    #[wasm_bindgen(js_name = openLesson)]
+    pub fn open_lesson(&self, link: &str) {
+        self.send(Msg::User(LessonIntent::LinkOpened(link.into()).into()));
+    }
+
+    /// Detects the type of a file from `files.js`, and calls the file's method for that type.
+    #[wasm_bindgen(js_name = openFile)]
+    pub fn open_file(&self, file: JsValue) {
+        self.send(Msg::OpenFile(file));
+    }
+
+    /// Reads and shows a trace from a `TraceSource` created by `files.js`.
+    #[wasm_bindgen(js_name = readTrace)]
+    pub fn read_trace(&self, source: JsValue) {
+        self.send(Msg::ReadTrace(source));
+    }
+
+    /// Gives up the example, trace or recording that is still loading.
+    #[wasm_bindgen(js_name = cancelOpening)]
+    pub fn cancel_opening(&self) {
+        self.with_app(App::cancel_opening);
+    }
+
+    /// Shows why the script could not load the requested file.
+    #[wasm_bindgen(js_name = notOpened)]
+    pub fn not_opened(&self, why: &str) {
+        self.send(Msg::Failed(playground_text::trace::name(why)));
+    }
+
+    // Visits: what the page shows, as text for a reload or the browser's history.
+
+    /// Serializes what the page shows, for an entry in the browser's history.
+    pub fn visit(&self) -> String {
+        queue::run_now();
+        self.with_app(App::visit).unwrap_or_default()
+    }
+
+    /// Restores a state that `visit` returned earlier.
+    #[wasm_bindgen(js_name = returnTo)]
+    pub fn return_to(&self, visit: &str) {
+        self.send(Msg::User(LessonIntent::Returned(visit.into()).into()));
+    }
+
+    /// Stores what the page shows, for a reload.
+    #[wasm_bindgen(js_name = storeVisit)]
+    pub fn store_visit(&self) {
+        queue::run_now();
+        self.with_app(App::store_visit);
+    }
+
+    /// Restores what the page showed before it was loaded again: this visit, or else the one that `storeVisit` stored.
+    #[wasm_bindgen(js_name = restoreVisit)]
+    pub fn restore_visit(&self, visit: Option<String>) {
+        self.send(Msg::User(LessonIntent::PageReloaded(visit.map(Into::into)).into()));
+    }
+}

@@ -1,0 +1,103 @@
+//! The buttons below an example's caption.
+//!
+//! `open.reached` counts the stops reached so far, while `Action::GoToStop` takes an index. The current stop's index is
+//! therefore `reached - 1`, and the previous one's is `reached - 2`.
+
+use std::rc::Rc;
+
+use playground_text::{Text, examples as words, lesson};
+use raft_playground::model::example::{Example, TOUR};
+use raft_playground::session::Action;
+use yew::prelude::*;
+
+use super::{Props, button};
+use crate::ui::lesson_intent::LessonIntent;
+
+/// The forward and back buttons. At the last stop, the way forward leads to the lesson's next moment or another
+/// example.
+pub(super) fn view(props: &Props) -> Html {
+    let Props { open, ui, .. } = props;
+    let reached = open.reached;
+    let stops = open.example.stops.len();
+    if open.has_left {
+        let stop = reached.saturating_sub(1);
+        return html! {
+            <div class="ways">
+                { button(Some("primary"), &words::back_to_example(), Action::GoToStop(stop), ui) }
+            </div>
+        };
+    }
+
+    let forward_label = match open.stop() {
+        _ if open.is_running => words::skip(),
+        _ if open.is_tour() => words::show_me(),
+        Some(stop) if stop.is_question => words::show_answer(),
+        _ => words::next(),
+    };
+    // In the tour, the user advances by acting, so the button is not emphasised.
+    let class = (!open.is_tour()).then_some("primary");
+    let open_example = |example| Action::OpenExample { example, stop: 0 };
+
+    html! {
+        <div class="ways">
+            // The forward button comes first, so that it stays under the pointer.
+            if reached < stops {
+                { button(class, &forward_label, Action::NextStop, ui) }
+            } else if props.lesson_has_next && open.example.with_rule.is_none() {
+                { button(Some("primary"), &lesson::next_moment(), LessonIntent::Forward, ui) }
+            } else {
+                { for suggestion_buttons(props) }
+            }
+            if reached > 1 {
+                { button(None, &words::back(), Action::GoToStop(reached - 2), ui) }
+            }
+            if let Some(example) = without_rule(props) {
+                { button(None, &words::same_without_rule(), open_example(example), ui) }
+            }
+            // The counter is hidden at the end to make room for the next example's name.
+            if reached < stops {
+                <span>{ words::step_of(reached.max(1) as u64, open.steps() as u64).text(ui.locale) }</span>
+            }
+        </div>
+    }
+}
+
+/// A button for each suggested example. The first one is emphasized.
+fn suggestion_buttons(props: &Props) -> Vec<Html> {
+    let mut buttons = Vec::new();
+    for (label, example) in suggested_next(props) {
+        let class = buttons.is_empty().then_some("primary");
+        buttons.push(button(
+            class,
+            &label,
+            Action::OpenExample { example, stop: 0 },
+            &props.ui,
+        ));
+    }
+    buttons
+}
+
+/// The examples to suggest next, each with its button's label.
+fn suggested_next(props: &Props) -> Vec<(Text, Rc<Example>)> {
+    let example = &props.open.example;
+    if let Some(variant) = &example.with_rule {
+        return vec![(words::same_with_rule(), variant.clone())];
+    }
+    let library = match &props.library {
+        Some(library) if !props.is_in_article => library,
+        _ => return Vec::new(),
+    };
+    if library.course_that_ends_with(&example.id).is_some() {
+        let tour = library.find(TOUR).map(|tour| (words::now_the_tour(), tour));
+        let rules = library.first_with_rule().map(|rule| (words::what_breaks_next(), rule));
+        return tour.into_iter().chain(rules).collect();
+    }
+    let next = library.after(&example.id);
+    Vec::from_iter(next.map(|next| (words::next_example(&next.title), next)))
+}
+
+/// The variant of this example with its rule switched off.
+fn without_rule(props: &Props) -> Option<Rc<Example>> {
+    let example = &props.open.example;
+    props.library.as_ref()?.without_rule(example)
+}

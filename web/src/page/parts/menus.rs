@@ -1,0 +1,101 @@
+//! Builds the properties of the menus and dialogs from the scene and the page's state.
+//!
+//! Each function pairs a view with the data that it shows, as a [`Part`]. `None` means that the part is hidden.
+
+use std::rc::Rc;
+
+use raft_playground::model::practice::AttemptResult;
+
+use super::Page;
+use super::guide::read_solved_puzzles;
+use crate::guide::hand_in;
+use crate::menus::{actions, examples, help, lesson_menu, menu, partition_menu, rules, settings_panel, share};
+use crate::ui::Part;
+
+pub(crate) fn examples(page: &Page) -> Part {
+    let props = examples::Props {
+        library: page.library.cloned(),
+        has_failed: page.has_library_failed,
+        query: page.panels.query.clone(),
+        open: page.scene.example.as_ref().map(|open| open.example.id.clone()),
+        solved: read_solved_puzzles(page),
+        ui: page.ui.clone(),
+    };
+    Part::new(examples::list, props)
+}
+
+pub(crate) fn lesson(page: &Page) -> Part {
+    let classroom = page.panels.classroom.as_deref().cloned().unwrap_or_default();
+    let props = lesson_menu::Props {
+        own_lesson: page.appearance.is_full_page.then_some(classroom.own_lesson),
+        last_taught: classroom.last_taught,
+        can_undo: classroom.before_removal.is_some(),
+        problem: classroom.problem,
+        share_status: page.panels.share_status.clone(),
+        library: page.library.cloned(),
+        is_pointing: classroom.is_pointing,
+        ui: page.ui.clone(),
+    };
+    Part::new(lesson_menu::view, props)
+}
+
+pub(crate) fn share(page: &Page) -> Part {
+    let example = page.scene.example.as_ref().map(|open| &open.example);
+    let puzzle = example.and_then(|example| example.puzzle());
+    let is_custom = example.is_some_and(|example| example.is_custom());
+    let practice = page.scene.practice.as_ref();
+    let attempt = practice.and_then(|practice| practice.attempt.as_ref());
+    let is_solved = attempt.is_some_and(|attempt| matches!(attempt.outcome, AttemptResult::Solved { .. }));
+    let props = share::Props {
+        share_status: page.panels.share_status.clone(),
+        is_readonly: page.appearance.is_readonly,
+        can_edit: page.appearance.can_edit() && page.scene.trace.is_none(),
+        has_secrets: puzzle.is_some_and(|puzzle| puzzle.has_solution || !puzzle.hint.is_empty()),
+        link_has_solution: is_solved || is_custom && puzzle.is_some_and(|puzzle| puzzle.has_solution),
+        ui: page.ui.clone(),
+    };
+    Part::new(share::menu, props)
+}
+
+pub(crate) fn rules(page: &Page) -> Part {
+    Part::new(rules::view, settings_props(page))
+}
+
+pub(crate) fn settings(page: &Page) -> Part {
+    Part::new(settings_panel::settings, settings_props(page))
+}
+
+fn settings_props(page: &Page) -> settings_panel::Props {
+    settings_panel::Props {
+        cluster: page.scene.cluster.clone(),
+        settings: page.scene.settings.clone(),
+        practice: page.scene.practice.clone(),
+        ui: page.ui.clone(),
+    }
+}
+
+pub(crate) fn server(page: &Page) -> Part {
+    Part::new(menu::view, (page.scene.menu.clone(), page.ui.clone()))
+}
+
+pub(crate) fn presets(page: &Page) -> Part {
+    let props = partition_menu::Props {
+        state: page.row_state(),
+        side: page.partitioning.side,
+    };
+    Part::new(partition_menu::view, props)
+}
+
+pub(crate) fn more_actions(page: &Page) -> Part {
+    Part::new(actions::more_menu, page.row_state())
+}
+
+pub(crate) fn help(page: &Page) -> Part {
+    Part::new(help::dialog, (page.ui.locale, Rc::clone(page.version)))
+}
+
+pub(crate) fn hand_in_form(page: &Page) -> Option<Part> {
+    let hand_in = page.panels.hand_in(page.scene)?;
+    let props = (hand_in, page.panels.share_status.clone(), page.ui.clone());
+    Some(Part::new(hand_in::form, props))
+}

@@ -1,0 +1,98 @@
+//! The CSS classes of the playground's root element.
+//!
+//! The style sheets cannot see the scene, so these classes tell them the layout, the current modes, which button to
+//! highlight and which marks to hide. The layout must be the one that [`Page::view`] renders.
+
+use raft_playground::model::PartSet;
+use raft_playground::model::sequence_options::StopPicture;
+use raft_playground::view::Layers;
+use yew::prelude::*;
+
+use super::{Page, article, figure, state};
+use crate::guide::{first_steps, goals};
+use crate::page::state::{Appearance, SecondPicture};
+use crate::ui::Tab;
+
+impl Page<'_> {
+    pub(crate) fn classes(&self) -> Classes {
+        let Appearance { show, frame, .. } = self.appearance;
+        let arrangement = if show == PartSet::ALL {
+            classes!(
+                if frame.is_wide { "wide" } else { "tall" },
+                frame.is_low.then_some("low"),
+                (frame.is_wide && !frame.has_logs).then_some("short"),
+                self.second_picture_classes(),
+            )
+        } else if figure::is_sufficient_for(self) {
+            figure::classes(self)
+        } else {
+            article::classes(article::shown_parts(self))
+        };
+        classes!(
+            "playground",
+            arrangement,
+            self.appearance.is_full_page.then_some("full-page"),
+            self.appearance.is_lecture.then_some("lecture"),
+            self.scene.playing.then_some("playing"),
+            self.awaits_play.then_some("unplayed"),
+            self.editor_class(),
+            hint_classes(self),
+            hidden_layer_classes(self),
+            self.scene.trace.is_some().then_some("trace"),
+        )
+    }
+
+    fn second_picture_classes(&self) -> Option<&'static str> {
+        let replaces_sequence =
+            self.tab() == Tab::Example && state::caption_picture(self.scene) != StopPicture::Sequence;
+        Some(match self.second_picture()? {
+            // The caption keeps its height, so that its buttons stay in place.
+            SecondPicture::Logs if replaces_sequence => "logs-below with-sequence",
+            SecondPicture::Logs => "logs-below",
+            SecondPicture::Sequence => "with-sequence",
+        })
+    }
+
+    /// The CSS class that positions the editor, if the editor is visible.
+    fn editor_class(&self) -> Option<&'static str> {
+        if !self.is_editing() {
+            return None;
+        }
+        if self.appearance.frame.has_editor_column {
+            return Some("editor-in-column");
+        }
+        (self.panels.tab == Tab::Script).then_some("editor-in-tab")
+    }
+}
+
+/// The CSS classes that highlight what to press next in the tour, a puzzle or the first steps.
+fn hint_classes(page: &Page) -> Option<&'static str> {
+    let hint = match &page.scene.example {
+        Some(open) => open.hint,
+        None if page.panels.tab == Tab::Start && !page.scene.awaits_guess() => first_steps::hint(page.scene),
+        None => None,
+    };
+    goals::hint_classes(hint?)
+}
+
+/// The CSS classes with which `layers.css` hides marks.
+fn hidden_layer_classes(page: &Page) -> Classes {
+    let layers = page.table_layers();
+    let hidden = [
+        (Layers::TERMS, "without-terms"),
+        (Layers::COMMITS, "without-commits"),
+        (Layers::PROGRESS, "without-progress"),
+        (Layers::DETAILS, "without-details"),
+        (Layers::TIMELINE, "without-timeline"),
+    ];
+    let mut classes = Classes::new();
+    if !layers.shows_states() || !page.scene.has_values() {
+        classes.push("without-states");
+    }
+    for (layer, class) in hidden {
+        if !layers.has(layer) {
+            classes.push(class);
+        }
+    }
+    classes
+}
