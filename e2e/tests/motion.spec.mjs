@@ -37,7 +37,7 @@ async function expectInk(playground, message, inkMin = SOLID) {
 /** Checks that clicking a message had no side effects. */
 async function expectUntouched(playground) {
   await expect(playground.host.locator(".link.cut")).toHaveCount(0);
-  await expect(playground.host.locator(".parting")).toHaveCount(0);
+  await expect(playground.host.locator(".partition-line")).toHaveCount(0);
   expect((await playground.snapshot()).servers.filter(({ role }) => role === "crashed")).toEqual([]);
 }
 

@@ -104,7 +104,7 @@ mod tests {
         let play = example.unwrap().scenario().play();
         let text = history(&play.recording, play.end).join("\n");
         for words in [
-            "S3 voted for S2 in term 1. Because the rule against voting twice is off",
+            "S3 voted for S2 in term 1. Without the rule against voting twice",
             "is violated:",
             "What led to it",
         ] {

@@ -100,7 +100,8 @@ Election Safety is violated: leaders were S1 in term 1, S2 in term 1";
     let events: Vec<&str> = steps.iter().filter_map(|step| step.lines().next()).collect();
     assert_eq!(events.join("\n"), expected);
     assert!(
-        steps[5].contains("S3 voted for S2 in term 1. Because the rule that votes must be saved to disk is off"),
+        steps[5].contains("S3 voted for S2 in term 1.")
+            && steps[5].contains("Without the rule that votes must be saved to disk"),
         "{}",
         steps[5]
     );

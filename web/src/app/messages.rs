@@ -60,9 +60,9 @@ pub(crate) enum Msg {
     /// The script wants to know when the effects of its earlier calls are in the document.
     ConfirmRender,
     Editor(editor::Msg),
-    /// Detects the type of a file from `files.js` and opens the file.
+    /// Detects the type of a file from `traces.js` and opens the file.
     OpenFile(JsValue),
-    /// Reads a trace from a `TraceSource` created by `files.js`.
+    /// Reads a trace from a `TraceSource` created by `traces.js`.
     ReadTrace(JsValue),
     TraceOpened(Box<dyn Player>),
     /// A link's replayed history, and any problem with it.

@@ -13,7 +13,7 @@ use super::job::JobRunner;
 /// The browser delivers megabytes at a time. A piece of this size takes about a millisecond to parse.
 const PIECE_BYTES: usize = 16_384;
 
-/// Reads a `TraceSource` created by `files.js`.
+/// Reads a `TraceSource` created by `traces.js`.
 pub(super) async fn read(source: JsValue, mut runner: JobRunner<Msg>) {
     let outcome = parse_chunks(&source, &mut runner).await;
     // Aborts the download if it is still running.

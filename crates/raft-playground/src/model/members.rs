@@ -47,7 +47,7 @@ impl MemberChange {
         };
         let changes: Vec<MemberChange> = leaving.chain(goal.members().filter_map(change)).collect();
         match changes[..] {
-            [only] => only,
+            [only] if !new.is_joint() => only,
             [C::Remove(old), C::Add(new) | C::Promote(new)] if goal.is_voter(NodeId(new)) => C::Replace { old, new },
             _ if new.is_joint() => C::EnterJoint,
             _ => C::Other,

@@ -18,16 +18,9 @@ pub(super) fn why_unanswered<'a>(
     event: &Event,
     causes: &[Event],
 ) -> Option<&'a StoryLine> {
-    // A client that was turned away did get an answer.
-    if !matches!(
-        event.kind,
-        EventKind::ClientTimedOut {
-            turned_away_by: None,
-            ..
-        }
-    ) {
+    let EventKind::ClientTimedOut { turned_away_by, .. } = event.kind else {
         return None;
-    }
+    };
     let asked = causes
         .iter()
         .find(|cause| matches!(cause.kind, EventKind::Asked { .. }))?;
@@ -73,6 +66,10 @@ pub(super) fn why_unanswered<'a>(
         RequestFate::Lost(lost) => dropped(lost).or_else(|| server_fault(event.id)).or_else(lossy),
         RequestFate::AnswerLost(lost) => dropped(lost).or_else(lossy),
         RequestFate::InFlight => stopped().or_else(delayed).or_else(slow),
+        // A refusal needs no majority, so only the server's own faults can explain it.
+        RequestFate::Answered(answered) if turned_away_by.is_some() => {
+            blocking_fault(timeline, narrator, &attempt, None, answered)
+        }
         // The answer is in flight, but too late.
         RequestFate::Answered(answered) => server_fault(answered).or_else(delayed).or_else(slow),
         RequestFate::Arrived => server_fault(event.id).or_else(slow_disk),

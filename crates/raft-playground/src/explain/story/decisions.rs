@@ -48,6 +48,7 @@ impl StepContext<'_> {
             }
             Reason::QuorumLost { .. } => self.with_forced_timeout(id, line).of_kind(Notable),
             Reason::Removed { .. } => line.of_kind(Notable),
+            Reason::RemovalReported { .. } => line.of_kind(MinorNews),
             Reason::ElectionDelayEnded { own_vote, .. } => {
                 let line = match self.world().voted_for(id) {
                     Some(to) if !own_vote => line.because(reasons::wait_ended_after_vote(to.0)),

@@ -104,10 +104,17 @@ fn replica(world: &World, server: &Server, at: Index, term: Term) -> Replica {
         (Some(_), Some(_)) => Replica::Volatile,
         (None, _) if at <= log.base().index => match committed_term(world, at) {
             Some(other) if other != term => Replica::Other(other),
+            _ if !is_on_disk(server, at, term) => Replica::Volatile,
             _ => Replica::Compacted,
         },
         (None, _) => Replica::Missing,
     }
+}
+
+/// Whether the disk has an entry, in its log or in its snapshot. A server compacts before its snapshot is saved.
+fn is_on_disk(server: &Server, at: Index, term: Term) -> bool {
+    let stable = server.disk().stable();
+    at <= stable.snapshot.last.index || stable.log.term_at(at) == Some(term)
 }
 
 /// The term of the entry that was committed at an index, even if the only server that knew of it has crashed.

@@ -112,7 +112,8 @@ pub(super) const ENTRY: Table = &[
     ("volatile", |oracle, claim| {
         let server = claim.server();
         let entry = claim.subject.entry;
-        vec![oracle.now.has_entry(server, entry), !oracle.now.stores(server, entry)]
+        let is_in_memory = oracle.now.has_entry(server, entry) || oracle.now.has_compacted(server, entry.index);
+        vec![is_in_memory, !oracle.now.stores(server, entry)]
     }),
     ("missing", |oracle, claim| {
         vec![oracle.now.last_position(claim.server()).index < claim.subject.entry.index]

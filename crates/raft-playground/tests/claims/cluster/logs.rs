@@ -55,7 +55,11 @@ impl Cluster {
     /// Whether a server has an entry and knows it to be durable, or has a snapshot of it.
     pub(crate) fn stores(&self, id: NodeId, entry: Position) -> bool {
         if self.has_compacted(id, entry.index) {
-            self.committed().term_at(entry.index) == Some(entry.term)
+            let disk = self.world.server(id).map(|server| server.disk().stable());
+            let is_saved = disk.is_some_and(|disk| {
+                entry.index <= disk.snapshot.last.index || disk.log.term_at(entry.index) == Some(entry.term)
+            });
+            is_saved && self.committed().term_at(entry.index) == Some(entry.term)
         } else {
             self.has_entry(id, entry) && self.node(id).is_none_or(|node| entry.index <= node.durable_index())
         }

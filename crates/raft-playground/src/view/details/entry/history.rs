@@ -54,7 +54,7 @@ pub(super) fn why_missing(timeline: &Timeline, server: &Server, at: Index, term:
         Some(removed) => removed,
         None if of_server.clone().any(is_lost) => logs::lost_in_crash(id.0),
         None => match replica(timeline.world(), server, at, term) {
-            Replica::Compacted => logs::now_in_snapshot(id.0),
+            Replica::Compacted | Replica::Volatile => logs::now_in_snapshot(id.0),
             Replica::Other(other) if other > term => logs::replaced_before(other.0, id.0),
             _ => logs::not_there(id.0),
         },

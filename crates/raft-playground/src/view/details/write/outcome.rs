@@ -31,7 +31,13 @@ pub(super) fn outcome(
     if let Some(term) = other {
         return WriteOutcome::Overwritten(term.0);
     }
-    let has_entry = |server: &&raft_sim::Server| server.log().term_at(position.index) == Some(position.term);
+    // After a retry, the logs can have the write at different indexes.
+    let has_entry = |server: &&raft_sim::Server| {
+        request
+            .appended_entries
+            .iter()
+            .any(|(_, entry)| server.log().term_at(entry.index) == Some(entry.term))
+    };
     match world.servers().iter().filter(has_entry).count() as u64 {
         0 => WriteOutcome::Gone,
         servers => WriteOutcome::Uncommitted(servers),
