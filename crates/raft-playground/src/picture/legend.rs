@@ -45,7 +45,7 @@ impl Sample {
     }
 }
 
-/// Draws the mark that a line of the legend explains. Coordinates are pixels from the center of a square of [`SIZE`].
+/// Draws the mark that a line of the legend explains. Coordinates are pixels from the center of a square of `SIZE`.
 pub fn sample(sign: Sign, lang: Lang) -> Sample {
     let origin = Point::ORIGIN;
     let across = polyline(&[(-10.0, 0.0), (10.0, 0.0)]);
