@@ -3,7 +3,7 @@
 
 /** Clicks a server as soon as it can be seen. Returns the time at which the page shows its crash. */
 export async function crashAServer() {
-  const find = async (selector) => {
+  const waitUntilVisible = async (selector) => {
     while (performance.now() < 60_000) {
       const found = document.querySelector("raft-playground")?.shadowRoot?.querySelector(selector);
       if (found && getComputedStyle(found).visibility === "visible") return found;
@@ -12,8 +12,10 @@ export async function crashAServer() {
     throw new Error(`${selector} did not appear`);
   };
 
-  (await find('[data-server="3"]')).dispatchEvent(new MouseEvent("click", { bubbles: true, composed: true }));
-  await find(".ring .crashed");
+  (await waitUntilVisible('[data-server="3"]')).dispatchEvent(
+    new MouseEvent("click", { bubbles: true, composed: true }),
+  );
+  await waitUntilVisible(".ring .crashed");
   return performance.now();
 }
 
@@ -24,25 +26,30 @@ export async function timeSeeks(element, end) {
   const MODULUS = 2_147_483_647;
   // The first wait is urgent: it ends after the frame, but before the page's idle work. Later waits give a long render
   // time to continue.
-  const rendered = (isFirst) => scheduler.postTask(() => {}, { priority: isFirst ? "user-blocking" : "user-visible" });
+  const yieldToRenderer = (isFirst) =>
+    scheduler.postTask(() => {}, { priority: isFirst ? "user-blocking" : "user-visible" });
+
+  const SEEK_COUNT = 200;
+  const WAITS_MAX = 1_000;
 
   const times = [];
   let random = 1;
-  let shown = "";
+  let lastClockText = "";
   // A page that is much too slow need not be waited for.
   const deadline = performance.now() + 60_000;
-  while (times.length < 200 && performance.now() < deadline) {
+  while (times.length < SEEK_COUNT && performance.now() < deadline) {
     random = (random * MULTIPLIER) % MODULUS;
     await new Promise(requestAnimationFrame);
 
     const start = performance.now();
     element.seek(Math.floor((random / MODULUS) * end));
+    // The seek is on screen once the clock's text has changed.
     const clock = element.shadowRoot.querySelector(".clock");
-    for (let tasks = 0; tasks === 0 || clock.textContent === shown; tasks++) {
-      if (tasks > 1_000) throw new Error(`time is stuck at ${shown}`);
-      await rendered(tasks === 0);
+    for (let waits = 0; waits === 0 || clock.textContent === lastClockText; waits++) {
+      if (waits > WAITS_MAX) throw new Error(`time is stuck at ${lastClockText}`);
+      await yieldToRenderer(waits === 0);
     }
-    shown = clock.textContent;
+    lastClockText = clock.textContent;
     // Force style and layout, so that they are measured too.
     element.shadowRoot.firstElementChild.getBoundingClientRect();
     times.push(performance.now() - start);
@@ -84,15 +91,19 @@ export async function openAndSeek() {
   // The same generator as in `timeSeeks`.
   const MULTIPLIER = 48_271;
   const MODULUS = 2_147_483_647;
+  const SEEK_COUNT = 200;
+
   const lanes = element.shadowRoot.querySelector(".lanes");
   const seeks = [];
   let random = 1;
-  while (seeks.length < 200) {
+  while (seeks.length < SEEK_COUNT) {
     random = (random * MULTIPLIER) % MODULUS;
     await new Promise(requestAnimationFrame);
     const start = performance.now();
-    element.seek(Math.floor((random / MODULUS) * Number(lanes.getAttribute("aria-valuemax")) * 1_000));
+    const endMs = Number(lanes.getAttribute("aria-valuemax"));
+    element.seek(Math.floor((random / MODULUS) * endMs * 1_000));
     await scheduler.postTask(() => {}, { priority: "user-blocking" });
+    // Force style and layout, so that they are measured too.
     lanes.getBoundingClientRect();
     seeks.push(performance.now() - start);
   }

@@ -140,14 +140,14 @@ test("elections and crashes are announced politely and batched", async ({ page }
 
 // Small and large laptops, a large screen, a tablet, phones in portrait and landscape, and a laptop at 200%.
 const WINDOWS = [
-  [1024, 640],
-  [1280, 800],
-  [1920, 1080],
-  [768, 1024],
-  [390, 844],
-  [320, 568],
-  [844, 390],
-  [640, 400],
+  { width: 1024, height: 640 },
+  { width: 1280, height: 800 },
+  { width: 1920, height: 1080 },
+  { width: 768, height: 1024 },
+  { width: 390, height: 844 },
+  { width: 320, height: 568 },
+  { width: 844, height: 390 },
+  { width: 640, height: 400 },
 ];
 
 for (const lang of ["en", "zh-CN"]) {
@@ -159,11 +159,11 @@ for (const lang of ["en", "zh-CN"]) {
     await expect(playground.host.locator(".playground")).toHaveAttribute("lang", lang);
 
     await playground.host.evaluate(goToLivelyMoment);
-    for (const [width, height] of WINDOWS) {
+    for (const { width, height } of WINDOWS) {
       await page.setViewportSize({ width, height });
       // This call only waits for the new layout.
       await playground.host.evaluate(layoutProblems);
-      const check = (tab) =>
+      const expectSoundLayout = (tab) =>
         expect.poll(() => playground.host.evaluate(layoutProblems), `${width} x ${height}, ${tab}`).toEqual([]);
 
       // The first tab hides the logs' tab, so it comes last.
@@ -171,15 +171,16 @@ for (const lang of ["en", "zh-CN"]) {
       await tabs.nth(1).click();
       for (const name of (await tabs.allTextContents()).reverse()) {
         await playground.host.getByRole("tab", { name }).click();
-        await check(name);
+        await expectSoundLayout(name);
       }
-      if (width > 400) continue;
+      const isPortraitPhone = width <= 400;
+      if (!isPortraitPhone) continue;
 
       // On a phone, a menu opens the rules' tab.
       await playground.fromMenu(text("rules.rules"));
       await playground.button(text("figure.open")).click();
       await expect(playground.host.locator(".figure")).toBeVisible();
-      await check("the rules");
+      await expectSoundLayout("the rules");
     }
   });
 }

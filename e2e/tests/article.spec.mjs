@@ -15,16 +15,16 @@ async function openFirst(page) {
 }
 
 /** Adds an element with these attributes to the end of the article, below an empty gap. */
-async function addElement(page, attributes, gapAbovePx = 0) {
+async function addElement(page, attributes, { gapAbovePx = 0 } = {}) {
   await page.evaluate(
-    ([attributes, gapAbovePx]) => {
+    ({ attributes, gapAbovePx }) => {
       const space = document.createElement("div");
       space.style.height = `${gapAbovePx}px`;
       const element = document.createElement("raft-playground");
       for (const [name, value] of Object.entries({ id: "added", ...attributes })) element.setAttribute(name, value);
       document.querySelector("main").append(space, element);
     },
-    [attributes, gapAbovePx],
+    { attributes, gapAbovePx },
   );
   return new Playground(page.locator("#added"));
 }
@@ -98,7 +98,7 @@ test("an off-screen element loads only when the reader scrolls near it or a scri
   page,
 }) => {
   await openFirst(page);
-  const far = await addElement(page, { seed: "7" }, 9_000);
+  const far = await addElement(page, { seed: "7" }, { gapAbovePx: 9_000 });
   await waitForFrames(page, 30);
   await expect(far.host.locator(".playground")).toHaveCount(0);
 
@@ -116,13 +116,13 @@ test("an off-screen element loads only when the reader scrolls near it or a scri
 });
 
 /** The DOM counters once garbage collection has settled; timers and idle callbacks delay some of it. */
-async function settledCounters(page, client) {
+async function settledCounters(page, devTools) {
   let last = { nodes: Infinity };
   let quietRounds = 0;
   while (quietRounds < 5) {
     await waitForFrames(page, 12);
-    await client.send("HeapProfiler.collectGarbage");
-    const current = await client.send("Memory.getDOMCounters");
+    await devTools.send("HeapProfiler.collectGarbage");
+    const current = await devTools.send("Memory.getDOMCounters");
     quietRounds = current.nodes < last.nodes ? 0 : quietRounds + 1;
     last = current;
   }
@@ -130,7 +130,7 @@ async function settledCounters(page, client) {
 }
 
 /** Starts and removes 25 elements. Returns the counts of DOM nodes and listeners, and the program's memory in bytes. */
-async function churnElements(page, client) {
+async function churnElements(page, devTools) {
   await page.evaluate(async () => {
     for (let nth = 0; nth < 25; nth++) {
       const element = document.createElement("raft-playground");
@@ -144,7 +144,7 @@ async function churnElements(page, client) {
     }
   });
 
-  const { nodes, jsEventListeners } = await settledCounters(page, client);
+  const { nodes, jsEventListeners } = await settledCounters(page, devTools);
   const bindings = readdirSync(pageFolder).find((name) => name.startsWith("bindings-"));
   const memory = await page.evaluate(
     async (name) => (await (await import(`./${name}`)).default()).memory.buffer.byteLength,
@@ -156,14 +156,14 @@ async function churnElements(page, client) {
 test("removed elements do not leak", async ({ page }) => {
   test.slow();
   await openFirst(page);
-  const client = await page.context().newCDPSession(page);
+  const devTools = await page.context().newCDPSession(page);
   await new Playground(page.locator("#second")).ready();
-  const start = await settledCounters(page, client);
+  const start = await settledCounters(page, devTools);
 
   // The first round is a warm-up, in which memory may still grow.
-  await churnElements(page, client);
-  const before = await churnElements(page, client);
-  const after = await churnElements(page, client);
+  await churnElements(page, devTools);
+  const before = await churnElements(page, devTools);
+  const after = await churnElements(page, devTools);
 
   expect(after.nodes - start.nodes, "only an empty mount point is kept").toBeLessThan(20);
   expect(after.nodes).toBeLessThanOrEqual(before.nodes);
@@ -177,7 +177,7 @@ test("a removed element resumes where it was when it is reinserted", async ({ pa
   await first.call("write", "x", "kept");
   await first.call("seek", 1_500_000);
   const shown = await first.snapshot();
-  const [removed, back] = await first.host.evaluate(async (element) => {
+  const { removed, reinserted } = await first.host.evaluate(async (element) => {
     const parent = element.parentElement;
     element.remove();
     while (element.shadowRoot.querySelector(".playground")) await new Promise(requestAnimationFrame);
@@ -185,11 +185,11 @@ test("a removed element resumes where it was when it is reinserted", async ({ pa
     element.seek(1_600_000);
     parent.prepend(element);
     await element.ready;
-    return [removed, element.snapshot()];
+    return { removed, reinserted: element.snapshot() };
   });
   expect(removed).toEqual(shown);
-  expect(back.nowUs).toBe(1_600_000);
-  expect(back.servers.map(({ log }) => log.length)).toEqual(shown.servers.map(({ log }) => log.length));
+  expect(reinserted.nowUs).toBe(1_600_000);
+  expect(reinserted.servers.map(({ log }) => log.length)).toEqual(shown.servers.map(({ log }) => log.length));
 });
 
 test("properties set before the script loads apply, and clearing one restores its default", async ({ page, watch }) => {
@@ -274,19 +274,19 @@ test("Tab skips over the element, and Enter moves the focus into it", async ({ p
       document.querySelector("#first").insertAdjacentHTML(where, `<a href="#" id="${where}">link</a>`);
     }
   });
-  const focused = () => page.evaluate(() => document.activeElement.id);
+  const focusedId = () => page.evaluate(() => document.activeElement.id);
   await page.locator("#beforebegin").focus();
   await page.keyboard.press("Tab");
-  expect(await focused()).toBe("first");
+  expect(await focusedId()).toBe("first");
 
   await page.keyboard.press("Tab");
-  expect(await focused()).toBe("afterend");
+  expect(await focusedId()).toBe("afterend");
   await page.keyboard.press("Shift+Tab");
   await page.keyboard.press("Enter");
   await expect(first.host.locator(":focus")).toHaveRole("button");
 
   await page.keyboard.press("Tab");
-  expect(await focused()).toBe("first");
+  expect(await focusedId()).toBe("first");
 });
 
 test("methods partition, heal, step, reset, and export a link and an SVG", async ({ page }) => {

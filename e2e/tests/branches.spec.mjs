@@ -1,4 +1,6 @@
 // The panels about time: branches side by side, and the lanes.
+//
+// Acting after a rewind forks the history into "branches". The "lanes" are the timeline below the ring.
 
 import { t } from "../texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
@@ -48,11 +50,11 @@ const countBelow = (shapes, edge) => shapes.filter((shape) => shape.getBoundingC
 
 test("the lanes fit below the ring and respond to the pointer, even in a low window", async ({ page }) => {
   const playground = await Playground.openPaused(page);
-  const box = (selector) => playground.host.locator(selector).first().boundingBox();
-  for (const [width, height, servers] of [
-    [1024, 640, 5],
-    [1280, 720, 9],
-    [1280, 900, 5],
+  const boxOf = (selector) => playground.host.locator(selector).first().boundingBox();
+  for (const { width, height, servers } of [
+    { width: 1024, height: 640, servers: 5 },
+    { width: 1280, height: 720, servers: 9 },
+    { width: 1280, height: 900, servers: 5 },
   ]) {
     const where = `${servers} servers at ${width} x ${height}`;
     await page.setViewportSize({ width, height });
@@ -65,14 +67,14 @@ test("the lanes fit below the ring and respond to the pointer, even in a low win
     await expect.poll(measureOverhang, `pixels of a mark outside of the lanes of ${where}`).toBeLessThan(1);
 
     // No server reaches into the row of actions.
-    const edge = (await box(".actions")).y + 1;
+    const edge = (await boxOf(".actions")).y + 1;
     const outlines = playground.host.locator(".ring .outline");
     await expect.poll(() => outlines.evaluateAll(countBelow, edge), where).toBe(0);
 
     // A click at a quarter of the lanes' width moves the cursor there.
-    const lanes = await box(".lanes");
+    const lanes = await boxOf(".lanes");
     await page.mouse.click(lanes.x + lanes.width / 4, lanes.y + lanes.height / 2);
-    await expect.poll(async () => Math.abs((await box(".cursor")).x - lanes.x - lanes.width / 4)).toBeLessThan(12);
+    await expect.poll(async () => Math.abs((await boxOf(".cursor")).x - lanes.x - lanes.width / 4)).toBeLessThan(12);
   }
 });
 
@@ -87,9 +89,9 @@ test("on a phone a comparison scrolls into view", async ({ page }) => {
 
 test("a comparison opens at its column headers and keeps them visible", async ({ page }) => {
   const playground = await Playground.openPaused(page);
-  for (const [us, server] of [
-    [1_000_000, 1],
-    [900_000, 2],
+  for (const { us, server } of [
+    { us: 1_000_000, server: 1 },
+    { us: 900_000, server: 2 },
   ]) {
     await playground.call("seek", us);
     await playground.call("crash", server);
@@ -99,14 +101,14 @@ test("a comparison opens at its column headers and keeps them visible", async ({
   const panel = playground.host.locator(".branches");
   await panel.getByRole("button", { name: t("time.compare") }).click();
   const column = panel.getByRole("columnheader", { name: t("time.branch", 1) });
-  const gap = async () =>
+  const gapBelowHeading = async () =>
     (await column.boundingBox()).y -
     (await panel.locator(".heading").evaluate((heading) => heading.getBoundingClientRect().bottom));
   for (const scrolled of [0, 150]) {
     await panel.evaluate((element, by) => element.scrollBy(0, by), scrolled);
     await expect(async () => {
-      expect(await gap()).toBeGreaterThan(-2);
-      expect(await gap()).toBeLessThan(30);
+      expect(await gapBelowHeading()).toBeGreaterThan(-2);
+      expect(await gapBelowHeading()).toBeLessThan(30);
     }).toPass();
   }
 });

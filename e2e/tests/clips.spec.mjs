@@ -1,4 +1,5 @@
-// Clips and strips: the dialog, the files and the element's methods. Ranges and pace are tested natively.
+// Exporting clips (animated GIFs) and strips (still pictures): the dialog, the files and the element's methods.
+// Ranges and pace are tested natively.
 
 import { readFileSync } from "node:fs";
 
@@ -12,13 +13,13 @@ async function openDialog(host) {
   return host.getByRole("dialog", { name: t("clip.clip") });
 }
 
-async function save(page, button) {
+async function clickAndDownload(page, button) {
   const [download] = await Promise.all([page.waitForEvent("download", { timeout: 45_000 }), button.click()]);
   return { name: download.suggestedFilename(), bytes: readFileSync(await download.path()) };
 }
 
 /** Makes a GIF, and reads it back with the browser's own decoder. Runs in the page. */
-async function decodedGIF(element) {
+async function makeAndDecodeGIF(element) {
   const file = await element.toGIF();
   const decoder = new ImageDecoder({ type: file.type, data: await file.arrayBuffer() });
   await Promise.all([decoder.tracks.ready, decoder.completed]);
@@ -56,7 +57,9 @@ isolated("a clip moves, keeps its colors, rests at its end and is small @firefox
   await playground.call("seek", 500_000);
   await playground.call("write", "x", "1");
   const before = await playground.snapshot();
-  const { size, width, loops, delays, backgrounds, distinctFrames } = await playground.host.evaluate(decodedGIF);
+
+  const { size, width, loops, delays, backgrounds, distinctFrames } = await playground.host.evaluate(makeAndDecodeGIF);
+
   expect({ width, loops, backgrounds }).toEqual({ width: 640, loops: true, backgrounds: 1 });
   expect(distinctFrames).toBeGreaterThan(delays.length * 0.9);
   expect(delays.at(-1)).toBeGreaterThanOrEqual(2_500);
@@ -70,12 +73,14 @@ isolated("the Markdown names the saved clip, and its link opens the cluster", as
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   const playground = await Playground.openPaused(page, "index.html?seed=19");
   await playground.call("seek", 500_000);
+  // The Markdown must escape this value.
   await playground.call("write", "x", "](<b>");
   const dialog = await openDialog(playground.host);
   await dialog.getByRole("radio", { name: "480" }).check();
-  const { name, bytes } = await save(page, dialog.getByRole("button", { name: t("clip.save_as", "GIF") }));
+  const { name, bytes } = await clickAndDownload(page, dialog.getByRole("button", { name: t("clip.save_as", "GIF") }));
   // A GIF begins with its signature and its width.
-  expect([bytes.toString("latin1", 0, 6), bytes.readUInt16LE(6)]).toEqual(["GIF89a", 480]);
+  expect(bytes.toString("latin1", 0, 6)).toBe("GIF89a");
+  expect(bytes.readUInt16LE(6)).toBe(480);
 
   await dialog.getByRole("button", { name: t("clip.markdown") }).click();
   await expect(dialog.getByRole("status")).toContainText(name);
@@ -119,10 +124,10 @@ isolated("saving can be canceled, and a range that is too long names the limit",
   await expect(dialog.getByRole("status")).toContainText(t("clip.cancelled"));
   await expect(dialog.getByRole("button", { name: t("clip.save_as", "GIF") })).toBeEnabled();
 
-  const refusal = (options) =>
+  const errorOfToGIF = (options) =>
     playground.host.evaluate((element, options) => element.toGIF(options).catch(String), options);
-  expect(await refusal({ height: 640 })).toMatch(/^TypeError: .*no option "height"/);
-  expect(await refusal({ toUs: 3_600_000_000 })).toMatch(inOrder(/^RangeError: /, t("share.too_far", ANY)));
+  expect(await errorOfToGIF({ height: 640 })).toMatch(/^TypeError: .*no option "height"/);
+  expect(await errorOfToGIF({ toUs: 3_600_000_000 })).toMatch(inOrder(/^RangeError: /, t("share.too_far", ANY)));
 });
 
 isolated("figure 8 as a strip keeps its text, and loads as an image @firefox", async ({ page }) => {

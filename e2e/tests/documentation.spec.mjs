@@ -20,7 +20,7 @@ at 0 ms: time out infra1
     say: \`member add\` raises the majority to three, although the new member never starts and cannot vote.
     note on infra4: never started
 `;
-const LOGS = `title: Three logs
+const LOGS_SCRIPT = `title: Three logs
 servers: 3
 names: rabbit@host-1, rabbit@host-2, rabbit@host-3
 show: logs
@@ -32,7 +32,7 @@ then: isolate S1; write queue=orders by c1 to S1
     say: The leader is cut off from its followers, so it cannot commit the new entry, however long it waits.
     note on S1: knows no better
 `;
-const QUESTION = `title: A question
+const QUESTION_SCRIPT = `title: A question
 servers: 3
 
 at 0 ms: time out S1
@@ -132,14 +132,14 @@ test("a method, reduced motion and the reader’s own Pause keep time still", as
   await expectCrashedAndPaused(3);
 });
 
-for (const [width, script] of [
-  [1280, SCRIPT],
-  [540, SCRIPT],
-  [390, SCRIPT],
-  [320, SCRIPT],
-  [1280, LOGS],
-  [390, LOGS],
-  [320, QUESTION],
+for (const { width, script } of [
+  { width: 1280, script: SCRIPT },
+  { width: 540, script: SCRIPT },
+  { width: 390, script: SCRIPT },
+  { width: 320, script: SCRIPT },
+  { width: 1280, script: LOGS_SCRIPT },
+  { width: 390, script: LOGS_SCRIPT },
+  { width: 320, script: QUESTION_SCRIPT },
 ]) {
   const [, title] = /title: (.*)/.exec(script);
 
@@ -152,16 +152,17 @@ for (const [width, script] of [
         `<div id="below">Below</div>`,
       script,
     );
-    const places = (box) => Promise.all([box, page.locator("#below")].map((locator) => locator.boundingBox()));
-    const before = await places(page.locator("img"));
+    const measureWithTextBelow = (box) =>
+      Promise.all([box, page.locator("#below")].map((locator) => locator.boundingBox()));
+    const before = await measureWithTextBelow(page.locator("img"));
     release();
     await expect(caption(figure)).toBeVisible();
     await expect(page.locator("img")).toBeHidden();
-    expect(await places(figure.host)).toEqual(before);
+    expect(await measureWithTextBelow(figure.host)).toEqual(before);
 
     await figure.set("step", "2");
     await expect(figure.button(t("examples.replay"))).toBeVisible();
-    expect(await places(figure.host)).toEqual(before);
+    expect(await measureWithTextBelow(figure.host)).toEqual(before);
   });
 }
 
@@ -170,6 +171,7 @@ test("a poster has a layout of its own for a phone @firefox", async ({ page }) =
     page,
     `<iframe src="figure.svg" style="width: 680px; height: ${/height: (\d+px)/.exec(render(SCRIPT))[1]}"></iframe>`,
   );
+  // The poster has one group for each layout: first the wide one, then the narrow one.
   const shownLayouts = () =>
     page
       .frameLocator("iframe")
@@ -188,7 +190,11 @@ test("in an article, a figure is as tall without a poster as with one", async ({
 
 test("on a phone, a log table has a key, whole values, and notes beside roles", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 800 });
-  const { host } = await openArticle(page, '<raft-playground src="figure.raft" step="2"></raft-playground>', LOGS);
+  const { host } = await openArticle(
+    page,
+    '<raft-playground src="figure.raft" step="2"></raft-playground>',
+    LOGS_SCRIPT,
+  );
   await expect(host.locator(".table-key")).toContainText(t("picture.key_committed"));
   await expect(host.locator(".who").first().locator("span")).toHaveText([
     "rabbit@host-1",
@@ -198,7 +204,11 @@ test("on a phone, a log table has a key, whole values, and notes beside roles", 
   const value = host.getByText("queue=orders").first();
   await expect(value).toBeInViewport({ ratio: 1 });
   // The value is not clipped, and is one line high.
-  expect(await value.evaluate((label) => [label.scrollWidth - label.clientWidth, label.clientHeight])).toEqual([0, 13]);
+  const size = await value.evaluate((label) => ({
+    overflow: label.scrollWidth - label.clientWidth,
+    height: label.clientHeight,
+  }));
+  expect(size).toEqual({ overflow: 0, height: 13 });
   const [heading, label] = await Promise.all([host.locator(".who").first().boundingBox(), value.boundingBox()]);
   expect(label.x).toBeGreaterThan(heading.x + heading.width);
 });
@@ -299,9 +309,14 @@ test("a wrong attribute is reported, and the figure still opens at its step", as
 });
 
 test("a long table scrolls to the entry that its caption points at", async ({ page }) => {
-  const script =
-    `title: Long logs\nservers: 3\nshow: logs\nlog of S1: ${"1 ".repeat(30)}\n` +
-    `at 0 ms:\n    say: Early.\n    look at entry 3\n+1 ms: say: Late.`;
+  const script = `title: Long logs
+servers: 3
+show: logs
+log of S1: ${"1 ".repeat(30)}
+at 0 ms:
+    say: Early.
+    look at entry 3
++1 ms: say: Late.`;
   const figure = await openArticle(page, '<raft-playground src="figure.raft"></raft-playground>', script);
   const column = (index) => figure.host.locator(`th[data-column="${index}"]`);
   await expect(column(3)).toBeInViewport({ ratio: 1 });

@@ -13,7 +13,7 @@ export async function readPicture(element) {
   document.body.append(image);
 
   /** A part's position and size on the screen. `center` is in the part's coordinates, and defaults to its box's. */
-  function place(part, center) {
+  function measureOnScreen(part, center) {
     const matrix = toScreen.multiply(image.getScreenCTM().inverse()).multiply(part.getScreenCTM());
     const box = part.getBBox();
     center ??= new DOMPoint(box.x + box.width / 2, box.y + box.height / 2);
@@ -26,11 +26,11 @@ export async function readPicture(element) {
   const texts = [...ring.querySelectorAll("text")].map((text) => ({
     text: text.textContent,
     isInMessage: Boolean(text.closest("[data-message]")),
-    ...place(text),
+    ...measureOnScreen(text),
   }));
   const messages = {};
   for (const message of ring.querySelectorAll("[data-message]")) {
-    messages[message.dataset.message] = place(message, new DOMPoint(0, 0));
+    messages[message.dataset.message] = measureOnScreen(message, new DOMPoint(0, 0));
   }
 
   image.remove();
@@ -51,7 +51,8 @@ export function readCanvasThumbnail({ shadowRoot }) {
   const rows = 56;
   const copy = new OffscreenCanvas(columns, rows).getContext("2d", { willReadFrequently: true });
   copy.drawImage(shadowRoot.querySelector("canvas"), 0, 0, columns, rows);
-  return [...copy.getImageData(0, 0, columns, rows).data].filter((_, index) => index % 4 === 3);
+  const isAlphaChannel = (_, index) => index % 4 === 3;
+  return [...copy.getImageData(0, 0, columns, rows).data].filter(isAlphaChannel);
 }
 
 /** The canvas's RGBA values in a square around a position on the screen. */

@@ -5,9 +5,11 @@ import AxeBuilder from "@axe-core/playwright";
 import { ANY, t, zh } from "../texts.mjs";
 import { Playground, expect, isolated as test } from "./playground.mjs";
 
+const LAPTOP = { width: 1280, height: 800 };
+
 const roleOf = async (playground, server) => (await playground.snapshot()).servers[server - 1].role;
 
-function partsOf({ host }) {
+function locateEditorParts({ host }) {
   const editor = host.locator(".editor");
   const line = (text) => editor.locator(".cm-line", { hasText: text });
   return {
@@ -15,7 +17,7 @@ function partsOf({ host }) {
     line,
     text: editor.getByRole("textbox"),
     status: editor.getByRole("status"),
-    played: editor.locator(".played"),
+    playedLine: editor.locator(".played"),
   };
 }
 
@@ -25,26 +27,26 @@ test("the cluster follows the script under a strict policy, and the editor loads
 }) => {
   // The policy also forbids the canvas's worker and the service worker.
   watch.expects(/trusted-?(type|ScriptURL)/i);
-  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.setViewportSize(LAPTOP);
   const playground = await Playground.open(page, "strict/index.html#example=partition&step=2");
-  const { editor, line, text, status, played } = partsOf(playground);
+  const { editor, line, text, status, playedLine } = locateEditorParts(playground);
   expect(watch.requests.join()).not.toContain("editor");
 
   await playground.button(t("examples.edit")).click();
-  await expect(played, "the open caption").toContainText("ask: Two leaders");
-  await expect(played).toBeInViewport();
+  await expect(playedLine, "the open caption").toContainText("ask: Two leaders");
+  await expect(playedLine).toBeInViewport();
 
   // The cluster follows the cursor, and the played line follows the cluster.
   await editor.getByRole("button", { name: t("editor.open") }).click();
   await editor.getByRole("button", { name: t("editor.new_example") }).click();
   await line("crash S1").click();
-  await expect(played).toContainText("crash S1");
+  await expect(playedLine).toContainText("crash S1");
   expect(await roleOf(playground, 1)).toBe("crashed");
 
   await page.keyboard.press("ArrowUp");
   await expect.poll(() => roleOf(playground, 1)).toBe("leader");
   await playground.button(t("examples.next")).click();
-  await expect(played).toContainText("The new leader has x=1 too.");
+  await expect(playedLine).toContainText("The new leader has x=1 too.");
 
   // An unfinished 13th line is a mistake. Once completed it plays, but its expectation fails.
   await text.press("ControlOrMeta+End");
@@ -68,9 +70,9 @@ test("the cluster follows the script under a strict policy, and the editor loads
 });
 
 test("a cluster becomes a script with the same history, and no draft is lost", async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.setViewportSize(LAPTOP);
   const playground = await Playground.openPaused(page, "index.html?nodes=4&seed=9");
-  const { editor, line, text, status } = partsOf(playground);
+  const { editor, line, text, status } = locateEditorParts(playground);
   await playground.call("seek", 600_000);
   await playground.call("write", "k", "v");
   await playground.call("step");
@@ -112,9 +114,9 @@ test("a cluster becomes a script with the same history, and no draft is lost", a
 });
 
 test("the editor says when a script without a version owes its success to an older behavior", async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.setViewportSize(LAPTOP);
   const playground = await Playground.open(page, "index.html#example=split-vote&step=1");
-  const { editor, text, status } = partsOf(playground);
+  const { editor, text, status } = locateEditorParts(playground);
   const note = editor.locator(".version-note");
   await playground.button(t("examples.edit")).click();
   await expect(status).toContainText(t("editor.works"));
@@ -134,9 +136,9 @@ when S1 lost its quorum
 });
 
 test("the logs of figure 7 are all in view", async ({ page }) => {
-  for (const [width, height] of [
-    [1280, 800],
-    [390, 844],
+  for (const { width, height } of [
+    { width: 1280, height: 800 },
+    { width: 390, height: 844 },
   ]) {
     await page.setViewportSize({ width, height });
     await page.goto("about:blank");
@@ -157,14 +159,14 @@ test("after one visit the editor works offline, and two tabs keep both versions 
 }) => {
   watch.expects(/ERR_INTERNET_DISCONNECTED/);
   const typeIn = async (tab, words) => {
-    const { text, status } = partsOf({ host: tab.locator("raft-playground") });
+    const { text, status } = locateEditorParts({ host: tab.locator("raft-playground") });
     await text.press("ControlOrMeta+End");
     await tab.keyboard.type(words);
     await expect.poll(() => tab.evaluate(() => localStorage.getItem("raft-playground-drafts"))).toContain(words);
     await expect(status).toContainText(t("editor.works"));
   };
 
-  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.setViewportSize(LAPTOP);
   const playground = await Playground.open(page, "index.html#example=split-vote&step=1");
   await playground.button(t("examples.edit")).click();
   await typeIn(page, "# shared");

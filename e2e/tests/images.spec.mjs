@@ -27,6 +27,8 @@ const IMAGE = '<img src="a.raft.svg" alt="A learner">';
 const GAP = '<div style="height: 3000px"></div>';
 // As a precision for `toBeCloseTo`, this allows a difference of 10^0.3 / 2, or about one pixel.
 const WITHIN_A_PIXEL = -0.3;
+// Likewise, about 1.6 pixels.
+const HEIGHT_PRECISION = -0.5;
 
 /** Serves an article whose `a.raft.svg` is the script's image. */
 async function openArticle(page, body, { script = LEARNER, html = "" } = {}) {
@@ -46,10 +48,10 @@ const caption = ({ host }) => host.locator(".caption > .now");
 const topOf = (locator) => locator.evaluate((element) => element.getBoundingClientRect().top);
 
 // The figure is 680 x 394 pixels. It is scaled down to a column of 624, and has its own layout on a phone.
-for (const { name, width, usedHeight } of [
-  { name: "a laptop", width: 1280, usedHeight: 394 },
-  { name: "a narrower column @firefox", width: 640, usedHeight: (394 * 624) / 680 },
-  { name: "a phone", width: 390, usedHeight: 484 },
+for (const { name, width, heightAfterClick } of [
+  { name: "a laptop", width: 1280, heightAfterClick: 394 },
+  { name: "a narrower column @firefox", width: 640, heightAfterClick: (394 * 624) / 680 },
+  { name: "a phone", width: 390, heightAfterClick: 484 },
 ]) {
   test(`text in view stays where it is when an image comes alive: ${name}`, async ({ page }) => {
     await page.setViewportSize({ width, height: 900 });
@@ -68,7 +70,7 @@ for (const { name, width, usedHeight } of [
     // Once used, the figure has full-size text and no room to spare.
     await expect
       .poll(() => page.locator(".raft-figure").boundingBox())
-      .toMatchObject({ height: expect.closeTo(usedHeight, -0.5) });
+      .toMatchObject({ height: expect.closeTo(heightAfterClick, HEIGHT_PRECISION) });
   });
 }
 
@@ -93,16 +95,16 @@ test("a figure takes its image’s place under a site’s own rules, and hides w
     `<style>${rules}</style><p>${IMAGE}</p><p>${IMAGE}<em>A caption</em></p>` +
       `<div class="row">${IMAGE}${IMAGE}</div><p id="below">Below</p>`,
   );
-  const places = (selector) =>
+  const measureBoxes = (selector) =>
     page
       .locator(selector)
       .evaluateAll((all) =>
         all.map((box) => ["x", "y", "width"].map((side) => Math.round(box.getBoundingClientRect()[side]))),
       );
-  const before = await places('[alt="A learner"], #below');
+  const before = await measureBoxes('[alt="A learner"], #below');
   release();
   await expect(page.locator(".raft-figure[data-fit]")).toHaveCount(4);
-  expect(await places(".raft-figure, #below")).toEqual(before);
+  expect(await measureBoxes(".raft-figure, #below")).toEqual(before);
 
   await page
     .getByAltText("A learner")
@@ -189,6 +191,7 @@ test("a reader can heal a figure by its button or its wall, and Full page keeps 
   await expect.poll(cutCount).toBe(0);
 
   await figure.button(t("examples.start_over")).click();
+  // The four links between the two pairs are cut in both directions.
   await expect.poll(cutCount).toBe(8);
   const wall = await figure.host.locator(".barrier path").evaluate((path) => {
     const { x, y } = path.getPointAtLength(4).matrixTransform(path.getScreenCTM());

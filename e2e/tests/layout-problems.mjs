@@ -8,28 +8,28 @@ export async function layoutProblems(element) {
   // The playground measures itself after its size has changed, and draws itself again.
   for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
   const root = element.shadowRoot;
-  const isPage = element.hasAttribute("full-page");
-  if (!isPage) element.scrollIntoView();
-  const frame = root.querySelector(".playground").getBoundingClientRect();
+  const isFullPage = element.hasAttribute("full-page");
+  if (!isFullPage) element.scrollIntoView();
+  const playgroundBox = root.querySelector(".playground").getBoundingClientRect();
 
   const problems = [];
   checkPageSize();
   checkRequiredParts();
-  visible("button, input, summary, [role=button], [role=slider]").forEach(checkControl);
+  findVisible("button, input, summary, [role=button], [role=slider]").forEach(checkControl);
   checkRingLabels();
   return problems;
 
   function checkPageSize() {
     const { scrollWidth, scrollHeight, clientWidth, clientHeight } = document.documentElement;
     if (scrollWidth > clientWidth) problems.push(`the page is ${scrollWidth} wide in ${clientWidth}`);
-    if (isPage && scrollHeight > clientHeight) problems.push(`the page is ${scrollHeight} high in ${clientHeight}`);
+    if (isFullPage && scrollHeight > clientHeight) problems.push(`the page is ${scrollHeight} high in ${clientHeight}`);
   }
 
   function checkRequiredParts() {
-    for (const { part, width, height } of requiredParts()) {
-      const box = visible(part)[0]?.getBoundingClientRect();
-      if (!box || !isInside(box, frame) || box.width < width || box.height < height) {
-        problems.push(`${part} is not in sight: ${box && describeBox(box)}`);
+    for (const { selector, width, height } of requiredParts()) {
+      const box = findVisible(selector)[0]?.getBoundingClientRect();
+      if (!box || !isInside(box, playgroundBox) || box.width < width || box.height < height) {
+        problems.push(`${selector} is not in sight: ${box && describeBox(box)}`);
       }
     }
   }
@@ -37,23 +37,23 @@ export async function layoutProblems(element) {
   /** The parts that the current layout must show, each with its minimum size. */
   function requiredParts() {
     // On a phone, the sequence diagram replaces the ring.
-    const mainPicture = visible(".tall .sequence-tab").length > 0 ? ".sequence" : ".ring";
-    const parts = [{ part: mainPicture, width: 200, height: 150 }];
+    const mainPicture = findVisible(".tall .sequence-tab").length > 0 ? ".sequence" : ".ring";
+    const parts = [{ selector: mainPicture, width: 200, height: 150 }];
 
-    if (root.querySelector(".article")) parts.push({ part: ".full", width: 12, height: 24 });
-    else parts.push({ part: ".tabs", width: 200, height: 24 });
+    if (root.querySelector(".article")) parts.push({ selector: ".full", width: 12, height: 24 });
+    else parts.push({ selector: ".tabs", width: 200, height: 24 });
 
-    if (visible(".as-figure").length > 0) {
-      parts.push({ part: ".actions", width: 120, height: 24 });
-      parts.push({ part: ".buttons > .primary", width: 24, height: 24 });
+    if (findVisible(".as-figure").length > 0) {
+      parts.push({ selector: ".actions", width: 120, height: 24 });
+      parts.push({ selector: ".buttons > .primary", width: 24, height: 24 });
     } else {
-      parts.push({ part: ".actions", width: 200, height: 24 });
-      parts.push({ part: ".play", width: 24, height: 24 });
-      parts.push({ part: ".clock", width: 24, height: 10 });
+      parts.push({ selector: ".actions", width: 200, height: 24 });
+      parts.push({ selector: ".play", width: 24, height: 24 });
+      parts.push({ selector: ".clock", width: 24, height: 10 });
     }
 
-    if (visible(".headline").length > 0) parts.push({ part: ".headline", width: 200, height: 40 });
-    else parts.push({ part: ".first-steps, .story, .figure, .logs, .sequence", width: 200, height: 60 });
+    if (findVisible(".headline").length > 0) parts.push({ selector: ".headline", width: 200, height: 40 });
+    else parts.push({ selector: ".first-steps, .story, .figure, .logs, .sequence", width: 200, height: 60 });
     return parts;
   }
 
@@ -70,7 +70,7 @@ export async function layoutProblems(element) {
 
     // Links cross each other, and the controls in a scroll area are reached by scrolling.
     if (line || part.closest(".scroller, .first-steps, .panel, .sequence")) return;
-    if (!isInside(box, frame)) problems.push(`${nameOf(part)} is outside: ${describeBox(box)}`);
+    if (!isInside(box, playgroundBox)) problems.push(`${nameOf(part)} is outside: ${describeBox(box)}`);
     const hit = root.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
     if (!part.contains(hit) && !hit?.closest(".message")) {
       problems.push(`${nameOf(part)} is covered by ${hit && nameOf(hit)}`);
@@ -81,10 +81,10 @@ export async function layoutProblems(element) {
   function checkRingLabels() {
     const picture = root.querySelector(".picture").getBoundingClientRect();
     const labels = root.querySelectorAll(".words .label");
-    const parts = visible(".ring .server").flatMap((server, index) =>
+    const parts = findVisible(".ring .server").flatMap((server, index) =>
       [...labels[index].querySelectorAll("text"), server.querySelector(".outline")].map((part) => ({
         name: `${part.getAttribute("class") ?? "title"} of S${index + 1}`,
-        box: part.localName === "text" ? lettersOf(part) : part.getBoundingClientRect(),
+        box: part.localName === "text" ? letterBounds(part) : part.getBoundingClientRect(),
       })),
     );
 
@@ -97,13 +97,13 @@ export async function layoutProblems(element) {
   }
 
   /** A text's box is taller than its letters, especially for Chinese in Firefox. */
-  function lettersOf(text) {
+  function letterBounds(text) {
     const { left, right, top, bottom } = text.getBoundingClientRect();
     const blank = (bottom - top) / 5;
     return { left, right, top: top + blank, bottom: bottom - blank };
   }
 
-  function visible(selector) {
+  function findVisible(selector) {
     return [...root.querySelectorAll(selector)].filter((part) => part.checkVisibility({ visibilityProperty: true }));
   }
 

@@ -1,5 +1,8 @@
 // The tutorial “Raft, understood in 30 minutes”: loading, sentences, interruptions, and reading it offline or without
 // JavaScript. journeys/tutorial.spec.mjs has its words, guesses and exercises.
+//
+// A "scene" is a figure (an embedded playground) with its text. The "steps" are buttons in that text, which run
+// commands in the figure. The "sentence" is the figure's caption, which describes the cluster as it changes.
 
 import AxeBuilder from "@axe-core/playwright";
 
@@ -83,7 +86,8 @@ async function pressInOrder(id, steps) {
 /** Runs a step's commands up to its last `--skip-to`. They set the step up, and the reader does not see them. */
 async function runUnseenCommands(playground, step) {
   const commands = await step.evaluate((button) => button.getAttribute("command") ?? button.parentElement.dataset.run);
-  await playground.call("command", /.*--skip-to=.*?(?= --)/.exec(commands)[0]);
+  const [throughLastSkip] = /.*--skip-to=.*?(?= --)/.exec(commands);
+  await playground.call("command", throughLastSkip);
 }
 
 isolated("each step continues where the previous one ends, and no frame shows an earlier time", async ({ page }) => {
@@ -91,7 +95,7 @@ isolated("each step continues where the previous one ends, and no frame shows an
   // The Chinese tutorial has the English one's commands, and one more figure.
   await openTutorial(page, "learn.zh.html");
   const ids = await page.locator("raft-playground[at]").evaluateAll((all) => all.map(({ id }) => id));
-  let continued = 0;
+  let checkedSteps = 0;
   for (const id of ids) {
     const steps = await page
       .locator(`.scene:has(#${id})`)
@@ -108,10 +112,10 @@ isolated("each step continues where the previous one ends, and no frame shows an
       const previous = ends[await predecessorOf(step, index)];
       const { nowUs, traceHash } = await playground.snapshot();
       expect({ nowUs, traceHash }, `${id}: the start of step ${index + 1}`).toEqual(previous);
-      continued += 1;
+      checkedSteps += 1;
     }
   }
-  expect(continued).toBeGreaterThan(25);
+  expect(checkedSteps).toBeGreaterThan(25);
 });
 
 isolated("a sentence names each server with its own term, at every moment of a split vote", async ({ page }) => {
@@ -223,13 +227,13 @@ isolated("a later command or a click cancels a waiting command, and mistakes are
   await openTutorial(page, "learn.html");
   const playground = await reachFigure(page, "break");
   // A later command aborts the waiting one, whose write then never happens.
-  const ended = await playground.host.evaluate(async (element) => {
+  const outcome = await playground.host.evaluate(async (element) => {
     const waiting = element.command("--until=S2 is down --write=y=1").catch(({ name }) => name);
     await new Promise((played) => element.addEventListener("raft-change", played));
     await element.command("--crash=2 --until=S2 is down for 1 s");
-    return [await waiting, await element.holds("somebody logged y=1")];
+    return { error: await waiting, hasWritten: await element.holds("somebody logged y=1") };
   });
-  expect(ended).toEqual(["AbortError", false]);
+  expect(outcome).toEqual({ error: "AbortError", hasWritten: false });
 
   // A click on a server interrupts a guess.
   await playground.set("speed", "1000");
@@ -282,7 +286,8 @@ isolated("the tutorial and the comparison follow the playground’s theme from t
   });
   for (const file of ["strict/compare.zh.html", "learn.html"]) {
     await page.goto(file);
-    expect([await page.evaluate(() => window.firstTheme), await scheme()], file).toEqual(["dark", "dark"]);
+    expect(await page.evaluate(() => window.firstTheme), file).toBe("dark");
+    expect(await scheme(), file).toBe("dark");
   }
   const { host } = await reachFigure(page, "one");
   await expect(host.locator(".playground")).toHaveAttribute("data-theme", "dark");

@@ -3,6 +3,11 @@
 import { t } from "../texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
+// How far a pixel's channel can be from a color and still match it, out of 255.
+const CHANNEL_TOLERANCE = 8;
+// The side of the square of pixels that is sampled around an entry.
+const SAMPLE_SIDE_PX = 16;
+
 /** Paused once every server has committed x=7. */
 async function openWithWrite(page, address) {
   const playground = await Playground.openPaused(page, address);
@@ -13,7 +18,7 @@ async function openWithWrite(page, address) {
 }
 
 /** The texts of the ring that are in a server's log. */
-async function logOf(playground, server) {
+async function textsInLog(playground, server) {
   const log = await playground.host
     .locator(".ring .tray")
     .nth(server - 1)
@@ -26,7 +31,7 @@ test("the default embed shows the logs and a headline, and `guide` shows the lis
   const playground = await openWithWrite(page, "example.html");
   for (const server of [1, 2, 3, 4, 5]) {
     expect(
-      (await logOf(playground, server)).map(({ text }) => text),
+      (await textsInLog(playground, server)).map(({ text }) => text),
       `S${server}'s log`,
     ).toContain("x=7");
   }
@@ -45,18 +50,18 @@ test("the default embed shows the logs and a headline, and `guide` shows the lis
 test("countdowns appear only on request", async ({ page }) => {
   const playground = await openWithWrite(page);
   const countdowns = async () => (await playground.texts()).filter((text) => /\d ms$/.test(text));
-  const choose = async (name) => {
+  const chooseFromMoreMenu = async (name) => {
     await playground.button(t("controls.more")).click();
     await playground.host.locator("#more").getByRole("button", { name }).click();
   };
   expect(await countdowns()).toEqual([]);
 
-  const without = await playground.settledCanvasImage();
-  await choose(t("controls.show_countdowns"));
+  const imageWithoutCountdowns = await playground.settledCanvasImage();
+  await chooseFromMoreMenu(t("controls.show_countdowns"));
   await expect.poll(countdowns).toHaveLength(5);
-  await expect.poll(() => playground.canvasImage()).not.toBe(without);
+  await expect.poll(() => playground.canvasImage()).not.toBe(imageWithoutCountdowns);
 
-  await choose(t("controls.hide_countdowns"));
+  await chooseFromMoreMenu(t("controls.hide_countdowns"));
   await expect.poll(countdowns).toEqual([]);
   await playground.set("layers", "all");
   await expect.poll(countdowns).toHaveLength(5);
@@ -69,20 +74,22 @@ test("the canvas paints a committed entry where the exported picture has it, in 
   // The leader's shape is solid in the same color.
   const leader = playground.shape(await playground.leader()).locator(".outline path");
   const color = (await leader.evaluate((shape) => getComputedStyle(shape).fill)).match(/\d+/g).map(Number);
-  const isTermColor = (pixel) => [...color, 255].every((value, channel) => Math.abs(pixel[channel] - value) < 8);
-  const shareAt = async (point) => {
-    const pixels = await playground.pixelsAt(point, 16);
+  const isTermColor = (pixel) =>
+    [...color, 255].every((value, channel) => Math.abs(pixel[channel] - value) < CHANNEL_TOLERANCE);
+  const termColorShareAt = async (point) => {
+    const pixels = await playground.pixelsAt(point, SAMPLE_SIDE_PX);
     return pixels.filter(isTermColor).length / pixels.length;
   };
+
   const entries = [];
   for (const server of [1, 2, 3, 4, 5]) {
-    entries.push((await logOf(playground, server)).find(({ text }) => text === "x=7"));
+    entries.push((await textsInLog(playground, server)).find(({ text }) => text === "x=7"));
   }
   // The letters cover the rest.
-  for (const entry of entries) await expect.poll(() => shareAt(entry)).toBeGreaterThan(0.4);
+  for (const entry of entries) await expect.poll(() => termColorShareAt(entry)).toBeGreaterThan(0.4);
 
   await playground.call("seek", 900_000);
-  for (const entry of entries) await expect.poll(() => shareAt(entry), "before the write").toBeLessThan(0.1);
+  for (const entry of entries) await expect.poll(() => termColorShareAt(entry), "before the write").toBeLessThan(0.1);
 });
 
 test("a frame of a released height shows the whole playground, also with details open", async ({ page }) => {

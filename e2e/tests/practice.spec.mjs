@@ -85,15 +85,15 @@ test("a click makes a puzzle’s only move, and a miss says what happened instea
 });
 
 test("a solved built-in puzzle asks for a name on the full page, but not in an embed", async ({ page }) => {
-  for (const [address, count] of [
-    ["index.html#puzzle=next-in-line", 1],
-    ["embed.html?puzzle=next-in-line", 0],
+  for (const { address, signButtons } of [
+    { address: "index.html#puzzle=next-in-line", signButtons: 1 },
+    { address: "embed.html?puzzle=next-in-line", signButtons: 0 },
   ]) {
     const playground = await Playground.openPaused(page, address);
     await playground.hurry();
     await playground.shape(1).click();
     await playground.button(t("controls.play")).click();
     await expect(panel(playground)).toContainText(t("practice.solved_in", 1));
-    await expect(playground.button(t("lesson.sign")), address).toHaveCount(count);
+    await expect(playground.button(t("lesson.sign")), address).toHaveCount(signButtons);
   }
 });

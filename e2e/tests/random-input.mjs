@@ -9,7 +9,7 @@ import { VOTES_TWICE } from "./traces.mjs";
 import { keepTranslating, TRANSLATORS } from "./translators.mjs";
 
 // The addresses to start at, in groups. Successive seeds cycle through the groups and choose within theirs.
-const STARTS = [
+const START_ADDRESSES = [
   ["index.html"],
   ["split-vote", "figure-7", "learner-first", "third-site", "snapshot-for-a-late-follower"].map(
     (id) => `index.html#example=${id}`,
@@ -57,9 +57,9 @@ const FIELDS = "textarea, .cm-line, input:not([type=range], [type=checkbox], [ty
 
 /** An action is drawn in proportion to its weight. */
 const ACTIONS = {
-  control: { weight: 40, perform: async (reader) => reader.press(await reader.find(CONTROLS)) },
-  shape: { weight: 12, perform: async (reader) => reader.press(await reader.find(SHAPES)) },
-  anywhere: { weight: 4, perform: (reader) => reader.press(reader.anywhere()) },
+  control: { weight: 40, perform: async (reader) => reader.press(await reader.pickTarget(CONTROLS)) },
+  shape: { weight: 12, perform: async (reader) => reader.press(await reader.pickTarget(SHAPES)) },
+  anywhere: { weight: 4, perform: (reader) => reader.press(reader.pickPosition()) },
   hover: { weight: 5, perform: hover },
   menu: { weight: 5, perform: rightClick },
   key: { weight: 16, perform: (reader) => reader.page.keyboard.press(reader.choose(KEYS)) },
@@ -70,23 +70,23 @@ const ACTIONS = {
   language: { weight: 1, perform: setLanguage },
   reload: { weight: 1, perform: (reader) => reader.open(reader.page.url()) },
 };
-const DECK = Object.entries(ACTIONS).flatMap(([name, { weight }]) => Array(weight).fill(name));
+const WEIGHTED_ACTION_NAMES = Object.entries(ACTIONS).flatMap(([name, { weight }]) => Array(weight).fill(name));
 
 async function hover(reader) {
-  const [x, y] = await reader.find(`${CONTROLS}, ${SHAPES}`);
+  const [x, y] = await reader.pickTarget(`${CONTROLS}, ${SHAPES}`);
   await reader.page.mouse.move(x, y);
 }
 
 async function rightClick(reader) {
-  const [x, y] = await reader.find(SHAPES);
+  const [x, y] = await reader.pickTarget(SHAPES);
   await reader.page.mouse.click(x, y, { button: "right" });
 }
 
 async function drag(reader) {
   const { mouse } = reader.page;
-  await mouse.move(...(await reader.find(`${SHAPES}, .ring, [role=slider], [type=range]`)));
+  await mouse.move(...(await reader.pickTarget(`${SHAPES}, .ring, [role=slider], [type=range]`)));
   await mouse.down();
-  await mouse.move(...reader.anywhere(), { steps: 2 });
+  await mouse.move(...reader.pickPosition(), { steps: 2 });
   await mouse.up();
 }
 
@@ -100,7 +100,7 @@ function scrollPanels(reader) {
 }
 
 async function typeText(reader) {
-  await reader.press(await reader.find(FIELDS));
+  await reader.press(await reader.pickTarget(FIELDS));
   await reader.settle();
   await reader.page.keyboard.insertText(reader.choose(TEXTS));
   await reader.page.keyboard.press(reader.choose(["Enter", "Tab", "Backspace"]));
@@ -121,7 +121,7 @@ export class RandomReader {
   #translator;
   /** The current step's random choices, for the log. */
   #choices = [];
-  #downloads = new Set();
+  #pendingRequests = new Set();
 
   constructor(page, seed, isTranslated) {
     this.page = page;
@@ -135,38 +135,40 @@ export class RandomReader {
 
   async run(steps) {
     const { page } = this;
-    await page.addInitScript(tameBrowser, this.#seed);
+    await page.addInitScript(makeBrowserRepeatable, this.#seed);
     await page.addInitScript(trackBackgroundWork);
     await page.clock.install({ time: 0 });
     await page.clock.pauseAt(60_000);
     await page.addInitScript(timeFramesFromRequest);
 
     await page.route("**/random.jsonl", (route) => route.fulfill({ body: VOTES_TWICE }));
-    page.on("request", (request) => this.#downloads.add(request));
-    for (const end of ["requestfinished", "requestfailed"]) page.on(end, (request) => this.#downloads.delete(request));
+    page.on("request", (request) => this.#pendingRequests.add(request));
+    for (const end of ["requestfinished", "requestfailed"]) {
+      page.on(end, (request) => this.#pendingRequests.delete(request));
+    }
     page.on("dialog", (dialog) => dialog.accept());
 
     await this.resize(this.windows[0]);
-    await this.open(this.choose(STARTS[this.#seed % STARTS.length]));
+    await this.open(this.choose(START_ADDRESSES[this.#seed % START_ADDRESSES.length]));
     while (this.log.length < steps) await this.#step();
   }
 
   async #step() {
-    const name = this.choose(DECK);
+    const name = this.choose(WEIGHTED_ACTION_NAMES);
     this.log.push(name);
     await ACTIONS[name].perform(this);
     await this.settle();
     await this.page.clock.runFor(this.choose(WAITS_MS));
     await this.settle();
 
-    const { problems, state } = await this.host.evaluate(inspect);
+    const { problems, state } = await this.host.evaluate(inspectPage);
     this.log[this.log.length - 1] = `${this.#choices.splice(0).join(" ")} => ${state}`;
     expect(problems, `after step ${this.log.length}:\n${this.log.slice(-5).join("\n")}\n`).toEqual([]);
   }
 
   async open(address) {
     await this.page.goto("about:blank");
-    this.#downloads.clear();
+    this.#pendingRequests.clear();
     await this.page.goto(address);
     await this.host.evaluate(({ ready }) => ready.then(() => {}));
     await this.settle();
@@ -177,7 +179,7 @@ export class RandomReader {
   async settle() {
     let isBusy = true;
     while (isBusy) {
-      isBusy = (await this.page.evaluate(() => globalThis.waitForBrowser())) || this.#downloads.size > 0;
+      isBusy = (await this.page.evaluate(() => globalThis.waitForBrowser())) || this.#pendingRequests.size > 0;
     }
   }
 
@@ -190,12 +192,12 @@ export class RandomReader {
   }
 
   /** The position of a random match that the reader can see, or else any position. */
-  async find(selector) {
-    const places = await this.host.evaluate(visiblePlaces, selector);
-    return places.length > 0 ? this.choose(places).at : this.anywhere();
+  async pickTarget(selector) {
+    const targets = await this.host.evaluate(visibleTargets, selector);
+    return targets.length > 0 ? this.choose(targets).at : this.pickPosition();
   }
 
-  anywhere() {
+  pickPosition() {
     const { width, height } = this.page.viewportSize();
     const at = [this.#randomBelow(width), this.#randomBelow(height)];
     this.#choices.push(JSON.stringify(at));
@@ -216,7 +218,7 @@ export class RandomReader {
 }
 
 /** Removes the page's other sources of chance, and keeps the reader in the page. Runs in the page. */
-function tameBrowser(seed) {
+function makeBrowserRepeatable(seed) {
   let count = seed;
   crypto.getRandomValues = (numbers) => numbers.fill(++count);
   // These would leave the page or the window to the operating system.
@@ -240,7 +242,7 @@ function trackBackgroundWork() {
   let running = 0;
   let finished = 0;
   // Each row has an object, and the names of its methods that return a promise.
-  const WORK = [
+  const ASYNC_METHODS = [
     [globalThis, "fetch", "createImageBitmap"],
     [Response.prototype, "arrayBuffer", "text", "blob"],
     [Blob.prototype, "arrayBuffer", "text"],
@@ -249,7 +251,7 @@ function trackBackgroundWork() {
     [WebAssembly, "instantiateStreaming"],
     [globalThis.Clipboard?.prototype ?? {}, "write", "writeText"],
   ];
-  for (const [owner, ...names] of WORK) {
+  for (const [owner, ...names] of ASYNC_METHODS) {
     for (const name of names) {
       const start = owner[name];
       owner[name] = function counted(...args) {
@@ -282,20 +284,20 @@ function timeFramesFromRequest() {
 }
 
 /** The centers of the uncovered matches, in an open menu if there is one. Runs in the page. */
-function visiblePlaces({ shadowRoot }, selector) {
+function visibleTargets({ shadowRoot }, selector) {
   const root = shadowRoot.querySelector(":popover-open") ?? shadowRoot;
-  const places = [];
+  const targets = [];
   for (const part of root.querySelectorAll(selector)) {
     const { x, y, width, height } = part.getBoundingClientRect();
     const at = [Math.round(x + width / 2), Math.round(y + height / 2)];
     const isUncovered = width > 0 && part.contains(shadowRoot.elementFromPoint(...at));
-    if (isUncovered) places.push({ at, name: part.ariaLabel ?? part.textContent });
+    if (isUncovered) targets.push({ at, name: part.ariaLabel ?? part.textContent });
   }
-  return places;
+  return targets;
 }
 
 /** What is wrong with the page, and a summary of its state. Runs in the page. */
-function inspect(host) {
+function inspectPage(host) {
   const failure = host.shadowRoot.querySelector(".failure");
   if (failure) return { problems: [failure.textContent], state: "stopped" };
   const problems = [];

@@ -27,16 +27,16 @@ test.describe("on a laptop", () => {
     }
   });
 
-  for (const [example, picture, other] of [
-    ["figure-7", ".logs", ".sequence"],
-    ["persist-vote", ".sequence", ".logs"],
+  for (const { example, picture, absentPicture } of [
+    { example: "figure-7", picture: ".logs", absentPicture: ".sequence" },
+    { example: "persist-vote", picture: ".sequence", absentPicture: ".logs" },
   ]) {
     test(`${example} has its own picture beside the ring, and instead of it in an embed`, async ({ page }) => {
       const playground = await Playground.open(page, `index.html#example=${example}&step=2`);
       for (const part of [".ring", ".example .ways", picture]) {
         await expect(playground.host.locator(part).first()).toBeInViewport({ ratio: 0.99 });
       }
-      await expect(playground.host.locator(other)).toHaveCount(0);
+      await expect(playground.host.locator(absentPicture)).toHaveCount(0);
       const embed = await Playground.open(page, `embed.html?example=${example}`);
       await expect(embed.host.locator(picture)).toBeVisible();
       await expect(embed.host.locator(".stage")).toHaveCount(0);

@@ -98,9 +98,9 @@ test("a warning is shown while any rule is off", async ({ page }) => {
   await expect(warning).toHaveCount(0);
 });
 
-for (const [width, height] of [
-  [1280, 720],
-  [375, 667],
+for (const { width, height } of [
+  { width: 1280, height: 720 },
+  { width: 375, height: 667 },
 ]) {
   test(`at ${width} x ${height} px the story stays visible after a crash and explains the next election`, async ({
     page,
@@ -125,7 +125,7 @@ for (const [width, height] of [
 }
 
 /** The positions of the parts that must not move. */
-const positions = (playground) =>
+const measureFixedParts = (playground) =>
   playground.host.evaluate(({ shadowRoot }) =>
     [".play", ".write", '[data-server="3"] .outline'].map((part) => {
       const { x, y, width } = shadowRoot.querySelector(part).getBoundingClientRect();
@@ -135,12 +135,12 @@ const positions = (playground) =>
 
 /** Expects the open panel to be above the time controls, clear of the ring, and tall enough to read. */
 async function expectPanelInPlace({ host }, message) {
-  const [panel, ring, time] = await Promise.all(
+  const [panel, ring, timeControls] = await Promise.all(
     [".panel", ".stage", ".transport"].map((part) => host.locator(part).boundingBox()),
   );
   const isBesideRing = panel.x >= ring.x + ring.width - 1;
   const isBelowRing = panel.y >= ring.y + ring.height - 1;
-  expect(panel.y + panel.height, message).toBeLessThanOrEqual(time.y + 1);
+  expect(panel.y + panel.height, message).toBeLessThanOrEqual(timeControls.y + 1);
   expect(isBesideRing || isBelowRing, message).toBe(true);
   expect(panel.height, message).toBeGreaterThan(180);
 }
@@ -157,17 +157,17 @@ test("panels over the guide do not move or cover Play or the ring", async ({ pag
   const branches = playground.host.locator(".opens-branches");
   await expect(branches).toBeVisible();
 
-  for (const [width, height] of [
-    [1024, 640],
-    [1280, 900],
-    [375, 812],
-    [375, 667],
+  for (const { width, height } of [
+    { width: 1024, height: 640 },
+    { width: 1280, height: 900 },
+    { width: 375, height: 812 },
+    { width: 375, height: 667 },
   ]) {
     await page.setViewportSize({ width, height });
     await expect(playground.host.locator(width > height ? ".wide" : ".tall")).toBeVisible();
-    const before = await positions(playground);
+    const before = await measureFixedParts(playground);
     const expectUnmoved = async (what) => {
-      expect(await positions(playground), `${what} at ${width} x ${height}`).toEqual(before);
+      expect(await measureFixedParts(playground), `${what} at ${width} x ${height}`).toEqual(before);
       await expectPanelInPlace(playground, what);
     };
 
@@ -190,7 +190,7 @@ test("panels over the guide do not move or cover Play or the ring", async ({ pag
     await playground.shape(leader).focus();
     await page.keyboard.press("m");
     await expect(menu(playground)).toBeVisible();
-    expect(await positions(playground), `menu at ${width} x ${height}`).toEqual(before);
+    expect(await measureFixedParts(playground), `menu at ${width} x ${height}`).toEqual(before);
     await page.keyboard.press("Escape");
   }
 });

@@ -5,7 +5,7 @@ import { expect, Playground, test } from "./playground.mjs";
 import { timersIn } from "./timers.mjs";
 
 /** The model article, with one of its playgrounds running. */
-async function openArticle(page, id = "one", folder = "") {
+async function openArticle(page, { id = "one", folder = "" } = {}) {
   await page.goto(`${folder}article.html`);
   const playground = new Playground(page.locator(`#${id}`));
   await playground.ready();
@@ -26,7 +26,7 @@ const CUTS_OF_ONE_SERVER = 4 * 2;
 const roles = async (playground) => (await playground.snapshot()).servers.map(({ role }) => role);
 
 test("command buttons and links need no script, and a live sentence stays up to date @firefox", async ({ page }) => {
-  const playground = await openArticle(page, "one", "strict/");
+  const playground = await openArticle(page, { folder: "strict/" });
   const { leader, nowUs } = await playground.snapshot();
   expect(nowUs).toBe(400_000);
   const sentence = page.locator("#now");
@@ -49,7 +49,7 @@ test("command buttons and links need no script, and a live sentence stays up to 
 });
 
 test("the text inside an element is its scenario", async ({ page }) => {
-  const playground = await openArticle(page, "three");
+  const playground = await openArticle(page, { id: "three" });
   await playground.hurry();
   await page.getByRole("link", { name: "Start again" }).click();
   await expect(playground.host.locator(".caption > .now")).toContainText(
@@ -107,21 +107,21 @@ test("a failed command explains why", async ({ page }) => {
 test("every kind of change fires an event", async ({ page }) => {
   const playground = await openArticle(page);
   await playground.host.evaluate((element) =>
-    element.addEventListener("raft-change", ({ detail }) => (globalThis.kinds ??= []).push(detail.kind)),
+    element.addEventListener("raft-change", ({ detail }) => (globalThis.eventKinds ??= []).push(detail.kind)),
   );
-  const expectEvent = async (kind, ...call) => {
-    await page.evaluate(() => (globalThis.kinds = []));
+  const expectCallToFire = async (call, kind) => {
+    await page.evaluate(() => (globalThis.eventKinds = []));
     await playground.call(...call);
-    await expect.poll(() => page.evaluate(() => globalThis.kinds)).toContain(kind);
+    await expect.poll(() => page.evaluate(() => globalThis.eventKinds)).toContain(kind);
   };
 
   await playground.hurry();
-  await expectEvent("partitioned", "command", "--isolate-leader --pause");
-  await expectEvent("campaigned", "play");
-  await expectEvent("healed", "heal");
-  await expectEvent("paused", "pause");
-  await expectEvent("moved", "seek", 0);
-  await expectEvent("crashed", "command", "--reset --seek=1s --crash=1");
+  await expectCallToFire(["command", "--isolate-leader --pause"], "partitioned");
+  await expectCallToFire(["play"], "campaigned");
+  await expectCallToFire(["heal"], "healed");
+  await expectCallToFire(["pause"], "paused");
+  await expectCallToFire(["seek", 0], "moved");
+  await expectCallToFire(["command", "--reset --seek=1s --crash=1"], "crashed");
 });
 
 test("setting the same example again reopens it, and play() works off screen", async ({ page }) => {

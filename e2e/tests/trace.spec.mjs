@@ -8,7 +8,9 @@ import { ANY, startingWith, t } from "../texts.mjs";
 import { expect, isolated, Playground } from "./playground.mjs";
 import { VOTES_TWICE } from "./traces.mjs";
 
-const panel = (playground) => playground.host.locator(".broken");
+const verdictPanel = (playground) => playground.host.locator(".broken");
+/** The tests take this button as the sign that the page still shows its simulated cluster. */
+const writeButton = (playground) => playground.button(startingWith(t("controls.write", ANY, ANY)));
 
 async function chooseFile(page, playground, file) {
   await playground.button(t("share.share")).click();
@@ -33,16 +35,16 @@ function dispatchTransfer({ type, name, text }) {
 isolated("a trace can be gzipped, dropped, pasted, or given in the URL", async ({ page }) => {
   await page.route("**/runs/7.jsonl.gz", (route) => route.fulfill({ body: gzipSync(VOTES_TWICE) }));
   let playground = await Playground.open(page, "index.html?trace=runs/7.jsonl.gz");
-  await expect(panel(playground)).toContainText(t("trace.voted_twice", "S3", 1));
+  await expect(verdictPanel(playground)).toContainText(t("trace.voted_twice", "S3", 1));
   await expect(playground.host.getByText("7.jsonl.gz")).toBeVisible();
 
-  for (const [type, name] of [
-    ["drop", "dropped.jsonl"],
-    ["paste", ""],
+  for (const { type, name } of [
+    { type: "drop", name: "dropped.jsonl" },
+    { type: "paste", name: "" },
   ]) {
     playground = await Playground.openPaused(page, "index.html?seed=7");
     await page.evaluate(dispatchTransfer, { type, name, text: VOTES_TWICE });
-    await expect(panel(playground)).toContainText(t("trace.voted_twice", "S3", 1));
+    await expect(verdictPanel(playground)).toContainText(t("trace.voted_twice", "S3", 1));
   }
 });
 
@@ -57,9 +59,9 @@ isolated(
       await element.ready;
     });
     const playground = new Playground(page.locator("#traced"));
-    const names = async () => (await playground.snapshot()).servers.map(({ name }) => name);
-    expect(await names()).toEqual(["S1", "S2", "S3"]);
-    await expect(panel(playground)).toContainText(t("trace.voted_twice", "S3", 1));
+    const serverNames = async () => (await playground.snapshot()).servers.map(({ name }) => name);
+    expect(await serverNames()).toEqual(["S1", "S2", "S3"]);
+    await expect(verdictPanel(playground)).toContainText(t("trace.voted_twice", "S3", 1));
 
     // The element keeps its position in the trace when it is removed and reinserted.
     await playground.call("seek", 20_000);
@@ -69,13 +71,13 @@ isolated(
       document.querySelector("main").append(element);
       await element.ready;
     });
-    expect(await names()).toEqual(["S1", "S2", "S3"]);
+    expect(await serverNames()).toEqual(["S1", "S2", "S3"]);
     expect((await playground.snapshot()).nowUs).toBe(20_000);
 
     await playground.host.evaluate((element) => element.removeAttribute("trace"));
-    await expect.poll(names).toHaveLength(5);
+    await expect.poll(serverNames).toHaveLength(5);
     await playground.set("trace", "runs/8.jsonl");
-    await expect.poll(names).toHaveLength(3);
+    await expect.poll(serverNames).toHaveLength(3);
 
     watch.expects(/404/);
     await playground.set("trace", "missing.jsonl");
@@ -87,7 +89,7 @@ isolated("an invalid trace is reported and leaves the page unchanged", async ({ 
   const playground = await Playground.openPaused(page);
   await chooseFile(page, playground, { name: "notes.txt", buffer: Buffer.from('{"a":1}\n') });
   await expect(page.getByRole("alert")).toContainText(t("trace.no_events", "notes.txt", ANY));
-  await expect(playground.button(startingWith(t("controls.write", ANY, ANY)))).toBeVisible();
+  await expect(writeButton(playground)).toBeVisible();
 
   watch.expects(/404/);
   const missing = await Playground.open(page, "index.html?trace=missing.jsonl");
@@ -108,7 +110,7 @@ isolated(
 
     await page.evaluate((code) => (location.hash = `trace=${code}`), gzipSync(packed).toString("base64url"));
     await expect(page.getByRole("alert")).toContainText(refusal("trace.jsonl"));
-    await expect(playground.button(startingWith(t("controls.write", ANY, ANY)))).toBeVisible();
+    await expect(writeButton(playground)).toBeVisible();
 
     await page.route("**/endless.gz", (route) => route.fulfill({ body: packed }));
     await page.goto("example.html");
@@ -143,11 +145,11 @@ isolated("the page stays responsive while it reads a trace, and reading can be c
   await chooseFile(page, playground, { name: "large.jsonl", buffer: Buffer.from(lines) });
   const progress = playground.host.getByRole("status").filter({ hasText: "large.jsonl" });
   await expect(progress).toContainText(t("trace.reading", "large.jsonl", /\d+/));
-  await playground.button(startingWith(t("controls.write", ANY, ANY))).click();
+  await writeButton(playground).click();
   await playground.host.getByRole("button", { name: t("examples.cancel") }).click();
   await page.evaluate(() => window.release());
   await expect(progress).toHaveCount(0);
-  await expect(playground.button(startingWith(t("controls.write", ANY, ANY)))).toBeVisible();
+  await expect(writeButton(playground)).toBeVisible();
 });
 
 isolated("a trace saved from the simulation can be opened", async ({ page }) => {
@@ -161,18 +163,18 @@ isolated("a trace saved from the simulation can be opened", async ({ page }) => 
   ]);
   const buffer = await readFile(await download.path());
   await chooseFile(page, playground, { name: "saved.jsonl", buffer });
-  await expect(panel(playground)).toContainText(t("trace.all_hold"));
+  await expect(verdictPanel(playground)).toContainText(t("trace.all_hold"));
 
   await playground.call("seek", 60_000_000);
   const opened = (await playground.snapshot()).servers;
-  const facts = ({ name, role, term, commitIndex, log }) => [
+  const comparableState = ({ name, role, term, commitIndex, log }) => ({
     name,
     role,
     term,
     commitIndex,
-    log.map((entry) => entry.term),
-  ];
-  expect(opened.map(facts)).toEqual(servers.map(facts));
+    logTerms: log.map((entry) => entry.term),
+  });
+  expect(opened.map(comparableState)).toEqual(servers.map(comparableState));
 });
 
 isolated("a trace that is too long for a link needs its file", async ({ page }) => {

@@ -26,7 +26,8 @@ test("clicking a vote mark explains the vote and does not crash the server", asy
   const marks = playground.host.locator(".vote-mark");
   await expect(marks).toHaveCount(5);
 
-  for (const voter of [candidate, (candidate % 5) + 1]) {
+  const neighbor = (candidate % 5) + 1;
+  for (const voter of [candidate, neighbor]) {
     await marks.nth(voter - 1).click();
     await expect(details(playground).locator("h2")).toContainText(`S${voter}`);
     await expect(details(playground).locator("p").first()).not.toBeEmpty();
@@ -58,6 +59,7 @@ test("a message explains why it was sent and links to its causes", async ({ page
   await expect(details(playground)).toContainText(t("events.causes"));
 });
 
+/** Starts a "followed" write, whose details show its progress one stage at a time. */
 async function writeAndFollow(playground) {
   await playground.button(t("controls.more")).click();
   await playground.host.getByRole("button", { name: startingWith(t("controls.follow_write")) }).click();
@@ -73,13 +75,14 @@ test("a followed write shows each stage in turn, and the button stays in place",
   const { x, y } = await next.boundingBox();
   const done = details(playground).locator("li.done");
   let stages = 0;
-  for (; await next.count(); stages++) {
+  while (await next.count()) {
     expect((await next.boundingBox()).y).toBe(y);
     const before = await details(playground).innerText();
     // Playwright's own click would scroll in Firefox.
     await page.mouse.click(x + 9, y + 9);
     await expect(details(playground)).not.toHaveText(before, { useInnerText: true });
     await expect(done.last()).toBeInViewport({ ratio: 0.9 });
+    stages++;
   }
   expect(stages).toBeGreaterThan(4);
   await expect(done).toHaveCount(8);
@@ -87,16 +90,16 @@ test("a followed write shows each stage in turn, and the button stays in place",
 
 /** How many stages are partly hidden behind the panel's heading and outcome. Runs in the page. */
 function countClippedStages(panel) {
-  const tops = [...panel.querySelectorAll(".heading, .fate")].map((part) => part.getBoundingClientRect());
-  const bottom = Math.max(...tops.map((part) => part.bottom));
+  const headerBoxes = [...panel.querySelectorAll(".heading, .fate")].map((part) => part.getBoundingClientRect());
+  const bottom = Math.max(...headerBoxes.map((part) => part.bottom));
   const boxes = [...panel.querySelectorAll("li")].map((stage) => stage.getBoundingClientRect());
   return boxes.filter((box) => box.top < bottom && box.bottom > bottom + 8).length;
 }
 
 test("on a phone no stage of a followed write is clipped at the top", async ({ page }) => {
-  for (const [width, height] of [
-    [390, 844],
-    [320, 568],
+  for (const { width, height } of [
+    { width: 390, height: 844 },
+    { width: 320, height: 568 },
   ]) {
     const playground = await Playground.openWithLeader(page);
     await page.setViewportSize({ width, height });
@@ -114,11 +117,11 @@ test("on a phone no stage of a followed write is clipped at the top", async ({ p
 });
 
 test("a followed write ends with its outcome and its entry in every log", async ({ page }) => {
-  for (const [width, height, nodes] of [
-    [390, 844, 9],
-    [320, 568, 5],
-    [1280, 800, 9],
-    [1280, 800, 5],
+  for (const { width, height, nodes } of [
+    { width: 390, height: 844, nodes: 9 },
+    { width: 320, height: 568, nodes: 5 },
+    { width: 1280, height: 800, nodes: 9 },
+    { width: 1280, height: 800, nodes: 5 },
   ]) {
     const playground = await Playground.openPaused(page);
     await page.setViewportSize({ width, height });
@@ -172,12 +175,12 @@ test("each branch shows its own messages", async ({ page }) => {
     await expect(playground.clock()).toHaveText(t("controls.seconds", 1_008_000));
     return picture.screenshot();
   };
-  const one = await screenshotAfter("write", "x", "1");
-  const other = await screenshotAfter("write", "a longer key", "and value");
-  expect(other.equals(one)).toBe(false);
+  const shortWrite = await screenshotAfter("write", "x", "1");
+  const longWrite = await screenshotAfter("write", "a longer key", "and value");
+  expect(longWrite.equals(shortWrite)).toBe(false);
 
   await playground.button(t("controls.branches", 2)).click();
-  for (const expected of [one, other]) {
+  for (const expected of [shortWrite, longWrite]) {
     await playground.button(t("time.switch")).click();
     await expect.poll(async () => (await picture.screenshot()).equals(expected)).toBe(true);
   }

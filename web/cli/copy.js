@@ -1,6 +1,6 @@
 // `raft-playground copy`: puts the element and the full page into a folder of a site.
 //
-// A list in that folder has the hash of each file that was written. Only those files are ever replaced or deleted.
+// A manifest in that folder has the hash of each file that was written. Only those files are ever replaced or deleted.
 
 import { createHash } from "node:crypto";
 import { readFileSync, readdirSync, rmSync } from "node:fs";
@@ -12,37 +12,54 @@ import { Refusal } from "./refusal.js";
 import { words } from "./words.js";
 
 // Generators don't publish a hidden file.
-const LIST = ".raft-playground.json";
+const MANIFEST = ".raft-playground.json";
 const NAMES_SHOWN_MAX = 5;
 
 /** @param {string} folder */
 export function copy(folder) {
-  const files = siteFiles();
-  const written = listIn(folder);
-  /** The hash of what the folder has under this name, if anything. */
-  const present = (/** @type {string} */ name) => {
-    const content = contentOf(join(folder, name));
-    return content && hashOf(content);
-  };
-  const hashes = Object.fromEntries([...files].map(([name, content]) => [name, hashOf(content)]));
+  const files = readSiteFiles();
+  const oldHashes = readManifest(folder);
+  const newHashes = Object.fromEntries([...files].map(([name, content]) => [name, hashOf(content)]));
 
-  const foreign = [...files.keys()].filter((name) => ![undefined, written[name], hashes[name]].includes(present(name)));
-  if (foreign.length > 0) {
-    const shown = [...foreign.slice(0, NAMES_SHOWN_MAX), ...(foreign.length > NAMES_SHOWN_MAX ? ["…"] : [])];
-    throw new Refusal(words("in_the_way", folder, shown.join(", ")));
-  }
+  // Refuse before writing anything if a file that we would replace was written or edited by someone else.
+  const conflicts = [...files.keys()].filter((name) => {
+    const hash = hashOnDisk(folder, name);
+    return hash !== undefined && hash !== oldHashes[name] && hash !== newHashes[name];
+  });
+  if (conflicts.length > 0) throw new Refusal(words("in_the_way", folder, abbreviateNames(conflicts)));
 
   for (const [name, content] of files) {
-    if (present(name) !== hashes[name]) replaceFile(join(folder, name), content);
+    if (hashOnDisk(folder, name) !== newHashes[name]) replaceFile(join(folder, name), content);
   }
-  const outdated = readdirSync(folder).filter((name) => Object.hasOwn(written, name) && !files.has(name));
-  for (const name of outdated.filter((name) => present(name) === written[name])) rmSync(join(folder, name));
-  replaceFile(join(folder, LIST), `${JSON.stringify(hashes, null, 2)}\n`);
+
+  // Delete the files that only an earlier version needed, unless they have been edited.
+  const outdated = readdirSync(folder).filter((name) => Object.hasOwn(oldHashes, name) && !files.has(name));
+  const unedited = outdated.filter((name) => hashOnDisk(folder, name) === oldHashes[name]);
+  for (const name of unedited) rmSync(join(folder, name));
+
+  replaceFile(join(folder, MANIFEST), `${JSON.stringify(newHashes, null, 2)}\n`);
   console.log(words("copied", files.size, folder));
 }
 
-/** The build has given this script the names of what a site needs. */
-function siteFiles() {
+/**
+ * A file's hash, or undefined if the file does not exist.
+ * @param {string} folder
+ * @param {string} name
+ */
+function hashOnDisk(folder, name) {
+  const content = contentOf(join(folder, name));
+  return content && hashOf(content);
+}
+
+/** @param {string[]} names */
+function abbreviateNames(names) {
+  const shown = names.slice(0, NAMES_SHOWN_MAX);
+  if (names.length > NAMES_SHOWN_MAX) shown.push("…");
+  return shown.join(", ");
+}
+
+/** The content of each file that a site needs, by name. The build fills in `NAMES`. */
+function readSiteFiles() {
   const read = (/** @type {string} */ name) => {
     const content = readFileSync(packaged(name));
     // The pages must not link to the tutorial, which is left out; see `lifecycle.js`.
@@ -54,12 +71,12 @@ function siteFiles() {
 }
 
 /**
- * A damaged list vouches for no file.
+ * A damaged manifest vouches for no file.
  * @param {string} folder
  * @returns {Record<string, string | undefined>}
  */
-function listIn(folder) {
-  const text = contentOf(join(folder, LIST))?.toString();
+function readManifest(folder) {
+  const text = contentOf(join(folder, MANIFEST))?.toString();
   try {
     return { ...JSON.parse(text ?? "{}") };
   } catch {

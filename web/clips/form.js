@@ -1,12 +1,16 @@
-// The dialog's choices: the range, and how the picture looks.
+// The form in the export dialog. A "clip" is an animated GIF, and a "strip" is a still picture of the same events.
+//
+// Two sliders choose the first and the last moment, from the moments that the program offers. Radio buttons and
+// checkboxes choose how the picture looks. The inputs hold the user's choices, and `options()` reads them.
 
 import { html } from "../experiments/dom.js";
 
 /** @typedef {import("../element/words.js").Words} Words */
 
-const WIDTHS = ["480", "640", "960", "1280"];
+const CLIP_WIDTHS = ["480", "640", "960", "1280"];
 // For an article, and for slides.
 const STRIP_WIDTHS = ["680", "1100", "1600"];
+// One from each list above.
 const DEFAULT_WIDTHS = ["640", "680"];
 const LAYERS = ["heartbeats", "replies", "timers", "logs", "clients", "links", "key", "progress"];
 
@@ -23,45 +27,52 @@ export class Choices {
    * @param {Words} words
    */
   constructor(clip, kind, words) {
-    const { fromUs, toUs, theme, show, optional: shown } = clip.defaults();
-    const optional = LAYERS.filter((layer) => shown.includes(layer));
-    const choices = clip.choices();
-    this.#timesUs = choices.map(([us]) => us);
-    this.#optionalLayers = optional;
+    const { fromUs, toUs, theme, show, optional } = clip.defaults();
+    this.#optionalLayers = LAYERS.filter((layer) => optional.includes(layer));
 
-    const labels = choices.map(([us, caption]) => [words("seconds", (us / 1e6).toFixed(3)), caption]);
-    const max = String(choices.length - 1);
+    const moments = clip.choices();
+    this.#timesUs = moments.map(([us]) => us);
+    const labels = moments.map(([us, caption]) => ({ time: words("seconds", (us / 1e6).toFixed(3)), caption }));
+    const max = String(moments.length - 1);
     this.#sliders = [fromUs, toUs].map((us) =>
       html("input", { type: "range", min: "0", max, value: String(this.#timesUs.indexOf(us)) }),
     );
     const rows = this.#sliderRows(labels, words);
     this.element.addEventListener("submit", (event) => event.preventDefault());
+    this.element.append(...rows, ...this.#appearanceGroups(kind, { show, theme }, words));
+  }
 
+  /**
+   * The radio buttons and checkboxes, with the defaults checked.
+   * @param {string} kind
+   * @param {{ show: string, theme: string }} defaults
+   * @param {Words} words
+   */
+  #appearanceGroups(kind, { show, theme }, words) {
     const view = kind === "clip" && show === "sequence" ? "ring" : show;
-    const widths = (kind === "clip" ? WIDTHS : STRIP_WIDTHS).map((width) => [width, width]);
-    const parts = ["captions", ...optional];
+    const widths = (kind === "clip" ? CLIP_WIDTHS : STRIP_WIDTHS).map((width) => [width, width]);
+    const parts = ["captions", ...this.#optionalLayers];
     const included = parts.filter((part) => part !== "progress");
-    const named = (/** @type {string[]} */ names) => names.map((name) => [name, words(name)]);
-    this.element.append(
-      ...rows,
+    const withLabels = (/** @type {string[]} */ names) => names.map((name) => [name, words(name)]);
+    return [
       group(words("show"), "radio", "show", viewsOf(kind, words), [view]),
       group(words("size"), "radio", "width", widths, DEFAULT_WIDTHS),
-      group(words("theme"), "radio", "theme", named(["light", "dark"]), [theme]),
-      group(words("include"), "checkbox", "include", named(parts), included),
-    );
+      group(words("theme"), "radio", "theme", withLabels(["light", "dark"]), [theme]),
+      group(words("include"), "checkbox", "include", withLabels(parts), included),
+    ];
   }
 
   /**
    * Puts each slider in a row that describes its moment, and keeps the start at or before the end.
-   * @param {string[][]} labels The time and the caption of each moment.
+   * @param {{ time: string, caption: string }[]} labels One for each moment.
    * @param {Words} words
    */
   #sliderRows(labels, words) {
     const [start, end] = this.#sliders;
-    const rows = [slider(words("start"), start), slider(words("end"), end)];
+    const rows = [sliderRow(words("start"), start), sliderRow(words("end"), end)];
     const describeEnds = () => {
       for (const [nth, input] of this.#sliders.entries()) {
-        const [time, caption] = labels[input.valueAsNumber];
+        const { time, caption } = labels[input.valueAsNumber];
         input.ariaValueText = `${time} ${caption}`;
         rows[nth].querySelector("small")?.replaceChildren(html("b", {}, time), " ", caption);
       }
@@ -112,7 +123,7 @@ export function viewsOf(kind, words) {
 }
 
 /** @type {(name: string, input: HTMLInputElement) => HTMLElement} */
-const slider = (name, input) =>
+const sliderRow = (name, input) =>
   html(
     "div",
     { class: "end" },

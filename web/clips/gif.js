@@ -7,7 +7,8 @@ import { imageOf } from "../element/raster.js";
 
 // The palette's last entry means "same as in the previous frame".
 const UNCHANGED = 255;
-const KEEP_FRAME = 1;
+// GIF's disposal method that leaves a frame in place, so that it shows through the next one.
+const DO_NOT_DISPOSE = 1;
 // The palette is made from this many evenly spaced frames, and from the frames that are shown longest.
 const SAMPLES = 12;
 // This many of the most common colors are kept exactly: backgrounds, fills and text. The rest are blends at the edges.
@@ -25,7 +26,7 @@ export async function encode(clip, [width, height, delays], { signal, onProgress
   const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d", { willReadFrequently: true }));
   const samples = sampleFrames(delays);
   let drawn = 0;
-  const pixelsOf = async (/** @type {number} */ frame) => {
+  const renderFrame = async (/** @type {number} */ frame) => {
     // Yield explicitly, because an image can load without giving the browser a chance to handle input.
     await nextTask();
     signal?.throwIfAborted();
@@ -36,17 +37,17 @@ export async function encode(clip, [width, height, delays], { signal, onProgress
 
   /** @type {Map<number, number>} */
   const counts = new Map();
-  for (const frame of samples) countColors(await pixelsOf(frame), counts);
-  const palette = paletteOf(counts);
+  for (const frame of samples) countColors(await renderFrame(frame), counts);
+  const palette = buildPalette(counts);
 
   const gif = GIFEncoder();
-  const changesTo = differ(palette, width * height);
+  const diffFrame = createFrameDiffer(palette, width * height);
   for (const [frame, delay] of delays.entries()) {
-    const changes = changesTo(await pixelsOf(frame));
-    const options = { delay, transparent: frame > 0, transparentIndex: UNCHANGED, dispose: KEEP_FRAME };
+    const changes = diffFrame(await renderFrame(frame));
+    const options = { delay, transparent: frame > 0, transparentIndex: UNCHANGED, dispose: DO_NOT_DISPOSE };
     // Only the first frame's palette is global; a later one would be local to its frame. The global palette must be
     // long enough to include the transparent entry.
-    gif.writeFrame(changes, width, height, frame > 0 ? options : { ...options, palette: padded(palette) });
+    gif.writeFrame(changes, width, height, frame > 0 ? options : { ...options, palette: padPalette(palette) });
   }
 
   signal?.throwIfAborted();
@@ -61,24 +62,24 @@ export async function encode(clip, [width, height, delays], { signal, onProgress
  * @param {number} pixelCount
  * @returns {(pixels: Uint32Array<ArrayBuffer>) => Uint8Array<ArrayBuffer>}
  */
-function differ(palette, pixelCount) {
-  const indexOf = indexer(palette);
+function createFrameDiffer(palette, pixelCount) {
+  const indexOf = createPaletteLookup(palette);
   // The palette index that a viewer of the GIF sees at each pixel.
   const shown = new Uint8Array(pixelCount).fill(UNCHANGED);
   const changes = new Uint8Array(pixelCount);
-  let before = new Uint32Array(pixelCount);
+  let previousPixels = new Uint32Array(pixelCount);
   let isFirstFrame = true;
 
   return (pixels) => {
     changes.fill(UNCHANGED);
     for (let at = 0; at < pixels.length; at++) {
-      if (pixels[at] === before[at]) continue;
+      if (pixels[at] === previousPixels[at]) continue;
       const index = indexOf(pixels[at]);
       const isBlend = index >= EXACT_COLORS;
-      if (isBlend && !isFirstFrame && distance(palette[index], palette[shown[at]]) <= TOLERANCE) continue;
+      if (isBlend && !isFirstFrame && colorDistance(palette[index], palette[shown[at]]) <= TOLERANCE) continue;
       if (index !== shown[at]) changes[at] = shown[at] = index;
     }
-    before = pixels;
+    previousPixels = pixels;
     isFirstFrame = false;
     return changes;
   };
@@ -115,38 +116,42 @@ function countColors(pixels, counts) {
 }
 
 /** @param {number} pixel */
-const channels = (pixel) => [pixel & 0xff, (pixel >> 8) & 0xff, (pixel >> 16) & 0xff];
+const toRgb = (pixel) => [pixel & 0xff, (pixel >> 8) & 0xff, (pixel >> 16) & 0xff];
 
 /** @type {(one: number[], other: number[]) => number} */
-const distance = (one, other) =>
+const colorDistance = (one, other) =>
   Math.max(Math.abs(one[0] - other[0]), Math.abs(one[1] - other[1]), Math.abs(one[2] - other[2]));
 
-/** @param {Map<number, number>} counts */
-function paletteOf(counts) {
+/**
+ * The most common colors unchanged, followed by a quantization of all the others.
+ * @param {Map<number, number>} counts How often each color occurs.
+ */
+function buildPalette(counts) {
   const colors = [...counts].sort(([, one], [, other]) => other - one);
-  // A wrong tint is noticeable in an area, such as a fading halo, but hardly in the few pixels of an edge.
+  // A wrong tint is noticeable in an area, such as a fading halo, but hardly in the few pixels of an edge. So the
+  // quantizer sees each color repeated, by the square root of its count.
   const weighted = colors
     .slice(EXACT_COLORS)
     .flatMap(([color, count]) => Array(Math.ceil(Math.sqrt(count))).fill(color));
   const blends = weighted.length
     ? quantize(new Uint8Array(Uint32Array.from(weighted).buffer), UNCHANGED - EXACT_COLORS)
     : [];
-  return [...colors.slice(0, EXACT_COLORS).map(([color]) => channels(color)), ...blends];
+  return [...colors.slice(0, EXACT_COLORS).map(([color]) => toRgb(color)), ...blends];
 }
 
 /** @param {number[][]} palette */
-const padded = (palette) => Array.from({ length: UNCHANGED + 1 }, (_, index) => palette[index] ?? palette[0]);
+const padPalette = (palette) => Array.from({ length: UNCHANGED + 1 }, (_, index) => palette[index] ?? palette[0]);
 
 /**
  * Maps a pixel to the nearest entry of a palette. The library's own mapping rounds colors first, which tints flat
  * areas.
  * @param {number[][]} palette
  */
-function indexer(palette) {
+function createPaletteLookup(palette) {
   /** @type {Map<number, number>} */
   const known = new Map();
   return (/** @type {number} */ pixel) => {
-    const index = known.get(pixel) ?? nearestColorIndex(palette, channels(pixel));
+    const index = known.get(pixel) ?? nearestColorIndex(palette, toRgb(pixel));
     known.set(pixel, index);
     return index;
   };

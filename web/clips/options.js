@@ -1,38 +1,47 @@
 // Checks the options of `toGIF` and `toStrip`.
 
-/** @typedef {[type: string, isValid: (value: any) => boolean, wanted: string]} Rule */
+/**
+ * @typedef {object} Rule
+ * @property {string} type What `typeof` must return. Any other type is a `TypeError`.
+ * @property {(value: any) => boolean} isValid A value that fails this is a `RangeError`.
+ * @property {string} expected Describes the valid values in both errors.
+ */
 
 /** @type {(...values: string[]) => Rule} */
-const oneOf = (...values) => [
-  "string",
-  (value) => values.includes(value),
-  values.map((value) => `"${value}"`).join(" or "),
-];
+const oneOf = (...values) => ({
+  type: "string",
+  isValid: (value) => values.includes(value),
+  expected: values.map((value) => `"${value}"`).join(" or "),
+});
 /** @type {Rule} */
-const TIME = ["number", (us) => Number.isFinite(us) && us >= 0, "a non-negative number of microseconds"];
+const TIME = {
+  type: "number",
+  isValid: (us) => Number.isFinite(us) && us >= 0,
+  expected: "a non-negative number of microseconds",
+};
 /** @type {Rule} */
-const NAMES = ["string", () => true, "a list of layers"];
+const LAYER_LIST = { type: "string", isValid: () => true, expected: "a list of layers" };
 
 /** @type {Record<string, Rule>} */
-const SHARED = {
+const COMMON_RULES = {
   fromUs: TIME,
   toUs: TIME,
   show: oneOf("ring", "logs", "ring logs"),
   theme: oneOf("light", "dark"),
-  captions: ["boolean", () => true, "true or false"],
-  layers: NAMES,
-  hide: NAMES,
-  width: [
-    "number",
-    (width) => Number.isInteger(width) && width >= 320 && width <= 1600,
-    "a whole number from 320 to 1600",
-  ],
+  captions: { type: "boolean", isValid: () => true, expected: "true or false" },
+  layers: LAYER_LIST,
+  hide: LAYER_LIST,
+  width: {
+    type: "number",
+    isValid: (width) => Number.isInteger(width) && width >= 320 && width <= 1600,
+    expected: "a whole number from 320 to 1600",
+  },
 };
 
 /** @type {Record<string, Record<string, Rule>>} */
 const RULES = {
-  toGIF: SHARED,
-  toStrip: { ...SHARED, show: oneOf("ring", "logs", "ring logs", "sequence"), format: oneOf("svg", "png") },
+  toGIF: COMMON_RULES,
+  toStrip: { ...COMMON_RULES, show: oneOf("ring", "logs", "ring logs", "sequence"), format: oneOf("svg", "png") },
 };
 
 /**
@@ -52,8 +61,8 @@ export function checked(method, options = {}) {
       );
     }
     if (value === undefined) continue;
-    const [type, isValid, wanted] = rules[name];
-    const message = `${method}(options): ${name} must be ${wanted}.`;
+    const { type, isValid, expected } = rules[name];
+    const message = `${method}(options): ${name} must be ${expected}.`;
     if (typeof value !== type) throw new TypeError(message);
     if (!isValid(value)) throw new RangeError(message);
   }

@@ -6,7 +6,7 @@ import { html } from "../experiments/dom.js";
 export class Preview {
   canvas = html("canvas", { role: "img" });
   /** @type {AbortController | undefined} */
-  #showing;
+  #currentJob;
   #onError;
 
   /** @param {(reason: unknown) => void} onError */
@@ -15,12 +15,12 @@ export class Preview {
   }
 
   stop() {
-    this.#showing?.abort();
+    this.#currentJob?.abort();
   }
 
   /** @param {string} svg */
   show(svg) {
-    this.#draw(svg, this.#begin()).catch(this.#onError);
+    this.#draw(svg, this.#replaceJob()).catch(this.#onError);
   }
 
   /**
@@ -28,13 +28,14 @@ export class Preview {
    * @param {number[]} delays The frame delays from the clip's latest plan.
    */
   play(clip, delays) {
-    this.#loop(clip, delays, this.#begin()).catch(this.#onError);
+    this.#loop(clip, delays, this.#replaceJob()).catch(this.#onError);
   }
 
-  #begin() {
+  /** Cancels the current drawing or playback, and returns the signal that cancels the next one. */
+  #replaceJob() {
     this.stop();
-    this.#showing = new AbortController();
-    return this.#showing.signal;
+    this.#currentJob = new AbortController();
+    return this.#currentJob.signal;
   }
 
   /** @type {(clip: import("../element/web.js").Clip, delays: number[], signal: AbortSignal) => Promise<void>} */
@@ -43,6 +44,8 @@ export class Preview {
     let dueAt = performance.now();
     while (!signal.aborted) {
       await this.#draw(clip.frame(frame), signal);
+
+      // Advance by one frame, and then past every frame whose time is already over.
       do {
         dueAt += delays[frame];
         frame = (frame + 1) % delays.length;

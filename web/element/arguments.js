@@ -18,14 +18,14 @@ export function checkRule(id, on) {
 /**
  * @param {string} name
  * @param {string} text
- * @param {number} least
- * @param {number} most
+ * @param {number} lengthMin
+ * @param {number} lengthMax
  */
-export function checkText(name, text, least, most) {
+export function checkText(name, text, lengthMin, lengthMax) {
   if (typeof text !== "string") throw new TypeError(`write(key, value): ${name} must be a string.`);
-  if (text.length < least || text.length > most) {
+  if (text.length < lengthMin || text.length > lengthMax) {
     throw new RangeError(
-      `write(key, value): ${name} must have ${least} to ${most} characters, and has ${text.length}.`,
+      `write(key, value): ${name} must have ${lengthMin} to ${lengthMax} characters, and has ${text.length}.`,
     );
   }
 }
@@ -52,6 +52,6 @@ export function checkGroups(groups, snapshot) {
   }
   const servers = groups.flat();
   for (const server of servers) checkServer("partition(groups)", server, snapshot);
-  const twice = servers.find((server, index) => servers.indexOf(server) !== index);
-  if (twice) throw new RangeError(`partition(groups): server ${twice} is in two groups.`);
+  const duplicate = servers.find((server, index) => servers.indexOf(server) !== index);
+  if (duplicate) throw new RangeError(`partition(groups): server ${duplicate} is in two groups.`);
 }

@@ -15,8 +15,8 @@
 const ARC = -1;
 const CURVE = -2;
 const TRIANGLE = -3;
-// The angle at which an arc begins.
-const TOP = -Math.PI / 2;
+// An arc begins at twelve o'clock.
+const ARC_START_ANGLE = -Math.PI / 2;
 
 /**
  * How to draw a sprite; see `web/src/ring/sprites.rs`.
@@ -91,10 +91,10 @@ export class CanvasRenderer {
   }
 
   /** @param {Drawing} drawing */
-  #renderSprite({ half: [x, y], scale, steps }) {
-    const canvas = Object.assign(this.#scratch, { width: 2 * x, height: 2 * y });
+  #renderSprite({ half: [halfWidth, halfHeight], scale, steps }) {
+    const canvas = Object.assign(this.#scratch, { width: 2 * halfWidth, height: 2 * halfHeight });
     const context = /** @type {OffscreenCanvasRenderingContext2D} */ (canvas.getContext("2d"));
-    context.setTransform(scale, 0, 0, scale, x, y);
+    context.setTransform(scale, 0, 0, scale, halfWidth, halfHeight);
     // A canvas would otherwise take its direction from the page.
     Object.assign(context, { lineCap: "round", lineJoin: "round", textAlign: "center", direction: "ltr" });
 
@@ -155,7 +155,7 @@ export class CanvasRenderer {
       }
 
       this.#setPen(context, [next(), next(), next(), next()]);
-      if (kind === ARC) context.arc(next(), next(), next(), TOP, TOP + next() * 2 * Math.PI);
+      if (kind === ARC) context.arc(next(), next(), next(), ARC_START_ANGLE, ARC_START_ANGLE + next() * 2 * Math.PI);
       if (kind === CURVE) {
         context.moveTo(next(), next());
         context.bezierCurveTo(next(), next(), next(), next(), next(), next());

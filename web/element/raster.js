@@ -19,7 +19,7 @@ export class ImagesBlocked extends Error {
  * @param {string} src
  * @returns {Promise<HTMLImageElement>}
  */
-const loaded = (src) =>
+const loadImage = (src) =>
   new Promise((resolve, reject) => {
     const image = Object.assign(new Image(), {
       onload: () => resolve(image),
@@ -32,10 +32,10 @@ const loaded = (src) =>
 export async function imageOf(svg) {
   // Content Security Policies allow `data:` more often than `blob:`.
   try {
-    return await loaded(`data:image/svg+xml,${encodeURIComponent(svg)}`);
+    return await loadImage(`data:image/svg+xml,${encodeURIComponent(svg)}`);
   } catch {
     const address = URL.createObjectURL(new Blob([svg], { type: "image/svg+xml" }));
-    return loaded(address).finally(() => URL.revokeObjectURL(address));
+    return loadImage(address).finally(() => URL.revokeObjectURL(address));
   }
 }
 

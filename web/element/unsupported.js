@@ -18,7 +18,7 @@ const PANEL_STYLE = `
 // Server-side rendering runs this module without `customElements`.
 if (typeof customElements !== "undefined" && !isSupported()) {
   for (const name of ["raft-playground", "raft-experiment"]) {
-    if (!customElements.get(name)) customElements.define(name, standIn());
+    if (!customElements.get(name)) customElements.define(name, createStandInClass());
   }
 }
 
@@ -49,7 +49,7 @@ function hasFullNesting() {
   return outer.cssRules.length === 1;
 }
 
-function standIn() {
+function createStandInClass() {
   const message = messageIn("en");
   return class extends HTMLElement {
     static version = VERSION;
@@ -62,7 +62,7 @@ function standIn() {
 
     connectedCallback() {
       if (this.shadowRoot) return;
-      this.attachShadow({ mode: "open" }).append(notice(), document.createElement("slot"));
+      this.attachShadow({ mode: "open" }).append(createNotice(), document.createElement("slot"));
       if (this.hasAttribute("full-page")) this.querySelector(".loading")?.remove();
       // Later, so that the page's script can add its listener first.
       setTimeout(() =>
@@ -77,7 +77,7 @@ function messageIn(lang) {
   return wordsOf(lang, loadingTexts)("unsupported");
 }
 
-function notice() {
+function createNotice() {
   const panel = document.createElement("div");
   panel.setAttribute("role", "alert");
   panel.style.cssText = PANEL_STYLE;

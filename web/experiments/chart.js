@@ -20,7 +20,7 @@ const OFFSET = { tick: 5, minorTick: 4, xLabel: 18, xTitle: 37, yLabel: 6, yTitl
 // A text looks centered on a line if its baseline is this far below the line.
 const CENTERED_BASELINE_PX = 4;
 // Hides a shape where it would cross a label; see `#clipPath`.
-const BESIDE_LABELS = { "clip-path": "url(#beside-labels)" };
+const CLIPPED_AT_LABELS = { "clip-path": "url(#beside-labels)" };
 
 export class Chart {
   #plot;
@@ -44,8 +44,8 @@ export class Chart {
   pixel([x, y]) {
     const { left, right, top, bottom } = this.#area;
     return [
-      round(left + share(this.#plot.x, x) * (right - left)),
-      round(bottom - share(this.#plot.y, y) * (bottom - top)),
+      round(left + fractionAlong(this.#plot.x, x) * (right - left)),
+      round(bottom - fractionAlong(this.#plot.y, y) * (bottom - top)),
     ];
   }
 
@@ -94,7 +94,7 @@ export class Chart {
       { class: `run-${color}`, stroke: "currentColor" },
       [
         "path",
-        { d: `M${this.#area.left} ${y}H${x}V${this.#area.bottom}`, fill: "none", opacity: 0.45, ...BESIDE_LABELS },
+        { d: `M${this.#area.left} ${y}H${x}V${this.#area.bottom}`, fill: "none", opacity: 0.45, ...CLIPPED_AT_LABELS },
       ],
       ["circle", { cx: x, cy: y, r: 9, fill: "currentColor", "fill-opacity": 0.15 }],
       ["circle", { cx: x, cy: y, r: 4, fill: "currentColor" }],
@@ -108,7 +108,7 @@ export class Chart {
     return [
       "g",
       { fill: "currentColor", "font-size": FONT_PX },
-      ["g", BESIDE_LABELS, ...this.#xTicks(), ...this.#yTicks()],
+      ["g", CLIPPED_AT_LABELS, ...this.#xTicks(), ...this.#yTicks()],
       ["text", { x: 0, y: top - OFFSET.yTitle }, y.title],
       ["text", { x: (left + right) / 2, y: bottom + OFFSET.xTitle, "text-anchor": "middle" }, x.title],
     ];
@@ -213,7 +213,7 @@ function drawSeries({ line, dots = [], color, isDashed }, labelBox) {
  * @param {Axis} axis
  * @param {number} value
  */
-const share = ({ min, max, isLog }, value) =>
+const fractionAlong = ({ min, max, isLog }, value) =>
   isLog ? Math.log(value / min) / Math.log(max / min) : (value - min) / (max - min);
 
 /** @param {number} pixels */

@@ -97,7 +97,7 @@ export const downtime = {
   sentence(run, words, published) {
     const { timeoutMin, timeoutMax, latency } = run.settings;
     const crashes = formatCount(run.trials.length);
-    const failed = withoutLeader(run);
+    const failed = countLeaderlessTrials(run);
     const wait = formatTime(run.trialUsMax / 1_000);
     if (failed === run.trials.length) {
       const result = words("all_failed", crashes, wait);
@@ -146,7 +146,7 @@ export const downtime = {
     const [medianMs, p90Ms, p99Ms, longestMs] = ["medianUs", "p90Us", "p99Us", "longestUs"].map(
       (name) => (run.figures[name] ?? Infinity) / 1_000,
     );
-    return { medianMs, p90Ms, p99Ms, longestMs, withoutLeader: withoutLeader(run) };
+    return { medianMs, p90Ms, p99Ms, longestMs, withoutLeader: countLeaderlessTrials(run) };
   },
 };
 
@@ -191,7 +191,7 @@ const formatTimeouts = ({ timeoutMin, timeoutMax }) => `${timeoutMin}–${timeou
 const hasTimeouts = (settings, curve) => formatTimeouts(settings) === formatTimeouts(curve);
 
 /** @param {Run} run */
-const withoutLeader = (run) => run.trials.filter((trial) => trial.us === null).length;
+const countLeaderlessTrials = (run) => run.trials.filter((trial) => trial.us === null).length;
 
 /**
  * The settings other than timeouts that distinguish a run from the other runs or from the paper.
@@ -212,8 +212,8 @@ function distinguishingSettings({ settings: { servers, latency } }, runs, words)
  * @param {Published[]} published
  */
 function publishedFor({ settings }, published) {
-  const isSame = settings.servers === PAPER.servers && settings.latency === PAPER.latency;
-  return published.find((curve) => isSame && hasTimeouts(settings, curve));
+  const hasPaperSettings = settings.servers === PAPER.servers && settings.latency === PAPER.latency;
+  return published.find((curve) => hasPaperSettings && hasTimeouts(settings, curve));
 }
 
 /**
@@ -277,9 +277,9 @@ function timeAxis(runs, words, isNarrow) {
   for (let decade = 1; decade < AXIS_MS_MAX; decade *= 10) {
     for (let digit = 1; digit <= 9; digit += 1) {
       const ms = digit * decade;
-      const isNamed = digit === 1 || ms === AXIS_MS_MAX || (!isNarrow && digit === 3);
+      const hasLabel = digit === 1 || ms === AXIS_MS_MAX || (!isNarrow && digit === 3);
       const label = ms < 1_000 ? `${ms} ms` : `${ms / 1_000} s`;
-      if (ms >= min && ms <= AXIS_MS_MAX) ticks.push([ms, isNamed ? label : ""]);
+      if (ms >= min && ms <= AXIS_MS_MAX) ticks.push([ms, hasLabel ? label : ""]);
     }
   }
   return { title: words("x_axis"), min, max: AXIS_MS_MAX, isLog: true, ticks };

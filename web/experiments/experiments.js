@@ -14,7 +14,7 @@ import { closestLanguage, wordsOf } from "../element/words.js";
 
 // The height depends only on the width, so nothing shifts when the figure loads. `docs/experiments.md` lists the same
 // heights.
-const FRAME = `
+const SIZING_CSS = `
   :host { display: block; margin-block: 1em }
   :host([hidden]) { display: none }
   .width { container-type: inline-size }
@@ -29,7 +29,7 @@ const FRAME = `
   .failure { margin: 0; font: 14px/1.4 system-ui, sans-serif; overflow-wrap: anywhere }`;
 
 /** @param {string} className */
-const box = (className) => Object.assign(document.createElement("div"), { className });
+const createDiv = (className) => Object.assign(document.createElement("div"), { className });
 
 class RaftExperiment extends HTMLElement {
   static observedAttributes = [
@@ -43,29 +43,29 @@ class RaftExperiment extends HTMLElement {
   ];
 
   #root = this.attachShadow({ mode: "open" });
-  #sizedBox = box("sized-box");
-  #failure = Object.assign(document.createElement("p"), { className: "failure", role: "alert" });
-  #near = new IntersectionObserver((entries) => this.#startIfNear(entries), { rootMargin: "100% 0px" });
+  #sizedBox = createDiv("sized-box");
+  #failureNotice = Object.assign(document.createElement("p"), { className: "failure", role: "alert" });
+  #proximityObserver = new IntersectionObserver((entries) => this.#loadIfNear(entries), { rootMargin: "100% 0px" });
   /** @type {Promise<Figure> | undefined} */
-  #starting;
+  #figurePromise;
   /** @type {Figure | undefined} */
   #figure;
 
   constructor() {
     super();
     const sheet = new CSSStyleSheet();
-    sheet.replaceSync(HOST_RULES + FRAME);
+    sheet.replaceSync(HOST_RULES + SIZING_CSS);
     this.#root.adoptedStyleSheets = [sheet];
     this.#sizedBox.append(document.createElement("slot"));
-    this.#root.appendChild(box("width")).append(this.#sizedBox);
+    this.#root.appendChild(createDiv("width")).append(this.#sizedBox);
   }
 
   connectedCallback() {
-    if (!this.#starting) this.#near.observe(this);
+    if (!this.#figurePromise) this.#proximityObserver.observe(this);
   }
 
   disconnectedCallback() {
-    this.#near.disconnect();
+    this.#proximityObserver.disconnect();
     this.#figure?.stop();
   }
 
@@ -76,7 +76,7 @@ class RaftExperiment extends HTMLElement {
 
   /** Same as pressing Run. Resolves to the detail of `raft-result`, or to null if the run is stopped or fails. */
   async run() {
-    return (await this.#start()).run();
+    return (await this.#loadOnce()).run();
   }
 
   stop() {
@@ -84,18 +84,18 @@ class RaftExperiment extends HTMLElement {
   }
 
   /** @param {IntersectionObserverEntry[]} entries */
-  #startIfNear(entries) {
-    if (entries.some((entry) => entry.isIntersecting)) this.#start().catch(() => {});
+  #loadIfNear(entries) {
+    if (entries.some((entry) => entry.isIntersecting)) this.#loadOnce().catch(() => {});
   }
 
-  #start() {
-    this.#near.disconnect();
-    return (this.#starting ??= this.#load());
+  #loadOnce() {
+    this.#proximityObserver.disconnect();
+    return (this.#figurePromise ??= this.#loadFigure());
   }
 
-  async #load() {
+  async #loadFigure() {
     const lang = closestLanguage(this.closest("[lang]")?.getAttribute("lang") || navigator.language, loadingTexts);
-    this.#failure.remove();
+    this.#failureNotice.remove();
     try {
       /** @type {[typeof import("./experiments-figure.js"), { default: import("./types.js").Published[] } | false]} */
       const [{ Figure }, published] = await Promise.all([
@@ -105,7 +105,7 @@ class RaftExperiment extends HTMLElement {
       this.#figure = new Figure(this, this.#sizedBox, lang, published ? published.default : []);
       return this.#figure;
     } catch (reason) {
-      this.#starting = undefined;
+      this.#figurePromise = undefined;
       this.#reportFailure(reason, lang);
       throw reason;
     }
@@ -122,9 +122,9 @@ class RaftExperiment extends HTMLElement {
     const button = Object.assign(document.createElement("button"), {
       textContent: words(isOutdated ? "reload" : "try_again"),
     });
-    button.addEventListener("click", () => (isOutdated ? location.reload() : this.#start().catch(() => {})));
-    this.#failure.replaceChildren(`${words("experiment_not_loaded")} ${reason} `, button);
-    this.#root.prepend(this.#failure);
+    button.addEventListener("click", () => (isOutdated ? location.reload() : this.#loadOnce().catch(() => {})));
+    this.#failureNotice.replaceChildren(`${words("experiment_not_loaded")} ${reason} `, button);
+    this.#root.prepend(this.#failureNotice);
 
     const detail = { message: String(reason) };
     this.dispatchEvent(new CustomEvent("raft-error", { detail, bubbles: true, composed: true }));

@@ -23,7 +23,7 @@ export const FONT_PX = 13;
 export const LINE_PX = 15;
 
 // Candidate label positions: fractions along the curve, directions, and distances in pixels.
-const ALONG = Array.from({ length: 19 }, (_, nth) => (nth + 1) / 20);
+const CURVE_FRACTIONS = Array.from({ length: 19 }, (_, nth) => (nth + 1) / 20);
 const DIRECTIONS = [
   [1, 0],
   [-1, 0],
@@ -33,13 +33,14 @@ const DIRECTIONS = [
   [-1, 1],
 ];
 const GAPS_PX = [7, 20, 40, 70, 110];
-const BEST_ALONG = 0.45;
+const PREFERRED_FRACTION = 0.45;
 const VERTICAL_GAP_PX_MAX = 16;
 // How much free space a label wants around it, and around the point that it refers to.
 const CLEARANCE_PX = { label: 4, curve: 1, otherCurve: 14, start: 6 };
 // From a label's anchor to the end of its pointer.
 const POINTER_OFFSET_PX = { x: 3, y: 4 };
 const MARKER_RADIUS_PX = 8;
+const FIRST_CJK_CHARACTER = "\u2e80";
 const LETTER_EMS = { chinese: 1, wide: 0.68, other: 0.52 };
 
 // The cell size of the grid used to detect collisions with curves.
@@ -47,17 +48,16 @@ const CELL_PX = 4;
 const CELL_ROWS_MAX = 4_096;
 const ALL_CURVES = ~0;
 
-// Penalties for a position, in units of one pixel's distance from the curve. Each applies per cell, per square pixel,
-// or once.
+// Penalties for a position, in units of one pixel's distance from the curve.
 const COSTS = {
-  curveBelow: 300,
-  labelBelow: 10,
-  outside: 10,
-  pointerCrosses: 30,
-  curveAtStart: 12,
-  curveNearby: 3,
-  offCentre: 40,
-  noNote: 70,
+  coversCurve: 300, // Per cell of a curve under the label, and per point of the pointer inside another label.
+  coversLabel: 10, // Per square pixel.
+  outside: 10, // Per square pixel outside the plot's area.
+  pointerCrosses: 30, // Per point of the pointer on another curve.
+  curveAtStart: 12, // Per cell of another curve near the point that the label refers to.
+  curveNearby: 3, // Per cell of another curve near the label.
+  offCentre: 40, // Times the distance from `PREFERRED_FRACTION`.
+  noNote: 70, // Once, for leaving out the label's optional last line.
 };
 
 // A label only moves if another position is better by this much; otherwise it would jump around while a curve grows.
@@ -71,12 +71,12 @@ const MOVE_COST = 20;
  * @returns {(LabelBox | undefined)[]}
  */
 export function layOutLabels(curves, area, lastChoices) {
-  const samples = curves.map((curve) => sample(curve.line));
+  const samples = curves.map((curve) => pointsAlong(curve.line));
   /** @type {Grid} */
   const cells = new Map();
   for (const [nth, { dots = [], marked }] of curves.entries()) {
     const marker = marked ? markerOutline(marked) : [];
-    occupy(cells, [...samples[nth], ...dots, ...marker], nth);
+    markOccupied(cells, [...samples[nth], ...dots, ...marker], nth);
   }
 
   /** @type {(LabelBox | undefined)[]} */
@@ -87,13 +87,13 @@ export function layOutLabels(curves, area, lastChoices) {
   for (const [nth, { id, label, note }] of labeled) {
     const placed = labelBoxes.filter((box) => box !== undefined);
     const obstacles = { area, cells, placed, others: otherCurves(curves, nth) };
-    const withNote = note ? candidates(samples[nth], [...label, note], 0) : [];
-    const withoutNote = candidates(samples[nth], label, note ? COSTS.noNote : 0);
+    const withNote = note ? listCandidates(samples[nth], [...label, note], 0) : [];
+    const withoutNote = listCandidates(samples[nth], label, note ? COSTS.noNote : 0);
 
-    const best = cheapest([...withNote, ...withoutNote], obstacles, lastChoices.get(id));
+    const best = pickCheapest([...withNote, ...withoutNote], obstacles, lastChoices.get(id));
     lastChoices.set(id, best.choice);
     labelBoxes[nth] = best.labelBox;
-    if (best.labelBox?.pointer) occupy(cells, sample(best.labelBox.pointer), nth);
+    if (best.labelBox?.pointer) markOccupied(cells, pointsAlong(best.labelBox.pointer), nth);
   }
   return labelBoxes;
 }
@@ -103,7 +103,7 @@ export function layOutLabels(curves, area, lastChoices) {
  * @param {Obstacles} obstacles
  * @param {number | undefined} lastChoice The index of the candidate that spares the label a move.
  */
-function cheapest(candidates, obstacles, lastChoice) {
+function pickCheapest(candidates, obstacles, lastChoice) {
   /** @type {{ labelBox?: LabelBox, choice: number, cost: number }} */
   let best = { choice: 0, cost: Infinity };
   for (const [choice, candidate] of candidates.entries()) {
@@ -138,22 +138,23 @@ function otherCurves(curves, own) {
  * @param {number} limit Once the cost reaches this, the slower checks are skipped.
  */
 function costOf({ labelBox, start, cost }, { area, cells, placed, others }, limit) {
-  const padded = grown(labelBox, CLEARANCE_PX.label);
-  cost += COSTS.outside * (overlap(labelBox, labelBox) - overlap(labelBox, area));
-  cost += COSTS.labelBelow * placed.reduce((sum, other) => sum + overlap(padded, other), 0);
+  const padded = padBox(labelBox, CLEARANCE_PX.label);
+  const labelArea = overlapArea(labelBox, labelBox);
+  cost += COSTS.outside * (labelArea - overlapArea(labelBox, area));
+  cost += COSTS.coversLabel * placed.reduce((sum, other) => sum + overlapArea(padded, other), 0);
   if (cost >= limit) return cost;
-  cost += COSTS.curveBelow * countOccupied(cells, grown(labelBox, CLEARANCE_PX.curve), ALL_CURVES);
+  cost += COSTS.coversCurve * countOccupied(cells, padBox(labelBox, CLEARANCE_PX.curve), ALL_CURVES);
   if (cost >= limit) return cost;
 
   // A label beside two curves could belong to either.
   const startBox = { left: start[0], right: start[0], top: start[1], bottom: start[1] };
-  cost += COSTS.curveAtStart * countOccupied(cells, grown(startBox, CLEARANCE_PX.start), others);
-  cost += COSTS.curveNearby * countOccupied(cells, grown(labelBox, CLEARANCE_PX.otherCurve), others);
+  cost += COSTS.curveAtStart * countOccupied(cells, padBox(startBox, CLEARANCE_PX.start), others);
+  cost += COSTS.curveNearby * countOccupied(cells, padBox(labelBox, CLEARANCE_PX.otherCurve), others);
 
-  const pointer = labelBox.pointer ? sample(labelBox.pointer) : [];
+  const pointer = labelBox.pointer ? pointsAlong(labelBox.pointer) : [];
   const onCurves = pointer.filter(([x, y]) => (cells.get(cellKey(x, y)) ?? 0) & others);
   const onLabels = pointer.filter((point) => placed.some((box) => contains(box, point)));
-  return cost + COSTS.pointerCrosses * onCurves.length + COSTS.curveBelow * onLabels.length;
+  return cost + COSTS.pointerCrosses * onCurves.length + COSTS.coversCurve * onLabels.length;
 }
 
 /**
@@ -162,18 +163,18 @@ function costOf({ labelBox, start, cost }, { area, cells, placed, others }, limi
  * @param {string[]} label
  * @param {number} cost The label's base cost, regardless of position.
  */
-function candidates(points, label, cost) {
+function listCandidates(points, label, cost) {
   const width = Math.max(...label.map(textWidth));
   const height = label.length * LINE_PX;
 
   /** @type {Candidate[]} */
   const all = [];
-  for (const along of ALONG) {
+  for (const along of CURVE_FRACTIONS) {
     const start = points[Math.floor(along * points.length)];
     for (const [dx, dy] of DIRECTIONS) {
       for (const gap of GAPS_PX) {
         const labelBox = boxBeside(start, { dx, dy, gap }, { lines: label, width, height });
-        all.push({ labelBox, start, cost: cost + gap + COSTS.offCentre * Math.abs(along - BEST_ALONG) });
+        all.push({ labelBox, start, cost: cost + gap + COSTS.offCentre * Math.abs(along - PREFERRED_FRACTION) });
       }
     }
   }
@@ -202,7 +203,7 @@ function boxBeside(start, { dx, dy, gap }, { lines, width, height }) {
 /** A generous estimate, because the build has no fonts to measure with. */
 function textWidth(/** @type {string} */ text) {
   const emsOf = (/** @type {string} */ letter) => {
-    if (letter >= "\u2e80") return LETTER_EMS.chinese;
+    if (letter >= FIRST_CJK_CHARACTER) return LETTER_EMS.chinese;
     return /[\d–m]/.test(letter) ? LETTER_EMS.wide : LETTER_EMS.other;
   };
   return [...text].reduce((sum, letter) => sum + emsOf(letter) * FONT_PX, 0);
@@ -212,7 +213,7 @@ function textWidth(/** @type {string} */ text) {
  * Points along a line, close enough to touch every cell that it crosses.
  * @param {Pair[]} line
  */
-function sample(line) {
+function pointsAlong(line) {
   const points = [line[0]];
   for (const [x, y] of line) {
     const [fromX, fromY] = points[points.length - 1];
@@ -233,7 +234,7 @@ const cellKey = (x, y) => Math.floor(x / CELL_PX) * CELL_ROWS_MAX + Math.floor(y
  * @param {Pair[]} points
  * @param {number} nth
  */
-function occupy(cells, points, nth) {
+function markOccupied(cells, points, nth) {
   for (const [x, y] of points) {
     const key = cellKey(x, y);
     cells.set(key, (cells.get(key) ?? 0) | (1 << nth));
@@ -261,7 +262,7 @@ function countOccupied(cells, { left, right, top, bottom }, curves) {
 const contains = ({ left, right, top, bottom }, [x, y]) => x > left && x < right && y > top && y < bottom;
 
 /** @type {(box: Box, by: number) => Box} */
-const grown = ({ left, right, top, bottom }, by) => ({
+const padBox = ({ left, right, top, bottom }, by) => ({
   left: left - by,
   right: right + by,
   top: top - by,
@@ -269,6 +270,6 @@ const grown = ({ left, right, top, bottom }, by) => ({
 });
 
 /** @type {(one: Box, other: Box) => number} */
-const overlap = (one, other) =>
+const overlapArea = (one, other) =>
   Math.max(0, Math.min(one.right, other.right) - Math.max(one.left, other.left)) *
   Math.max(0, Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top));

@@ -12,6 +12,8 @@ import { html, svg } from "./dom.js";
 
 // How close the pointer must be to a point to select it.
 const REACH_PX = 40;
+// Hovering has a shorter reach, so that moving from a point to the button doesn't select another point.
+const HOVER_REACH_PX = REACH_PX / 3;
 
 export class Picker {
   element;
@@ -37,9 +39,8 @@ export class Picker {
     this.#owner = owner;
     this.element = html("div", { class: "chart" }, this.#drawing);
     this.element.addEventListener("keydown", (event) => this.#onKey(event));
-    // Hovering has a shorter reach, so that moving from a point to the button doesn't select another point.
     this.element.addEventListener("pointermove", (event) => {
-      const isNear = this.#chooseNear(event, event.buttons ? REACH_PX : REACH_PX / 3);
+      const isNear = this.#chooseNear(event, event.buttons ? REACH_PX : HOVER_REACH_PX);
       this.element.classList.toggle("near", isNear);
     });
 
@@ -80,10 +81,16 @@ export class Picker {
   }
 
   #showChoice() {
-    const { element, choice } = this;
+    const { choice } = this;
     this.#marker.replaceChildren();
     if (choice && this.#chart) this.#marker.append(svg(this.#chart.marker(choice.point.at, choice.run.color)));
+    this.#updateAria();
+    this.#owner.onChoice();
+  }
 
+  /** Presents the chart as a slider whose values count from 1, or as an image while it has no curve. */
+  #updateAria() {
+    const { element } = this;
     const { points } = this.#chosenCurve() ?? {};
     const slider = {
       tabindex: 0,
@@ -96,13 +103,14 @@ export class Picker {
       if (points) element.setAttribute(name, String(value));
       else element.removeAttribute(name);
     }
-    this.#owner.onChoice();
   }
 
+  /** The curve with the chosen point, or else the last curve. */
   #chosenCurve() {
     return this.#curves.find(({ run }) => run === this.choice?.run) ?? this.#curves.at(-1);
   }
 
+  /** The chosen point's index in its curve, or -1. */
   #chosenIndex() {
     return this.#chosenCurve()?.points.findIndex((point) => point === this.choice?.point) ?? -1;
   }

@@ -39,12 +39,11 @@ const DARK = { paper: "#1b1e24", ink: "#eceff3" };
 export async function* pictures(program, published, readTopic) {
   for (const [experiment, changes] of PICTURES) {
     const initial = Object.fromEntries(experiment.controls.map(({ name, initial }) => [name, initial]));
-    let runs = /** @type {Run[]} */ ([]);
-    for (const change of changes) {
-      runs = withNewRun(runs, { ...initial, ...change });
-      const run = runs[runs.length - 1];
-      for await (const report of reports(program, experiment.job(run.settings), Infinity)) addReport(run, report);
-    }
+    const runs = await runExperiment(
+      program,
+      experiment,
+      changes.map((change) => ({ ...initial, ...change })),
+    );
 
     const topics = ["experiments", experiment.name].map(readTopic);
     for (const lang of Object.keys(topics[0])) {
@@ -52,14 +51,30 @@ export async function* pictures(program, published, readTopic) {
       const plot = experiment.plot(runs, { words, isNarrow: false, settings: initial, published });
       yield [
         `experiment-${experiment.name}.${lang.replace("zh-CN", "zh")}.svg`,
-        `${serialize(picture(experiment.name, plot, lang, words))}\n`,
+        `${serialize(drawPicture(experiment.name, plot, lang, words))}\n`,
       ];
     }
   }
 }
 
+/**
+ * Completes one run for each of the settings.
+ * @param {WebAssembly.Module} program
+ * @param {Experiment} experiment
+ * @param {Settings[]} settingsOfRuns
+ */
+async function runExperiment(program, experiment, settingsOfRuns) {
+  let runs = /** @type {Run[]} */ ([]);
+  for (const settings of settingsOfRuns) {
+    runs = withNewRun(runs, settings);
+    const run = runs[runs.length - 1];
+    for await (const report of reports(program, experiment.job(run.settings), Infinity)) addReport(run, report);
+  }
+  return runs;
+}
+
 /** @type {(name: Experiment["name"], plot: Plot, lang: string, words: Words) => Shape} */
-function picture(name, plot, lang, words) {
+function drawPicture(name, plot, lang, words) {
   /** @type {Shape[]} */
   const legend = entries(name, words).map(([sign, label, licence = ""], nth) => [
     "g",
@@ -76,10 +91,10 @@ function picture(name, plot, lang, words) {
   const curves = new Chart(plot, WIDTH, CHART_HEIGHT).shapes().map(([tag, attributes, ...children]) => {
     // A run's group has the class `run-N`, where N is the index of its hue.
     const hue = HUES[Number(String(attributes.class).at(-1))];
-    return [tag, { ...attributes, ...(hue && { color: tinted(hue, LIGHT) }) }, ...children];
+    return [tag, { ...attributes, ...(hue && { color: mixWithInk(hue, LIGHT) }) }, ...children];
   });
 
-  const darkRuns = HUES.map((hue, nth) => `.run-${nth}{color:${tinted(hue, DARK)}}`);
+  const darkRuns = HUES.map((hue, nth) => `.run-${nth}{color:${mixWithInk(hue, DARK)}}`);
   const dark = `svg{color:${DARK.ink}}rect{fill:${DARK.paper}}${darkRuns.join("")}`;
   const size = { width: width * ZOOM, height: Math.round(height * ZOOM), viewBox: `0 0 ${width} ${height}` };
   return [
@@ -100,20 +115,21 @@ function picture(name, plot, lang, words) {
 }
 
 /**
- * The same color mix as in the element's style sheet.
+ * Mixes a hue with 30% of the text color, as the element's style sheet does. Both colors are written `#rrggbb`.
  * @type {(hue: string, theme: typeof LIGHT) => string}
  */
-function tinted(hue, { ink }) {
+function mixWithInk(hue, { ink }) {
   const channel = (/** @type {string} */ color, /** @type {number} */ at) => parseInt(color.slice(at, at + 2), 16);
-  return `rgb(${[1, 3, 5].map((at) => Math.round(0.7 * channel(hue, at) + 0.3 * channel(ink, at)))})`;
+  const channelOffsets = [1, 3, 5];
+  return `rgb(${channelOffsets.map((at) => Math.round(0.7 * channel(hue, at) + 0.3 * channel(ink, at)))})`;
 }
 
 /** @type {(shape: Shape | string) => string} */
 function serialize(shape) {
-  const escaped = (/** @type {string | number} */ text) =>
+  const escapeXml = (/** @type {string | number} */ text) =>
     String(text).replace(/[&<"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
-  if (typeof shape === "string") return escaped(shape);
+  if (typeof shape === "string") return escapeXml(shape);
   const [tag, attributes, ...children] = shape;
-  const start = [tag, ...Object.entries(attributes).map(([name, value]) => `${name}="${escaped(value)}"`)].join(" ");
+  const start = [tag, ...Object.entries(attributes).map(([name, value]) => `${name}="${escapeXml(value)}"`)].join(" ");
   return children.length ? `<${start}>${children.map(serialize).join("")}</${tag}>` : `<${start}/>`;
 }

@@ -10,7 +10,7 @@ import { differs } from "./runs.js";
 
 const LOSS_PERCENT_MAX = 70;
 // The loss rate quoted in the summary sentence.
-const NAMED_LOSS_PERCENT = 20;
+const QUOTED_LOSS_PERCENT = 20;
 // A write travels from the client to the leader, on to the followers, and back the same way.
 const DELAYS_PER_WRITE = 4;
 // In a replay, a message is in flight for about this long in real time.
@@ -51,20 +51,26 @@ export const throughput = {
   points,
 
   typical(points) {
-    const named = points.filter(({ trial }) => trial.loss === NAMED_LOSS_PERCENT);
-    return named[Math.floor(named.length / 2)] ?? points[0];
+    const atQuotedLoss = points.filter(({ trial }) => trial.loss === QUOTED_LOSS_PERCENT);
+    return atQuotedLoss[Math.floor(atQuotedLoss.length / 2)] ?? points[0];
   },
 
   sentence(run, words) {
-    const line = means(run);
+    const line = meanThroughputs(run);
     const [[, lossless]] = line;
-    const named = line.find(([loss]) => loss === NAMED_LOSS_PERCENT);
-    if (!named) return words("lossless", rate(lossless));
-    const halved = halvedAt(line);
-    const result = words("result", rate(lossless), words("percent", formatCount(NAMED_LOSS_PERCENT)), rate(named[1]));
-    return halved === null
-      ? result
-      : words("sentences", result, words("halved", words("percent", formatCount(halved))));
+    const atQuotedLoss = line.find(([loss]) => loss === QUOTED_LOSS_PERCENT);
+    if (!atQuotedLoss) return words("lossless", rate(lossless));
+
+    const [, writesAtQuotedLoss] = atQuotedLoss;
+    const halvingLoss = findHalvingLoss(line);
+    const result = words(
+      "result",
+      rate(lossless),
+      words("percent", formatCount(QUOTED_LOSS_PERCENT)),
+      rate(writesAtQuotedLoss),
+    );
+    if (halvingLoss === null) return result;
+    return words("sentences", result, words("halved", words("percent", formatCount(halvingLoss))));
   },
 
   describe: ({ at: [loss, writes], trial }, _, words) =>
@@ -78,19 +84,22 @@ export const throughput = {
   slowdown: (_, { settings }) => Math.round(Math.min(REPLAYED_FLIGHT_MS / settings.latency, SLOWDOWN_MAX)),
 
   table(runs, words) {
-    const lines = runs.map((run) => new Map(means(run)));
+    const lines = runs.map((run) => new Map(meanThroughputs(run)));
     const losses = [...new Set(lines.flatMap((line) => [...line.keys()]))];
     const names = runs.map((run) => Object.values(describeSettings(run, words)).join(words("comma")));
-    const cell = (/** @type {number | undefined} */ writes) => (writes === undefined ? "–" : rate(writes));
+    const formatCell = (/** @type {number | undefined} */ writes) => (writes === undefined ? "–" : rate(writes));
     return [
       [words("x_axis"), ...names],
-      ...losses.map((loss) => [words("percent", formatCount(loss)), ...lines.map((line) => cell(line.get(loss)))]),
+      ...losses.map((loss) => [
+        words("percent", formatCount(loss)),
+        ...lines.map((line) => formatCell(line.get(loss))),
+      ]),
     ];
   },
 
   figures(run) {
-    const line = means(run);
-    return { writesPerSecond: Object.fromEntries(line), halvedAtPercent: halvedAt(line) };
+    const line = meanThroughputs(run);
+    return { writesPerSecond: Object.fromEntries(line), halvedAtPercent: findHalvingLoss(line) };
   },
 };
 
@@ -108,7 +117,7 @@ function seriesOf(run, runs, words) {
   const all = points(run);
   const dots = all.map(({ at }) => at);
   const marked = throughput.typical(all).at;
-  return { id: `run ${run.color}`, color: run.color, line: means(run), dots, marked, label };
+  return { id: `run ${run.color}`, color: run.color, line: meanThroughputs(run), dots, marked, label };
 }
 
 /**
@@ -139,10 +148,12 @@ function points({ trials, trialUsMax }) {
  * @param {Run} run
  * @returns {Pair[]}
  */
-function means({ trials, trialUsMax }) {
+function meanThroughputs({ trials, trialUsMax }) {
   return [...new Set(trials.map((trial) => trial.loss))].map((loss) => {
-    const same = trials.filter((trial) => trial.loss === loss);
-    return [loss, (same.reduce((sum, trial) => sum + trial.writes, 0) * SECOND_US) / (trialUsMax * same.length)];
+    const trialsAtLoss = trials.filter((trial) => trial.loss === loss);
+    const totalWrites = trialsAtLoss.reduce((sum, trial) => sum + trial.writes, 0);
+    const totalUs = trialUsMax * trialsAtLoss.length;
+    return [loss, (totalWrites * SECOND_US) / totalUs];
   });
 }
 
@@ -150,7 +161,7 @@ function means({ trials, trialUsMax }) {
  * The lowest loss rate at which throughput drops below half.
  * @param {Pair[]} line
  */
-function halvedAt(line) {
+function findHalvingLoss(line) {
   for (const [loss, writes] of line) {
     const [, losslessWrites] = line[0];
     if (writes < losslessWrites / 2) return loss;

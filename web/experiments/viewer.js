@@ -5,10 +5,10 @@ import { button, html, renderMarkup } from "./dom.js";
 /** @typedef {{ code: string, slowdown: number, caption: string }} Trial */
 
 // These attributes would override `state` or seek away from its moment.
-const OTHER_HISTORIES = ["example", "puzzle", "scenario", "trace", "at"];
+const CONFLICTING_ATTRIBUTES = ["example", "puzzle", "scenario", "trace", "at"];
 
 // Some browsers never refetch a URL that has failed, so each retry changes the query.
-let failures = 0;
+let failedLoads = 0;
 
 export class Viewer {
   element = html("div", { class: "viewer" });
@@ -78,16 +78,19 @@ export class Viewer {
 /** @type {(playground: Element, trial: Trial) => void} */
 function replayIn(playground, { code, slowdown }) {
   // Remove `state` first, so that reopening the same trial restarts it.
-  for (const name of [...OTHER_HISTORIES, "state"]) playground.removeAttribute(name);
+  for (const name of [...CONFLICTING_ATTRIBUTES, "state"]) playground.removeAttribute(name);
   playground.setAttribute("speed", String(slowdown));
   playground.setAttribute("state", code);
   scrollToElement(playground);
 }
 
 async function loadPlayground() {
-  const address = new URL(failures ? `raft-playground.js?again=${failures}` : "raft-playground.js", import.meta.url);
+  const address = new URL(
+    failedLoads ? `raft-playground.js?again=${failedLoads}` : "raft-playground.js",
+    import.meta.url,
+  );
   await import(address.href).catch((reason) => {
-    failures += 1;
+    failedLoads += 1;
     throw reason;
   });
 }
@@ -98,23 +101,23 @@ async function loadPlayground() {
  */
 function playWhenVisible(element) {
   const playground = /** @type {HTMLElement & { ready: Promise<unknown>, play(): void }} */ (element);
-  const sight = new IntersectionObserver(
+  const observer = new IntersectionObserver(
     (entries) => {
       if (!entries.some((entry) => entry.isIntersecting)) return;
-      sight.disconnect();
+      observer.disconnect();
       playground.play();
     },
     { threshold: 0.4 },
   );
   // The playground reports its own errors.
   playground.ready.then(
-    () => sight.observe(playground),
+    () => observer.observe(playground),
     () => {},
   );
 }
 
 /** @param {Element} element */
 function scrollToElement(element) {
-  const isCalm = matchMedia("(prefers-reduced-motion: reduce)").matches;
-  element.scrollIntoView({ block: "nearest", behavior: isCalm ? "instant" : "smooth" });
+  const prefersReducedMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
+  element.scrollIntoView({ block: "nearest", behavior: prefersReducedMotion ? "instant" : "smooth" });
 }

@@ -47,10 +47,10 @@ const TEMPLATES = new Map([
 ]);
 
 export class Editor {
-  #box;
+  #container;
   #page;
   #view;
-  #tools = html("div", { class: "tools" });
+  #toolbar = html("div", { class: "tools" });
   /** The panel below the script, which shows the cheat sheet or the templates and drafts. */
   #panel = html("div", { class: "syntax scroller", hidden: "" });
   /** Shown if the script has no version, and its result depends on that. */
@@ -74,11 +74,11 @@ export class Editor {
    * @param {Page} page
    */
   constructor(box, page) {
-    this.#box = box;
+    this.#container = box;
     this.#page = page;
     adoptSheet(box, css);
     this.#view = new EditorView({ root: /** @type {ShadowRoot} */ (box.getRootNode()) });
-    box.append(this.#tools, this.#view.dom, this.#panel, this.#versionNote, this.#status);
+    box.append(this.#toolbar, this.#view.dom, this.#panel, this.#versionNote, this.#status);
     if (page.isInFolder) keepOffline();
   }
 
@@ -96,9 +96,9 @@ export class Editor {
 
     this.#lang = lang;
     this.#page.playground.showEditor(true);
-    this.#load(draft);
-    this.#play();
-    // The box is visible once the page has been rendered.
+    this.#loadDraft(draft);
+    this.#playDraft();
+    // The container is visible once the page has been rendered.
     if (source) requestAnimationFrame(() => this.#view.focus());
   }
 
@@ -106,8 +106,8 @@ export class Editor {
   translate(lang) {
     if (!this.#draft) return;
     this.#lang = lang;
-    this.#load(this.#draft);
-    this.#play();
+    this.#loadDraft(this.#draft);
+    this.#playDraft();
   }
 
   /** @param {number} line */
@@ -121,7 +121,7 @@ export class Editor {
     // The user has kept typing, so another outcome will follow.
     if (!draft || draft.text !== this.#playedText) return;
 
-    if (outcome.isPlayable && draft.playable !== draft.text) this.#store({ playable: draft.text });
+    if (outcome.isPlayable && draft.playable !== draft.text) this.#updateDraft({ playable: draft.text });
     markRemarks(this.#view, outcome);
     this.#versionNote.hidden = !outcome.note;
     this.#versionNote.textContent = outcome.note;
@@ -136,7 +136,7 @@ export class Editor {
     const words = this.#words;
     const [remark] = outcome.remarks;
     if (remark?.line) {
-      const goThere = () => this.#select(rangeOf(this.#view, remark).from);
+      const goThere = () => this.#moveCursor(rangeOf(this.#view, remark).from);
       this.#showStatus("bad", button("plain", words("in_line", remark.line, remark.message), goThere));
     } else if (remark) {
       this.#showStatus("bad", remark.message);
@@ -149,7 +149,10 @@ export class Editor {
     }
   }
 
-  /** @param {string} sentence */
+  /**
+   * Shows a verdict on a puzzle, with a button that copies a link to the puzzle without its solution.
+   * @param {string} sentence
+   */
   #offerHomework(sentence) {
     const label = html("span", {}, sentence);
     const copy = async () => {
@@ -168,8 +171,11 @@ export class Editor {
     this.#status.replaceChildren(...content);
   }
 
-  /** @param {Draft} draft */
-  #load(draft) {
+  /**
+   * Makes this the open draft and rebuilds the editor in the current language. It does not play the draft.
+   * @param {Draft} draft
+   */
+  #loadDraft(draft) {
     const words = wordsOf(this.#lang, editorTexts);
     this.#words = words;
     clearTimeout(this.#typingTimer);
@@ -184,15 +190,15 @@ export class Editor {
       this.#view.setState(EditorState.create({ doc: draft.text, extensions }));
     }
 
-    this.#box.ariaLabel = words("script");
-    this.#showTools();
+    this.#container.ariaLabel = words("script");
+    this.#renderToolbar();
   }
 
   /** CodeMirror's configuration, in the current language. */
   #extensions() {
     const words = this.#words;
     return [
-      lineNumbers({ domEventHandlers: { click: (_, { from }) => this.#select(from) } }),
+      lineNumbers({ domEventHandlers: { click: (_, { from }) => this.#moveCursor(from) } }),
       lintGutter(),
       history(),
       scenarioLanguage(this.#page.completions),
@@ -200,9 +206,9 @@ export class Editor {
       // Tab accepts a completion if there is one, and otherwise moves the focus.
       keymap.of([{ key: "Tab", run: acceptCompletion }, ...defaultKeymap, ...historyKeymap]),
       EditorView.lineWrapping,
-      // The page opens a dropped file. The editor would also paste it into the draft.
       EditorView.domEventHandlers({
         beforeinput: replaceSelection,
+        // The page opens a dropped file. The editor would also paste it into the draft.
         drop: ({ dataTransfer }) => Boolean(dataTransfer?.files.length),
       }),
       EditorView.contentAttributes.of({ "aria-label": words("script"), tabindex: "0" }),
@@ -211,7 +217,7 @@ export class Editor {
     ];
   }
 
-  #showTools() {
+  #renderToolbar() {
     const words = this.#words;
     const openers = [
       this.#panelButton("open", () => this.#draftMenu()),
@@ -223,7 +229,7 @@ export class Editor {
     });
     const close = button("icon", "✕", () => this.#close());
     close.ariaLabel = close.title = words("close");
-    this.#tools.replaceChildren(...openers, save, close);
+    this.#toolbar.replaceChildren(...openers, save, close);
     this.#panel.hidden = true;
   }
 
@@ -235,7 +241,7 @@ export class Editor {
   #panelButton(name, content) {
     const opener = button("", this.#words(name), () => {
       const opens = opener.ariaExpanded !== "true";
-      for (const other of this.#tools.querySelectorAll("[aria-expanded]")) {
+      for (const other of this.#toolbar.querySelectorAll("[aria-expanded]")) {
         other.ariaExpanded = String(opens && other === opener);
       }
       this.#panel.hidden = !opens;
@@ -271,8 +277,8 @@ export class Editor {
    */
   #menuItem(label, draft) {
     const choose = () => {
-      this.#load(draft);
-      this.#play(1);
+      this.#loadDraft(draft);
+      this.#playDraft(1);
       this.#view.focus();
     };
     return html("p", {}, button("choice", label, choose));
@@ -291,7 +297,7 @@ export class Editor {
     clearTimeout(this.#typingTimer);
     this.#draft = undefined;
     setOpenDraft(this.#page.storageKey, undefined);
-    /** @type {HTMLElement | null} */ (this.#box.closest(".playground"))?.focus();
+    /** @type {HTMLElement | null} */ (this.#container.closest(".playground"))?.focus();
     this.#page.playground.showEditor(false);
   }
 
@@ -300,27 +306,29 @@ export class Editor {
    * @param {import("@codemirror/view").ViewUpdate} update
    */
   #onUpdate({ docChanged, selectionSet, state, startState, transactions }) {
-    const lineOf = (/** @type {EditorState} */ { doc, selection }) => doc.lineAt(selection.main.head).number;
     if (docChanged && this.#draft) {
-      this.#store({ text: state.doc.toString() });
+      this.#updateDraft({ text: state.doc.toString() });
       clearTimeout(this.#typingTimer);
-      this.#typingTimer = window.setTimeout(() => this.#play(lineOf(this.#view.state)), TYPING_PAUSE_MS);
+      this.#typingTimer = window.setTimeout(() => this.#playDraft(cursorLine(this.#view.state)), TYPING_PAUSE_MS);
     } else if (selectionSet && state.selection.main.empty && this.#draft?.text === this.#draft?.playable) {
       // If the script has a mistake, its lines no longer correspond to the cluster that is shown.
       const isClick = transactions.some((transaction) => transaction.isUserEvent("select.pointer"));
-      if (isClick || lineOf(state) !== lineOf(startState)) this.#page.playground.goToLine(lineOf(state));
+      if (isClick || cursorLine(state) !== cursorLine(startState)) this.#page.playground.goToLine(cursorLine(state));
     }
   }
 
   /** @param {Partial<Draft>} changes */
-  #store(changes) {
+  #updateDraft(changes) {
     if (!this.#draft) return;
     ({ draft: this.#draft, isStored: this.#isStored } = storeDraft(this.#draft, changes));
     setOpenDraft(this.#page.storageKey, this.#draft);
   }
 
-  /** @param {number} [line] the line to show; without it, the cluster stays as it is */
-  async #play(line) {
+  /**
+   * Sends the editor's text to the program, which answers later through `showOutcome`.
+   * @param {number} [line] The line to show. Without it, the cluster stays as it is.
+   */
+  async #playDraft(line) {
     const text = this.#view.state.doc.toString();
     const id = await pack(text).catch(() => undefined);
     // The user may have typed on, or closed the editor.
@@ -339,11 +347,16 @@ export class Editor {
    * Moves the cursor as a click would. Returns true, which tells CodeMirror that an event has been handled.
    * @param {number} position
    */
-  #select(position) {
+  #moveCursor(position) {
     this.#view.dispatch({ selection: { anchor: position }, scrollIntoView: true, userEvent: "select.pointer" });
     this.#view.focus();
     return true;
   }
+}
+
+/** @param {EditorState} state */
+function cursorLine({ doc, selection }) {
+  return doc.lineAt(selection.main.head).number;
 }
 
 /**

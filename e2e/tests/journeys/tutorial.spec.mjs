@@ -46,7 +46,7 @@ test("the figures that both languages share have the same commands", () => {
 });
 
 journey("the tutorial on elections, with its marked words in any order", async ({ page, stop, isPhone }) => {
-  const lang = await arrive(page, isPhone);
+  const lang = await openTutorial(page, isPhone);
   await expect(page.locator("#one .shape"), "the first figure is on the first screen").toBeInViewport({ ratio: 1 });
   await page.locator("nav summary").click();
   await stop("the contents");
@@ -56,18 +56,18 @@ journey("the tutorial on elections, with its marked words in any order", async (
 });
 
 journey("the tutorial on logs, with its marked words in any order", async ({ page, stop, isPhone }) => {
-  const lang = await arrive(page, isPhone);
+  const lang = await openTutorial(page, isPhone);
   await readFigures(page, lang, stop, { first: "write", last: "join" });
   await expectTicks(page, 6);
 });
 
 journey("the end of the tutorial, with its rules, experiments and questions", async ({ page, stop, isPhone }) => {
-  const lang = await arrive(page, isPhone);
+  const lang = await openTutorial(page, isPhone);
   await readFigures(page, lang, stop, { first: "old", last: "deaf" });
   await breakTheRules(page, LANGUAGES[lang]);
   await stop("the rules");
 
-  await measure(page, LANGUAGES[lang]);
+  await runExperiments(page, LANGUAGES[lang]);
   await stop("the experiments");
 
   const questions = page.locator("#questions details");
@@ -81,7 +81,7 @@ journey("the end of the tutorial, with its rules, experiments and questions", as
 });
 
 /** Opens the tutorial in this screen's language, and returns that language. */
-async function arrive(page, isPhone) {
+async function openTutorial(page, isPhone) {
   const lang = isPhone ? "zh" : "en";
   if (lang === "zh") needsChineseFont();
   await openPage(page, LANGUAGES[lang].file);
@@ -115,7 +115,7 @@ async function tryFigure(page, lang, stop, id) {
   await expect(marked, id).toHaveCount(words.length);
 
   /** Presses a word, checks its effect and returns the hash of the resulting history. */
-  const press = async (index, options) => {
+  const pressAndCheckWord = async (index, options) => {
     const name = `${id}: ${await marked.nth(index).textContent()}`;
     await figure.press(marked.nth(index), options);
     await expect(figure.sentence, name).toContainText(words[index][lang]);
@@ -126,13 +126,13 @@ async function tryFigure(page, lang, stop, id) {
   // Press the words in reverse order.
   if (hasGuess) await figure.exercise.locator("summary").click();
   const histories = [];
-  if (triesAnyOrder) for (const index of [...words.keys()].reverse()) histories[index] = await press(index);
+  if (triesAnyOrder) for (const index of [...words.keys()].reverse()) histories[index] = await pressAndCheckWord(index);
 
   // Guess wrong, and then right.
   if (setupWord !== undefined) {
     await figure.press(figure.scene.locator("figcaption button"));
     await expect(figure.choices.first(), `${id}: the figure cannot answer the guess yet`).toBeDisabled();
-    await press(setupWord);
+    await pressAndCheckWord(setupWord);
   }
   if (hasGuess) {
     const wrongChoice = rightChoice === 0 ? 1 : 0;
@@ -145,7 +145,7 @@ async function tryFigure(page, lang, stop, id) {
   // Disturb the cluster, and press the words in reading order.
   if (triesAnyOrder && id !== "mend") await figure.crashMajority();
   for (const index of words.keys()) {
-    const history = await press(index, { byKey: index % 2 === 1 });
+    const history = await pressAndCheckWord(index, { byKey: index % 2 === 1 });
     if (triesAnyOrder) expect(history, `${id}: word ${index} shows the same history`).toBe(histories[index]);
   }
 }
@@ -168,14 +168,17 @@ async function solvePuzzle(page, labels, stop) {
   await stop("the solved puzzle", figure.scene);
 }
 
-/** This word keeps the reader's switches, so it repairs the cluster instead of starting over. */
+/**
+ * Solves the exercise in which the reader switches a rule off. Its marked word must keep the reader's switches, so it
+ * repairs the cluster instead of starting over.
+ */
 async function breakTheRules(page, labels) {
   const figure = await Figure.reach(page, "all");
   const timeOut = figure.exercise.locator("[commandfor]");
-  const term = async () => Math.max(...(await figure.snapshot()).servers.map(({ term }) => term));
+  const highestTerm = async () => Math.max(...(await figure.snapshot()).servers.map(({ term }) => term));
 
   await figure.crashMajority();
-  const before = await term();
+  const before = await highestTerm();
   await figure.press(timeOut);
   await figure.expectSoon(`the leader is past term ${before}`);
   await expect(figure.exercise).not.toHaveAttribute("data-verdict");
@@ -187,7 +190,7 @@ async function breakTheRules(page, labels) {
   await expect(figure.exercise).toHaveAttribute("data-verdict", "solved");
 }
 
-async function measure(page, labels) {
+async function runExperiments(page, labels) {
   const [downtime, throughput] = await page.locator("raft-experiment").all();
   const exercise = page.locator("[data-event=raft-result]");
   const run = downtime.getByRole("button", { name: labels.run, exact: true });
@@ -198,9 +201,9 @@ async function measure(page, labels) {
 
   const shortest = downtime.locator("[name=timeoutMin]");
   const longest = downtime.locator("[name=timeoutMax]");
-  for (const [slider, ms] of [
-    [shortest, 50],
-    [longest, 100],
+  for (const { slider, ms } of [
+    { slider: shortest, ms: 50 },
+    { slider: longest, ms: 100 },
   ]) {
     while (Number.parseInt(await slider.getAttribute("aria-valuetext")) > ms) await slider.press("ArrowLeft");
   }
