@@ -1,4 +1,4 @@
-// The types of web.js, which wasm-bindgen generates from `web/src/element/mod.rs`.
+// The types of web.js, which wasm-bindgen generates from `web/src/element/`.
 
 /** Starts the program. */
 export default function init(from: { module_or_path: Uint8Array | Response }): Promise<unknown>;

@@ -2,7 +2,7 @@
 //! The *idea* is a list of hidden goals that the author expects every solution to meet along the way.
 //!
 //! The search tries the moves that the page offers, at random moments, and variations of the author's solution. Finding
-//! nothing proves nothing, so the page says "fewest known".
+//! nothing proves nothing, so the page says "best known".
 //!
 //! Each attempt makes a plan, plays it from the start of the task, and skips the moves that the puzzle does not allow.
 //! A [`Judge`] then checks the recording against the goals, and another one checks it against the idea.

@@ -67,7 +67,7 @@ impl Playground {
         self.send(Msg::OpenFile(file));
     }
 
-    /// Reads and shows a trace from a `TraceSource` created by `files.js`.
+    /// Reads and shows a trace from a `TraceSource` created by `traces.js`.
     #[wasm_bindgen(js_name = readTrace)]
     pub fn read_trace(&self, source: JsValue) {
         self.send(Msg::ReadTrace(source));

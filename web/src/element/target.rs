@@ -1,4 +1,4 @@
-//! The example that a link points to, as `address.js` has parsed it.
+//! The example that a link points to, as `link-parser.js` has parsed it.
 
 use wasm_bindgen::prelude::*;
 

@@ -1,4 +1,4 @@
-//! The named pointers below a row's cells. They match the look of `picture/table.rs`.
+//! The named pointers below a row's cells. They match the look of `picture/table/pointers.rs`.
 
 use playground_text::{Locale, logs};
 use raft_playground::model::table::Pointer;

@@ -1,7 +1,7 @@
 // Finds markup that takes the style of another part by accident, by using the class or the tag that a sheet is named after.
 //
 // The module beside a sheet can use its name: `x.rs` and `x/` for `x.css`, and the folder's `mod.rs`. A sheet lists any other
-// module in a comment, `/* Used in: time/diagram.rs, guide/details/ */`. Everybody can use the sheets in `ui/`.
+// module in a comment, `/* Used in: time/branches.rs, guide/details/ */`. Everybody can use the sheets in `ui/`.
 
 import { isLayout, nameOf } from "./scope.mjs";
 
