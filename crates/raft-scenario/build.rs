@@ -1,5 +1,7 @@
 //! Lists the scenarios in `scenarios/`, so that a new one needs no Rust. `contents.txt` gives the chapters and the
 //! order.
+//!
+//! A course is a chapter without a folder. It lists scenarios from other chapters, and can add a setting to them.
 
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};

@@ -49,8 +49,8 @@ fn a_branch_shows_its_divergence_and_end() {
     assert_eq!(branch.end_us, 2_000_000);
     let (at_us, done) = branch.done.as_ref().expect("a server was crashed");
     assert!(*at_us >= branch.diverges_us, "{at_us}");
-    let done = done.text(Lang::En);
-    assert!(done.contains("crashed"), "{done}");
+    let description = done.text(Lang::En);
+    assert!(description.contains("crashed"), "{description}");
     let instead = branch.instead.as_ref().expect("there was a write").1.text(Lang::Zh);
     assert!(instead.contains("x=1"), "{instead}");
     assert!(branch.leader.is_some(), "another leader was elected");
@@ -77,7 +77,8 @@ fn switching_branches_keeps_the_old_one() {
     assert_eq!(session.trace_hash(), hash);
 }
 
-/// Message and event ids mean different things in each branch.
+/// Branches reuse message and event ids, so nothing from one branch may leak into the other's scene. Each scene is
+/// compared with a fresh session that is opened from the branch's link.
 #[test]
 fn a_branch_looks_the_same_as_its_link() {
     for seed in 1..=50 {
@@ -192,11 +193,8 @@ fn a_long_history_is_drawn_as_fast_as_a_short_one() {
         assert!(lane.stretches.len() <= 601, "{}", lane.stretches.len());
         let last = lane.stretches.last().expect("the lane is not empty");
         let server = &scene.servers[lane.server as usize - 1];
-        assert_eq!(
-            (last.role, last.term),
-            (server.role, server.term),
-            "the lane ends in the server's current role and term"
-        );
+        assert_eq!(last.role, server.role, "the lane ends in the current role");
+        assert_eq!(last.term, server.term, "the lane ends in the current term");
         let marks = scene.marks.iter().filter(|mark| mark.server == lane.server);
         assert!(marks.count() <= 1_000);
     }

@@ -108,7 +108,8 @@ fn servers_have_their_own_names_and_come_and_go() {
         .servers
         .iter()
         .filter(|server| server.membership == Membership::Unknown);
-    assert_eq!((scene.servers.len(), unknown.count()), (12, 11));
+    assert_eq!(scene.servers.len(), 12);
+    assert_eq!(unknown.count(), 11);
 
     viewer.update(Action::SeekTo { us: u64::MAX });
     let scene = viewer.scene();
@@ -116,7 +117,8 @@ fn servers_have_their_own_names_and_come_and_go() {
         .servers
         .iter()
         .filter(|server| server.membership == Membership::Voter);
-    assert_eq!((members.count(), scene.leader), (1, Some(1)));
+    assert_eq!(members.count(), 1);
+    assert_eq!(scene.leader, Some(1));
 }
 
 #[test]
@@ -157,6 +159,7 @@ fn playback_speed_adapts_to_the_trace_length() {
             was_leader |= viewer.ring_scene().servers[0].role == Role::Leader;
             frames += 1;
         }
+        // Playback takes between 20 and 200 seconds at 60 frames a second.
         assert!((1_200..12_000).contains(&frames), "{seconds} s take {frames} frames");
         assert!(was_leader);
         assert_eq!(cursor_us(&viewer), seconds * 1_000_000);
@@ -189,12 +192,14 @@ fn several_runs_are_offered_and_the_broken_one_is_shown() {
         .map(|(name, is_broken)| (name.text(Lang::En), *is_broken))
         .collect();
     assert_eq!(runs, [("one".to_owned(), false), ("two".to_owned(), true)]);
-    assert_eq!((trace_view(&scene).run, scene.servers.len()), (1, 2));
+    assert_eq!(trace_view(&scene).run, 1);
+    assert_eq!(scene.servers.len(), 2);
     let not_read = trace_view(&scene).skipped[0].text(Lang::En);
     assert_eq!(not_read, "Not JSON: line 3");
 
     viewer.update(Action::OpenRun(0));
-    assert_eq!((trace_view(&viewer.scene()).run, viewer.scene().servers.len()), (0, 1));
+    assert_eq!(trace_view(&viewer.scene()).run, 0);
+    assert_eq!(viewer.scene().servers.len(), 1);
 }
 
 #[test]
@@ -232,10 +237,8 @@ fn a_correct_trace_begins_where_something_happens() {
         {"t":4,"server":"b","event":"start","term":0}"#;
     let mut viewer = open(text).expect("a trace");
     let scene = viewer.scene();
-    assert_eq!(
-        (cursor_us(&viewer), scene.servers[1].role),
-        (3_000_000, Role::Candidate)
-    );
+    assert_eq!(cursor_us(&viewer), 3_000_000);
+    assert_eq!(scene.servers[1].role, Role::Candidate);
     assert!(
         trace_view(&scene).doubts[0]
             .text(Lang::En)
@@ -303,6 +306,8 @@ fn other_kinds_of_logs_get_a_next_step() {
         let message = open(log).err().expect(log);
         assert!(message.contains(step) && !message.contains("rename"), "{message}");
     }
+
+    // A valid trace gets no hint, even if it contains a line from another kind of log.
     let trace = "etcdserver: starting\n{\"t\":1,\"server\":\"S1\",\"term\":1}";
     assert!(raft_trace_check::read_with_hint(trace.as_bytes()).unwrap().1.is_none());
 }

@@ -128,7 +128,7 @@ const ADVICE: &[Row] = &[
 /// The advice for an error, if it is inside a known phrase. `before` and `after` are the line, split at the error.
 pub(crate) fn advice(before: &str, after: &str) -> Option<Text> {
     for (phrases, advice) in ADVICE {
-        if phrases.iter().any(|phrase| contains_error(phrase, before, after)) {
+        if phrases.iter().any(|phrase| surrounds_error(phrase, before, after)) {
             return Some(advice());
         }
     }
@@ -136,7 +136,9 @@ pub(crate) fn advice(before: &str, after: &str) -> Option<Text> {
 }
 
 /// Whether the phrase can be split so that `before` ends with its first part and `after` begins with the rest.
-fn contains_error(phrase: &str, before: &str, after: &str) -> bool {
+///
+/// For example, "isolate S# from" matches if `before` is "then: isolate S1" and `after` is "from S2".
+fn surrounds_error(phrase: &str, before: &str, after: &str) -> bool {
     let phrase: Vec<&str> = phrase.split(' ').collect();
     (0..phrase.len()).any(|split| {
         let mut earlier = words(before).rev();

@@ -1,6 +1,8 @@
 //! What a puzzle allows the reader to do, and how moves are counted.
 //!
 //! Both depend only on the recorded commands, so a link is checked in the same way as a reader's clicks.
+//!
+//! A move is what one click does. A tool is a kind of move, such as crashing a server, and a permit allows one tool.
 
 mod moves;
 
@@ -37,6 +39,7 @@ pub enum Tool {
     Options,
 }
 
+/// Each tool's names on a `may:` line. Error messages use the first one.
 const NAMES: &[(&[&str], Tool)] = &[
     (&["crash"], Tool::Crash),
     (&["restart"], Tool::Restart),
@@ -120,6 +123,7 @@ impl Allowed {
         }
     }
 
+    /// The permit for a tool, or `None` if the tool is forbidden. A listed tool keeps its limits despite "everything".
     pub fn permit(&self, tool: Tool) -> Option<Permit> {
         let named = self.permits.iter().find(|permit| permit.tool == tool).cloned();
         let is_included = self.is_everything && !BEYOND_EVERYTHING.contains(&tool);

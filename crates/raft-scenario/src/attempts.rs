@@ -1,8 +1,8 @@
-//! Plays a script without a version as its author saw it.
+//! Plays a script that has no `version:` line the way its author saw it.
 //!
-//! Such a script names no release, but releases differ in their [`Behavior`]. So if it fails, it is played again with
-//! the others. The order of the attempts never changes, so a passing script always gets the same history. A script with
-//! `version: 2` has only one attempt.
+//! Such a script names no release, but releases differ in their [`Behavior`]. If the script fails with one behavior, it
+//! is played again with the next. Each run is an attempt. The order of the attempts never changes, so a passing script
+//! always gets the same history. A script with `version: 2` has only one attempt.
 
 use std::collections::VecDeque;
 
@@ -54,9 +54,10 @@ const BEHAVIORS: [Behavior; 5] = [
 /// Which parts of the behavior a script leaves open. `version: 2` leaves none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct UnspecifiedSettings {
-    /// Whether leaders that step down answer their waiting clients.
+    /// `Config::former_leaders_answer` is left open. It decides whether leaders that step down answer waiting clients.
     pub(crate) former_leaders: bool,
-    /// Which entries a manual snapshot keeps in the log.
+    /// `Config::manual_retention`, which scripts write as `manual snapshot reserve:`, is left open. It decides which
+    /// entries a manual snapshot keeps in the log.
     pub(crate) reserve: bool,
 }
 
@@ -64,7 +65,8 @@ impl UnspecifiedSettings {
     /// Gives the unspecified settings their values for the first attempt.
     pub(crate) fn apply_first_defaults(self, config: &mut Config, is_puzzle: bool) {
         if self.former_leaders {
-            // A stored solution counts only if former leaders behave as they did when it was found.
+            // In puzzles, former leaders stay silent: a stored solution only counts with the behavior that it was found
+            // with.
             config.former_leaders_answer = !is_puzzle;
         }
         if self.reserve {
@@ -88,6 +90,7 @@ impl Scenario {
 #[derive(Debug)]
 pub struct Attempts {
     scenario: Scenario,
+    /// The behavior of the first attempt.
     first: Behavior,
     untried: VecDeque<Behavior>,
     best: Option<Attempt>,
@@ -141,18 +144,18 @@ impl Attempts {
     ///
     /// If the configuration has been changed so that it does not pass [`Config::check`].
     pub fn play(&mut self) -> Play {
-        let mut shown = None;
+        let mut best_so_far = None;
         loop {
             let play = self.scenario.play();
             let Judged { is_best, is_last } = self.judge(&play);
-            let best = match shown {
+            let best = match best_so_far {
                 Some(earlier) if !is_best => earlier,
                 _ => play,
             };
             if is_last {
                 return best;
             }
-            shown = Some(best);
+            best_so_far = Some(best);
         }
     }
 
@@ -219,7 +222,8 @@ impl Attempts {
         }
     }
 
-    /// If the script has passed at once, one more run shows whether it owes that to an older default.
+    /// Queues a run with today's defaults after the first attempt has passed. If that run fails, the script depends on
+    /// an older default, and `note` tells the author.
     fn plan_check_with_current_defaults(&mut self, attempt: Attempt) {
         let relevant = UnspecifiedSettings {
             reserve: self.scenario.unspecified.reserve && attempt.has_manual_snapshot,

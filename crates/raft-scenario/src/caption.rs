@@ -31,9 +31,9 @@ pub struct Caption {
     pub text: LocalizedText,
     /// Whether it is a question that the next caption answers.
     pub is_question: bool,
-    /// Each with its line's number and text, for reporting a failure.
+    /// The highlights and notes, each with its line's number and text for reporting a failure.
     pub annotations: Vec<(usize, String, Annotation)>,
-    /// How the picture differs from the header's at this caption.
+    /// Display settings, such as `layers:`, that override the header's for this caption only.
     pub look: Box<Presentation>,
     /// The possible answers to the question.
     pub choices: Vec<Choice>,
@@ -98,9 +98,11 @@ pub struct Stop {
     pub is_question: bool,
     /// The line of the last `when` before the caption, if that `when` timed out.
     pub missed_line: Option<usize>,
-    /// This field and the next two hold what the caption highlights.
+    /// The highlighted servers.
     pub servers: Vec<NodeId>,
+    /// The highlighted log indexes.
     pub entries: Vec<Index>,
+    /// The highlighted clients.
     pub clients: Vec<ClientId>,
     pub notes: Vec<(NodeId, LocalizedText)>,
     /// The possible answers to the question.
@@ -139,6 +141,8 @@ impl Caption {
 }
 
 impl Stop {
+    /// Adds highlights or a note. Roles like "the leader" are resolved against `world`.
+    ///
     /// # Errors
     ///
     /// If the annotation matches no server.
@@ -154,7 +158,7 @@ impl Stop {
                 }
             }
             Annotation::Note(who, note) => {
-                // A server that has not been added yet has an empty seat.
+                // A server that has not been added yet can have a note, because the picture reserves its place.
                 let servers = who.resolve_allowing_future(world)?;
                 self.notes
                     .extend(servers.into_iter().map(|server| (server, note.clone())));

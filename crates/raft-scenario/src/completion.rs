@@ -27,6 +27,7 @@ pub fn completions(text_before_cursor: &str) -> Completions {
     let word = &text[text.trim_end_matches(is_in_word).len()..];
     // A unit can follow its number without a space.
     let typed = word.trim_start_matches(|char: char| char.is_numeric() || char == '-');
+    // A bare number has no completions.
     if typed.is_empty() && !word.is_empty() {
         return Completions::default();
     }
@@ -40,8 +41,10 @@ pub fn completions(text_before_cursor: &str) -> Completions {
     while let Some(written) = lines.next() {
         let source = parser.prepare_line(1, written).without_hints();
         if lines.peek().is_some() {
+            // An earlier line only builds up the parser's state.
             let _may_fail = parser.parse_line(&source);
         } else {
+            // The last line holds the probe. It is parsed on a copy, because `with_colon` parses it again.
             let _fails = parser.trial_copy().parse_line(&source);
             beginning = &written[..written.len() - PROBE.len()];
             tried = source.tried_after(beginning);
@@ -60,6 +63,7 @@ pub fn completions(text_before_cursor: &str) -> Completions {
 fn best_keywords(mut tried: Vec<(&'static str, Offer)>, typed: &str) -> Vec<&'static str> {
     let prefix = in_ascii(typed).to_ascii_lowercase();
     tried.retain(|(words, offer)| *offer != Offer::Never && words.to_ascii_lowercase().starts_with(&prefix));
+    // `Offer::Preferred` sorts before `Offer::Synonym`.
     let best = tried.iter().map(|(_, offer)| *offer).min();
     let mut keywords = Vec::new();
     for (words, offer) in tried {
@@ -77,12 +81,12 @@ fn is_in_word(char: char) -> bool {
 /// Adds a colon to the words if the parser requires one after them.
 fn with_colon(parser: &Parser, beginning: &str, words: &str) -> String {
     let written = format!("{beginning}{words}{PROBE}");
-    let column = written.chars().count() - PROBE.len() + 1;
+    let probe_column = written.chars().count() - PROBE.len() + 1;
     let error = parser
         .trial_copy()
         .parse_line(&parser.prepare_line(1, &written).without_hints())
         .err();
-    let needs_colon = error.is_some_and(|error| error.kind == ParseErrorKind::NoColon && error.column == column);
+    let needs_colon = error.is_some_and(|error| error.kind == ParseErrorKind::NoColon && error.column == probe_column);
     if needs_colon {
         format!("{words}:")
     } else {

@@ -1,4 +1,7 @@
 //! Conditions: statements about a cluster or its history. Steps wait for them, and expectations check them.
+//!
+//! This file defines the syntax tree, the submodules parse it, and `evaluate.rs` evaluates it. For example, "S1 is
+//! down" is a `Condition::Server` with a selector for S1 and `ServerState::IsDown`.
 
 mod client;
 mod cluster;
@@ -287,7 +290,7 @@ pub enum ClientState {
     Waits,
     /// It believes that this server leads; `None` if it knows no leader.
     Believes(Option<ServerSelector>),
-    /// A server refused its request, and named the leader if `to` is set.
+    /// A server refused the client's request. A field that is `None` matches any refusal.
     TurnedAway {
         /// The server that refused.
         by: Option<ServerSelector>,

@@ -60,7 +60,8 @@ impl DiskLines {
                 Part::Term => &mut given.term_line,
                 Part::Vote => &mut given.vote_line,
             };
-            if line_number.replace(start.number()).is_some() {
+            let earlier_line = line_number.replace(start.number());
+            if earlier_line.is_some() {
                 let error = start.error(ParseErrorKind::Repeated(grammar::this_setting()));
                 return Err(error.with_hint(hints::remove_one()));
             }
@@ -71,6 +72,7 @@ impl DiskLines {
                 Part::Term => disk.term = line.term()?,
                 Part::Vote => disk.vote = Some(line.server()?),
             }
+            // By default, a server is in the term of its last entry.
             if given.term_line.is_none() {
                 disk.term = disk.log.last().copied().unwrap_or_default();
             }
@@ -93,8 +95,8 @@ impl DiskLines {
         &mut self.0[index]
     }
 
-    /// Gives the servers their disks. Returns whether their terms had to be chosen, because the terms of their last
-    /// entries do not fit the logs.
+    /// Gives the servers their disks. If the default terms make the disks invalid, this chooses other terms for the
+    /// servers whose term the header leaves open. Returns whether it did.
     pub(crate) fn apply_to(&self, config: &mut Config) -> Result<bool, InitialDiskError> {
         config.initial_disks = self.0.iter().map(|given| given.disk.clone()).collect();
         // A vote belongs to its term, so it fixes the term as well.
@@ -134,6 +136,7 @@ fn parse_entries(line: &mut Line<'_>, disk: &mut InitialDisk) -> Result<(), Pars
     while let Some(term) = line.optional(Line::term) {
         if line.accept_sign(":") {
             let (key, value) = line.key_value()?;
+            // `commands` runs parallel to `log`, so pad it for the entries without a command.
             disk.commands.resize(disk.log.len(), None);
             disk.commands.push(Some(InitialPut { key, value }));
         }

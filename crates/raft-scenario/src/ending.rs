@@ -29,6 +29,7 @@ impl Endings {
 
         let position = self.scheduled.iter().position(|ending| ending.command == undo);
         let previous_end = position.map(|position| self.scheduled.remove(position).at);
+        // A fault that is in effect with no scheduled end was caused without a duration.
         let is_permanent = is_in_effect && previous_end.is_none();
         if let Some(us) = lasts_us
             && !is_permanent
@@ -50,7 +51,8 @@ impl Endings {
     }
 }
 
-/// Whether a command makes a scheduled one obsolete: it is the same, or it resets the links that the other would heal.
+/// Whether `command` makes a scheduled command obsolete. For example, a manual restart replaces the scheduled restart,
+/// and a new partition, which resets all links, cancels every scheduled heal.
 fn supersedes(command: &Command, scheduled: &Command) -> bool {
     let resets_links = matches!(command, Command::Partition { .. } | Command::HealAll);
     let heals_links = matches!(scheduled, Command::Heal { .. } | Command::HealAll);

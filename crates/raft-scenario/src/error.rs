@@ -19,9 +19,9 @@ pub struct ParseError {
     pub kind: ParseErrorKind,
     /// How to fix it, if `kind` does not say.
     pub hint: Option<Text>,
-    /// Boxed to keep the parser's results small.
+    /// Valid lines that resemble the rejected one. Boxed to keep the parser's results small.
     pub(crate) nearest: Option<Box<NearestLines>>,
-    /// The result of following the hint, until that has been tried.
+    /// The line rewritten as the hint suggests. It is only kept until the parser has checked that the rewrite works.
     pub(crate) repair: Option<Box<Repair>>,
 }
 
@@ -234,11 +234,12 @@ pub(crate) struct Repair {
     pub(crate) end_column: usize,
 }
 
+/// Valid lines to suggest in place of a rejected one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum NearestLines {
     /// At least one line that may say what the author meant.
     Rewordings(Vec<String>),
-    /// At least one line that lacks these words of the author's. Only the author knows whether they matter.
+    /// At least one line that is valid because it leaves out `words`. Only the author knows whether those words matter.
     Omissions { words: String, lines: Vec<String> },
     /// A line that resembles the author's, but may well mean something else.
     Example(String),

@@ -22,7 +22,7 @@ pub(crate) use server::vote_of;
 pub(crate) struct Context<'a> {
     pub(crate) world: &'a World,
     pub(crate) tally: &'a EventTally,
-    /// Only events from this epoch on count.
+    /// Events before this epoch (a numbered stretch of the history) are ignored.
     pub(crate) since: Epoch,
 }
 
@@ -36,7 +36,8 @@ impl Condition {
         truth::all(conditions.iter().map(|condition| condition.evaluate(context)))
     }
 
-    /// The servers whose events, messages and links the condition asks about by number.
+    /// The servers whose events, messages and links the condition asks about. Only servers that are named directly
+    /// ("S2") count, not roles ("the leader").
     pub(crate) fn watched_servers(&self) -> Vec<NodeId> {
         let subject = match self {
             Condition::Not(condition) => return condition.watched_servers(),
@@ -148,7 +149,7 @@ impl EventFilter {
     fn is_committed_at_start(&self, context: Context<'_>) -> bool {
         let config = context.world.config();
         let is_committed = |(index, term)| {
-            // The check goes through all given logs.
+            // The check scans all initial logs, which counts toward the script's limit on work.
             context
                 .tally
                 .add_work(config.initial_disks.iter().map(|disk| disk.log.len() as u64).sum());

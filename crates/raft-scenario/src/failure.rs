@@ -12,7 +12,7 @@ use raft_sim::Property;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
-    /// From 1. It is 0 if the failure concerns the whole script.
+    /// The line number, counted from 1, or 0 if the failure concerns the whole script.
     pub line: usize,
     /// The text of the line.
     pub text: String,
@@ -98,15 +98,15 @@ impl Failure {
 
     /// What failed, without the line, the time and the [situation](Failure::situation).
     pub fn message(&self) -> Text {
-        let script = &self.text;
+        let line_text = &self.text;
         let message = match &self.kind {
-            FailureKind::TimedOut => failures::timed_out(script),
-            FailureKind::TrueTooEarly => failures::true_too_early(script),
-            FailureKind::TimePassed => failures::time_passed(script),
-            FailureKind::NoServer(id) => failures::no_server(id.0, script),
-            FailureKind::NoZone => failures::no_zone(script),
-            FailureKind::NotActive(id) => failures::not_active(id.0, script),
-            FailureKind::NotWriting(id) => failures::not_writing(id.0, script),
+            FailureKind::TimedOut => failures::timed_out(line_text),
+            FailureKind::TrueTooEarly => failures::true_too_early(line_text),
+            FailureKind::TimePassed => failures::time_passed(line_text),
+            FailureKind::NoServer(id) => failures::no_server(id.0, line_text),
+            FailureKind::NoZone => failures::no_zone(line_text),
+            FailureKind::NotActive(id) => failures::not_active(id.0, line_text),
+            FailureKind::NotWriting(id) => failures::not_writing(id.0, line_text),
             FailureKind::Refused { by: None, request, .. } => {
                 mistakes::with_hint(failures::no_leader_to(request), hints::wait_for_leader())
             }
@@ -123,26 +123,26 @@ impl Failure {
                 };
                 mistakes::with_hint(failures::refused(by.0, request, describe_refusal(*why)), hint)
             }
-            FailureKind::NoMatch => failures::no_match(script),
-            FailureKind::NoMessage => failures::no_message(script),
-            FailureKind::Settings(error) => failures::cannot_set(describe_settings_error(*error), script),
-            FailureKind::False => failures::not_true(script),
-            FailureKind::CannotTell(why) => failures::cannot_tell(why.text(), script),
+            FailureKind::NoMatch => failures::no_match(line_text),
+            FailureKind::NoMessage => failures::no_message(line_text),
+            FailureKind::Settings(error) => failures::cannot_set(describe_settings_error(*error), line_text),
+            FailureKind::False => failures::not_true(line_text),
+            FailureKind::CannotTell(why) => failures::cannot_tell(why.text(), line_text),
             FailureKind::NotElected(id) => failures::not_elected(id.0),
             FailureKind::NoVotesInTime(id) => failures::no_votes_in_time(id.0),
-            FailureKind::NotAMember(id) => failures::not_a_member(id.0, script),
-            FailureKind::OtherZone => failures::other_zone(script),
-            FailureKind::OneSided => mistakes::with_hint(failures::one_sided(script), hints::name_other_side()),
+            FailureKind::NotAMember(id) => failures::not_a_member(id.0, line_text),
+            FailureKind::OtherZone => failures::other_zone(line_text),
+            FailureKind::OneSided => mistakes::with_hint(failures::one_sided(line_text), hints::name_other_side()),
             FailureKind::Violated(property) => mistakes::with_hint(
                 failures::violated(property.id()),
                 hints::expect_violation(property.id()),
             ),
-            FailureKind::TrueChoices(count) => failures::true_choices(*count as u64, script),
+            FailureKind::TrueChoices(count) => failures::true_choices(*count as u64, line_text),
             FailureKind::NotSolved => failures::not_solved(),
             FailureKind::NotAllowed(Objection { nth, tool, .. }) => failures::not_allowed(*nth, tool.name()),
             FailureKind::OtherMoves(moves) => mistakes::with_hint(failures::other_moves(), hints::state_moves(*moves)),
             FailureKind::SolvesItself => failures::solves_itself(),
-            FailureKind::TooManySteps => failures::stopped(script),
+            FailureKind::TooManySteps => failures::stopped(line_text),
         };
         message.shortened()
     }

@@ -28,8 +28,8 @@ const BYTE_ORDER_MARKS: [(&[u8], &str); 3] = [
     (b"\xfe\xff", UTF_16BE),
 ];
 
-/// Legacy Chinese encodings, each with a scenario's headings in its script. Finding a heading is better evidence than a
-/// guess.
+/// Legacy Chinese encodings, each with the headings "title" and "description" in simplified or traditional characters.
+/// Finding such a heading in the decoded text is better evidence than the caller's guess.
 const CHINESE: &[(&str, [&str; 2])] = &[("GBK", ["标题", "说明"]), ("Big5", ["標題", "說明"])];
 
 /// Decodes a file. `guess` is the label of its likeliest encoding, in case it is not Unicode.
@@ -38,7 +38,7 @@ const CHINESE: &[(&str, [&str; 2])] = &[("GBK", ["标题", "说明"]), ("Big5", 
 ///
 /// A message for the person who saved the file.
 pub fn decode(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<DecodedFile, Text> {
-    let decode = |encoding: &str, is_guess| {
+    let decode_as = |encoding: &str, is_guess| {
         decoder(encoding, bytes).map(|text| DecodedFile {
             text,
             encoding: encoding.to_owned(),
@@ -58,28 +58,28 @@ pub fn decode(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<Decoded
     }
 
     if let Some(&(_, encoding)) = BYTE_ORDER_MARKS.iter().find(|(mark, _)| bytes.starts_with(mark)) {
-        return decode(encoding, false).ok_or_else(|| encoding_error(bytes, encoding));
+        return decode_as(encoding, false).ok_or_else(|| encoding_error(bytes, encoding));
     }
     if let Some(encoding) = utf_16_without_mark(bytes) {
-        return decode(encoding, true).ok_or_else(|| encoding_error(bytes, encoding));
+        return decode_as(encoding, true).ok_or_else(|| encoding_error(bytes, encoding));
     }
     if let Some(zero) = bytes.iter().position(|byte| *byte == 0) {
         let line = bytes[..zero].iter().filter(|byte| **byte == b'\n').count() + 1;
         return Err(mistakes::in_line(line as u64, mistakes::null_byte()));
     }
-    if let Some(file) = decode(UTF_8, false) {
+    if let Some(file) = decode_as(UTF_8, false) {
         return Ok(file);
     }
 
     // The file is not valid Unicode, so try the legacy encodings.
     let has_headings =
         |file: &DecodedFile, headings: &[&str]| headings.iter().any(|heading| file.text.contains(heading));
-    let known = CHINESE
+    let chinese = CHINESE
         .iter()
-        .find_map(|(encoding, headings)| decode(encoding, true).filter(|file| has_headings(file, headings)));
-    let decoded = match known {
-        None if !is_damaged_utf_8(bytes) => decode(guess, true),
-        known => known,
+        .find_map(|(encoding, headings)| decode_as(encoding, true).filter(|file| has_headings(file, headings)));
+    let decoded = match chinese {
+        None if !is_damaged_utf_8(bytes) => decode_as(guess, true),
+        chinese => chinese,
     };
     decoded.ok_or_else(|| encoding_error(bytes, UTF_8))
 }
@@ -96,12 +96,14 @@ fn other_format(bytes: &[u8]) -> Option<Text> {
     })
 }
 
-/// A script is mostly ASCII, so in UTF-16 every other byte is zero.
+/// Detects UTF-16 without a byte order mark. A scenario is mostly ASCII, so every other byte is zero: "a" is `00 61` in
+/// big-endian order and `61 00` in little-endian order.
 fn utf_16_without_mark(bytes: &[u8]) -> Option<&'static str> {
     let zeros = |first: usize| bytes.iter().skip(first).step_by(2).filter(|byte| **byte == 0).count();
     let even_zeros = zeros(0);
     let odd_zeros = zeros(1);
-    // A few zeros indicate damage, not UTF-16.
+    // A few zeros indicate damage, not UTF-16. The zeros on one side (even or odd offsets) must make up an eighth of
+    // the file, and outnumber the other side's four to one.
     let are_frequent = even_zeros.max(odd_zeros) >= bytes.len() / 8;
     let are_on_one_side = even_zeros != odd_zeros && even_zeros.max(odd_zeros) >= 4 * even_zeros.min(odd_zeros);
     if !are_frequent || !are_on_one_side {
@@ -128,8 +130,9 @@ fn encoding_error(bytes: &[u8], encoding: &'static str) -> Text {
     };
     let before = String::from_utf8_lossy(&bytes[..first]);
     let line = before.matches('\n').count() + 1;
-    let end = bytes[first..].iter().position(|byte| matches!(byte, b'\n' | b'\r'));
+    let rest_length = bytes[first..].iter().position(|byte| matches!(byte, b'\n' | b'\r'));
+    let end = rest_length.map_or(bytes.len(), |length| first + length);
     let start = before.rfind('\n').map_or(0, |start| start + 1);
-    let text = String::from_utf8_lossy(&bytes[start..end.map_or(bytes.len(), |end| first + end)]).into_owned();
+    let text = String::from_utf8_lossy(&bytes[start..end]).into_owned();
     mistakes::in_line(line as u64, mistakes::unreadable(&text).shortened())
 }

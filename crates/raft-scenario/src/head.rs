@@ -49,6 +49,7 @@ pub(crate) struct Head {
     placements: Vec<Placement>,
     pub(crate) presentation: Presentation,
     seed: Option<u64>,
+    /// How long a step waits for its condition, as set by `patience:`.
     wait_us_max: Option<u64>,
     puzzle: PuzzleLines,
 }
@@ -107,9 +108,10 @@ impl Head {
     ) -> Result<(), ParseError> {
         let start = *line;
         if parse_version(line)? {
-            if std::mem::replace(&mut self.has_version, true) {
+            if self.has_version {
                 return Err(repeated_error(start, grammar::quoted("version")));
             }
+            self.has_version = true;
         } else if !is_prose && line.accept("leader") {
             line.expect_colon(&start)?;
             line.refuse_displayed_name()?;
@@ -192,7 +194,7 @@ impl Head {
         let written = start.rest_as_written();
         let is_first = self.title.en.is_none() && self.title.zh.is_none() && self.settings.is_empty();
         let mut rest = start.quiet_copy();
-        let is_instruction = rest.accept("expect") || Instruction::parse(&mut rest).is_ok() && rest.is_at_end();
+        let is_instruction = rest.accept("expect") || (Instruction::parse(&mut rest).is_ok() && rest.is_at_end());
         match continuation {
             _ if is_instruction => start.suggest_rest(error, &format!("at 0 ms: {written}")),
             Continuation::Nothing if is_prose && is_first && error.hint.is_none() => {
@@ -210,6 +212,7 @@ impl Head {
             return Ok(false);
         }
         set_once(&mut self.puzzle.solution, start.number(), start, grammar::solution())?;
+        // Exactly one caption precedes the solution: the one that states the task.
         match script.iter().flat_map(ScriptStep::captions).count() {
             1 => Ok(true),
             _ => Err(start.error(ParseErrorKind::NumberOfTasks)),

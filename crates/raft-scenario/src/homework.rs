@@ -19,7 +19,8 @@ pub fn without_solution(text: &str) -> Option<String> {
     scenario.puzzle.as_ref()?;
     let mut homework = public_lines(without_byte_order_mark(text), &scenario)?;
 
-    // Only the solution reveals which snapshot reserve the script needs, so the homework must state it.
+    // A script without a version is retried with each snapshot retention until its solution works. The homework has no
+    // solution to try, so it must state the retention in a `manual snapshot reserve:` line.
     let retention = scenario.play_as_written().recording.config.manual_retention;
     if retention != scenario.config.manual_retention {
         homework = format!("{}\n{homework}", reserve_line(retention));
@@ -29,6 +30,7 @@ pub fn without_solution(text: &str) -> Option<String> {
 
 /// Copies the lines that students may see. Each is parsed again, because only the parser knows where a comment begins.
 fn public_lines(text: &str, scenario: &Scenario) -> Option<String> {
+    // If nothing follows the task, the text is read to its end.
     let solution_line = line_after_task(scenario).unwrap_or(usize::MAX);
     let (_, task) = scenario.script.iter().flat_map(ScriptStep::captions).next()?;
     let has_choices = !task.choices.is_empty();
@@ -53,7 +55,8 @@ fn public_lines(text: &str, scenario: &Scenario) -> Option<String> {
             is_secret = begins_secret(source.line());
         }
         // Choices need the caption that answers them, which belongs to the solution.
-        if !(is_secret || has_choices && begins_with(source.line(), "choice")) {
+        let is_omitted = is_secret || (has_choices && begins_with(source.line(), "choice"));
+        if !is_omitted {
             public.extend([
                 std::mem::take(&mut pending_blank_line),
                 source.without_comment(),
@@ -67,16 +70,16 @@ fn public_lines(text: &str, scenario: &Scenario) -> Option<String> {
 /// The line of the first step or action after the task's caption. Moves there belong to the solution even if they come
 /// before `solution:`.
 fn line_after_task(scenario: &Scenario) -> Option<usize> {
-    let mut has_task = false;
+    let mut is_past_task = false;
     for step in &scenario.script {
-        if has_task {
+        if is_past_task {
             return Some(step.line);
         }
         for (line, _, action) in &step.actions {
-            if has_task {
+            if is_past_task {
                 return Some(*line);
             }
-            has_task = matches!(action, ScriptAction::Say(_));
+            is_past_task = matches!(action, ScriptAction::Say(_));
         }
     }
     None

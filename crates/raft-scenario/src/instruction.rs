@@ -1,4 +1,7 @@
 //! Instructions: what a script does to a cluster.
+//!
+//! This file defines the syntax tree. `parse` builds it from a line such as "crash the leader", and `commands`
+//! translates it into the simulator's commands when the script is played.
 
 mod call;
 mod commands;
@@ -23,6 +26,7 @@ pub(crate) use request::{describe_request, parse_members};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Instruction {
+    /// Does something to these servers, as in "crash S1".
     To(ServerAction, ServerSelector),
     /// A fault that ends by itself after this many microseconds.
     For(Box<Instruction>, u64),
@@ -89,7 +93,7 @@ pub enum Group {
     Servers(Vec<ServerSelector>),
     /// All servers that no other group names.
     Rest,
-    /// The same servers, each in a group of its own.
+    /// All servers that no other group names, each in a group of its own.
     RestAlone,
 }
 

@@ -9,7 +9,7 @@ use raft_playground::view::{library, parse_names, with_heading};
 
 use super::*;
 
-/// Uses each server in many places of the grammar.
+/// A script that mentions servers in many kinds of lines, so that replacing them with names covers much of the grammar.
 const SCRIPT: &str = "title: Names
 servers: 3
 log of S2: 1
@@ -179,8 +179,8 @@ fn a_puzzle_can_state_its_goal_with_names() {
 #[test]
 fn every_step_has_a_poster_of_the_same_size() {
     let mut clip = Clip::of_session(&mut session_of(example(SCRIPT).unwrap(), 0), Lang::En);
-    let [on_its_way, first, second] = [None, Some(0), Some(1)].map(|stop| clip.poster(stop, &Look::default()));
-    assert_eq!(on_its_way, first);
+    let [by_default, first, second] = [None, Some(0), Some(1)].map(|stop| clip.poster(stop, &Look::default()));
+    assert_eq!(by_default, first);
     assert_ne!(first, second);
     assert_eq!(frame(&first), frame(&second));
 }
@@ -246,6 +246,7 @@ fn an_image_turns_every_color_dark_and_counts_no_steps() {
     for rule in image.children.last().unwrap().text.split("svg:root [").skip(1) {
         let parts: Vec<&str> = rule.split(['=', '\'', ':', '}']).collect();
         let (name, from, to) = (parts[0], parts[2], parts[4]);
+        // The temporary prefix "dark" keeps a later rule from replacing the color again.
         switched = switched.replace(&format!(" {name}=\"{from}\""), &format!(" {name}=\"dark{to}\""));
     }
     assert_eq!(switched.replace("=\"dark#", "=\"#"), dark.to_string());
@@ -253,23 +254,27 @@ fn an_image_turns_every_color_dark_and_counts_no_steps() {
 
 #[test]
 fn the_header_says_what_the_image_shows() {
-    let asked = |script: &str| {
+    // The line number of the `image:` heading, and the step that it asks for. A strip has no step.
+    let image_setting = |script: &str| {
         let played = ScenarioRun::new(script).and_then(|run| run.finish(Lang::En));
         played
             .map(|played| played.image.map(|image| (image.line, image.step)))
             .map_err(|why| why.text(Lang::En))
     };
-    assert_eq!(asked(SCRIPT), Ok(None));
+    assert_eq!(image_setting(SCRIPT), Ok(None));
     let stepped = with_heading(&format!("# A comment.\r\nversion: 2\r\n{SCRIPT}"), "image", "step 2");
-    assert_eq!(asked(&stepped), Ok(Some((3, Some(2)))));
-    assert_eq!(asked(&with_heading(&stepped, "image", "Strip")), Ok(Some((3, None))));
+    assert_eq!(image_setting(&stepped), Ok(Some((3, Some(2)))));
+    assert_eq!(
+        image_setting(&with_heading(&stepped, "image", "Strip")),
+        Ok(Some((3, None)))
+    );
     assert_eq!(
         example(&stepped).unwrap().code,
         example(&format!("version: 2\n{SCRIPT}")).unwrap().code
     );
 
     for wrong in ["2", "step", "step two", "strip 3"] {
-        let problem = asked(&with_heading(SCRIPT, "image", wrong)).unwrap_err();
+        let problem = image_setting(&with_heading(SCRIPT, "image", wrong)).unwrap_err();
         assert!(problem.contains("line 1"), "{wrong}: {problem}");
     }
 }

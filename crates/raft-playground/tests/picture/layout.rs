@@ -1,4 +1,6 @@
 //! No text is covered or leaves the frame, and messages keep to their links.
+//!
+//! A stop is the moment at which one of an example's captions appears. Sizes are (width, height) in pixels.
 
 use playground_text::Lang;
 use raft_playground::layout::{Detail, Point, Ring, RingSpec, SERVERS_MAX};
@@ -39,6 +41,7 @@ fn spec((width, height): (f64, f64), servers: usize) -> RingSpec {
     }
 }
 
+/// Describes each label that leaves the frame or overlaps another label.
 fn collisions(svg: &Element) -> Vec<String> {
     let labels: Vec<Word> = words(svg);
     let mut found = Vec::new();
@@ -80,7 +83,7 @@ fn at_every_stop(lang: Lang, mut check: impl FnMut(&mut Session) -> Vec<String>)
     );
 }
 
-fn labels_are_clear(lang: Lang) {
+fn assert_labels_are_clear(lang: Lang) {
     at_every_stop(lang, |session| {
         let plain = SIZES.map(|size| still(size, lang));
         let saved = [Arrangement::LogsBelow, Arrangement::Slide].map(|arrangement| Still {
@@ -98,12 +101,12 @@ fn labels_are_clear(lang: Lang) {
 
 #[test]
 fn english_labels_are_clear_at_every_stop() {
-    labels_are_clear(Lang::En);
+    assert_labels_are_clear(Lang::En);
 }
 
 #[test]
 fn chinese_labels_are_clear_at_every_stop() {
-    labels_are_clear(Lang::Zh);
+    assert_labels_are_clear(Lang::Zh);
 }
 
 /// Every text in the picture, with the message that it belongs to.
@@ -233,6 +236,7 @@ fn every_example_with_up_to_five_servers_shows_its_values_and_answers() {
         let scene = session.scene();
         let check = |size| {
             let ring = Picture::new(&scene, size, Layers::DEFAULT, Lang::En).ring;
+            // A client has room for its answer if it gets its full height.
             let has_answer = |client| {
                 ring.client(client)
                     .is_some_and(|place| place.height == ring.metrics().client.1)

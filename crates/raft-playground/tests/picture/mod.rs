@@ -1,4 +1,4 @@
-//! The picture, judged by the SVG that it writes.
+//! Tests the picture of the cluster by inspecting its SVG. This file has the shared helpers.
 
 mod content;
 mod figures;
@@ -16,6 +16,9 @@ use raft_playground::picture::{Arrangement, Still};
 use raft_playground::session::{Action, Session};
 use raft_playground::view::{Layers, ScenarioRun};
 
+/// How far a text's center is above its baseline, as a fraction of the font size.
+const CENTER_ABOVE_BASELINE: f64 = 0.35;
+
 /// A text in a picture.
 #[derive(Clone, Debug)]
 struct Word {
@@ -25,6 +28,7 @@ struct Word {
     message: Option<u64>,
 }
 
+/// The settings for a still picture of the ring of servers, in the light theme.
 fn still(size: (f64, f64), lang: Lang) -> Still {
     Still {
         size,
@@ -57,6 +61,7 @@ fn attribute<'a>(element: &'a Element, name: &str) -> Option<&'a str> {
     found.map(|(_, value)| &**value)
 }
 
+/// The numbers in an attribute's value, such as `translate(10 20)`.
 fn numbers(text: &str) -> Vec<f64> {
     text.split([' ', '(', ')'])
         .filter_map(|word| word.parse().ok())
@@ -68,6 +73,7 @@ fn frame(svg: &Element) -> Rect {
     Rect::new(view_box[0], view_box[1], view_box[2], view_box[3])
 }
 
+/// Every text in the SVG, with its bounds in the root's coordinates.
 fn words(svg: &Element) -> Vec<Word> {
     fn collect(element: &Element, origin: Point, message: Option<u64>, found: &mut Vec<Word>) {
         // A text's own transform and its `textLength` cancel each other out.
@@ -84,10 +90,10 @@ fn words(svg: &Element) -> Vec<Word> {
         if element.name == "text" && !element.text.is_empty() {
             let [x, baseline, size] = ["x", "y", "font-size"].map(|name| numbers(attribute(element, name).unwrap())[0]);
             let font = Font::regular(size).with_weight(attribute(element, "font-weight") == Some("700"));
-            let center = origin + Point::new(x, baseline - 0.35 * size);
+            let center = origin + Point::new(x, baseline - CENTER_ABOVE_BASELINE * size);
             found.push(Word {
                 text: element.text.clone(),
-                // Lines that are set solid touch, and coordinates are rounded.
+                // Shrink the bounds slightly, so that adjacent lines do not overlap after rounding.
                 bounds: Rect::around(center, font.width(&element.text), size).grown(-0.2),
                 message,
             });

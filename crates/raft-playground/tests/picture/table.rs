@@ -1,4 +1,7 @@
 //! The log table of an image: its terms, pointers, values and omissions.
+//!
+//! The table has a row for each server and a column for each log index. A pointer is a label below a row's cells, such
+//! as "nextIndex".
 
 use std::ops::Range;
 
@@ -68,8 +71,10 @@ fn next_index_steps_back_in_its_own_row_even_past_the_end_of_a_log() {
     let elected = table(&format!("{GIVEN_LOGS}when S1 leads: say: Elected.")).unwrap();
     assert_eq!(text(&row(&elected, "S2")), "S2 follower 1 1 1 4 nextIndex");
     assert!(POINTER_GAP.contains(&(pointer(&elected, "S2", "nextIndex").left - column(&elected, "11"))));
-    let refused = "when S1 got rejection from S2 and S1 got rejection from S3: say: Refused.";
-    let refused = table(&format!("{GIVEN_LOGS}{refused}")).unwrap();
+
+    // After a rejection, the pointer is just past the last entry that agrees with the leader's log.
+    let step = "when S1 got rejection from S2 and S1 got rejection from S3: say: Refused.";
+    let refused = table(&format!("{GIVEN_LOGS}{step}")).unwrap();
     for (server, index) in [("S2", "5"), ("S3", "4")] {
         let distance = column(&refused, index) - pointer(&refused, server, "nextIndex").right();
         assert!(POINTER_GAP.contains(&distance), "{server}: {distance}");
@@ -111,8 +116,12 @@ fn an_author_leaves_out_rows_and_no_ops() {
     // S3 has another entry at the no-op's index, so the column stays.
     let words = table(&format!("hide: no-ops\n{GIVEN_LOGS}when S1 leads: say: Elected.")).unwrap();
     assert_eq!(text(&row(&words, "S1")), "S1 leader 1 1 1 4 4 5 5 6 6 6");
+
+    // A pointer can be hidden too.
     let words = table(&format!("hide: nextIndex\n{GIVEN_LOGS}when S1 leads: say: Elected.")).unwrap();
     assert_eq!(text(&row(&words, "S2")), "S2 follower 1 1 1 4");
+
+    // A server that does not exist cannot be hidden.
     let why = table(&format!("hide: S4\n{script}")).unwrap_err();
     assert!(why.contains("“S4” cannot be hidden") && why.contains("line 4"), "{why}");
 }

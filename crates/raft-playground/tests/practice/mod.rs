@@ -13,6 +13,7 @@ use raft_playground::session::{Action, Session};
 use raft_playground::view::library;
 
 const FRAME_US: u64 = 16_667;
+const FRAMES_PER_MINUTE: u64 = 3_600;
 
 fn example(id: &str) -> Rc<Example> {
     library(Lang::En).find(id).unwrap()
@@ -26,11 +27,13 @@ fn open(example: Rc<Example>) -> Session {
 
 /// Ticks frames until playback pauses or `is_due` holds, for at most a minute.
 fn run_until(session: &mut Session, is_due: impl Fn(&mut Session) -> bool) {
-    let stops = (0..3_600).any(|_| {
+    for _ in 0..FRAMES_PER_MINUTE {
         session.tick(FRAME_US);
-        !session.is_playing() || is_due(session)
-    });
-    assert!(stops, "playback never pauses: {:?}", session.scene().practice);
+        if !session.is_playing() || is_due(session) {
+            return;
+        }
+    }
+    panic!("playback never pauses: {:?}", session.scene().practice);
 }
 
 fn run_until_paused(session: &mut Session) {
@@ -42,6 +45,7 @@ fn play_until_paused(session: &mut Session) {
     run_until_paused(session);
 }
 
+/// The state of the user's attempt at the open puzzle.
 fn attempt(session: &mut Session) -> Attempt {
     session.scene().practice.as_ref().unwrap().attempt.clone().unwrap()
 }

@@ -25,10 +25,8 @@ fn a_guess_resumes_playback_and_shows_at_the_next_caption() {
     let guess = |session: &mut Session| session.scene().practice.as_ref().and_then(|practice| practice.guess);
     session.update(Action::Reply(ExerciseInput::Choose(1)));
     run_until_paused(&mut session);
-    assert_eq!(
-        (session.scene().example.as_ref().unwrap().reached, guess(&mut session)),
-        (2, Some(1))
-    );
+    assert_eq!(session.scene().example.as_ref().unwrap().reached, 2);
+    assert_eq!(guess(&mut session), Some(1));
 
     session.update(Action::GoToStop(0));
     session.update(Action::NextStop);
@@ -45,7 +43,8 @@ fn right_answer_after(session: &mut Session, action: Action, question: &str) -> 
     }
     let asked = prediction(session).unwrap_or_else(|| panic!("no question: {question}"));
     assert!(asked.question.text(Lang::En).contains(question), "{asked:?}");
-    assert_eq!((session.is_playing(), asked.answer), (false, None));
+    assert!(!session.is_playing());
+    assert_eq!(asked.answer, None);
 
     session.update(Action::Reply(ExerciseInput::Predict(0)));
     run_until_paused(session);
@@ -65,6 +64,7 @@ fn prediction_answers_match_what_the_cluster_does() {
         assert_eq!(prediction(&mut session), None, "nothing is broken");
         wait(&mut session);
 
+        // A partition raises the question of who campaigns first. The majority then still accepts writes.
         let old_leader = session.scene().leader.unwrap();
         let first = right_answer_after(
             &mut session,
@@ -92,6 +92,7 @@ fn prediction_answers_match_what_the_cluster_does() {
         );
         wait(&mut session);
 
+        // A forced timeout on a follower raises the question of who will lead.
         let server = NodeId(session.scene().leader.unwrap() % 5 + 1);
         session.update(Action::Pause);
         session.issue(Command::TimeOut { server });
@@ -103,6 +104,7 @@ fn prediction_answers_match_what_the_cluster_does() {
         );
         assert_eq!(session.scene().leader, Some(server.0));
 
+        // Without a majority, a write gets no reply.
         session.update(Action::Partition(Preset::EachAlone));
         assert_eq!(right_answer_after(&mut session, Action::WriteNext, "get a reply"), "No");
 
@@ -133,11 +135,11 @@ fn the_question_about_timers_waits_until_the_last_heartbeat_has_arrived() {
             .servers
             .iter()
             .filter_map(|server| Some((server.timer.as_ref()?.deadline_us, server.id)));
-        let (_, shortest) = timers.min().unwrap();
+        let (_, first_to_expire) = timers.min().unwrap();
         session.update(Action::Reply(ExerciseInput::Predict(0)));
         run_until_paused(&mut session);
         let (right, _) = prediction(&mut session).unwrap().answer.unwrap();
-        assert_eq!(question.choices[right].text(Lang::En), format!("S{shortest}"));
+        assert_eq!(question.choices[right].text(Lang::En), format!("S{first_to_expire}"));
     }
     assert!(waited > 0);
 }

@@ -33,11 +33,14 @@ fn forbidden_actions_are_disabled_and_ignored() {
             "{action:?}"
         );
     }
+
+    // The write button is disabled, and a server's menu is empty.
     session.update(Action::Mark { server: 2 });
     let scene = session.scene();
     assert!(scene.practice.as_ref().unwrap().buttons[RowButton::Write as usize].is_some());
     assert_eq!(scene.menu.as_ref().unwrap().rows, []);
 
+    // One cut is allowed, but a second one is not.
     session.update(Action::ToggleLink { a: 2, b: 3 });
     assert_eq!(why(&mut session), None);
 
@@ -46,6 +49,7 @@ fn forbidden_actions_are_disabled_and_ignored() {
     (0..3).for_each(|_| session.update(Action::Undo));
     assert_eq!(session.recorded().0, before.0, "undoing ends at the start");
 
+    // No move is allowed before the puzzle starts.
     session.seek_to_us(50_000);
     session.update(Action::ToggleLink { a: 1, b: 3 });
     assert!(why(&mut session).unwrap().contains("has not started yet"));
@@ -56,10 +60,8 @@ fn forbidden_actions_are_disabled_and_ignored() {
 
     // Once the puzzle is solved, a crash is no longer refused.
     session.update(Action::Toggle { server: 1 });
-    assert_eq!(
-        (why(&mut session), attempt(&mut session).outcome),
-        (None, AttemptResult::Solved { moves: 1 })
-    );
+    assert_eq!(why(&mut session), None);
+    assert_eq!(attempt(&mut session).outcome, AttemptResult::Solved { moves: 1 });
 }
 
 #[test]
@@ -71,7 +73,8 @@ fn watching_the_solution_or_resetting_does_not_solve_a_puzzle() {
         session.update(Action::NextStop);
         run_until_paused(&mut session);
     }
-    assert_eq!((session.scene().leader, session.take_solution()), (Some(3), None));
+    assert_eq!(session.scene().leader, Some(3));
+    assert_eq!(session.take_solution(), None);
 
     session.update(Action::GoToStop(0));
     assert_eq!(attempt(&mut session).outcome, AttemptResult::Open { moves: 0 });
@@ -94,10 +97,8 @@ fn anybody_can_write_a_puzzle() {
     session.update(Action::Toggle { server: 1 });
     let crashed_us = session.now_us();
     play_until_paused(&mut session);
-    assert_eq!(
-        (session.now_us() - crashed_us, attempt(&mut session).outcome),
-        (100_000, AttemptResult::Solved { moves: 1 })
-    );
+    assert_eq!(session.now_us() - crashed_us, 100_000);
+    assert_eq!(attempt(&mut session).outcome, AttemptResult::Solved { moves: 1 });
 }
 
 #[test]
@@ -112,7 +113,8 @@ fn hint(session: &mut Session) -> Option<Hint> {
     session.scene().example.as_ref().unwrap().hint
 }
 
-/// For every pair of links: the page calls it a dead end exactly if playing does not solve it, and nobody waits long.
+/// Cuts every pair of links. If the two links share a server, about eight seconds of playback solve the puzzle.
+/// Otherwise the page reports a dead end at once.
 #[test]
 fn spent_moves_end_in_a_quick_solution_or_in_a_dead_end() {
     let puzzle = example("two-links");

@@ -58,9 +58,10 @@ fn solutions() -> [(&'static str, Vec<UserStep>); 16] {
     let link = |a, b| Click(Action::ToggleLink { a, b });
     let write = || Click(Action::WriteNext);
     let heal = Click(Action::Do(Command::HealAll));
-    let is_replaced = |session: &mut Session| session.scene().leader.is_some_and(|leader| leader != 1);
+    let has_new_leader = |session: &mut Session| session.scene().leader.is_some_and(|leader| leader != 1);
     let is_answered = |session: &mut Session| session.world().clients().iter().all(|client| client.call().is_none());
     let read = |server, mode| Click(Action::ReadFrom { server, mode });
+    // A line through the ring that separates S2 and S3 from the others.
     let sides = [true, false, false, true, true].into();
     [
         ("next-in-line", vec![toggle(1)]),
@@ -72,7 +73,12 @@ fn solutions() -> [(&'static str, Vec<UserStep>); 16] {
         ("two-leaders", vec![Click(Action::Partition(Preset::LeaderAlone))]),
         (
             "gone-without-a-trace",
-            vec![Click(Action::Isolate { server: 1 }), write(), Until(is_replaced), heal],
+            vec![
+                Click(Action::Isolate { server: 1 }),
+                write(),
+                Until(has_new_leader),
+                heal,
+            ],
         ),
         ("nobody-was-told", vec![write(), Wait(25), toggle(1)]),
         ("not-yet", vec![Wait(600), Menu(4, "Time out")]),
@@ -103,7 +109,7 @@ fn solutions() -> [(&'static str, Vec<UserStep>); 16] {
             vec![
                 Menu(1, "half speed"),
                 Click(Action::Isolate { server: 1 }),
-                Until(is_replaced),
+                Until(has_new_leader),
                 write(),
                 Until(is_answered),
                 read(1, ReadMode::Lease),
@@ -115,7 +121,7 @@ fn solutions() -> [(&'static str, Vec<UserStep>); 16] {
             vec![
                 Menu(2, "Time out"),
                 Menu(1, "Add a server"),
-                Until(is_replaced),
+                Until(has_new_leader),
                 Click(Action::PartitionAlongLine { sides }),
                 Menu(1, "Remove"),
             ],
@@ -130,10 +136,8 @@ fn puzzles_are_solvable_by_clicks_with_a_proof() {
         assert_eq!(id, &*puzzle.id);
 
         let mut session = open(puzzle.clone());
-        assert_eq!(
-            (session.is_playing(), attempt(&mut session).outcome),
-            (false, AttemptResult::Open { moves: 0 })
-        );
+        assert!(!session.is_playing());
+        assert_eq!(attempt(&mut session).outcome, AttemptResult::Open { moves: 0 });
         steps.into_iter().for_each(|step| act(&mut session, step));
         assert_eq!(session.scene().example.as_ref().unwrap().hint, Some(Hint::Play), "{id}");
         play_until_paused(&mut session);
@@ -150,12 +154,10 @@ fn puzzles_are_solvable_by_clicks_with_a_proof() {
         let mut reader = open(puzzle.clone());
         reader.update(Action::OpenProof(solution.code.into()));
         let shown = attempt(&mut reader);
-        assert_eq!((shown.outcome, shown.is_from_link), (solved, true), "{id}");
-        assert_eq!(
-            (reader.trace_hash(), reader.now_us()),
-            (session.trace_hash(), session.now_us()),
-            "{id}"
-        );
+        assert_eq!(shown.outcome, solved, "{id}");
+        assert!(shown.is_from_link, "{id}");
+        assert_eq!(reader.trace_hash(), session.trace_hash(), "{id}");
+        assert_eq!(reader.now_us(), session.now_us(), "{id}");
         assert_eq!(reader.take_solution(), None, "{id}: somebody else has solved it");
     }
 }
@@ -167,6 +169,8 @@ fn a_tampered_proof_is_rejected_with_a_reason() {
     session.update(Action::Toggle { server: 1 });
     play_until_paused(&mut session);
     let honest = Code::decode(&session.proof().unwrap()).unwrap();
+
+    // Each cheat alters the proof, and comes with words that the verdict must contain.
     type Cheat = fn(&mut Code);
     let cheats: [(Cheat, &str); 5] = [
         (
@@ -191,6 +195,8 @@ fn a_tampered_proof_is_rejected_with_a_reason() {
         let shown = format!("{:?}", attempt(&mut reader));
         assert!(shown.contains(expected) && !shown.contains("Solved"), "{shown}");
     }
+
+    // A malformed proof is void, and so is a proof for a different example.
     assert!(matches!(check_solution(&puzzle, "v1.AAAA"), AttemptResult::Void(_)));
     assert!(matches!(
         check_solution(&example("split-vote"), &honest.encode()),

@@ -75,16 +75,17 @@ fn dials_apply_to_one_link_or_to_all() {
         let stop = dial.stop(value);
         session.update(Action::SetDial { dial, on, stop });
     };
+
+    // A dial for one link changes both of its directions, and no other link.
     turn(&mut session, Dial::LatencyMin, Some((1, 2)), 50_000);
     let set = session.world().network().link(NodeId(2), NodeId(1)).clone();
-    assert_eq!(
-        (set.latency_us_min, set.latency_us_max),
-        (50_000, 50_000),
-        "the maximum latency follows the minimum"
-    );
+    assert_eq!(set.latency_us_min, 50_000);
+    assert_eq!(set.latency_us_max, 50_000, "the maximum latency follows the minimum");
     assert!(link(&mut session, 1, 2).has_own_settings);
     assert!(session.scene().signs(&[]).contains(&Sign::LinkSetAlone));
     assert!(!link(&mut session, 1, 3).has_own_settings);
+
+    // Without a link, a dial applies to the whole cluster.
     turn(&mut session, Dial::Loss, None, 200_000);
     turn(&mut session, Dial::Disk, None, 100_000);
     let network = session.world().network();
@@ -139,7 +140,8 @@ fn a_selected_link_shows_its_settings() {
         .iter()
         .find(|setting| setting.dial == Dial::Loss)
         .expect("a loss dial");
-    assert_eq!((loss.value, loss.back), (0, Some(500_000)));
+    assert_eq!(loss.value, 0);
+    assert_eq!(loss.back, Some(500_000));
 
     session.update(Action::Select(Selection::Link(4, 3)));
     assert_eq!(session.scene().details, None, "the lower number is first");

@@ -112,9 +112,9 @@ fn a_line_keeps_cuts_but_a_preset_does_not() {
         cuts.map(|(from, to)| (from.0, to.0)).collect()
     };
     let both_directions = |links: &[(u64, u64)]| {
-        let mut ways: Vec<_> = links.iter().flat_map(|&(a, b)| [(a, b), (b, a)]).collect();
-        ways.sort_unstable();
-        ways
+        let mut directed: Vec<_> = links.iter().flat_map(|&(a, b)| [(a, b), (b, a)]).collect();
+        directed.sort_unstable();
+        directed
     };
     let commands = |session: &Session| session.timeline().recording().commands.len();
 
@@ -131,7 +131,7 @@ fn a_line_keeps_cuts_but_a_preset_does_not() {
     let around_s3_s4 = [true, true, false, false, true];
     let around_s4 = [false, false, false, true, false];
 
-    // A partition, and both directions of the link within one of its groups.
+    // This takes three commands: the partition, and one for each direction of the earlier cut between S1 and S2.
     assert_eq!(draw(&mut session, around_s3_s4), 3);
     let first = [(1, 2), (1, 3), (1, 4), (2, 3), (2, 4), (3, 5), (4, 5)];
     assert_eq!(cuts(&session), both_directions(&first));
@@ -144,13 +144,12 @@ fn a_line_keeps_cuts_but_a_preset_does_not() {
         "the cuts of both lines add up"
     );
 
-    // Two lines make groups, and a one-way cut stays one-way.
+    // On an intact network, each line is a single partition command.
     session.issue(Command::HealAll);
-    assert_eq!(
-        (draw(&mut session, around_s3_s4), draw(&mut session, around_s4)),
-        (1, 1)
-    );
+    assert_eq!(draw(&mut session, around_s3_s4), 1);
+    assert_eq!(draw(&mut session, around_s4), 1);
 
+    // A one-way cut stays one-way.
     session.issue(Command::HealAll);
     let (from, to) = (NodeId(4), NodeId(3));
     session.issue(Command::Cut { from, to });
@@ -158,6 +157,7 @@ fn a_line_keeps_cuts_but_a_preset_does_not() {
     let network = session.world().network();
     assert!(network.is_cut(from, to) && !network.is_cut(to, from));
 
+    // A preset replaces all earlier cuts: only the four links to the leader remain cut.
     session.update(Action::Partition(Preset::EachAlone));
     session.update(Action::Partition(Preset::LeaderDeaf));
     assert_eq!(cuts(&session).len(), 4);

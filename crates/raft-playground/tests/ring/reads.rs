@@ -14,6 +14,8 @@ fn reads_use_leases_and_the_workload_key() {
     let mut session = session_with_leader();
     session.update(Action::SetWritesPerSecond { writes: 10 });
     session.seek_to_us(2 * SECOND_US);
+
+    // Clicks the read button, checks that the key has a value, and returns the read's mode.
     let read = |session: &mut Session| {
         session.update(Action::ReadNext);
         let commands = &session.timeline().recording().commands;
@@ -64,7 +66,8 @@ fn a_read_uses_the_last_written_key() {
     else {
         panic!("expected a read");
     };
-    assert_eq!((&**key, *to), ("key", session.world().leader()));
+    assert_eq!(&**key, "key");
+    assert_eq!(*to, session.world().leader());
 
     session.seek_to_us(3 * SECOND_US);
     let lines: Vec<_> = session
@@ -82,12 +85,16 @@ fn read_from_a_server_asks_for_a_key_with_a_value_there() {
     let wait = |session: &mut Session| {
         session.advance_us(SECOND_US);
     };
+
+    // Every server gets x, but one follower is isolated before y is written.
     session.update(Action::WriteNext);
     wait(&mut session);
     let server = session.scene().leader.unwrap() % 5 + 1;
     session.update(Action::Isolate { server });
     session.update(Action::WriteNext);
     wait(&mut session);
+
+    // Reads from a server, and returns the key that was asked for.
     let read = |session: &mut Session, server| {
         let mode = ReadMode::Local;
         session.update(Action::ReadFrom { server, mode });

@@ -80,10 +80,8 @@ fn learners_and_non_members_are_labelled() {
     session.seek_to_us(3 * SECOND_US);
     let scene = session.scene();
     let removed = server(&scene, 6);
-    assert_eq!(
-        (removed.membership, removed.membership_title()),
-        (Membership::NotAMember, Some(ring::not_a_member()))
-    );
+    assert_eq!(removed.membership, Membership::NotAMember);
+    assert_eq!(removed.membership_title(), Some(ring::not_a_member()));
     assert_eq!(server(&scene, 1).membership_title(), None);
 }
 

@@ -15,9 +15,11 @@ struct Counts {
     /// The questions that no example answers, and how many of them have no results.
     unanswerable: usize,
     no_results: usize,
-    /// How many lists have no answer in their top three, how many of those come with a warning, and how many others do.
+    /// The non-empty result lists with no answer in their top three.
     misses: usize,
+    /// The misses that warn the user of a weak match.
     admitted_misses: usize,
+    /// The result lists that warn although their top three contain an answer.
     needless_warnings: usize,
 }
 
@@ -196,11 +198,8 @@ fn the_question_of_an_example_finds_it_first() {
             for (nth, (question, _)) in example.questions.iter().enumerate() {
                 let found = library.search(question);
                 let first = found.iter().find(|hit| hit.question.is_some()).expect("an answer");
-                assert_eq!(
-                    (&first.example.id, first.question),
-                    (&example.id, Some(nth)),
-                    "{question}"
-                );
+                assert_eq!(first.example.id, example.id, "{question}");
+                assert_eq!(first.question, Some(nth), "{question}");
             }
         }
     }
@@ -212,12 +211,8 @@ fn a_whole_title_finds_its_example_first() {
         let chapters = library.chapters.iter().filter(|chapter| !chapter.is_course);
         for example in chapters.flat_map(|chapter| &chapter.examples) {
             let found = &library.search(&example.title)[0];
-            assert_eq!(
-                (&found.example.id, &found.question),
-                (&example.id, &None),
-                "{}",
-                example.title
-            );
+            assert_eq!(found.example.id, example.id, "{}", example.title);
+            assert_eq!(found.question, None, "{}", example.title);
         }
     }
 }
@@ -229,6 +224,8 @@ fn words_of_a_title_find_it_first() {
     for query in ["split", "spli", "Split vote", "split votes", "a split vote"] {
         assert_eq!(&*en.search(query)[0].example.id, "split-vote", "{query}");
     }
+
+    // The example itself is listed first, followed by its first question.
     let found = zh
         .search("两地三中心")
         .into_iter()

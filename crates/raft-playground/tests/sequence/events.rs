@@ -108,6 +108,7 @@ fn a_crash_continues_the_diagram_and_each_branch_has_its_own() {
     assert_eq!(after[..4], before[..4]);
     assert_in_order(&after, &["S1: crashes", "S1 (down)", "leader, term"]);
 
+    // Crashing S2 in the past starts a branch, in which S1 never crashes.
     session.seek_to_us(crash_us / 2);
     session.update(Action::Toggle { server: 2 });
     session.seek_to_us(2_000_000);
@@ -180,6 +181,7 @@ fn a_trace_that_does_not_tell_an_outcome_gets_none() {
     viewer.update(Action::SeekTo { us: 10_000_000 });
     let rows = rows(&draw_scene(&viewer.scene(), Layers::ALL, ARTICLE_WIDTH, Lang::En));
     assert_in_order(&rows, &["B to A: RequestVoteReply"]);
+    // "ranted" matches both "granted" and "voteGranted".
     assert!(rows.iter().all(|row| !row.contains("ranted")), "{rows:#?}");
 }
 

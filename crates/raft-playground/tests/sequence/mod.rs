@@ -50,7 +50,7 @@ fn draw_session(session: &mut Session, layers: Layers, width: f64, lang: Lang) -
     draw_scene(&session.scene(), layers, width, lang)
 }
 
-/// As in an article, with the example's own layers.
+/// Draws the diagram in English at an article's width, with the example's own layers.
 fn drawing(session: &mut Session) -> Drawing {
     let layers = session.scene().presentation().layers.unwrap_or(Layers::DEFAULT);
     draw_session(session, layers, ARTICLE_WIDTH, Lang::En)
@@ -62,6 +62,7 @@ fn rows(drawing: &Drawing) -> Vec<String> {
     texts.filter(|text| !text.is_empty()).collect()
 }
 
+/// Plays a script on three servers, up to its last caption. The header added here makes the script begin at line 4.
 fn played(script: &str) -> Result<Session, String> {
     let run = ScenarioRun::new(&format!("version: 2\ntitle: Test\nservers: 3\n{script}"));
     let played = run.and_then(|run| run.finish(Lang::En));
@@ -77,7 +78,7 @@ fn at_last_stop(example: Rc<raft_playground::model::example::Example>) -> Sessio
     session
 }
 
-/// A built-in example's whole history, without its choices for the picture.
+/// Opens a built-in example at its last caption. The example's own diagram options and layers are replaced.
 fn example(id: &str) -> Session {
     let mut example = Rc::unwrap_or_clone(library(Lang::En).find(id).expect("a known ID"));
     example.sequence = Default::default();
@@ -89,6 +90,7 @@ fn rows_of(script: &str) -> Vec<String> {
     rows(&drawing(&mut played(script).expect("a valid script")))
 }
 
+/// Checks that each expected text occurs in a later row than the previous one. Other rows can lie between them.
 #[track_caller]
 fn assert_in_order(rows: &[String], expected: &[&str]) {
     let mut rest = rows.iter();

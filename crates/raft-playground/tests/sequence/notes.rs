@@ -22,6 +22,7 @@ fn a_note_needs_no_caption_and_does_not_outlive_its_history() {
     );
     assert!(!whole.concat().contains(" ms"), "{whole:#?}");
 
+    // A crash between the two notes starts a branch that only has the first note.
     let end_us = session.now_us();
     session.seek_to_us(end_us - 200_000);
     session.update(Action::Toggle { server: 2 });
@@ -75,6 +76,8 @@ fn a_routine_exchange_is_drawn_if_the_author_tells_it() {
     let start = format!("show: sequence\n{ELECTED}when S3 got heartbeat from S1\n+20 ms: begin the diagram\n");
     let heartbeats = |rows: &[String]| rows.iter().filter(|row| row.contains(": heartbeat")).count();
     assert_eq!(heartbeats(&rows_of(&format!("{start}+200 ms: note on S1: quiet\n"))), 0);
+
+    // A note on a heartbeat's arrival makes that one round of heartbeats appear.
     let rows = rows_of(&format!(
         "{start}when S3 got heartbeat from S1: note on S3: resets its timer\n+200 ms: note on S1: quiet\n"
     ));

@@ -31,6 +31,8 @@ fn a_label_with_fields_takes_their_values_from_the_message() {
         "labels: RequestPreVote = ask(now={currentTerm}, next={term}), entries = put {term}.{lastIndex} {entries}";
     let rows = rows_of(&format!("options: pre-vote\n{labels}\n{ELECTED}"));
     assert_in_order(&rows, &["S1 to S2 and S3: ask(now=0, next=1)", "put 1.1 no-op"]);
+
+    // A field that the message lacks is refused.
     let why = played(&format!("labels: vote = {{matchIndex}}\n{ELECTED}")).expect_err("a refusal");
     assert!(
         why.contains("no field “matchIndex”") && why.contains("voteGranted"),
@@ -72,6 +74,8 @@ fn the_operator_has_a_lifeline_unless_the_author_leaves_it_out() {
             "admin: done",
         ],
     );
+
+    // Without the operator's lifeline, the request is still shown, but not as an arrow.
     let rows = rows_of(&format!("show: sequence\nlifelines: S1, S4\n{script}"));
     assert_in_order(&rows, &["operator: add S4 as a voter", "S4: starts"]);
 }
@@ -93,6 +97,7 @@ fn a_bad_lifeline_or_label_is_refused_with_its_line() {
         ("labels: Append = MsgApp", "“Append = MsgApp”"),
     ] {
         let why = played(&format!("{line}\nat 0 ms: say: Hello.")).expect_err("a refusal");
+        // `played` adds three header lines, so the error is in line 4.
         assert!(why.contains(given) && why.contains('4'), "{why}");
     }
 }

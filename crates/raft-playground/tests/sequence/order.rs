@@ -58,10 +58,12 @@ fn check_order(drawing: &Drawing, events: &HashMap<u64, Event>) -> Result<usize,
     let mut sent_at = HashMap::new();
     let mut received_at = Vec::new();
     for part in &drawing.parts {
-        // The author's notes are no events.
+        // Event 0 marks an author's note, which has no event to compare with.
         for &(actor, stamp) in part.points.iter().filter(|(_, stamp)| stamp.event > 0) {
             match meaning(actor, &events[&stamp.event])? {
-                Meaning::Sends(message) => drop(sent_at.insert(message, part.y)),
+                Meaning::Sends(message) => {
+                    sent_at.insert(message, part.y);
+                }
                 Meaning::Receives(message) => received_at.push((message, part)),
                 Meaning::Other => {}
             }
@@ -95,10 +97,13 @@ fn check_order(drawing: &Drawing, events: &HashMap<u64, Event>) -> Result<usize,
 
 /// No crash, election or commit is left out, unless a line says so.
 fn check_completeness(sequence: &Sequence, drawing: &Drawing, events: &HashMap<u64, Event>) -> Result<(), String> {
+    // An empty diagram has no events in its range.
     let first = sequence.items.first().map_or(u64::MAX, |item| Item::at(item).event);
     let folds = folded_steps(sequence, drawing);
     for event in events.values() {
-        let is_in_range = event.id.0 >= first && event.step <= sequence.step && Some(event.step) > sequence.break_step;
+        // At a break, the diagram begins anew.
+        let is_after_break = sequence.break_step.is_none_or(|step| event.step > step);
+        let is_in_range = event.id.0 >= first && event.step <= sequence.step && is_after_break;
         let is_folded = folds.iter().any(|fold| fold.contains(&event.step));
         if is_in_range && is_decisive(event) && !is_folded && !is_drawn(drawing, event) {
             return Err(format!("{event:?} is missing"));
@@ -159,7 +164,8 @@ fn check_layout(drawing: &Drawing) -> Result<(), String> {
     Ok(())
 }
 
-/// Checks an article's width in English and a phone's in Chinese. Returns how many messages are late.
+/// Checks an article's width in English and a phone's in Chinese. Returns how many messages are late: they arrive below
+/// the row in which they leave.
 fn check(session: &mut Session) -> Result<usize, String> {
     let mut events = HashMap::new();
     let now = Instant(session.now_us());

@@ -1,4 +1,4 @@
-//! What makes a diagram show its caption: the tables of states, the breaks, and what an author hides.
+//! How a sequence diagram illustrates its captions: the tables of states, the breaks, and what an author hides.
 //!
 //! A break is a `begin the diagram` after the first caption: the diagram starts anew there. The diagram is checked as
 //! rows of text, from top to bottom. A script that begins with `ELECTED` has three servers, led by S1.
@@ -36,6 +36,7 @@ fn a_break_begins_with_the_state_that_the_previous_caption_showed() {
         "{second:#?}"
     );
 
+    // The first caption's diagram ends with the same table of states.
     session.update(Action::GoToStop(0));
     let first = rows(&drawing(&mut session));
     assert_in_order(
@@ -140,6 +141,7 @@ fn a_caption_changes_the_look_of_its_own_step_only() {
     ];
     assert_in_order(&rows(&drawing(&mut session)), &expected);
 
+    // An invalid display setting is reported with its own line.
     for (line, given) in [("  show: guide\n", "“guide”"), ("  layers: +stats\n", "“+stats”")] {
         let why = played(&script(line)).expect_err("a refusal");
         assert!(why.contains(given) && why.contains("line 11"), "{why}");

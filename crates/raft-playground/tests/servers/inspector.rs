@@ -56,10 +56,9 @@ fn the_inspector_has_every_field_of_figure_2() {
     assert_eq!(peers.len(), 4);
 
     for peer in peers {
-        assert_eq!(
-            (peer.next_index, peer.match_index, peer.state),
-            (3, 2, words::replicate())
-        );
+        assert_eq!(peer.next_index, 3);
+        assert_eq!(peer.match_index, 2);
+        assert_eq!(peer.state, words::replicate());
     }
     assert!(inspect(&mut session, server_after(leader)).peers.is_empty());
 }
@@ -77,33 +76,34 @@ fn predicted_crash_losses_match_the_crash() {
     let reported = inspector_field(&mut session, leader, "the last crash lost").unwrap();
     assert!(reported.contains("entry 2"), "{reported}");
     let diagram = inspect(&mut session, leader).diagram;
-    assert_eq!((diagram.now, diagram.last.unwrap().why), (None, words::crashed()));
+    assert_eq!(diagram.now, None);
+    assert_eq!(diagram.last.unwrap().why, words::crashed());
 
     choose(&mut session, leader, &words::restart());
     let reported = inspector_field(&mut session, leader, "the last crash lost").unwrap();
     assert!(reported.contains("entry 2"), "shown after the restart: {reported}");
     let diagram = inspect(&mut session, leader).diagram;
-    assert_eq!(
-        (diagram.now, diagram.last.unwrap().why),
-        (Some(RoleState::Follower), words::started())
-    );
+    assert_eq!(diagram.now, Some(RoleState::Follower));
+    assert_eq!(diagram.last.unwrap().why, words::started());
 }
 
 #[test]
 fn volatile_term_and_vote_are_shown_and_lost() {
-    let (mut probe, leader) = session_and_leader();
+    let (mut healthy, leader) = session_and_leader();
     let server = server_after(leader);
     assert!(
-        !probe.scene().servers[server as usize - 1].term_is_volatile,
+        !healthy.scene().servers[server as usize - 1].term_is_volatile,
         "its disk works"
     );
 
+    // Repeat the same run with a stalled disk, so that the server's term and vote stay in memory.
     let mut session = Session::new(7);
     choose(&mut session, server, &words::disk_stalled());
     session.seek_to_us(1_000_000);
     let shown = |session: &mut Session| session.scene().servers[server as usize - 1].clone();
     let before = shown(&mut session);
-    assert_eq!((before.term_is_volatile, before.vote_is_volatile), (true, true));
+    assert!(before.term_is_volatile);
+    assert!(before.vote_is_volatile);
     let term = before.term;
     let vote = before.voted_for.unwrap();
     let lost = format!("term {term}; its vote for S{vote}");
@@ -182,14 +182,11 @@ fn pending_disk_writes_show_content_and_due_time() {
         session.update(Action::StepForward);
     }
     let write = inspector_field(&mut session, leader, name).unwrap();
-    let done = write.strip_prefix("entry 2 · ").expect("the entry that was written");
-    let done: f64 = done
-        .strip_suffix(" s")
-        .and_then(|done| done.parse().ok())
-        .expect("a time");
-    assert!((1.0..1.1).contains(&done), "{write}");
+    let due = write.strip_prefix("entry 2 · ").expect("the entry that was written");
+    let due_seconds: f64 = due.strip_suffix(" s").and_then(|due| due.parse().ok()).expect("a time");
+    assert!((1.0..1.1).contains(&due_seconds), "{write}");
 
-    // A stalled disk shows no due time. A term and a vote are pending too, and so are more writes than can be listed.
+    // A stalled disk shows no due time. A term and a vote can be pending too.
     let follower = server_after(leader);
     choose(&mut session, follower, &words::disk_stalled());
     session.advance_us(50_000);
@@ -200,6 +197,7 @@ fn pending_disk_writes_show_content_and_due_time() {
         Some("entry 2; term 2 · its vote for itself")
     );
 
+    // A long list of pending writes is cut short.
     session.advance_us(1_000_000);
     for _ in 0..3 {
         session.update(Action::WriteNext);

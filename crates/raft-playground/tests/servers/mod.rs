@@ -52,7 +52,7 @@ fn choose(session: &mut Session, server: u64, name: &Text) {
     session.update(item.action);
 }
 
-/// What a field says in English.
+/// The English value of the inspector's field with this label, or `None` if there is no such field.
 fn inspector_field(session: &mut Session, server: u64, label: &str) -> Option<String> {
     let sections = inspect(session, server).sections;
     let mut fields = sections.iter().flat_map(|section| &section.fields);

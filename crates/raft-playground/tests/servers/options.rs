@@ -11,7 +11,8 @@ use crate::controls::Controls;
 #[test]
 fn incompatible_options_are_refused_with_a_reason() {
     let (mut session, _) = session_and_leader();
-    let switch = |session: &mut Session, switch| {
+    // Whether a switch is on, and the reason if it cannot be toggled.
+    let state_of = |session: &mut Session, switch| {
         let cluster = session.scene().cluster.clone();
         cluster
             .switches
@@ -20,26 +21,29 @@ fn incompatible_options_are_refused_with_a_reason() {
             .map(|(_, on, why)| (*on, why.clone()))
             .unwrap()
     };
+
+    // Lease reads need CheckQuorum, which in turn cannot be switched off while they are on.
     let refused = Some(cluster::lease_without_check_quorum());
-    assert_eq!(switch(&mut session, Switch::LeaseReads), (false, refused.clone()));
+    assert_eq!(state_of(&mut session, Switch::LeaseReads), (false, refused.clone()));
 
     session.update(Action::ToggleSwitch(Switch::LeaseReads));
     assert!(session.timeline().recording().commands.is_empty());
 
     session.update(Action::ToggleSwitch(Switch::CheckQuorum));
     session.update(Action::ToggleSwitch(Switch::LeaseReads));
-    assert_eq!(switch(&mut session, Switch::LeaseReads), (true, None));
-    assert_eq!(switch(&mut session, Switch::CheckQuorum), (true, refused));
+    assert_eq!(state_of(&mut session, Switch::LeaseReads), (true, None));
+    assert_eq!(state_of(&mut session, Switch::CheckQuorum), (true, refused));
 
+    // PreVote rules out two-stage elections.
     session.update(Action::ToggleSwitch(Switch::PreVote));
     assert_eq!(
-        switch(&mut session, Switch::TwoStage),
+        state_of(&mut session, Switch::TwoStage),
         (false, Some(cluster::pre_vote_in_two_stages()))
     );
 
     session.update(Action::SetServers { servers: 3 });
     assert_eq!(
-        switch(&mut session, Switch::PreVote),
+        state_of(&mut session, Switch::PreVote),
         (true, None),
         "a new cluster keeps the settings"
     );

@@ -1,5 +1,7 @@
 //! The role diagram shows a server's current role, its last change of role and the reason for that change. `choose`
 //! clicks an item in a server's menu.
+//!
+//! `is_like` compares texts without their arguments, so the zeros passed to them are placeholders.
 
 use playground_text::{reasons, server as words, story};
 use raft_playground::model::Section;
@@ -20,17 +22,15 @@ fn leadership_is_handed_over() {
     let diagram = inspect(&mut session, successor).diagram;
     assert_eq!(diagram.now, Some(RoleState::Leader));
     let last = diagram.last.unwrap();
-    assert_eq!(
-        (last.from, last.to),
-        (Some(RoleState::Candidate), Some(RoleState::Leader))
-    );
+    assert_eq!(last.from, Some(RoleState::Candidate));
+    assert_eq!(last.to, Some(RoleState::Leader));
     assert_eq!(last.why, words::won(3, 3));
+
+    // The old leader stepped down when it saw the successor's term.
     let diagram = inspect(&mut session, leader).diagram;
     let last = diagram.last.unwrap();
-    assert_eq!(
-        (last.from, last.to),
-        (Some(RoleState::Leader), Some(RoleState::Follower))
-    );
+    assert_eq!(last.from, Some(RoleState::Leader));
+    assert_eq!(last.to, Some(RoleState::Follower));
     assert!(last.why.is_like(&reasons::higher_term(0, 0, 0)), "{last:?}");
 }
 
@@ -45,11 +45,8 @@ fn a_servers_first_role_change_is_from_follower_to_candidate() {
             let diagram = inspect(&mut session, server).diagram;
             match (diagram.now, diagram.last) {
                 (Some(RoleState::Candidate), Some(last)) => {
-                    assert_eq!(
-                        (last.from, last.to),
-                        (Some(RoleState::Follower), Some(RoleState::Candidate)),
-                        "{last:?}"
-                    );
+                    assert_eq!(last.from, Some(RoleState::Follower), "{last:?}");
+                    assert_eq!(last.to, Some(RoleState::Candidate), "{last:?}");
                     saw_candidate = true;
                 }
                 // Adopting a term is not a role change for a follower.
@@ -107,7 +104,8 @@ fn a_forced_timeout_is_explained_as_forced() {
         choose(&mut session, follower, &words::time_out());
         session.update(Action::StepForward);
         let last = inspect(&mut session, follower).diagram.last.expect("a role change");
-        assert_eq!((last.to, last.why), (Some(stage), reasons::made_to_time_out()));
+        assert_eq!(last.to, Some(stage));
+        assert_eq!(last.why, reasons::made_to_time_out());
         let scene = session.scene();
         let line = scene.story.first().expect("a line");
         assert_eq!(line.why, Some(reasons::made_to_time_out()), "{:?}", line.what);
@@ -145,10 +143,8 @@ fn a_leaders_forced_timeout_is_explained() {
         }
     }
     let last = last.expect("the leader stepped down");
-    assert_eq!(
-        (last.to, last.why),
-        (Some(RoleState::Follower), reasons::made_to_time_out())
-    );
+    assert_eq!(last.to, Some(RoleState::Follower));
+    assert_eq!(last.why, reasons::made_to_time_out());
     assert_eq!(last.section, Some(Section::Dissertation("6.2")));
     let scene = session.scene();
     let resigned = scene

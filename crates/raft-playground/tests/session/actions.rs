@@ -16,7 +16,8 @@ fn changing_the_size_or_workload_resets_the_cluster() {
     let mut session = playing_session(7);
     play_until_leader(&mut session);
     session.update(Action::SetServers { servers: 9 });
-    assert_eq!((session.scene().servers.len(), session.seed()), (9, 7));
+    assert_eq!(session.scene().servers.len(), 9);
+    assert_eq!(session.seed(), 7);
 
     session.update(Action::SetWritesPerSecond { writes: 500 });
     assert_eq!(session.scene().servers.len(), 9, "the size is kept");
@@ -42,6 +43,8 @@ fn impossible_actions_are_ignored() {
     let mut session = playing_session(7);
     let scene = play_until(&mut session, |scene| scene.leader.is_some());
     let leader = scene.leader.unwrap();
+
+    // Move the cursor into the past, where any recorded action would start a branch.
     session.advance_us(SECOND_US);
     session.seek_to_us(session.now_us() - SECOND_US);
     let hash = session.trace_hash();
@@ -62,15 +65,19 @@ fn impossible_actions_are_ignored() {
         write_to(6),
     ] {
         session.update(action.clone());
-        assert_eq!((session.trace_hash(), session.end_us()), (hash, end), "{action:?}");
+        assert_eq!(session.trace_hash(), hash, "{action:?}");
+        assert_eq!(session.end_us(), end, "{action:?}");
         assert_eq!(session.scene().selected(), None);
     }
-    assert_eq!((command_count(&session), session.timeline().branches().len()), (0, 0));
+    assert_eq!(command_count(&session), 0);
+    assert_eq!(session.timeline().branches().len(), 0);
 
+    // Crashing a server twice records only the first crash.
     crash(&mut session, leader);
     let hash = session.trace_hash();
     session.update(Action::Crash { server: leader });
-    assert_eq!((session.trace_hash(), command_count(&session)), (hash, 1));
+    assert_eq!(session.trace_hash(), hash);
+    assert_eq!(command_count(&session), 1);
 
     session.seek_to_us(u64::MAX);
     assert!(

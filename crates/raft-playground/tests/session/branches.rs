@@ -22,7 +22,7 @@ fn a_command_in_the_past_starts_a_branch() {
     session.seek_to_us(elected_at);
     crash(&mut session, first);
 
-    // Commands come at round times.
+    // A command's time is rounded up to a multiple of 100 µs.
     assert_eq!(session.end_us(), elected_at.next_multiple_of(100));
     let scene = play_until(&mut session, |scene| newest_leader(scene).is_some());
     assert_ne!(newest_leader(&scene), Some(first));
@@ -30,9 +30,11 @@ fn a_command_in_the_past_starts_a_branch() {
     let crashes = scene.story.iter().filter(|story| story.what == story::crashed(first));
     assert_eq!(crashes.count(), 1);
 
+    // The old future is kept as a branch, and replays to the same history.
     let branches = session.timeline().branches();
     assert_eq!(branches.len(), 1);
-    assert_eq!((branches[0].end, branches[0].recording.commands.len()), (old_end, 0));
+    assert_eq!(branches[0].end, old_end);
+    assert_eq!(branches[0].recording.commands.len(), 0);
     let mut again = raft_sim::Timeline::replay(branches[0].recording.clone());
     again.seek(branches[0].end);
     assert_eq!(again.world().trace_hash().0, old_hash);
@@ -55,17 +57,17 @@ fn branches_can_be_switched_back_and_forth() {
     let new = (session.now_us(), session.trace_hash(), session.scene());
     assert_eq!(new.2.branches, 1);
 
+    // Discard the notices so far.
     session.notices();
     for (us, hash, scene) in [&old, &new, &old] {
         session.update(Action::CycleBranches);
-        assert_eq!((session.now_us(), session.trace_hash()), (*us, *hash));
+        assert_eq!(session.now_us(), *us);
+        assert_eq!(session.trace_hash(), *hash);
         let shown = session.scene();
-        assert_eq!(
-            (shown.branches, &shown.story),
-            (1, &scene.story),
-            "switching keeps the number of branches"
-        );
-        assert_eq!((&shown.lanes, &shown.marks), (&scene.lanes, &scene.marks));
+        assert_eq!(shown.branches, 1, "switching keeps the number of branches");
+        assert_eq!(shown.story, scene.story);
+        assert_eq!(shown.lanes, scene.lanes);
+        assert_eq!(shown.marks, scene.marks);
         assert!(session.notices().is_empty(), "switching emits no notices");
     }
     session.update(Action::StepBack);
@@ -89,7 +91,8 @@ fn cycling_visits_every_branch() {
     }
     let kept = session.scene().branches;
     let all: BTreeSet<_> = hashes.iter().copied().collect();
-    assert_eq!((kept, all.len()), (3, 4));
+    assert_eq!(kept, 3);
+    assert_eq!(all.len(), 4);
 
     for hash in hashes.iter().chain(&hashes) {
         session.update(Action::CycleBranches);
@@ -105,5 +108,6 @@ fn the_slider_keeps_its_length_when_a_branch_begins() {
     session.seek_to_us(SECOND_US);
     crash(&mut session, 1);
     let scene = session.scene();
-    assert_eq!((scene.branches, scene.span_us), (1, 10 * SECOND_US));
+    assert_eq!(scene.branches, 1);
+    assert_eq!(scene.span_us, 10 * SECOND_US);
 }

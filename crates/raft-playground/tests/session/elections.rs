@@ -56,7 +56,8 @@ fn a_leader_crashes_and_another_one_is_elected() {
     session.update(Action::Toggle { server: first });
     let scene = session.scene();
     assert_eq!(scene.servers[first as usize - 1].role, Role::Crashed);
-    assert_eq!((scene.leader, newest_leader(&scene)), (None, None));
+    assert_eq!(scene.leader, None);
+    assert_eq!(newest_leader(&scene), None);
 
     let second = newest_leader(&play_until(&mut session, |scene| newest_leader(scene).is_some())).unwrap();
     assert_ne!(first, second);
@@ -79,15 +80,15 @@ fn a_candidates_votes_are_on_their_way_then_granted() {
         .iter()
         .find(|server| server.role == Role::Candidate)
         .unwrap();
-    assert_eq!(
-        (candidate.votes.len(), candidate.vote_tally().unwrap().groups[0].needed),
-        (5, 3)
-    );
+    assert_eq!(candidate.votes.len(), 5);
+    assert_eq!(candidate.vote_tally().unwrap().groups[0].needed, 3);
     assert!(
         candidate.votes.iter().all(|vote| vote.state == VoteState::Pending),
         "the candidate's own vote is still being written"
     );
     assert_eq!(candidate.voted_for, Some(candidate.id));
+
+    // The candidate's own vote is granted first.
     let id = candidate.id;
     let granted = |scene: &Scene| {
         let votes = scene.servers[id as usize - 1].votes.iter();
@@ -145,7 +146,8 @@ fn pre_vote_is_shown_and_explained() {
     };
     let scene = play_until(&mut session, |scene| asking(scene).is_some());
     let server = asking(&scene).unwrap();
-    assert_eq!((server.term, server.voted_for), (0, None), "nothing is promised yet");
+    assert_eq!(server.term, 0, "nothing is promised yet");
+    assert_eq!(server.voted_for, None, "nothing is promised yet");
     let kinds: Vec<MessageKind> = scene.messages.iter().map(|message| message.kind).collect();
     assert_eq!(kinds, [MessageKind::PreVoteRequest; 4]);
 
@@ -160,6 +162,7 @@ fn pre_vote_is_shown_and_explained() {
     let term = 1;
     assert_eq!(newest_leader(&scene), Some(server));
     let line = |what: Text| scene.story.iter().find(|line| line.what == what).unwrap();
+    // `line` panics if the story lacks the text.
     line(story::started_pre_vote(server, term));
     let would_win = reasons::majority_would_vote(3, 5);
     assert_eq!(line(story::started_election(server, term)).why, Some(would_win));

@@ -103,6 +103,8 @@ fn fractions_of_a_microsecond_add_up_at_the_slowest_speed() {
     session.update(Action::SetSlowdown { milli: u64::MAX });
     session.update(Action::Play);
     let before = session.now_us();
+
+    // At a thousandth of real time, each frame advances the cluster by 1.5 µs.
     (0..1_000).for_each(|_| session.tick(1_500));
     assert_eq!(session.now_us() - before, 1_500);
 }
@@ -133,8 +135,11 @@ fn the_speed_has_its_stops_and_its_limits() {
 fn a_code_with_too_many_steps_stops_at_its_time() {
     let mut session = Session::new(7);
     session.seek_to_us(3 * SECOND_US);
+
+    // A code is a history encoded for a link. This one claims far more steps than fit in its three seconds.
     let mut code = Code::decode(&session.code()).unwrap();
     code.moment.step = u64::MAX >> 1;
     let (other, replay) = Session::with_code(&code.encode()).unwrap();
-    assert_eq!((replay, other.now_us()), (Replay::Exact, 3 * SECOND_US));
+    assert_eq!(replay, Replay::Exact);
+    assert_eq!(other.now_us(), 3 * SECOND_US);
 }

@@ -1,4 +1,6 @@
 //! A scene shares its unchanged parts with the previous one, and its timeline covers the whole history.
+//!
+//! A scene is what the page shows, as plain data. A lane shows one server's roles along the timeline.
 
 use std::rc::Rc;
 
@@ -36,9 +38,11 @@ fn scenes_share_unchanged_parts() {
     let mut session = playing_session(7);
     play_until_leader(&mut session);
     session.update(Action::WriteNext);
-    let is_over = |scene: &Scene| scene.clients[0].call.is_none();
-    let is_everywhere = |scene: &Scene| scene.logs.iter().all(|row| row.commit_index == 2);
-    let before = play_until(&mut session, |scene| is_over(scene) && is_everywhere(scene));
+    let is_answered = |scene: &Scene| scene.clients[0].call.is_none();
+    let is_committed_everywhere = |scene: &Scene| scene.logs.iter().all(|row| row.commit_index == 2);
+    let before = play_until(&mut session, |scene| {
+        is_answered(scene) && is_committed_everywhere(scene)
+    });
     session.update(Action::Select(Selection::Server(2)));
     let selected = session.scene();
     assert!(!Rc::ptr_eq(&before, &selected));
@@ -114,7 +118,8 @@ fn lanes_show_each_servers_past() {
         assert!(lane.stretches.is_sorted_by_key(|stretch| stretch.from_us));
         let last = lane.stretches.last().unwrap();
         let server = &scene.servers[lane.server as usize - 1];
-        assert_eq!((last.role, last.term), (server.role, server.term));
+        assert_eq!(last.role, server.role);
+        assert_eq!(last.term, server.term);
     }
     let kinds: Vec<MarkKind> = scene.marks.iter().map(|mark| mark.kind).collect();
     assert_eq!(

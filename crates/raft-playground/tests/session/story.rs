@@ -10,21 +10,23 @@ use crate::controls::Controls;
 
 #[test]
 fn history_is_independent_of_the_frame_rate() {
+    // Plays eight parts of 1.2 real seconds each, with two writes and a crash between them, and samples each part's
+    // end.
     let run = |frame_us: u64| {
         let mut session = Session::new(5);
         session.update(Action::SetSlowdown { milli: 300 });
         session.update(Action::Play);
-        let mut hashes = Vec::new();
+        let mut samples = Vec::new();
         for part in 0..8 {
             (0..1_200_000 / frame_us).for_each(|_| session.tick(frame_us));
-            hashes.push((session.now_us(), session.trace_hash(), session.scene()));
+            samples.push((session.now_us(), session.trace_hash(), session.scene()));
             match (part, session.scene().leader) {
                 (1 | 4, Some(_)) => session.update(Action::WriteNext),
                 (2, Some(leader)) => crash(&mut session, leader),
                 _ => {}
             }
         }
-        hashes
+        samples
     };
     let slow = run(240_000);
     assert!(slow.last().unwrap().2.story.len() > 20);
@@ -188,6 +190,7 @@ fn rewinding_rebuilds_a_dropped_story() {
     let early_story = session.scene().story.clone();
     assert!(early_story.len() > 5, "a leader was elected");
 
+    // Enough writes to push the election out of the story.
     for value in 0..600 {
         session.seek_to_us(19_900_000 + value * 40_000);
         session.update(Action::WriteNext);
@@ -210,5 +213,6 @@ fn a_quiet_cluster_keeps_its_old_story() {
     session.seek_to_us(90 * SECOND_US);
     assert_eq!(session.scene().story, early_story);
     let (mut other, replay) = Session::with_code(&session.code()).unwrap();
-    assert_eq!((replay, &other.scene().story), (Replay::Exact, &early_story));
+    assert_eq!(replay, Replay::Exact);
+    assert_eq!(other.scene().story, early_story);
 }

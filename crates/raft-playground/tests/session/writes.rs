@@ -1,4 +1,6 @@
 //! What the scene shows of the user's writes: the client, the logs and the state machines.
+//!
+//! Each leader's first entry is a no-op, labelled "—". A server's position in the scene's lists is its id minus one.
 
 use std::rc::Rc;
 
@@ -29,6 +31,7 @@ fn a_write_reaches_every_log_and_every_map() {
     }
     let leader = scene.leader.unwrap();
     for row in scene.logs.iter() {
+        // Each follower has a next index of 4 and a match index of 3.
         let expected = (row.server != leader).then_some((4, 3));
         assert_eq!(
             row.progress.map(|progress| (progress.next_index, progress.match_index)),
@@ -43,22 +46,19 @@ fn crash_losses_are_shown() {
     let leader = play_until_leader(&mut session);
     play_until(&mut session, |scene| scene.logs.iter().all(|row| row.commit_index == 1));
     let row = &write_next(&mut session).logs[leader as usize - 1];
-    assert_eq!(
-        (row.durable_index, row.entries.get(1).unwrap().durable),
-        (1, false),
-        "the write is not durable yet"
-    );
+    assert_eq!(row.durable_index, 1);
+    assert!(!row.entries.get(1).unwrap().durable, "the write is not durable yet");
     crash(&mut session, leader);
     let scene = session.scene();
     let server = &scene.servers[leader as usize - 1];
     let row = &scene.logs[leader as usize - 1];
     assert_eq!(server.log_after_crash.map(|log| (log.kept, log.had)), Some((1, 2)));
-    assert_eq!((server.timer, server.leader, server.commit_index), (None, None, 0));
+    assert_eq!(server.timer, None);
+    assert_eq!(server.leader, None);
+    assert_eq!(server.commit_index, 0);
     assert!(row.crashed);
-    assert_eq!(
-        (entry_labels(row), applied_values(row)),
-        ("—".to_owned(), String::new())
-    );
+    assert_eq!(entry_labels(row), "—");
+    assert_eq!(applied_values(row), "");
     assert_eq!(scene.story[0].what, story::crashed(leader));
     assert_eq!(scene.story[0].why, Some(reasons::log_partly_kept(1, 2)));
 }
@@ -93,11 +93,14 @@ fn without_a_leader_a_client_asks_one_server_after_the_other() {
     session.update(Action::WriteNext);
     let client = &session.scene().clients[0];
     let call = client.call.as_ref().unwrap();
-    assert_eq!((client.id, &*call.label, call.tries), (1, "x=1", 1));
+    assert_eq!(client.id, 1);
+    assert_eq!(&*call.label, "x=1");
+    assert_eq!(call.tries, 1);
     let scene = play_until(&mut session, |scene| {
         scene.logs.iter().all(|row| applied_values(row) == "x=1")
     });
-    assert_eq!((&scene.clients[0].call, scene.clients[0].queued), (&None, 0));
+    assert_eq!(scene.clients[0].call, None);
+    assert_eq!(scene.clients[0].queued, 0);
     let story_has = |what: &Text| scene.story.iter().any(|line| line.what.is_like(what));
     assert!(story_has(&story::client_waits(1)));
     assert!(story_has(&story::client_retried(1, 1)));

@@ -115,7 +115,7 @@ fn crash_causes_include_the_disk_fault() {
 
 #[test]
 fn commit_causes_skip_an_overtaking_heartbeat() {
-    // At any moment between two heartbeats.
+    // The write is issued at various moments between two heartbeats.
     for (seed, wait_us) in (1..8).flat_map(|seed| (0..50_000).step_by(2_000).map(move |wait_us| (seed, wait_us))) {
         let mut session = session_with_leader(seed);
         session.seek_to_us(SECOND_US + wait_us);
@@ -125,6 +125,7 @@ fn commit_causes_skip_an_overtaking_heartbeat() {
         let later_lines = story.iter().filter(|line| line.at_us > SECOND_US);
         for line in later_lines.filter(|line| english(&line.what).contains("x=1")) {
             let why = select_event(&mut session, line.event);
+            // The causes must end at the user's write, not at a heartbeat timer.
             assert_eq!(why.root, RootCause::ByHand, "seed {seed}: {:?}", cause_chain(&why));
         }
     }

@@ -151,6 +151,7 @@ fn a_stopped_leader_is_blamed() {
 
 #[test]
 fn the_fault_that_costs_the_majority_is_blamed() {
+    // Isolating S2 cuts its links in order. The third one, to S4, costs it the majority.
     Faults::before_request([isolate(LEADER)]).assert_blames("S2 can no longer reach S4");
     Faults::before_request([3, 4, 5].map(crash)).assert_blames("S5 crashed");
     Faults::before_request([Action::Partition(Preset::LeaderInMinority)]).assert_blames(LEADER_IN_MINORITY);
@@ -234,7 +235,7 @@ fn a_fault_that_is_over_is_not_blamed() {
 #[test]
 fn a_lost_answer_explains_the_timeout() {
     let mut session = session_with_leader(7);
-    session.issue(Command::put(ClientId(1), "x", "1").to(NodeId(2)));
+    session.issue(Command::put(ClientId(1), "x", "1").to(NodeId(LEADER)));
     let mut limit = Limit::default();
     let answer = loop {
         limit.count();
@@ -245,7 +246,7 @@ fn a_lost_answer_explains_the_timeout() {
         }
     };
     session.issue(Command::Drop { message: answer });
-    session.update(Action::Crash { server: 2 });
+    session.update(Action::Crash { server: LEADER });
     session.seek_to_us(2 * SECOND_US);
 
     let timeout = client_timeout(&session).unwrap();
@@ -263,7 +264,7 @@ fn a_lost_answer_explains_the_timeout() {
 fn only_a_recent_delay_explains_the_timeout() {
     for is_recent in [true, false] {
         let mut session = session_with_leader(7);
-        let put = Command::put(ClientId(1), "x", "1").to(NodeId(2));
+        let put = Command::put(ClientId(1), "x", "1").to(NodeId(LEADER));
         session.issue(put.clone());
         let message = request_in_flight(&session);
         let by_us = if is_recent { 600_000 } else { 150_000 };

@@ -24,7 +24,7 @@ fn last_election(session: &Session) -> Milestone {
 
 #[test]
 fn election_causes_end_at_the_users_crash() {
-    // Also while the leader's last message is still in flight.
+    // The fault comes after 0 to 9 steps, so that the leader's last message is sometimes still in flight.
     let cases = ["crashed", "was paused"].map(|happened| (0..10).map(move |step| (happened, step)));
     for (happened, step) in cases.into_iter().flatten() {
         let mut session = session_with_leader(7);
@@ -39,7 +39,8 @@ fn election_causes_end_at_the_users_crash() {
         });
         let fault = session.timeline().events().last().unwrap().id.0;
         let why = select_event(&mut session, fault);
-        assert_eq!((why.causes.len(), why.root), (0, RootCause::ByHand));
+        assert_eq!(why.causes.len(), 0);
+        assert_eq!(why.root, RootCause::ByHand);
 
         session.seek_to_us(3 * SECOND_US);
         let elected = last_election(&session);
@@ -124,13 +125,13 @@ fn election_causes_name_what_silenced_the_leader() {
         let groups = vec![others.collect(), vec![other]];
         vec![Command::Partition { groups }, lose_messages_on(leader, next)]
     };
-    let ways = [
+    let cases = [
         (cut, true),
         (cut_and_healed, false),
         (partition, true),
         (partition_elsewhere, false),
     ];
-    for (way, (disturbance, is_cut_cited)) in ways.into_iter().enumerate() {
+    for (case, (disturbance, is_cut_cited)) in cases.into_iter().enumerate() {
         let mut session = session_with_leader(7);
         let leader = session.scene().leader.expect("a leader");
         let next = NodeId(server_after(leader));
@@ -147,7 +148,7 @@ fn election_causes_name_what_silenced_the_leader() {
             }
             _ => false,
         });
-        assert_eq!(cites_cut, is_cut_cited, "way {way}: {:?}", cause_chain(&why));
+        assert_eq!(cites_cut, is_cut_cited, "case {case}: {:?}", cause_chain(&why));
     }
 }
 
@@ -167,7 +168,8 @@ fn step_to_election_timeout(session: &mut Session, server: NodeId) -> u64 {
     }
 }
 
-/// The latest line of the story that is not a consequence of another one.
+/// The latest line of the story that is not a consequence of another one. Lost elections are skipped: the story is
+/// latest first, so a server's defeat is seen before its candidacy.
 fn latest_key_event(scene: &Scene) -> Option<&Story> {
     let mut losers = Vec::new();
     scene.story.iter().find(|story| match story.kind {

@@ -28,7 +28,7 @@ fn every_server_message_explains_why_it_was_sent() {
     session.update(Action::SetWritesPerSecond { writes: 50 });
     session.update(Action::Play);
     let mut reasons = std::collections::BTreeSet::new();
-    let mut asked = 0;
+    let mut explained = 0;
     for us in (0..3 * SECOND_US).step_by(3_000) {
         session.seek_to_us(us);
         if us == 1_500_000 {
@@ -44,12 +44,13 @@ fn every_server_message_explains_why_it_was_sent() {
         };
         let (why, _) = details.why.unwrap_or_else(|| panic!("{us}: why {message:?}?"));
         let words = why.text(Lang::En);
+        // Without their digits, reasons of the same kind count as one.
         reasons.insert(words.replace(|letter: char| letter.is_ascii_digit(), ""));
         let event = select_event(&mut session, details.sent);
         assert_eq!(event.why, Some(why), "the event gives the same reason");
-        asked += 1;
+        explained += 1;
     }
-    assert!(asked > 300 && reasons.len() >= 6, "{asked}: {reasons:?}");
+    assert!(explained > 300 && reasons.len() >= 6, "{explained}: {reasons:?}");
 }
 
 #[test]

@@ -45,7 +45,7 @@ fn step_down_causes_name_the_candidate() {
         let step_down = step_to_higher_term(&mut session, from);
         let lines = cause_chain(&select_event(&mut session, step_down));
 
-        // No other server campaigns meanwhile, so its last candidacy began the term.
+        // No other server campaigns meanwhile, so the cut-off follower's last candidacy began the term.
         let began = format!("S{} became a candidate in term ", to.0);
         let candidacy = lines.iter().find(|line| line.contains("became a candidate"));
         assert!(
@@ -64,13 +64,15 @@ fn term_causes_skip_an_unheard_candidate() {
     for seed in 0..10 {
         let mut session = session_with_leader(seed);
         let leader = session.scene().leader.expect("a leader");
-        let alone = server_after(leader);
-        let next = NodeId(server_after(alone));
-        session.update(Action::Isolate { server: alone });
+        let isolated = server_after(leader);
+        let next = NodeId(server_after(isolated));
+        session.update(Action::Isolate { server: isolated });
         session.seek_to_us(2 * SECOND_US);
         if session.scene().leader != Some(leader) {
             continue;
         }
+
+        // The isolated server has campaigned unheard. Now `next` campaigns too, and its term reaches the leader.
         let (from, to) = (NodeId(leader), next);
         session.issue(Command::Cut { from, to });
         session.issue(Command::Cut { from: to, to: from });
@@ -79,7 +81,7 @@ fn term_causes_skip_an_unheard_candidate() {
         let candidacy = |server: u64| format!("S{server} became a candidate in term ");
         let has = |start: &str| lines.iter().any(|line| line.starts_with(start));
         assert!(
-            has(&candidacy(next.0)) && !has(&candidacy(alone)),
+            has(&candidacy(next.0)) && !has(&candidacy(isolated)),
             "seed {seed}: {lines:?}"
         );
         seen += 1;
@@ -107,7 +109,7 @@ fn term_causes_name_the_candidate_that_was_heard() {
                 })
                 .filter_map(|milestone| milestone.server)
                 .collect();
-            // Of interest is a term that was learned from a candidate other than the term's first.
+            // If the server learned the term from a later candidate, the causes must not name the term's first one.
             if candidates.len() > 1 && candidates[1..].contains(&from) {
                 let lines = cause_chain(&select_event(&mut session, event.id.0));
                 let own = english(&story::started_election(from.0, theirs.0));

@@ -17,6 +17,8 @@ fn violation_causes_include_the_disabled_rule() {
         session.update(Action::SetServers { servers });
         session.update(Action::SetWritesPerSecond { writes: 5 });
         session.seek_to_us(SECOND_US / 2);
+
+        // The majority rule is switched several times and ends up off. The lease margin is only off for a while.
         for on in [false, true, false] {
             let rule = Rule::Majority;
             session.issue(Command::SetRule { rule, on });
@@ -41,12 +43,12 @@ fn violation_causes_include_the_disabled_rule() {
         };
         let lines = cause_chain(&select_event(&mut session, violation));
         let [majority, _] = rule_texts(Rule::Majority);
-        let of_rules: Vec<&String> = lines.iter().filter(|line| line.contains("rule")).collect();
+        let rule_lines: Vec<&String> = lines.iter().filter(|line| line.contains("rule")).collect();
 
         // A rule that was only off for a while counts too: its effects may matter now.
-        assert_eq!(of_rules.len(), 2, "seed {seed}: {lines:?}");
+        assert_eq!(rule_lines.len(), 2, "seed {seed}: {lines:?}");
         assert_eq!(
-            *of_rules[0],
+            *rule_lines[0],
             english(&events::by_hand(story::rule_off(majority.clone()))),
             "seed {seed}: {lines:?}"
         );
@@ -116,7 +118,7 @@ fn time_stops_where_a_property_is_violated() {
     panic!("none of the fifty seeds elects two leaders in one term");
 }
 
-/// Also when stepping from event to event, or following a write.
+/// Time also stops at a violation when the user steps from event to event or follows a write.
 #[test]
 fn every_way_forward_stops_where_a_property_is_violated() {
     let violated = |session: &Session| {
@@ -134,9 +136,14 @@ fn every_way_forward_stops_where_a_property_is_violated() {
             }
             // A write that is still looking for a leader always has a next stage.
             session.update(Action::WriteNext);
-            let mut steps = None;
-            while !violated(&session) && session.now_us() < 2 * SECOND_US && steps != Some(session.world().steps()) {
-                steps = Some(session.world().steps());
+
+            // Repeat the action until there is a violation, two seconds have passed, or it makes no more progress.
+            let mut steps_before = None;
+            while !violated(&session)
+                && session.now_us() < 2 * SECOND_US
+                && steps_before != Some(session.world().steps())
+            {
+                steps_before = Some(session.world().steps());
                 session.update(action.clone());
             }
             if violated(&session) {
@@ -160,11 +167,11 @@ fn a_stale_read_shows_both_answers_and_the_server() {
     let code = raft_sim::Code::new(play.recording.clone(), play.end, play.trace_hash).encode();
     let (mut session, _) = Session::with_code(&code).unwrap();
     let scene = session.scene();
-    let mut violation = scene
+    let mut violations = scene
         .properties
         .iter()
         .filter_map(|property| property.violation.as_ref());
-    let violation = violation.next().unwrap();
+    let violation = violations.next().unwrap();
     let facts = violation.facts.sentence(Lang::En);
     assert_eq!(
         facts,

@@ -10,7 +10,8 @@ use crate::controls::Controls;
 #[test]
 fn write_details_are_empty_before_the_first_write() {
     let details = select_latest_write(&mut session_with_leader(7));
-    assert_eq!((details.request, details.outcome), (None, WriteOutcome::NothingWritten));
+    assert_eq!(details.request, None);
+    assert_eq!(details.outcome, WriteOutcome::NothingWritten);
 }
 
 #[test]
@@ -45,13 +46,14 @@ fn an_entry_links_to_its_write() {
     assert!(matches!(session.scene().details.as_deref(), Some(Details::Entry(details)) if details.write.is_none()));
     assert_eq!(followed, [(STAGE_COUNT, WriteOutcome::Safe); 2]);
 
-    // If the request is not visible from the cursor, the details say so.
+    // If the cursor is before the request, the details say so.
     session.seek_to_us(SECOND_US / 2);
     session.update(Action::Select(Selection::Write { client: 1, serial: 2 }));
     let Some(Details::Write(write)) = session.scene().details.as_deref().cloned() else {
         panic!("expected write details");
     };
-    assert_eq!((write.request, write.outcome), (None, WriteOutcome::NotRecorded));
+    assert_eq!(write.request, None);
+    assert_eq!(write.outcome, WriteOutcome::NotRecorded);
 }
 
 #[test]
@@ -95,7 +97,8 @@ fn write_details_are_unchanged_minutes_later() {
     assert_eq!(select_latest_write(&mut session), soon);
 }
 
-/// The append is no longer recorded, but the commit is a milestone, so the link leads there.
+/// After a minute, the event that appended the entry has been dropped. The timeline keeps commits as milestones, so the
+/// entry's details link to its commit instead.
 #[test]
 fn an_old_entry_has_details() {
     let mut session = session_with_leader(7);
@@ -114,7 +117,8 @@ fn an_old_entry_has_details() {
     let Some(Details::Write(write)) = session.scene().details.as_deref().cloned() else {
         panic!("expected write details")
     };
-    assert_eq!((write.outcome, write.can_progress), (WriteOutcome::Safe, false));
+    assert_eq!(write.outcome, WriteOutcome::Safe);
+    assert!(!write.can_progress);
 
     session.update(Action::Back);
     let event = details.origin.expect("the entry is committed").event;

@@ -1,6 +1,9 @@
 //! A write's stages, from the client's request until every server knows of the commit.
 //!
 //! `WriteAndFollow` issues a write and shows its stages. `NextStage` advances time until the write makes progress.
+//!
+//! The stages are: sent, appended, replicated, stored, committed, applied, answered, and learned by the other servers.
+//! `Limit` fails a test whose loop does not end.
 
 use playground_text::write;
 use raft_core::{Index, NodeId, Rule};
@@ -148,10 +151,10 @@ fn an_overwrite_is_not_counted_and_cites_the_heal() {
     let leader = session.scene().leader.unwrap();
     session.update(Action::WriteAndFollow);
     session.update(Action::NextStage);
-    let near = NodeId(server_after(leader));
-    let of_leader = vec![NodeId(leader), near];
-    let others = (1..=5).map(NodeId).filter(|id| !of_leader.contains(id)).collect();
-    let groups = vec![of_leader, others];
+    let follower_in_minority = NodeId(server_after(leader));
+    let minority = vec![NodeId(leader), follower_in_minority];
+    let others = (1..=5).map(NodeId).filter(|id| !minority.contains(id)).collect();
+    let groups = vec![minority, others];
     session.issue(Command::Partition { groups });
     let mut limit = Limit::default();
     while !matches!(select_latest_write(&mut session).outcome, WriteOutcome::Overwritten(_)) {

@@ -16,6 +16,7 @@ use crate::controls::Controls;
 #[test]
 fn one_action_fails_a_zone_and_another_brings_it_back() {
     let mut session = session_with_zones("2+1+1+1");
+    // Returns the zones' states, the number of cut links and the undo button's label.
     let mut toggle = |zone, fault| {
         session.update(Action::ToggleZone { zone, fault });
         let scene = session.scene();
@@ -52,7 +53,8 @@ fn zones_survive_a_reload_and_a_script() {
     session.update(Action::SetElectionTimeout { ms: 500 });
     let options = session.options();
     let (config, problems) = read_options(options.iter().map(|(name, value)| (*name, &**value)));
-    assert_eq!((&config, problems), (session.world().config(), Vec::new()));
+    assert_eq!(&config, session.world().config());
+    assert!(problems.is_empty(), "{problems:?}");
 
     session.seek_to_us(2_000_000);
     session.update(Action::ToggleZone {
@@ -63,7 +65,7 @@ fn zones_survive_a_reload_and_a_script() {
     let script = script_of(&recording, moment, "t");
     let mut scenario = Scenario::parse(&script).expect(&script);
 
-    // It only affects snapshots taken by hand, so a script without any does not mention it.
+    // The retention only affects manual snapshots. This script takes none, so it does not state the retention.
     scenario.config.manual_retention = recording.config.manual_retention;
     assert_eq!(scenario.play().recording, recording);
 }
@@ -86,6 +88,7 @@ fn a_number_of_servers_replaces_the_zones_and_an_example_does_not() {
 #[test]
 fn editing_keeps_the_round_trips_that_remain() {
     let zones: Zones = "2+2+1@2,30,80".parse().unwrap();
+    // `pair` selects the pair of zones whose round trip is edited. With `None`, the text is a new layout.
     let edited = |pair, text| match ZoneEdit::read(pair, text) {
         Ok(edit) => edit.applied_to(&zones).to_string(),
         Err(problem) => problem.text(Lang::En),

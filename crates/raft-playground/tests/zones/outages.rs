@@ -2,6 +2,8 @@
 //!
 //! A layout such as `2+2+1@2,30,80` gives the voters in each zone, and then the round trip between each pair of zones
 //! in milliseconds. `L` marks learners.
+//!
+//! `OpenOutage(None)` opens the row in which nothing fails.
 
 use playground_text::Lang;
 use raft_playground::model::Action;
@@ -14,10 +16,12 @@ use crate::controls::Controls;
 
 #[test]
 fn removing_a_dead_member_without_a_majority_is_reported_as_stuck() {
-    for (down, is_stuck) in [(1, false), (3, true)] {
+    for (crashed, is_stuck) in [(vec![5], false), (vec![3, 4, 5], true)] {
         let mut session = session_with_zones("5");
         session.update(Action::OpenOutage(None));
-        (6 - down..=5).for_each(|server| session.update(Action::Crash { server }));
+        for server in crashed {
+            session.update(Action::Crash { server });
+        }
         let change = Change::Remove(NodeId(5));
         session.issue(Command::ChangeMembers { change });
         session.advance_us(50_000);
@@ -28,11 +32,8 @@ fn removing_a_dead_member_without_a_majority_is_reported_as_stuck() {
             .map(|line| line.what.text(Lang::En))
             .collect();
         let says = |words| story.iter().any(|line| line.contains(words));
-        assert_eq!(
-            (says("is stuck for now"), says("switched to a configuration")),
-            (is_stuck, !is_stuck),
-            "{story:?}"
-        );
+        assert_eq!(says("is stuck for now"), is_stuck, "{story:?}");
+        assert_eq!(says("switched to a configuration"), !is_stuck, "{story:?}");
     }
 }
 
@@ -54,10 +55,8 @@ fn each_row_opens_a_run_with_its_outcome_that_can_be_shared_and_undone() {
                 });
             }
             let (mut opened, replay) = Session::with_code(&session.code()).unwrap();
-            assert_eq!(
-                (replay, opened.scene().zones.clone()),
-                (Replay::Exact, scene.zones.clone())
-            );
+            assert_eq!(replay, Replay::Exact);
+            assert_eq!(opened.scene().zones, scene.zones);
             session.update(Action::Undo);
             assert_eq!(session.code(), before);
         }
@@ -83,11 +82,8 @@ fn the_run_of_a_row_counts_the_same_voters_as_the_row() {
         for row in failure_table(&mut session).rows {
             session.update(Action::OpenOutage(row.outage));
             let quorum = session.scene().situation.quorum.expect(text);
-            assert_eq!(
-                (quorum.connected, quorum.is_met()),
-                (row.voters, row.writes != Writes::No),
-                "{text}: {row:?}"
-            );
+            assert_eq!(quorum.connected, row.voters, "{text}: {row:?}");
+            assert_eq!(quorum.is_met(), row.writes != Writes::No, "{text}: {row:?}");
         }
     }
     assert_eq!(Session::new(7).scene().situation.quorum, None);
@@ -95,7 +91,7 @@ fn the_run_of_a_row_counts_the_same_voters_as_the_row() {
 
 #[test]
 fn the_count_of_voters_warns_if_votes_arrive_after_the_timeout() {
-    let is_short = |layout| {
+    let is_timeout_short = |layout| {
         session_with_zones(layout)
             .scene()
             .situation
@@ -103,13 +99,14 @@ fn the_count_of_voters_warns_if_votes_arrive_after_the_timeout() {
             .unwrap()
             .is_timeout_short
     };
-    assert!(is_short("1+1+1@400"));
-    assert!(!is_short("1+1+1@30"));
-    assert!(!is_short("3+2L@400"));
+    assert!(is_timeout_short("1+1+1@400"));
+    assert!(!is_timeout_short("1+1+1@30"));
+    assert!(!is_timeout_short("3+2L@400"));
 }
 
 #[test]
 fn the_count_of_voters_names_a_stranded_leader_and_never_hides_why_writes_are_stuck() {
+    // A leader is stranded if it is cut off from the majority.
     let mut session = session_with_zones("2+2+1");
     let zone = 0;
     let fault = ZoneFault::CutOff;
@@ -117,6 +114,7 @@ fn the_count_of_voters_names_a_stranded_leader_and_never_hides_why_writes_are_st
     session.update(Action::OpenOutage(Some(Outage::Zone { zone, fault, server })));
     assert_eq!(session.scene().situation.quorum.unwrap().stranded_leader, Some(1));
 
+    // A count of voters cannot express a one-way cut or a stalled disk, so no count is shown.
     let (from, to) = (NodeId(2), NodeId(1));
     for fault in [Command::Cut { from, to }, Command::StallDisk { server: to }] {
         session.update(Action::OpenOutage(None));
@@ -126,6 +124,7 @@ fn the_count_of_voters_names_a_stranded_leader_and_never_hides_why_writes_are_st
         assert_eq!(session.scene().situation.quorum, None);
     }
 
+    // If every message is lost, each voter is alone.
     let (config, _) = read_options([("zones", "2+2"), ("loss", "100")]);
     let scene = Session::with_config(config, 1).scene();
     assert_eq!(scene.situation.quorum.unwrap().connected, 1);

@@ -11,7 +11,7 @@ use raft_playground::session::{Change, Command, DiskConfig, NodeId, Session, Zon
 use super::{failure_table, session_with_zones};
 use crate::controls::Controls;
 
-/// Every way to give zones these many voters in all, each at least one.
+/// Every way to divide this many voters among non-empty zones. For 3: 1+1+1, 1+2, 2+1 and 3.
 fn layouts(voters: u64) -> Vec<Vec<u64>> {
     if voters == 0 {
         return vec![Vec::new()];
@@ -28,8 +28,9 @@ fn layouts(voters: u64) -> Vec<Vec<u64>> {
 /// A reference model that knows nothing of the simulator: it counts the voters that are up and can reach each other.
 /// `voters` has the number of voters in each zone.
 fn expected_writes(voters: &[u64], outage: Option<Outage>) -> Writes {
-    let all: u64 = voters.iter().sum();
-    let mut outside = all;
+    let total: u64 = voters.iter().sum();
+    // The voters outside the failed zone.
+    let mut outside = total;
     let mut cut_off_zone = None;
     let mut crashed = 0;
     match outage {
@@ -44,11 +45,12 @@ fn expected_writes(voters: &[u64], outage: Option<Outage>) -> Writes {
 
     let inside = cut_off_zone.map_or(0, |zone| voters[zone]);
     let largest_group = inside.max(outside).saturating_sub(crashed);
-    if 2 * largest_group <= all {
+    if 2 * largest_group <= total {
         return Writes::No;
     }
     match cut_off_zone {
         Some(zone) if inside > outside => Writes::OnlyIn(zone),
+        // With two zones, the majority is in the other one.
         Some(zone) if voters.len() == 2 => Writes::OnlyIn(1 - zone),
         _ => Writes::Yes,
     }
@@ -68,20 +70,17 @@ fn the_verdicts_agree_with_quorum_arithmetic() {
         let table = failure_table(&mut session_with_zones(&text));
         let zones = &table.config.zones;
         let voters: Vec<u64> = zones.list.iter().map(|zone| zone.voters).collect();
-        let all: u64 = voters.iter().sum();
+        let total: u64 = voters.iter().sum();
 
         // There is a row for no outage and one for a single crash. Each zone is down or cut off, with or without a
         // further crash.
-        assert_eq!(
-            (table.rows.len(), table.short_timeout),
-            (2 + 4 * voters.len(), None),
-            "{text}"
-        );
+        assert_eq!(table.rows.len(), 2 + 4 * voters.len(), "{text}");
+        assert_eq!(table.short_timeout, None, "{text}");
 
         for row in &table.rows {
             let expected = expected_writes(&voters, row.outage);
             assert_eq!(row.writes, expected, "{text}: {row:?}");
-            assert_eq!(2 * row.voters > all, expected != Writes::No, "{text}: {row:?}");
+            assert_eq!(2 * row.voters > total, expected != Writes::No, "{text}: {row:?}");
             assert_eq!(
                 row.write_us.iter().any(Option::is_some),
                 expected != Writes::No,
@@ -170,8 +169,12 @@ fn a_short_timeout_is_reported_and_its_remedy_works() {
     session.update(Action::SetElectionTimeout { ms });
     assert_eq!(session.scene().selection, Selection::Failures);
     let after = failure_table(&mut session);
-    assert_eq!((after.short_timeout, after.rows[1].writes), (None, Writes::Yes));
+    assert_eq!(after.short_timeout, None);
+    assert_eq!(after.rows[1].writes, Writes::Yes);
+    // A write takes the round trip of 1,000 ms, plus less than 10 ms.
     assert_eq!(after.rows[0].write_us[0].map(|us| us / 10_000), Some(100));
+
+    // A distant learner does not vote, so it causes no warning.
     assert_eq!(failure_table(&mut session_with_zones("3+1L@1000")).short_timeout, None);
 }
 

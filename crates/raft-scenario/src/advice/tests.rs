@@ -1,4 +1,7 @@
-//! Every fixed wording that an error suggests is accepted. `repair` tries the others before it suggests them.
+//! Checks that the parser accepts every wording that an error message suggests.
+//!
+//! A wording is a piece of script that a message quotes. Only fixed wordings are tested here. Those that are built from
+//! the author's line are parsed by `repair` before it suggests them.
 
 use std::fs;
 use std::path::Path;
@@ -11,8 +14,8 @@ use crate::parse::{Parser, lines};
 /// The topics of the catalog that errors and failures take their words from.
 const TOPICS: [&str; 4] = ["hints", "grammar", "mistakes", "failures"];
 
-/// The places where a wording can belong. `_` stands for the wording.
-const PLACES: &[&str] = &[
+/// A wording can be just a part of a line, so it is tried in each of these templates. `_` stands for the wording.
+const LINE_TEMPLATES: &[&str] = &[
     "_",
     "+_",
     "+_ ms",
@@ -43,7 +46,7 @@ const MENTIONS: &[&str] = &[
     "log", "committed",
 ];
 
-/// What an argument in a suggestion can be.
+/// Sample values for a placeholder such as `{0}`. A wording must parse with at least one of them.
 const SAMPLES: [&str; 4] = ["2", "S1", "5 ms", "election-safety"];
 
 fn quotations(text: &str) -> impl Iterator<Item = &str> {
@@ -51,8 +54,8 @@ fn quotations(text: &str) -> impl Iterator<Item = &str> {
 }
 
 fn is_accepted(wording: &str) -> bool {
-    PLACES.iter().any(|place| {
-        let text = place.replace('_', wording);
+    LINE_TEMPLATES.iter().any(|template| {
+        let text = template.replace('_', wording);
         Parser::parse_lines(&text, ServerNames::default(), lines(&text)).is_ok()
     })
 }
@@ -80,12 +83,14 @@ fn every_suggested_wording_parses() {
             }
         }
     }
-    assert_eq!(refused, [""; 0]);
+    assert!(refused.is_empty(), "{refused:?}");
+
+    // The test itself works: it finds the wordings, and it would notice an invalid one.
     assert!(count > 250, "{count}");
     assert!(!is_accepted("set heartbeat: to 75 ms"));
 }
 
-/// Anywhere else, a wording that is passed to a hint would be neither tested nor tried.
+/// A wording that any other file passed to a hint would escape both the test above and the check in `repair`.
 #[test]
 fn only_advice_and_repairs_pass_wordings_to_hints() {
     fn check(path: &Path) {

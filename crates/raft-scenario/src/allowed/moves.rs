@@ -50,7 +50,8 @@ impl Allowed {
 /// Finds the commands that belong to one move. They are issued in consecutive steps, at nearly the same time.
 #[derive(Default)]
 struct MoveGrouper<'a> {
-    /// The commands of the current moment that may be the first half of a move.
+    /// The commands of the current moment that may be the first half of a move. For example, cutting the link from S1
+    /// to S2 waits here for the cut from S2 to S1.
     halves: Vec<&'a Command>,
     last_moment: Option<Moment>,
 }
@@ -59,11 +60,13 @@ impl<'a> MoveGrouper<'a> {
     /// Adds the next command. Returns whether it continues a move that has already been counted.
     fn push(&mut self, moment: Moment, command: &'a Command, tool: Tool, last_move: Option<Tool>) -> bool {
         let is_next = |last: Moment| moment.step == last.step + 1 && moment.at <= last.at.after_us(CLICK_US_MAX);
-        let is_same_moment = self.last_moment.replace(moment).is_some_and(is_next);
+        let is_same_moment = self.last_moment.is_some_and(is_next);
+        self.last_moment = Some(moment);
         if !is_same_moment {
             self.halves.clear();
         }
 
+        // A partition can take any number of commands. Every other move takes one or two.
         if tool == Tool::Partition {
             return is_same_moment && last_move == Some(tool);
         }

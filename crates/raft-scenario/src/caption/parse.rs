@@ -15,7 +15,7 @@ use crate::server_selector::ServerSelector;
 
 /// The longest note that fits on two lines of the smallest card.
 const NOTE_COLUMNS_MAX: u64 = 30;
-/// A lifeline has more room.
+/// The longest note on a lifeline (a column of a sequence diagram), which has more room than a server's card.
 const SEQUENCE_NOTE_COLUMNS_MAX: u64 = 60;
 /// How far a range of highlighted entries can reach beyond its first entry.
 const RANGE_MAX: u64 = 32;
@@ -125,6 +125,8 @@ impl CaptionLine {
     }
 
     fn parse_note(line: &mut Line<'_>, start: &Line<'_>, is_sequence: bool) -> Result<CaptionLine, ParseError> {
+        // Look ahead for a client or the operator. Without a sequence diagram they are invalid, so the lookahead uses a
+        // quiet copy, whose keywords the editor does not offer.
         let is_server = |lifeline: &Lifeline| matches!(lifeline, Lifeline::Server(_));
         let mut ahead = if is_sequence { *line } else { line.quiet_copy() };
         let names_non_server = ahead
@@ -160,6 +162,7 @@ fn parse_note_text(line: &Line<'_>, columns_max: u64) -> Result<LocalizedText, P
         return Ok(LocalizedText::of(en, zh));
     };
 
+    // The note is too long, so suggest a shortened one.
     let mut shortened = vec![cut_to_width(en, columns_max), cut_to_width(zh, columns_max)];
     shortened.dedup();
     let error = line
@@ -168,6 +171,7 @@ fn parse_note_text(line: &Line<'_>, columns_max: u64) -> Result<LocalizedText, P
     Err(line.with_example(error, &shortened.join(" | ")))
 }
 
+/// Whether the words after "ask" are a server and "to".
 fn asks_server(mut line: Line<'_>) -> bool {
     line.optional(ServerSelector::parse).is_some() && line.accept("to")
 }

@@ -25,6 +25,7 @@ impl ClientState {
             return Ok(ClientState::Believes(Some(leader)));
         }
         if line.accept_any(&["was refused", "was redirected", "was turned away"]) {
+            // "by S1" can come before or after "to S2".
             let mut by = line.after_keyword(&["by"], ServerSelector::parse)?;
             let to = line.after_keyword(&["to"], ServerSelector::parse)?;
             if by.is_none() {
@@ -59,6 +60,7 @@ impl ClientState {
         } else {
             None
         };
+        // "no x" means that the key has no value.
         if line.accept("no") {
             let key = line.key_after_no()?;
             return Ok(ClientState::Told {

@@ -105,12 +105,14 @@ pub(super) fn parse_variable(line: &mut Line<'_>) -> Result<Option<Condition>, P
             leader_believes(Belief::MatchIndex(who, Index(index)))
         }),
     ];
+
+    // `line` only advances once a variable's name has matched. The leader's variables are tried first.
     let mut ahead = *line;
     ahead.accept_synonyms(&["the"]);
     if let Some((_, build)) = LEADER_INDEXES.iter().find(|(names, _)| ahead.accept_any(names)) {
         *line = ahead;
-        let read = |line: &mut Line<'_>| line.expect("is").and_then(|()| line.integer(grammar::number()));
-        return parse_about_servers(line, read, |who, value| build(who, *value)).map(Some);
+        let parse_predicate = |line: &mut Line<'_>| line.expect("is").and_then(|()| line.integer(grammar::number()));
+        return parse_about_servers(line, parse_predicate, |who, value| build(who, *value)).map(Some);
     }
 
     let counter = if ahead.accept_any(&["commitIndex of", "commit index of"]) {
@@ -121,14 +123,19 @@ pub(super) fn parse_variable(line: &mut Line<'_>) -> Result<Option<Condition>, P
         return Ok(None);
     };
     *line = ahead;
-    let read = |line: &mut Line<'_>| line.expect("is").and_then(|()| counter.parse_comparison(line));
-    parse_about_servers(line, read, |who, state| Condition::Server(who, state.clone())).map(Some)
+    let parse_predicate = |line: &mut Line<'_>| line.expect("is").and_then(|()| counter.parse_comparison(line));
+    parse_about_servers(line, parse_predicate, |who, state| {
+        Condition::Server(who, state.clone())
+    })
+    .map(Some)
 }
 
-/// Parses servers, an optional negation and what `read` reads, as in "S1 is not stalled" after "the disk of".
+/// Parses servers, an optional "not" and a predicate, as in "S1 is not stalled" after "the disk of".
+///
+/// `parse_predicate` reads the predicate ("is stalled"), and `build` turns its result into a condition on some servers.
 pub(super) fn parse_about_servers<T>(
     line: &mut Line<'_>,
-    read: impl Fn(&mut Line<'_>) -> Result<T, ParseError>,
+    parse_predicate: impl Fn(&mut Line<'_>) -> Result<T, ParseError>,
     build: impl Fn(ServerSelector, &T) -> Condition,
 ) -> Result<Condition, ParseError> {
     let who = ServerSelector::parse_joined(line)?;
@@ -137,7 +144,7 @@ pub(super) fn parse_about_servers<T>(
     if !is_negated {
         line.accept_adverb("still");
     }
-    let value = read(line)?;
+    let value = parse_predicate(line)?;
     if is_negated {
         Negation::Not.apply(|who| build(who, &value), who, start)
     } else {
@@ -147,9 +154,10 @@ pub(super) fn parse_about_servers<T>(
 
 /// Parses a condition like "a vote from S3 to S1 is in flight".
 pub(super) fn parse_in_flight(line: &mut Line<'_>) -> Result<Condition, ParseError> {
-    let is_none = !line.accept_synonyms(&["a", "an", "the"]) && line.accept_synonyms(&["no"]);
+    let has_article = line.accept_synonyms(&["a", "an", "the"]);
+    let begins_with_no = !has_article && line.accept_synonyms(&["no"]);
     let filter = MessageFilter::parse(line)?;
-    let is_negated = is_none || line.accept_adverb("not");
+    let is_negated = begins_with_no || line.accept_adverb("not");
     line.expect("is in flight")?;
     Ok(Condition::InFlight(filter).negated_if(is_negated))
 }

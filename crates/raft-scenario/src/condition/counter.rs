@@ -14,21 +14,22 @@ pub(super) enum Counter {
 }
 
 impl Counter {
+    /// Every inequality is expressed with `above`: "at least 2" is "above 1", and "at most 2" is "not above 2".
     pub(super) fn parse_comparison(self, line: &mut Line<'_>) -> Result<ServerState, ParseError> {
         Ok(if line.accept("at least") {
-            self.above(self.predecessor(line)?)
+            self.above(self.parse_number_minus_one(line)?)
         } else if line.accept("at most") {
-            self.above(self.number(line)?).negated()
+            self.above(self.parse_number(line)?).negated()
         } else if line.accept_synonyms(&["more than", "greater than", "higher than"]) {
-            self.above(self.number(line)?)
+            self.above(self.parse_number(line)?)
         } else if line.accept_synonyms(&["less than", "lower than"]) {
-            self.above(self.predecessor(line)?).negated()
+            self.above(self.parse_number_minus_one(line)?).negated()
         } else {
-            self.exactly(self.number(line)?)
+            self.exactly(self.parse_number(line)?)
         })
     }
 
-    fn number(self, line: &mut Line<'_>) -> Result<u64, ParseError> {
+    fn parse_number(self, line: &mut Line<'_>) -> Result<u64, ParseError> {
         line.integer(match self {
             Counter::Term => grammar::term(),
             Counter::CommitIndex => grammar::index(),
@@ -36,9 +37,9 @@ impl Counter {
     }
 
     /// Reads a positive number, and returns the one below it.
-    fn predecessor(self, line: &mut Line<'_>) -> Result<u64, ParseError> {
+    fn parse_number_minus_one(self, line: &mut Line<'_>) -> Result<u64, ParseError> {
         let start = *line;
-        let number = self.number(line)?;
+        let number = self.parse_number(line)?;
         number
             .checked_sub(1)
             .ok_or_else(|| start.expected(grammar::positive_number()))
@@ -54,6 +55,7 @@ impl Counter {
     fn above(self, number: u64) -> ServerState {
         match self {
             Counter::Term => ServerState::PastTerm(Term(number)),
+            // `Committed(n)` means a commit index of at least n.
             Counter::CommitIndex => ServerState::Committed(Index(number + 1)),
         }
     }

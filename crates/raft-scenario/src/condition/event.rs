@@ -34,7 +34,7 @@ const EVENTS: &[(&[&str], ServerEvent)] = &[
 impl EventFilter {
     /// Returns `None` if the text does not continue with an event.
     pub(super) fn parse(line: &mut Line<'_>) -> Result<Option<EventFilter>, ParseError> {
-        let plain = |event| EventFilter::Event(event, None);
+        let without_peer = |event| EventFilter::Event(event, None);
         let with_peer =
             |event, line: &mut Line<'_>| ServerSelector::parse(line).map(|who| EventFilter::Event(event, Some(who)));
         let filter = if line.accept("granted") {
@@ -44,7 +44,7 @@ impl EventFilter {
             let because = line.after_keyword(&["because of its", "because of the"], DenialReason::parse)?;
             EventFilter::Event(ServerEvent::Denied(because), Some(to))
         } else if line.accept("was elected") {
-            plain(ServerEvent::Elected(line.optional_term()?))
+            without_peer(ServerEvent::Elected(line.optional_term()?))
         } else if line.accept("gave way to") {
             with_peer(ServerEvent::Conceded, line)?
         } else if line.accept_any(&["rejected the term of", "refused the term of"]) {
@@ -53,20 +53,21 @@ impl EventFilter {
             with_peer(ServerEvent::RejectedEntries, line)?
         } else if line.accept("refused to") {
             let start = *line;
+            // Requests are compared as text, so reword the author's request in its standard form.
             let request = AdminRequest::parse(line)?.and_then(|(request, _)| request.plain_command());
             let what = request.and_then(|command| describe_request(&command));
             let what = what.ok_or_else(|| start.expected(grammar::request()))?;
-            plain(ServerEvent::RefusedTo(what))
+            without_peer(ServerEvent::RefusedTo(what))
         } else if line.accept_any(&["removed", "cut off"]) {
-            plain(ServerEvent::parse_truncated(line)?)
+            without_peer(ServerEvent::parse_truncated(line)?)
         } else if line.accept("applied") {
-            plain(ServerEvent::parse_applied(line)?)
+            without_peer(ServerEvent::parse_applied(line)?)
         } else if line.accept("ignored") {
             with_peer(ServerEvent::Ignored, line)?
         } else if line.accept("sent") {
             EventFilter::parse_message(line, MessageFate::Sent)?
         } else if line.optional(received_whole_snapshot).is_some() {
-            plain(ServerEvent::InstalledSnapshot)
+            without_peer(ServerEvent::InstalledSnapshot)
         } else if line.accept_any(&["got", "received"]) {
             EventFilter::parse_message(line, MessageFate::Received)?
         } else if line.accept("missed") {
@@ -79,7 +80,7 @@ impl EventFilter {
             with_peer(ServerEvent::GrantedPreVote, line)?
         } else {
             let event = EVENTS.iter().find(|(words, _)| line.accept_any(words));
-            return Ok(event.map(|(_, event)| plain(event.clone())));
+            return Ok(event.map(|(_, event)| without_peer(event.clone())));
         };
         Ok(Some(filter))
     }
@@ -121,7 +122,8 @@ impl ServerEvent {
     }
 }
 
-/// Skips "received a snapshot", which means all of its chunks. With a sender, it is about a message like any other.
+/// Skips "received a snapshot", which means that all chunks have arrived. Fails if the phrase continues as in "received
+/// a snapshot from S1", which is about a single message.
 fn received_whole_snapshot(line: &mut Line<'_>) -> Result<(), ParseError> {
     let is_whole = line.accept_synonyms(&["received a snapshot", "got a snapshot"])
         && !line.quiet_copy().accept_any(&["from", "acknowledgement", "of term"]);

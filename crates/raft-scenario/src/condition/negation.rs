@@ -21,7 +21,7 @@ pub(super) enum Negation {
 }
 
 impl Negation {
-    /// Also skips "still", which changes nothing.
+    /// Reads "not", "no longer" or "never", if one follows. "still" is skipped, because it changes nothing.
     pub(super) fn parse(line: &mut Line<'_>) -> Option<Negation> {
         if line.accept_adverb("not") {
             Some(Negation::Not)
@@ -55,15 +55,19 @@ impl Negation {
     }
 
     /// Negates a condition for each of these servers: "S1 and S2 do not lead" means that neither does.
+    ///
+    /// `condition` builds the positive condition for any servers. The result is usually "not (it holds for any of
+    /// them)". "Everybody does not lead" is ambiguous and therefore an error.
     pub(super) fn apply(
         self,
         condition: impl Fn(ServerSelector) -> Condition,
         who: ServerSelector,
         start: Line<'_>,
     ) -> Result<Condition, ParseError> {
-        let plain = condition(who.clone());
-        self.check(&plain, start)?;
-        let of_any = match (who, plain) {
+        let positive = condition(who.clone());
+        self.check(&positive, start)?;
+        let holds_for_any = match (who, positive) {
+            // "everybody has no snapshot" is unambiguous: it negates each server's state.
             (who, Condition::Server(_, state)) if self == Negation::No => {
                 return Ok(Condition::Server(who, state.negated()));
             }
@@ -76,9 +80,9 @@ impl Negation {
                 let hint = hints::negate_group();
                 return Err(start.error(ParseErrorKind::NegatedGroup).with_hint(hint));
             }
-            (_, plain) => plain,
+            (_, positive) => positive,
         };
-        Ok(Condition::Not(Box::new(of_any)))
+        Ok(Condition::Not(Box::new(holds_for_any)))
     }
 }
 
@@ -96,6 +100,7 @@ impl Condition {
         }
     }
 
+    /// Whether the condition says that an event has happened.
     fn asserts_event(&self) -> bool {
         match self {
             Condition::Either(groups) => groups.iter().flatten().all(Condition::asserts_event),

@@ -15,7 +15,9 @@ use crate::line::Line;
 
 impl Condition {
     /// Parses conditions that are joined by "and" or commas, and such groups joined by "or". `is_awaited` says whether
-    /// a step waits for the conditions.
+    /// a step waits for the conditions, in which case "twice" means "at least twice".
+    ///
+    /// All of the returned conditions must hold: "A and B" gives two, while "A and B or C" gives a single `Either`.
     pub(crate) fn parse_all(line: &mut Line<'_>, is_awaited: bool) -> Result<Vec<Condition>, ParseError> {
         let mut groups = vec![Condition::parse_group(line, is_awaited)?];
         while line.accept("or") {
@@ -44,7 +46,7 @@ impl Condition {
                 }
                 continue;
             }
-            // A comma can also be followed by an action.
+            // A comma can introduce an instruction too, so it is only consumed if a condition follows.
             let after_comma = |line: &mut Line<'_>| {
                 line.expect_sign(",")?;
                 Condition::parse(line, is_awaited)
@@ -58,11 +60,11 @@ impl Condition {
 
     /// Collapses repeated "not"s into at most one, so that a long text cannot produce a deeply nested condition.
     fn parse(line: &mut Line<'_>, is_awaited: bool) -> Result<Condition, ParseError> {
-        let mut is_positive = true;
+        let mut is_negated = false;
         while line.accept("not") {
-            is_positive = !is_positive;
+            is_negated = !is_negated;
         }
-        Ok(Condition::parse_positive(line, is_awaited)?.negated_if(!is_positive))
+        Ok(Condition::parse_positive(line, is_awaited)?.negated_if(is_negated))
     }
 
     pub(super) fn negated_if(self, is_negated: bool) -> Condition {

@@ -65,7 +65,7 @@ const STATES: &[(&[&str], ServerState)] = &[
 
 impl ServerState {
     pub(super) fn parse(line: &mut Line<'_>) -> Result<ServerState, ParseError> {
-        // A key that the script uses goes before the grammar's nouns.
+        // If the script uses a key named "lease", then "has no lease" is about that key rather than the leader's lease.
         let mut ahead = *line;
         if ahead.accept("has") && ahead.is_after_no() && ahead.is_at_used_key() {
             *line = ahead;
@@ -178,6 +178,8 @@ impl ServerState {
         if let Some((key, value)) = line.optional(Line::key_value) {
             return Ok(ServerState::Value(key, Some(value)));
         }
+        // The caller negates the result: "has no entries" is parsed as "has at least 1 entry", and "has no x" as "has a
+        // value for x".
         if line.is_after_no() {
             let mut ahead = *line;
             if ahead.accept_any(&["entries", "log entries", "log"]) && !ahead.is_at_digit() {
@@ -247,9 +249,9 @@ impl ServerState {
     /// Parses an index, which "of term 1" and "on disk" can follow in any order.
     fn parse_entry(line: &mut Line<'_>) -> Result<ServerState, ParseError> {
         let index = line.index()?;
-        let on_disk = line.accept("on disk");
+        let on_disk_before_term = line.accept("on disk");
         let term = line.optional_term()?;
-        let on_disk = on_disk || line.accept("on disk");
+        let on_disk = on_disk_before_term || line.accept("on disk");
         Ok(ServerState::Entry { index, term, on_disk })
     }
 

@@ -34,8 +34,8 @@ impl Condition {
         if let Some(client) = line.optional(Line::client) {
             let start = *line;
             let negation = Negation::parse(line);
-            let is_minimum = is_awaited || negation == Some(Negation::Never);
-            let condition_for = Condition::parse_client_predicate(line, is_minimum)?;
+            let count_is_minimum = is_awaited || negation == Some(Negation::Never);
+            let condition_for = Condition::parse_client_predicate(line, count_is_minimum)?;
             let condition = condition_for(client);
             if let Some(negation) = negation {
                 negation.check(&condition, start)?;
@@ -51,11 +51,11 @@ impl Condition {
         if let Some(subjects) = line.optional(Condition::parse_alternatives) {
             return Condition::parse_server_predicate(line, subjects, is_awaited);
         }
-        let mut start = *line;
+        let mut as_message = *line;
         let who = ServerSelector::parse_joined(line);
         // A server can be named "A", which is also how "a vote … is in flight" begins.
-        if let Some(condition) = start.optional(parse_in_flight) {
-            *line = start;
+        if let Some(condition) = as_message.optional(parse_in_flight) {
+            *line = as_message;
             return Ok(condition);
         }
         let who = who.map_err(|error| match error.kind {
@@ -126,18 +126,18 @@ impl Condition {
             negation = Negation::parse(line).or_else(|| line.accept_no().then_some(Negation::No));
         }
         // "never crashed twice" rules out a third time too.
-        let is_minimum = is_awaited || negation == Some(Negation::Never);
-        let condition = parse_in_any_tense(line, |line| parse_predicate(line, is_minimum))?;
+        let count_is_minimum = is_awaited || negation == Some(Negation::Never);
+        let condition = parse_in_any_tense(line, |line| parse_predicate(line, count_is_minimum))?;
 
         let mut groups = Vec::new();
         for who in subjects {
-            let plain = condition(who.clone());
-            if plain.has_second_subject() {
+            let positive = condition(who.clone());
+            if positive.has_second_subject() {
                 return Err(start.error(ParseErrorKind::Unmeant(mistakes::subject_is_endpoint())));
             }
             groups.push(vec![match negation {
                 Some(negation) => negation.apply(&condition, who, start)?,
-                None => plain,
+                None => positive,
             }]);
         }
         Ok(match groups.len() {
@@ -146,7 +146,7 @@ impl Condition {
         })
     }
 
-    /// Whether the condition is like "S1 sent a vote from S2".
+    /// Whether a message's sender or receiver contradicts the subject, as in "S1 sent a vote from S2".
     fn has_second_subject(&self) -> bool {
         let (Condition::Happened(who, event) | Condition::HappenedTimes(who, event, _)) = self else {
             return false;
@@ -173,6 +173,7 @@ fn parse_predicate(line: &mut Line<'_>, is_awaited: bool) -> Result<Predicate, P
     } else {
         let state = ServerState::parse(line)?;
         Box::new(move |who| match (who, &state) {
+            // "zone east leads" means that one of its servers does, not all of them.
             (ServerSelector::Zone(name), ServerState::Leads(_)) => {
                 Condition::Server(ServerSelector::AnyInZone(name), state.clone())
             }
@@ -194,6 +195,7 @@ fn parse_in_any_tense<'a, T>(
             return Err(error);
         }
         *line = inflected;
+        // If both attempts fail, report the one that got further.
         parse(line).map_err(|other| if other.column > error.column { other } else { error })
     })
 }
@@ -205,6 +207,7 @@ fn parse_same_log(line: &mut Line<'_>, who: &ServerSelector) -> Result<Condition
     }
     let is_negated = line.accept_adverb("not");
     line.expect("has the same log")?;
+    // "has the same log as S1" is left to `ServerState::parse`.
     if line.accept("as") {
         return Err(line.expected(grammar::end_of_condition()));
     }

@@ -1,4 +1,6 @@
 //! Evaluates the state of one server. A server that is down has no role, but it still has its disk, clock and links.
+//!
+//! A result is a `Truth`, whose `Err` means "unknown", so `?` passes an unknown result on.
 
 use raft_core::{Index, Node, NodeId, Payload, Role, Term};
 use raft_sim::{Server, World, kv};
@@ -9,8 +11,8 @@ use crate::tally::key_and_value;
 use crate::truth::{self, Truth, Unknown};
 
 impl ServerState {
-    /// Whether this asks what a server knows about the leader or about replication, which a crash erases. The members
-    /// are on its disk.
+    /// Whether this asks what a server knows about the leader or about replication, which a crash erases. Beliefs about
+    /// the members are not volatile, because the configuration is on disk.
     pub(super) fn is_volatile_knowledge(&self) -> bool {
         match self {
             Self::Believes(belief) => !matches!(belief, Belief::Members(_) | Belief::Member(..)),
@@ -92,7 +94,8 @@ impl ServerState {
             }
             Self::Logged(key, value) => {
                 let server = server?;
-                // With a rule off, different entries can have the same index and term.
+                // Compare the payload where possible: if one of Raft's rules is switched off, different entries can
+                // have the same index and term.
                 let has_write = |(index, term)| match server.log().get(index) {
                     Some(entry) => Ok(key_and_value(&entry.payload) == Some((key, value))),
                     None => has_entry(server, index, Some(term)),
@@ -188,8 +191,10 @@ pub(crate) fn vote_of(server: &Server) -> Option<NodeId> {
     server.node().map_or(durable.voted_for, Node::voted_for)
 }
 
-/// Asks about the commit index and the state machine, which are only in memory. A crashed server certainly lacks what
-/// it lacked when it crashed. What it had is gone for now but can come back, so neither answer would be right.
+/// Evaluates `has` on the commit index and the state machine, which are only in memory.
+///
+/// For a crashed server, "has x=1" is false if it was false at the crash. Otherwise it is unknown: the value is gone
+/// for now, but can come back after a restart.
 fn query_memory(server: &Server, has: impl Fn(Index, &kv::Store) -> bool) -> Truth {
     if let Some((node, state)) = server.node().zip(server.state()) {
         return Ok(has(node.commit_index(), state));
@@ -200,7 +205,8 @@ fn query_memory(server: &Server, has: impl Fn(Index, &kv::Store) -> bool) -> Tru
     }
 }
 
-/// An entry in a snapshot counts, but only the term of the last one is known.
+/// Whether the server has an entry at `index`, from `term` if one is given. Compacted entries count, but only the last
+/// of them has a known term.
 fn has_entry(server: &Server, index: Index, term: Option<Term>) -> Truth {
     let log = server.log();
     match (term, log.term_at(index)) {
@@ -213,7 +219,8 @@ fn has_entry(server: &Server, index: Index, term: Option<Term>) -> Truth {
     }
 }
 
-/// `terms` can describe the whole log, or the entries that compaction has left.
+/// Whether the log's entries are from exactly these terms. `terms` can describe the whole log, or only the entries that
+/// compaction has left.
 fn has_log(server: &Server, terms: &[Term]) -> Truth {
     let log = server.log();
     if terms.len() as u64 == log.last_index().0 {
@@ -226,7 +233,8 @@ fn has_log(server: &Server, terms: &[Term]) -> Truth {
 fn has_logged_any_value(server: &Server) -> Truth {
     let mut entries = server.log().iter_from(Index(1));
     let has_write = entries.any(|(_, entry)| matches!(entry.payload, Payload::Command(_)));
-    if has_write || server.log().base().index == Index(0) {
+    let is_whole_log = server.log().base().index == Index(0);
+    if has_write || is_whole_log {
         Ok(has_write)
     } else {
         Err(Unknown::Compacted(server.id()))

@@ -13,7 +13,10 @@ use crate::{Scenario, ScriptStep, When};
 use raft_sim::{Config, ConfigError, ZonesError};
 
 /// How long a step waits, in microseconds, unless the scenario says otherwise.
-const WAIT_US_MAX: u64 = 5_000_000;
+const DEFAULT_WAIT_US_MAX: u64 = 5_000_000;
+const DEFAULT_SEED: u64 = 1;
+/// Where an error is reported if no particular line is to blame.
+const FIRST_LINE: usize = 1;
 
 impl Head {
     /// Builds the scenario. Its script begins with the settings of single servers and links, then the election that
@@ -21,7 +24,7 @@ impl Head {
     pub(crate) fn finish(self, mut script: Vec<ScriptStep>, last_line: usize) -> Result<Scenario, ParseError> {
         let (mut config, has_chosen_terms) = self.build_config()?;
         let unspecified = self.unspecified_settings();
-        let no_title = || missing_error(1, grammar::title(), hints::add_title());
+        let no_title = || missing_error(FIRST_LINE, grammar::title(), hints::add_title());
         let title = self.title.into_localized().ok_or_else(no_title)?;
         let questions = self.questions.finish(last_line)?;
 
@@ -75,8 +78,8 @@ impl Head {
             opening: self.opening,
             unplaced,
             warnings: Vec::new(),
-            seed: self.seed.unwrap_or(1),
-            wait_us_max: self.wait_us_max.unwrap_or(WAIT_US_MAX),
+            seed: self.seed.unwrap_or(DEFAULT_SEED),
+            wait_us_max: self.wait_us_max.unwrap_or(DEFAULT_WAIT_US_MAX),
             script,
         })
     }
@@ -91,11 +94,14 @@ impl Head {
         }
     }
 
-    /// Applies all settings. Only the final configuration must be valid. If it is not, the error points to the first
-    /// setting after which the same error occurred. Also returns whether the servers' terms were chosen.
+    /// Applies all settings. Returns the configuration, and whether the servers' initial terms had to be adjusted to
+    /// fit their logs.
+    ///
+    /// Only the final configuration must be valid, because a later setting can fix an earlier conflict. If it is
+    /// invalid, the error points to the first setting after which the same error occurred.
     pub(crate) fn build_config(&self) -> Result<(Config, bool), ParseError> {
         let mut config = Config::default();
-        let mut errors = Vec::new();
+        let mut errors_by_line = Vec::new();
         // Zones set the number of servers too. They are applied first, so that a conflicting `servers:` is reported
         // instead of overwritten.
         let (zones, others): (Vec<_>, Vec<_>) = self
@@ -104,18 +110,21 @@ impl Head {
             .partition(|(_, setting)| matches!(setting, Setting::Zones(_)));
         for (line, setting) in zones.into_iter().chain(others) {
             setting.apply_to(&mut config);
-            errors.extend(config.check().err().map(|error| (*line, error)));
+            errors_by_line.extend(config.check().err().map(|error| (*line, error)));
         }
 
         let has_chosen_terms = self.disks.apply_to(&mut config);
         let final_check = has_chosen_terms.map_err(ConfigError::InitialDisk).and(config.check());
-        if let Err(error @ ConfigError::InitialDisk(of_disk)) = final_check {
-            errors.push((self.disks.line_of(of_disk.server).unwrap_or(1), error));
+        if let Err(error @ ConfigError::InitialDisk(disk_error)) = final_check {
+            errors_by_line.push((self.disks.line_of(disk_error.server).unwrap_or(FIRST_LINE), error));
         }
         if let Err(error @ ConfigError::Zones(ZonesError::LearnersWithInitialDisks)) = final_check {
-            errors.push((self.disks.line_of(config.initial_disks[0].server).unwrap_or(1), error));
+            errors_by_line.push((
+                self.disks.line_of(config.initial_disks[0].server).unwrap_or(FIRST_LINE),
+                error,
+            ));
         }
-        match errors.into_iter().find(|(_, error)| final_check == Err(*error)) {
+        match errors_by_line.into_iter().find(|(_, error)| final_check == Err(*error)) {
             None => Ok((config, has_chosen_terms == Ok(true))),
             Some((line, error)) => Err(ParseError {
                 hint: hint_for_config_error(error, &config),

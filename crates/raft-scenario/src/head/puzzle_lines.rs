@@ -1,4 +1,7 @@
 //! The header lines that make a scenario a puzzle.
+//!
+//! A puzzle's task consists of its goals (`goal:`) and its allowed moves (`may:`). The script sets the scene up to the
+//! first caption, which presents the task. The author's solution can follow.
 
 use playground_text::{grammar, hints};
 
@@ -12,6 +15,7 @@ pub(super) struct PuzzleLines {
     pub(super) task: Task,
     /// Hidden goals that every solution is meant to meet along the way.
     pub(super) idea: Task,
+    /// The number of moves in the solution, as stated by `moves:`.
     pub(super) moves: Option<u64>,
     pub(super) hint: PartialText,
     /// The caption that is shown once the puzzle is solved.
@@ -21,7 +25,7 @@ pub(super) struct PuzzleLines {
 }
 
 impl PuzzleLines {
-    /// Gives the task to the first caption. `None` if the scenario is not a puzzle.
+    /// Builds the puzzle and attaches its task to the script's first caption. `None` if the scenario is not a puzzle.
     pub(super) fn finish(self, script: &mut [ScriptStep], last_line: usize) -> Result<Option<Puzzle>, ParseError> {
         let hint = self.hint.into_localized();
         let learned = self.learned.into_localized();
@@ -73,7 +77,8 @@ fn check_no_caption_has_goals(script: &[ScriptStep]) -> Result<(), ParseError> {
 fn check_ends_with_task(script: &[ScriptStep], last_line: usize) -> Result<(), ParseError> {
     let actions = script.iter().flat_map(|step| &step.actions);
     let mut actions = actions.skip_while(|(.., action)| !matches!(action, ScriptAction::Say(_)));
-    if actions.next().is_none() {
+    let task_caption = actions.next();
+    if task_caption.is_none() {
         return Err(missing_error(last_line, grammar::task(), hints::add_task()));
     }
     match actions.find(|(.., action)| matches!(action, ScriptAction::Do(_) | ScriptAction::Say(_))) {

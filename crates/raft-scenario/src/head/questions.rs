@@ -40,6 +40,7 @@ impl QuestionLines {
             pairs.push((&self.questions_en, &self.questions_zh));
         }
         pairs.into_iter().find_map(|(one, other)| {
+            // If one list is longer, its first surplus text is at the shorter list's length.
             let (line, _) = one.get(other.len()).or(other.get(one.len()))?;
             Some(*line)
         })

@@ -105,12 +105,14 @@ pub(crate) fn heading_names() -> impl Iterator<Item = &'static str> {
 /// A text that further lines can continue.
 #[derive(Clone, Copy)]
 pub(crate) enum HeaderText {
+    /// A text that appears only once, such as the title.
     Single(TextField),
+    /// The most recent question or answer.
     LastOf(ListField),
 }
 
 impl HeaderText {
-    /// Returns `None` if this header does not have the text's first line.
+    /// The text read so far, or `None` if `head` has not read the text's heading.
     pub(crate) fn get_mut(self, head: &mut Head) -> Option<&mut String> {
         match self {
             HeaderText::Single(field) => field(head).as_mut(),
@@ -146,7 +148,7 @@ impl Head {
 }
 
 impl PartialText {
-    /// A text in only one language is used for both.
+    /// A text in only one language is used for both. Returns `None` if both are missing or blank.
     pub(super) fn into_localized(self) -> Option<LocalizedText> {
         let filled = |text: Option<String>| text.map(|text| text.trim().to_string()).filter(|text| !text.is_empty());
         let en = filled(self.en);

@@ -16,13 +16,17 @@ impl Instruction {
     pub(super) fn parse_write(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
         let (key, value) = line.key_value()?;
         let mut route = Route::default();
-        route.parse(line)?;
+        route.parse_clauses(line)?;
         let write = match line.after_keyword(&["if"], |line| parse_expected_value(line, &key))? {
             Some(expected) => kv::Write::CompareAndSet { key, expected, value },
             None => kv::Write::Put { key, value },
         };
-        route.parse(line)?;
-        if route == Route::default() && !line.peek().is_empty() && !line.quiet_copy().accept("and") {
+        route.parse_clauses(line)?;
+
+        // A leftover word, as in "write x=hello world", probably means that the value contains a space.
+        let has_leftover_word =
+            route == Route::default() && !line.peek().is_empty() && !line.quiet_copy().accept("and");
+        if has_leftover_word {
             let error = line.expected(grammar::quoted("by"));
             let is_explained = line.is_at_digit() && error.hint.is_some();
             return Err(if is_explained {
@@ -36,12 +40,13 @@ impl Instruction {
 
     /// Parses "x", "x locally" or "x with lease", each optionally with "by c2" and "to S2".
     pub(super) fn parse_read(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
+        // "read locally" lacks its key. It does not read a key named "locally".
         if line.quiet_copy().accept("locally") {
             return Err(line.expected(grammar::key()));
         }
         let key = line.word(grammar::key())?.into();
         let mut route = Route::default();
-        route.parse(line)?;
+        route.parse_clauses(line)?;
         let mode = if line.accept("locally") {
             ReadMode::Local
         } else if line.accept("with lease") {
@@ -49,12 +54,12 @@ impl Instruction {
         } else {
             ReadMode::ReadIndex
         };
-        route.parse(line)?;
+        route.parse_clauses(line)?;
         Ok(route.call(Operation::Read { key, mode }))
     }
 }
 
-/// Who asks whom.
+/// The client that makes a call ("by c2") and the server that gets it ("to S2"). The default client is c1.
 #[derive(Default, PartialEq)]
 struct Route {
     client: Option<ClientId>,
@@ -62,7 +67,8 @@ struct Route {
 }
 
 impl Route {
-    fn parse(&mut self, line: &mut Line<'_>) -> Result<(), ParseError> {
+    /// Reads the clauses that are still missing. It runs both before and after a clause like "if x=1" or "locally".
+    fn parse_clauses(&mut self, line: &mut Line<'_>) -> Result<(), ParseError> {
         loop {
             if self.client.is_none() && line.accept("by") {
                 self.client = Some(line.client()?);

@@ -116,7 +116,7 @@ impl Instruction {
             // The script runner carries these out, because they concern what happens later.
             Instruction::Messages(..) | Instruction::LeaveMessages | Instruction::AutomaticTimeouts => Vec::new(),
         };
-        // For example, there is no link from a server to itself.
+        // An instruction can name valid servers and still match nothing, such as a link from a server to itself.
         if commands.is_empty() {
             return Err(FailureKind::NoMatch);
         }
@@ -154,6 +154,7 @@ impl LinkEnds {
         };
         let mut from = named(&self.from)?;
         let mut to = named(&self.to)?;
+        // An empty end stands for "the rest": all servers that are not at the other end.
         if from.is_empty() {
             from = servers_except(&to, world);
         } else if to.is_empty() {
@@ -215,7 +216,7 @@ fn resolve_groups(groups: &[Group], world: &World) -> Result<Vec<Vec<NodeId>>, F
     let rest = servers_except(&named.concat(), world);
     match groups {
         [Group::Servers(_)] if rest.len() > 1 => return Err(FailureKind::OneSided),
-        // The simulator leaves a server alone if it is in no group.
+        // The simulator isolates each server that is in no group, so "the rest alone" needs no group.
         [.., Group::RestAlone] => named.truncate(groups.len() - 1),
         _ => {}
     }

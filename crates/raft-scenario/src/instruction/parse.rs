@@ -46,13 +46,13 @@ impl Instruction {
         }
         if line.accept_any(&["crash", "kill", "stop", "shut down", "shutdown", "fail"]) {
             let who = ServerSelector::parse_joined(line)?;
-            let is_torn = line.accept_any(&[
+            let is_during_write = line.accept_any(&[
                 "in the middle of a write",
                 "in the middle of a disk write",
                 "during a write",
                 "while it writes",
             ]);
-            let action = if is_torn {
+            let action = if is_during_write {
                 ServerAction::CrashWhileWriting
             } else {
                 ServerAction::Crash
@@ -73,6 +73,7 @@ impl Instruction {
             let filter = MessageFilter::parse(line)?;
             line.expect("by")?;
             let fault = MessageFault::Delay(line.time_us()?);
+            // The filter can continue after the time: "delay the next vote by 5 ms to S1".
             return Ok(Instruction::Messages(fault, scope, filter.with_clauses(line)?));
         }
         Instruction::parse_other(line)
@@ -140,6 +141,7 @@ impl Instruction {
         Ok(Instruction::Disk(who, parse_disk_config(line)?))
     }
 
+    /// Parses what follows "the clock of".
     fn parse_clock(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
         let who = ServerSelector::parse_joined(line)?;
         if line.accept_any(&["jumps", "goes", "is set"]) {
@@ -201,6 +203,7 @@ impl MessageScope {
         } else if line.accept("the next") || line.accept_synonyms(&["next"]) {
             MessageScope::Next
         } else {
+            // "drop votes" sounds like a lasting fault, but only affects the messages in flight now.
             if !line.accept("the") {
                 line.warn(mistakes::only_in_flight());
             }

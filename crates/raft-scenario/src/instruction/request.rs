@@ -34,7 +34,8 @@ pub enum AdminRequest {
 }
 
 impl Instruction {
-    /// Returns `None` if the line does not begin with a request.
+    /// Parses a request with its optional prefix ("ask S2 to", "try to") and clauses ("at S2", "in zone east"). Returns
+    /// `None` if the line does not begin with a request.
     pub(super) fn parse_request(line: &mut Line<'_>) -> Result<Option<Instruction>, ParseError> {
         let mut asked = None;
         if line.accept("ask") {
@@ -73,8 +74,8 @@ impl Instruction {
 }
 
 impl AdminRequest {
-    /// Also returns the server that a transfer is "from", if it is named. `None` if the line does not begin with a
-    /// request.
+    /// Parses a request like "remove S3". For "transfer leadership from S1 to S2", it also returns the server to ask,
+    /// S1. Returns `None` if the line does not begin with a request.
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<(AdminRequest, Option<ServerSelector>)>, ParseError> {
         let mut from = None;
         let request = if line.accept_any(&["add learner", "add non-voter"]) {
@@ -94,7 +95,7 @@ impl AdminRequest {
             if line.accept_any(&["as a learner", "as learner", "a learner"]) {
                 AdminRequest::AddLearner(who)
             } else {
-                let _is_usual = line.accept_any(&["as a voter", "as voter", "a voter"]);
+                let _is_optional = line.accept_any(&["as a voter", "as voter", "a voter"]);
                 AdminRequest::AddVoter(who)
             }
         } else if line.accept("remove") {
@@ -189,7 +190,8 @@ fn skip_member_separator(line: &mut Line<'_>) -> Result<(), ParseError> {
         return Ok(());
     }
     ahead.server()?;
-    // "… and S4 is a learner" is another condition. Only these words can follow a member, a request or a condition.
+    // "… and S4 is a learner" begins another condition, so the server is only a member if one of these words follows
+    // it. The empty word stands for punctuation or the end of the line.
     let can_follow = ["", "and", "or", "at", "on", "within", "for", "learner", "learners"];
     if can_follow.contains(&&*ahead.peek().to_ascii_lowercase()) {
         Ok(())

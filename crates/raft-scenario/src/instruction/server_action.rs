@@ -5,6 +5,8 @@ use raft_core::NodeId;
 use crate::failure::FailureKind;
 use raft_sim::{Command, Server, World};
 
+/// Generates `ServerAction`, its `PHRASES` and its `commands` from rows of the form `Variant [phrases] => commands;`.
+/// The leading `|world, server|` names the variables that the rows can use.
 macro_rules! server_actions {
     (|$world:ident, $server:ident| $($(#[$doc:meta])* $name:ident [$($phrase:literal),*] => $commands:expr;)*) => {
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,7 +26,8 @@ macro_rules! server_actions {
     };
 }
 
-// The parser tells the two crashes apart by what follows the server.
+// The two crashes have no phrases here. Both begin with "crash", so the parser tells them apart by what follows the
+// server, as in "crash S1 during a write".
 server_actions! { |world, server|
     Crash [] => vec![Command::Crash { server }];
     CrashWhileWriting [] => vec![Command::CrashWhileWriting { server }];
@@ -51,7 +54,8 @@ server_actions! { |world, server|
 }
 
 impl ServerAction {
-    /// The instruction that gives exactly this command, in the first phrase of the first row that fits.
+    /// Words a command as an instruction, such as "pause S1". Uses the first phrase of the first action that produces
+    /// exactly this command.
     pub(crate) fn instruction_for(command: &Command, world: &World) -> Option<String> {
         let server = command.server()?;
         let fits = |action: ServerAction| action.commands(server, world) == std::slice::from_ref(command);

@@ -34,7 +34,12 @@ impl Instruction {
         } else {
             None
         };
-        let _is_optional = links_come_first && line.accept_sign(":") || line.accept_synonyms(&["to"]);
+
+        // Skip an optional ":" or "to" before the value.
+        let has_colon = links_come_first && line.accept_sign(":");
+        if !has_colon {
+            line.accept_synonyms(&["to"]);
+        }
         let change = match setting {
             "latency" => {
                 let (min, max) = line.time_range_us()?;
@@ -44,6 +49,7 @@ impl Instruction {
             "duplication" => LinkChange::Duplication(line.share_ppm()?),
             _ => LinkChange::Reordering(line.share_ppm()?),
         };
+        // The links can also follow the value: "latency 10 ms between S1 and S3".
         if !links_come_first && names_links(line.quiet_copy()) {
             links = Some(parse_ends(line)?);
         }
@@ -98,25 +104,27 @@ fn parse_ends(line: &mut Line<'_>) -> Result<LinkEnds, ParseError> {
     let _is_optional = line.accept_synonyms(&["the link"]);
     let is_between = line.accept("between");
     let is_from = !is_between && line.accept_synonyms(&["from"]);
-    let end = |line: &mut Line<'_>, can_be_rest: bool| {
+    // An end of `None` stands for "the rest", which only one of the two ends can be.
+    let parse_end = |line: &mut Line<'_>, can_be_rest: bool| {
         if can_be_rest && line.accept_any(THE_REST) {
             Ok(None)
         } else if is_between {
+            // After "between", an "and" separates the ends instead of joining servers.
             ServerSelector::parse(line).map(Some)
         } else {
             ServerSelector::parse_joined(line).map(Some)
         }
     };
-    let from = end(line, true)?;
+    let from = parse_end(line, true)?;
     if is_between {
         line.expect("and")?;
     }
     let both_ways = is_between || line.accept_sign("<->");
-    let has_direction = both_ways || is_from && line.accept("to") || line.accept_sign("->");
+    let has_direction = both_ways || (is_from && line.accept("to")) || line.accept_sign("->");
     if !has_direction {
         let error = line.expected(one_of(&["->", "<->"]));
         return Err(error.with_hint(hints::name_both_ends()));
     }
-    let to = end(line, from.is_some())?;
+    let to = parse_end(line, from.is_some())?;
     Ok(LinkEnds { from, to, both_ways })
 }

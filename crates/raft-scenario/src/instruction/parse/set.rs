@@ -27,6 +27,7 @@ impl Instruction {
             return Ok(Instruction::parse_link_change(line)?.expect("the line begins with a link setting"));
         }
 
+        // Only a node's setting can be followed by "with". Any other setting ends the instruction.
         let mut setting_start = *line;
         let (mut settings, servers) = match Setting::parse_after(start, line)? {
             Some((setting, servers)) if setting.is_node_setting() => (vec![setting], servers),
@@ -37,6 +38,7 @@ impl Instruction {
             }
         };
 
+        // The first setting names the servers for all of them, so a later one cannot have its own "of S2".
         while line.accept("with") {
             setting_start = *line;
             match Setting::parse_after(start, line)? {

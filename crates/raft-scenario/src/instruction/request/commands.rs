@@ -8,7 +8,7 @@ use crate::failure::FailureKind;
 use crate::server_selector::{ServerSelector, current_configuration};
 
 impl AdminRequest {
-    /// The commands that send the request to the servers `recipient`, or else to the leader.
+    /// The commands that send the request to each server that `recipient` selects, or else to the leader.
     pub(crate) fn commands(
         &self,
         recipient: Option<&ServerSelector>,
@@ -17,19 +17,17 @@ impl AdminRequest {
         let Some(recipient) = recipient else {
             return self.commands_at(None, world);
         };
-        let recipient = recipient.resolve(world)?;
+        let servers = recipient.resolve(world)?;
         let is_active = |id: &&NodeId| world.server(**id).is_some_and(Server::is_active);
-        if let Some(id) = recipient.iter().find(|id| !is_active(id)) {
+        if let Some(id) = servers.iter().find(|id| !is_active(id)) {
             return Err(FailureKind::NotActive(*id));
         }
-        let commands = recipient
-            .into_iter()
-            .map(|recipient| self.commands_at(Some(recipient), world));
+        let commands = servers.into_iter().map(|server| self.commands_at(Some(server), world));
         Ok(commands.collect::<Result<Vec<_>, _>>()?.concat())
     }
 
     fn commands_at(&self, recipient: Option<NodeId>, world: &World) -> Result<Vec<Command>, FailureKind> {
-        let change = |change| match recipient {
+        let request_change = |change| match recipient {
             None => Command::ChangeMembers { change },
             Some(server) => Command::ChangeMembersAt { server, change },
         };
@@ -38,7 +36,7 @@ impl AdminRequest {
             Some(server) => Command::TransferLeadershipAt { server, to },
         };
         let change_each =
-            |ids: Vec<NodeId>, kind: fn(NodeId) -> Change| ids.into_iter().map(|id| change(kind(id))).collect();
+            |ids: Vec<NodeId>, kind: fn(NodeId) -> Change| ids.into_iter().map(|id| request_change(kind(id))).collect();
         let members_only = |ids| require_members(ids, recipient, world);
 
         Ok(match self {
@@ -52,14 +50,14 @@ impl AdminRequest {
                 change_each(members_only(who.resolve_allowing_future(world)?)?, Change::AddLearner)
             }
             AdminRequest::Remove(who) => change_each(who.resolve(world)?, Change::Remove),
-            AdminRequest::Replace(next) => vec![change(Change::Replace(next.clone()))],
+            AdminRequest::Replace(next) => vec![request_change(Change::Replace(next.clone()))],
             AdminRequest::Exchange(old, new) => {
                 let old = members_only(old.resolve(world)?)?;
                 let new = new.resolve_allowing_future(world)?;
                 let current = current_configuration(world).leave_joint();
                 let next = old.into_iter().fold(current, |next, id| next.without(id));
                 let next = new.into_iter().fold(next, |next, id| next.with_voter(id));
-                vec![change(Change::Replace(next))]
+                vec![request_change(Change::Replace(next))]
             }
             AdminRequest::Transfer(who) => who.resolve(world)?.into_iter().take(1).map(transfer).collect(),
         })
@@ -67,16 +65,16 @@ impl AdminRequest {
 
     /// The command that sends the request to the leader; `None` if that would depend on the cluster's state.
     pub(crate) fn plain_command(&self) -> Option<Command> {
-        let change = |change| Some(Command::ChangeMembers { change });
+        let request_change = |change| Some(Command::ChangeMembers { change });
         match *self {
             AdminRequest::AddVoter(ServerSelector::Server(id)) | AdminRequest::Promote(ServerSelector::Server(id)) => {
-                change(Change::AddVoter(id))
+                request_change(Change::AddVoter(id))
             }
             AdminRequest::AddLearner(ServerSelector::Server(id)) | AdminRequest::Demote(ServerSelector::Server(id)) => {
-                change(Change::AddLearner(id))
+                request_change(Change::AddLearner(id))
             }
-            AdminRequest::Remove(ServerSelector::Server(id)) => change(Change::Remove(id)),
-            AdminRequest::Replace(ref next) => change(Change::Replace(next.clone())),
+            AdminRequest::Remove(ServerSelector::Server(id)) => request_change(Change::Remove(id)),
+            AdminRequest::Replace(ref next) => request_change(Change::Replace(next.clone())),
             AdminRequest::Transfer(ServerSelector::Server(to)) => Some(Command::TransferLeadership { to }),
             _ => None,
         }
