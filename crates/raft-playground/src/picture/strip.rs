@@ -19,7 +19,7 @@ const FONT: Font = Font::regular(15.0);
 /// The space around the strip, and between its stills.
 const MARGIN: f64 = 6.0;
 const GAP: f64 = 18.0;
-/// The room for the heading. A page that brings the image to life puts a button beside it.
+/// The heading's height. It leaves room for the button that a page adds when it makes the image interactive.
 const HEADING_HEIGHT: f64 = 48.0;
 /// The disk behind a step's number.
 const NUMBER_RADIUS: f64 = 11.0;
@@ -35,14 +35,15 @@ pub struct Panel {
     pub caption: Vec<Span>,
 }
 
-/// `heading` is drawn above the stills, and `description` is the alternative text.
+/// Draws the strip, with `still` as the style of every panel. `heading` is drawn above the stills, and `description` is
+/// the alternative text.
 pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&str>, description: &str) -> Element {
     let room = width - 2.0 * MARGIN;
     let columns = column_count(still, &panels, room);
-    let pitch = (room + GAP) / columns as f64;
+    let column_stride = (room + GAP) / columns as f64;
     let seats = panels.iter().map(|panel| panel.scene.seats()).max().unwrap_or(1);
     let still = Still {
-        size: (pitch - GAP, RingHeights::of(seats).wide),
+        size: (column_stride - GAP, RingHeights::of(seats).wide),
         ..still.clone()
     };
 
@@ -54,7 +55,7 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&
     for row in panels.chunks(columns) {
         let top = bottom;
         for ((column, panel), label) in row.iter().enumerate().zip(&mut labels) {
-            let left = MARGIN + column as f64 * pitch;
+            let left = MARGIN + column as f64 * column_stride;
             let (picture, height) = place_still(&still, &panel.scene, panel.now_us, Point::new(left, top), f64::MAX);
             pictures.push(picture);
             shapes.push(outline(Rect::new(left, top, still.size.0, height)));
@@ -96,7 +97,8 @@ fn heading_line(heading: &str, width: f64, still: &Still) -> Element {
     Element::line_of_text(runs, start, FONT, still.colors.of(MUTED))
 }
 
-/// Uses as few rows as possible, and fills them evenly. `panels` must not be empty.
+/// How many stills go side by side in the width `room`. Uses as few rows as possible and fills them evenly: if 4 fit,
+/// 6 panels become 3 + 3 rather than 4 + 2. `panels` must not be empty.
 fn column_count(still: &Still, panels: &[Panel], room: f64) -> usize {
     let table_width = |panel: &Panel| {
         Picture::new(&panel.scene, Still::SIZE, still.layers, still.locale)

@@ -108,7 +108,7 @@ impl Element {
         }
     }
 
-    /// A line that begins at `start`, on its middle height. Its runs are in `font`, or are code.
+    /// A line of text whose left end is vertically centered on `start`. Each run is either in `font` or in a code font.
     pub(super) fn line_of_text(runs: Vec<(String, Font)>, start: Point, font: Font, fill: String) -> Element {
         let line = Element::new("text")
             .with("x", tenths(start.x))
@@ -130,8 +130,8 @@ impl Element {
             .containing(runs.into_iter().map(span))
     }
 
-    /// Makes an image in the light theme turn dark in a browser that prefers that. Its attributes stay light, because
-    /// converters know neither media queries nor custom properties.
+    /// Adds a style sheet that turns a light image dark in a browser's dark mode. The attributes keep their light
+    /// colors, because converters support neither media queries nor custom properties.
     #[must_use]
     pub fn following_theme(self) -> Element {
         let mut rules = BTreeSet::new();
@@ -179,8 +179,8 @@ pub(super) fn opacity_attribute(opacity: f64) -> Option<String> {
 fn label_element(label: &Label, colors: Colors) -> Element {
     // A fallback typeface is squeezed to the width that the layout has reserved.
     let is_measured = label.font.knows(&label.text) && label.text.chars().count() > 1;
-    // rsvg-convert cannot do that. So a file narrows a long label for it, and the other programs stretch the label
-    // back.
+    // rsvg-convert ignores `textLength`, which does the squeezing. So in a file, a transform narrows any label that
+    // could overflow. Programs that support `textLength` stretch the label back to the reserved width.
     let scale_x = (label.width() + OVERHANG_MAX) / label.font.width_in_any_font(&label.text);
     let is_narrowed = is_measured && colors != Colors::Variable && scale_x < 0.99;
     let scale_x = if is_narrowed {

@@ -36,10 +36,11 @@ const HEAD_HEIGHT: f64 = 26.0;
 /// A row has its cells, and the pointers below them. `page-assets` exports these heights to the style sheets.
 const ROW_HEIGHT: f64 = 47.0;
 pub const CELL_HEIGHT: f64 = 27.0;
-/// Without pointers, a cell is taller, and short labels are larger by this factor.
+/// The height of a cell in a table without pointers.
 pub const LARGE_CELL_HEIGHT: f64 = 35.0;
+/// In a table without pointers, the labels grow by this factor if they all still fit.
 const ENLARGEMENT: f64 = 1.2;
-/// The rows give up this much for the span of the committed entries.
+/// The height of the line that spans the committed entries, with its label. The rows shrink to make room for it.
 pub const SPAN_HEIGHT: f64 = 26.0;
 /// The space between a row's top and its cells.
 const CELL_TOP: f64 = 5.0;

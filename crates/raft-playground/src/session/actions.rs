@@ -66,7 +66,8 @@ impl Session {
             Action::SeekTo { us } => self.bench.playhead.seek_to(us),
             Action::GoToEvent { event } => self.bench.playhead.go_to_event(event),
             Action::NextStage => {
-                if self.bench.next_stage(self.on_violation()).is_err() {
+                let result = self.bench.next_stage(self.on_violation());
+                if result.is_err() {
                     self.feedback = Feedback::WriteIsStuck;
                 }
             }
@@ -162,6 +163,7 @@ impl Session {
         }
     }
 
+    /// Whether the tour refuses this request because no leader has been elected yet.
     fn is_too_early_for(&self, action: &Action) -> bool {
         let example = self.example.open();
         example.is_some_and(|open| open.is_too_early_for(action, self.world()))
@@ -214,8 +216,10 @@ impl Session {
     }
 
     fn undo(&mut self) {
-        if self.bench.undo() == Some(Undone::NewCluster) {
-            // If the user is home again, closing the example must not discard what they do from here on.
+        let undone = self.bench.undo();
+        if undone == Some(Undone::NewCluster) {
+            // If the undo has brought back the user's own cluster, drop the saved copy. Otherwise closing the example
+            // would restore that copy and discard what the user does from here on.
             self.home
                 .take_if(|home| home.has_recording(self.bench.timeline().recording()));
         }
@@ -237,7 +241,11 @@ impl Session {
 
     /// Records a command at the cursor, unless it is impossible or the open puzzle forbids it.
     fn try_record(&mut self, command: Command) {
-        if !faults::is_possible(self.world(), &command) || !self.check_puzzle_move(std::slice::from_ref(&command)) {
+        if !faults::is_possible(self.world(), &command) {
+            return;
+        }
+        let is_allowed = self.check_puzzle_move(std::slice::from_ref(&command));
+        if !is_allowed {
             return;
         }
         // A forced timeout makes the timer due right now. Fire it if the session is paused, so that the user sees the
@@ -254,7 +262,7 @@ impl Session {
         let attempt = self.example.attempt_mut();
         let is_allowed = attempt.is_none_or(|attempt| attempt.try_move(commands, self.bench.timeline()));
         if !is_allowed {
-            // Details would cover the reason.
+            // Close the details, which would cover the puzzle's panel.
             self.bench.select(Selection::Nothing);
         }
         is_allowed

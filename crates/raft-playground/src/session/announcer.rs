@@ -74,7 +74,8 @@ impl Announcer {
         lines.iter().filter_map(|line| Notice::of(&line.story)).collect()
     }
 
-    /// Covers the same events as the next call of [`Announcer::take_notices`], so it must be called first.
+    /// The sentences for a screen reader. Call this before [`Announcer::take_notices`], which marks the events as
+    /// announced.
     pub(crate) fn take_announcements(
         &mut self,
         timeline: &Timeline,
@@ -96,10 +97,10 @@ impl Announcer {
         }
 
         // A workload commits all the time, so commits are only announced without one.
-        let is_quiet = timeline.recording().config.workload.is_none();
+        let announces_commits = timeline.recording().config.workload.is_none();
         for StoryLine { story, event, .. } in lines {
             let is_answer = matches!(event.kind, EventKind::Returned { .. });
-            let is_result = is_answer || (is_quiet && story.kind == StoryKind::Committed);
+            let is_result = is_answer || (announces_commits && story.kind == StoryKind::Committed);
             if is_result && layers.shows_actor(story.who) {
                 announcements.push(story.what.clone());
             }

@@ -56,8 +56,8 @@ impl ClosedExample {
     /// `current`, with everything that the example left behind reset to what it was before.
     pub(crate) fn next_config(&self, current: Config) -> Config {
         let ClosedExample { before, leftover } = self;
-        // The rules count separately, so that switching one off does not make the example's election style a choice
-        // too.
+        // Compare the rules separately from the other Raft settings. Otherwise switching one rule off would make all of
+        // the example's Raft settings, such as its election style, look like the user's choice.
         let rules = chosen_or_earlier(&current.raft.rules, &leftover.raft.rules, &before.raft.rules);
         let settings = Settings {
             rules: leftover.raft.rules,
@@ -104,6 +104,7 @@ fn chosen_or_earlier<T: PartialEq + Clone>(current: &T, leftover: &T, before: &T
     }
 }
 
+/// Makes the election timeout range from `ms` to twice as long.
 pub(crate) fn set_election_timeout(config: &mut Config, ms: u64) {
     config.raft.election_timeout_us_min = ms.saturating_mul(1_000);
     config.raft.election_timeout_us_max = ms.saturating_mul(2_000);

@@ -66,6 +66,8 @@ pub(crate) fn partition(world: &World, preset: Preset) -> Vec<Command> {
 
 /// Partitions the servers along a line. Links that are already cut on either side of it stay cut. Returns nothing if
 /// all links across the line are cut already.
+///
+/// `sides` says which side of the line each server is on, starting with S1.
 pub(crate) fn partition_along_line(world: &World, sides: &[bool]) -> Vec<Command> {
     let network = world.network();
     let ids = || world.servers().iter().map(Server::id);
@@ -85,6 +87,7 @@ pub(crate) fn partition_along_line(world: &World, sides: &[bool]) -> Vec<Command
         }
     }
 
+    // The partition replaces all earlier cuts, so repeat those within a group.
     let is_together = |(a, b): &(NodeId, NodeId)| groups.iter().any(|group| group.contains(a) && group.contains(b));
     let cuts: Vec<_> = network
         .cuts()
@@ -127,7 +130,8 @@ pub(crate) fn toggle_zone(timeline: &Timeline, zone: usize, fault: ZoneFault) ->
     }
 }
 
-/// The zone becomes the partition's first group, which tells [`reconnect_zone`] that the user chose it.
+/// Cuts a zone off from all other servers. The zone becomes the partition's first group, which is how
+/// [`reconnect_zone`] later finds the zones that the user chose.
 fn cut_off_zone(world: &World, zone: &ZoneView) -> Vec<Command> {
     let is_inside =
         |server: &Server| (zone.first..=zone.last).contains(&server.id().0) || zone.newcomers.contains(&server.id().0);
@@ -161,6 +165,7 @@ fn reconnect_zone(timeline: &Timeline, zone: usize) -> Vec<Command> {
         .filter(|&(_, outside)| !stays_away(outside));
     let heal = |(a, b)| [Command::Heal { from: a, to: b }, Command::Heal { from: b, to: a }];
     let commands: Vec<_> = links.flat_map(heal).collect();
+    // Heal everything if there is no zone to join, or if these commands would heal every cut anyway.
     if commands.is_empty() || commands.len() == world.network().cuts().count() {
         return vec![Command::HealAll];
     }

@@ -14,19 +14,21 @@ pub struct Home {
     timeline: Timeline,
     undo_stack: UndoStack,
     first_steps: FirstSteps,
+    /// Whether playback slows down for elections and writes, as on a first visit.
     is_paced: bool,
     shows_failures: bool,
 }
 
 impl Home {
-    /// `None` if the cluster is unused, as it is when a link opens an example. There is then nothing to return to.
+    /// Saves the cluster on the workbench. Returns `None` if the cluster is unused, as when a link opens an example.
     pub(super) fn of(bench: &Workbench) -> Option<Home> {
         let shows_failures = bench.selected.current() == Selection::Failures;
         let is_used = bench.timeline().end().step > 0 || shows_failures || bench.is_paced;
         is_used.then(|| Home::rebuilt(bench, shows_failures))
     }
 
-    /// A code does not say whether the failure table was open, so the caller does.
+    /// Saves the cluster on the workbench, even if it is unused. The caller supplies `shows_failures`, because a
+    /// cluster rebuilt from a link's code does not know whether the failure table was open.
     pub(super) fn rebuilt(bench: &Workbench, shows_failures: bool) -> Home {
         Home {
             timeline: bench.timeline().clone(),
@@ -98,16 +100,21 @@ mod tests {
         let mut session = session_with_branches();
         let before = session.scene();
         let code = session.code();
-        assert!(before.branches == 1 && before.first_steps[1].is_done);
+        assert_eq!(before.branches, 1);
+        assert!(before.first_steps[1].is_done, "the leader has been crashed");
+
         open_example(&mut session, "roles");
         open_example(&mut session, "next-in-line");
         assert!(!session.return_home_to(&session.code()));
         assert!(session.return_home_to(&code));
         let after = session.scene();
         assert_eq!(session.code(), code);
-        assert!(after.example.is_none() && !after.is_away);
-        assert_eq!((after.branches, after.future_us), (before.branches, before.future_us));
-        assert_eq!((&after.undo, after.first_steps), (&before.undo, before.first_steps));
+        assert!(after.example.is_none());
+        assert!(!after.is_away);
+        assert_eq!(after.branches, before.branches);
+        assert_eq!(after.future_us, before.future_us);
+        assert_eq!(after.undo, before.undo);
+        assert_eq!(after.first_steps, before.first_steps);
     }
 
     #[test]
@@ -142,7 +149,8 @@ mod tests {
         session.update(Action::OpenOutage(None));
         assert_ne!(session.code(), code);
         session.update(Action::CloseExample);
-        assert_eq!((session.code(), session.scene().selection), (code, Selection::Failures));
+        assert_eq!(session.code(), code);
+        assert_eq!(session.scene().selection, Selection::Failures);
     }
 
     #[test]

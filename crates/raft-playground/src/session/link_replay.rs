@@ -22,7 +22,7 @@ pub enum Replay {
     Exact,
     /// The link was made with another version of the program.
     Differs,
-    /// The link goes beyond one hour, and the replay stopped there.
+    /// The link goes beyond one hour or beyond the step limit, and the replay stopped there.
     CutShort,
 }
 
@@ -86,6 +86,7 @@ impl LinkReplay {
 fn replay_piece(code: &Code, playhead: &mut Playhead) -> Option<Replay> {
     let is_too_late = code.moment.at.0 > MOMENT_US_MAX;
     let target = if is_too_late {
+        // Stop at the time limit, whichever step that is.
         Moment {
             step: u64::MAX,
             at: Instant(MOMENT_US_MAX),
@@ -100,6 +101,7 @@ fn replay_piece(code: &Code, playhead: &mut Playhead) -> Option<Replay> {
         }
     }
 
+    // The loop has ended at the step limit or at the target. Only the link's own moment counts as arriving.
     let has_arrived = if playhead.world().steps() == STEPS_MAX {
         let has_arrived = playhead.timeline().moment() == code.moment;
         playhead.finish_jump();

@@ -93,7 +93,7 @@ pub struct Session {
     questions: Questions,
     stop_condition: StopCondition,
     feedback: Feedback,
-    /// A hidden sequence diagram costs nothing.
+    /// Whether the sequence diagram is visible. It is not computed while it is hidden.
     shows_sequence: bool,
 }
 

@@ -17,6 +17,7 @@ const RESULT_US: u64 = 150_000;
 const BUSY_US: u64 = 24_000;
 const BUSY_SLOWDOWN_MILLI: u64 = 120_000;
 
+/// Simulates until a leader is elected, waits briefly and records the write `x=1`.
 pub(crate) fn recording() -> Recording {
     let mut timeline = Timeline::new(Config::default(), SEED);
     let leader = loop {
@@ -64,6 +65,7 @@ pub(crate) fn given_commands(history: &Recording) -> usize {
         static OPENING: Recording = recording();
     }
     let is_opening = history.seed == SEED && OPENING.with(|opening| history.commands.starts_with(&opening.commands));
+    // The opening has exactly one command: its write.
     usize::from(is_opening)
 }
 
@@ -113,7 +115,10 @@ mod tests {
         let mut session = Session::opening_result();
         let scene = session.scene();
         assert!(scene.logs.iter().all(|log| log.commit_index == 2));
-        assert!(!scene.playing && scene.undo.is_none() && scene.first_steps.iter().all(|step| !step.is_done));
+        assert!(!scene.playing);
+        assert!(scene.undo.is_none());
+        assert!(scene.first_steps.iter().all(|step| !step.is_done));
+
         let (copy, _) = Session::with_code(&session.code()).unwrap();
         assert_eq!(copy.trace_hash(), session.trace_hash());
     }

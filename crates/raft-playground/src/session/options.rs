@@ -130,6 +130,7 @@ pub(crate) fn table_query(world: &World) -> Option<String> {
     let config = FailureTable::config_of(world)?;
     let mut options = write_options(Timeline::new(config.clone(), 0).world());
     options.retain(|(_, value)| !value.is_empty());
+    // The options express the cluster only if reading them back gives the same settings.
     let (read, _) = read_options(options.iter().map(|(name, value)| (*name, &**value)));
     if read.raft != config.raft || read.disk != config.disk {
         return None;
@@ -143,12 +144,15 @@ pub fn read_options<'a>(options: impl IntoIterator<Item = (&'a str, &'a str)>) -
     let mut config = Config::default();
     let mut problems = Vec::new();
     for (name, value) in options {
-        if !value.trim().is_empty()
-            && let Err(problem) = set_option(&mut config, name, value)
-        {
+        if value.trim().is_empty() {
+            continue;
+        }
+        if let Err(problem) = set_option(&mut config, name, value) {
             problems.push(problem);
         }
     }
+
+    // Valid options can still conflict. The Raft settings then return to their defaults, except for the rules.
     if let Err(error) = config.check() {
         problems.push(problems::bad_combination(match error {
             ConfigError::Raft(error) => switch_refusal(error),

@@ -7,6 +7,7 @@ use super::example::solved_before;
 use super::stop_condition::{StopCondition, Wait};
 use super::{Action, Session};
 
+/// How far ahead `skip_to` searches for its goal, in cluster time.
 const SKIP_US_MAX: u64 = 60_000_000;
 
 impl Session {
@@ -80,7 +81,8 @@ mod tests {
         assert!(session.stop_when(goal).is_ok());
         session.update(Action::Play);
         (0..100_000).for_each(|_| session.tick(frame_us));
-        assert_eq!([session.take_wait(), session.take_wait()], [Some(Wait::Reached), None]);
+        assert_eq!(session.take_wait(), Some(Wait::Reached));
+        assert_eq!(session.take_wait(), None, "the end of a wait is reported once");
         assert!(!session.is_playing());
     }
 

@@ -1,4 +1,6 @@
 //! Whether time runs and how fast, for a cluster and for a trace.
+//!
+//! A speed is a *slowdown*: real time per cluster time, in thousandths. 25,000 is 25 times slower than real time.
 
 use super::speed::SLOWDOWN_MILLI_MAX;
 
@@ -75,7 +77,8 @@ impl Playback {
         self.drop_remainder();
     }
 
-    /// How far a frame advances the history at a slowdown, in microseconds. The sum does not depend on the frame rate.
+    /// Converts a frame's real time into cluster time. The remainder carries over to the next frame, so the total does
+    /// not depend on the frame rate: at a slowdown of 25,000, 16,667 µs become 666 µs, and 17 µs are left over.
     pub(crate) fn advance_us(&mut self, elapsed_us: u64, slowdown_milli: u64) -> u64 {
         let due_milli = self.remainder_milli + elapsed_us.min(CATCH_UP_US_MAX) * 1_000;
         self.remainder_milli = due_milli % slowdown_milli;

@@ -50,7 +50,7 @@ pub trait Player {
         Vec::new()
     }
 
-    /// Whether scenes are to have a sequence diagram. Returns whether that is a change.
+    /// Sets whether scenes include a sequence diagram. Returns whether the setting has changed.
     fn show_sequence(&mut self, is_shown: bool) -> bool;
 
     /// The sequence diagram up to the cursor.
@@ -127,7 +127,7 @@ impl Player for Session {
         let mut copy = Session::new(self.seed());
         let mut timeline = self.timeline().clone();
         if self.example.open().is_some_and(ActiveExample::is_at_tour_step) {
-            // The tour's recorded commands are the user's next task.
+            // The tour's recording goes on to do the user's task for them, which the copy must not show.
             timeline.forget_commands_to_come();
         }
         copy.bench.return_to_cluster(timeline);

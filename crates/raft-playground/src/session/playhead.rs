@@ -199,8 +199,9 @@ impl Playhead {
     /// Completes the story after a seek. That takes longer than the seek itself, so dragging the slider does not wait
     /// for it.
     pub(crate) fn complete_story(&mut self) {
-        if std::mem::take(&mut self.is_story_outdated) {
-            // The cursor stays where it is, so nothing that is still unannounced must be skipped.
+        if self.is_story_outdated {
+            self.is_story_outdated = false;
+            // A jump discards pending announcements. The cursor does not move here, so keep them.
             let announcer = self.announcer.clone();
             self.jump_within_history(self.timeline.moment());
             self.announcer = announcer;
@@ -257,7 +258,8 @@ impl Playhead {
             self.timeline.seek(moment);
         }
         self.narrator.update(&self.timeline);
-        // In a quiet period the latest lines are older. Replaying more finds them, and is fast because little happens.
+        // After a quiet period, the story's latest lines are further back. Replay a longer stretch to find them, which
+        // is fast because little happens in it.
         if !self.narrator.covers_time(moment.at) {
             self.timeline.seek_to(Instant(moment.at.0.saturating_sub(STORY_US)));
             self.narrator = Narrator::new(&self.timeline);
@@ -311,7 +313,8 @@ impl Playhead {
         at_divergence: impl FnOnce(&Timeline),
     ) -> bool {
         let abandoned = self.timeline.recording().clone();
-        if !switch(&mut self.timeline) {
+        let has_switched = switch(&mut self.timeline);
+        if !has_switched {
             return false;
         }
         let end = self.timeline.end();

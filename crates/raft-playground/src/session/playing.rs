@@ -17,7 +17,8 @@ impl Session {
         let slowdown_milli = self.temporary_slowdown_milli().unwrap_or(self.slowdown_milli());
         let to_us = self.now_us() + self.bench.playhead.playback.advance_us(elapsed_us, slowdown_milli);
         let before = (self.world().steps(), self.bench.playhead.span_us());
-        if !self.pause_at_stop_before(to_us) {
+        let has_paused = self.pause_at_stop_before(to_us);
+        if !has_paused {
             self.bench.play_to(to_us, self.on_violation());
         }
 
@@ -56,7 +57,8 @@ impl Session {
             .or_else(|| self.bench.paced_slowdown_milli())
     }
 
-    /// An example that is running to a caption explains a violation itself, and so does a page that waits for a goal.
+    /// Whether a violated guarantee pauses playback. It does not while an example runs to its next caption or the
+    /// embedding page waits for a goal, because those explain the violation themselves.
     pub(super) fn on_violation(&self) -> OnViolation {
         let is_running = self.example.open().and_then(ActiveExample::run_target).is_some();
         if is_running || self.stop_condition.is_waiting() {
@@ -66,7 +68,8 @@ impl Session {
         }
     }
 
-    /// Pauses at the first moment up to `us` at which there is something to read. Returns whether there was one.
+    /// Plays to the first caption, met goal or question up to the time `us`, and pauses there. Returns false, without
+    /// moving the cursor, if there is none.
     fn pause_at_stop_before(&mut self, us: u64) -> bool {
         let timeline = self.bench.timeline();
         let caption = self.example.open().and_then(ActiveExample::run_target);

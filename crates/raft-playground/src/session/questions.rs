@@ -1,5 +1,8 @@
 //! Predictions in the running cluster: right after the user acts, playback pauses for a question. After a guess, it
 //! runs to the moment that answers the question.
+//!
+//! A question has three moments: the user's command raises it (`raised_at`), the page shows it (`asked_at`), and the
+//! cluster's behavior answers it (`decided_at`).
 
 use playground_text::practice as words;
 use raft_core::NodeId;
@@ -76,6 +79,7 @@ impl Questions {
                     || now < open.question.raised_at
                     || (open.is_answered(now) && bench.playhead.is_playing())
             }
+            // Any command removes the notice that questions are on.
             _ => bench.undo_stack.just_recorded().is_some(),
         };
         if is_outdated {

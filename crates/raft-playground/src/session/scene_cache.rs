@@ -17,7 +17,7 @@ const CROWDED_MESSAGES: usize = 30;
 /// The longest time between two updates.
 const INTERVAL_US_MAX: u64 = 3_000_000;
 /// Within these limits, the interval is this many times as long as an update takes.
-const TIME_SHARE: u64 = 10;
+const INTERVAL_PER_UPDATE_COST: u64 = 10;
 /// An update is drawn over this many frames; see [`DrawScheduler`](crate::view::DrawScheduler).
 const DRAW_FRAMES: u32 = 6;
 /// The assumed minimum for the time between frames.
@@ -119,13 +119,16 @@ impl SceneCache {
 
     /// Measures what an update costs, which is how much longer the frames after it take than normal frames, and sets
     /// the interval to a multiple of that.
+    ///
+    /// If a normal frame takes 16 ms and the six frames after an update take 146 ms, the update has cost 50 ms, and the
+    /// interval becomes 500 ms.
     fn adapt_interval(&mut self, elapsed_us: u64) {
         self.age_us += elapsed_us;
         if self.draw_frames_left == 0 {
             // Limits the influence of a single slow frame.
-            let baseline_us = elapsed_us.min(2 * self.baseline_us.max(FRAME_US_MIN));
+            let capped_us = elapsed_us.min(2 * self.baseline_us.max(FRAME_US_MIN));
             // A moving average, in which the new frame counts for a quarter.
-            self.baseline_us = (3 * self.baseline_us + baseline_us) / 4;
+            self.baseline_us = (3 * self.baseline_us + capped_us) / 4;
             self.has_baseline = true;
             return;
         }
@@ -134,7 +137,10 @@ impl SceneCache {
         self.draw_us += elapsed_us;
         if self.draw_frames_left == 0 {
             let baseline_us = u64::from(DRAW_FRAMES) * self.baseline_us;
-            let interval_us = self.draw_us.saturating_sub(baseline_us).saturating_mul(TIME_SHARE);
+            let interval_us = self
+                .draw_us
+                .saturating_sub(baseline_us)
+                .saturating_mul(INTERVAL_PER_UPDATE_COST);
             self.interval_us = interval_us.clamp(INTERVAL_US_MIN, INTERVAL_US_MAX);
         }
     }

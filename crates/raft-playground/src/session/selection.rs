@@ -30,7 +30,8 @@ impl Selected {
         self.marked
     }
 
-    /// Selects nothing if the world has no such thing. Selecting nothing clears the trail.
+    /// Changes the selection and adds the old one to the trail. An unknown server, or the failure table of a cluster
+    /// without zones, counts as selecting nothing, which clears the trail.
     pub(crate) fn select(&mut self, selection: Selection, world: &World) {
         let before = self.current;
         self.show(match selection {

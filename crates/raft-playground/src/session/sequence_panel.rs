@@ -12,7 +12,8 @@ pub(crate) struct SequencePanel {
     view: SequenceView,
     /// The event in which the selected message was sent.
     arrow: Option<u64>,
-    /// Where the cursor was before it went to that message. The diagram keeps ending there.
+    /// Where the cursor was before it went to that message. The diagram still ends at this moment, so that selecting
+    /// an arrow does not remove the later ones.
     origin: Option<Moment>,
 }
 
@@ -30,7 +31,8 @@ impl SequencePanel {
         self.arrow = Some(event);
     }
 
-    /// Moves the cursor into the flight of the message that was sent in an event, and returns that message.
+    /// Moves the cursor to where the message sent in `event` is halfway to its receiver, or else to where it was sent.
+    /// Returns the message, or `None` if the event sent none.
     pub(crate) fn go_to_message(&mut self, event: u64, playhead: &mut Playhead) -> Option<MessageId> {
         let id = match playhead.timeline().event(EventId(event))?.kind {
             EventKind::Sent { message, .. }
@@ -63,7 +65,7 @@ impl SequencePanel {
         self.origin.take()
     }
 
-    /// Call this before a command is recorded after a step.
+    /// Drops the selection and the part of the diagram after `step`. Call this before recording a command there.
     pub(crate) fn forget_after(&mut self, step: u64) {
         self.deselect();
         self.view.forget_after(step);

@@ -11,8 +11,8 @@ pub const SLOWDOWN_MILLI_MAX: u64 = 1_000_000;
 /// 25 times slower than real time.
 pub const SLOWDOWN_MILLI_DEFAULT: u64 = 25_000;
 
-/// The speeds that the keys for "slower" and "faster" select.
-const STOPS_MILLI: [u64; 19] = [
+/// The speeds that the keyboard's "slower" and "faster" select. Those below `SLOWDOWN_MILLI_MIN` are only for traces.
+const PRESETS_MILLI: [u64; 19] = [
     1,
     2,
     5,
@@ -42,13 +42,13 @@ pub const TRACE_SPEED_STEPS: u64 = 600;
 const STEP_FACTOR: f64 = 1.023_292_992_280_754;
 
 pub(crate) fn slower(milli: u64) -> u64 {
-    let mut stops = STOPS_MILLI.into_iter();
-    stops.find(|&stop| stop > milli).unwrap_or(milli)
+    let mut presets = PRESETS_MILLI.into_iter();
+    presets.find(|&preset| preset > milli).unwrap_or(milli)
 }
 
 pub(crate) fn faster(milli: u64) -> u64 {
-    let mut stops = STOPS_MILLI.into_iter().rev();
-    stops.find(|&stop| stop < milli).unwrap_or(milli)
+    let mut presets = PRESETS_MILLI.into_iter().rev();
+    presets.find(|&preset| preset < milli).unwrap_or(milli)
 }
 
 /// The slider step for a slowdown. Higher steps are faster.
@@ -63,6 +63,7 @@ pub fn speed_step(slowdown_milli: u64) -> u64 {
 /// The slowdown for a slider step, rounded to two significant digits for readability.
 pub fn slowdown_milli(speed_step: u64) -> u64 {
     let exact = exact_slowdown_milli(speed_step.min(TRACE_SPEED_STEPS));
+    // The place value of the second digit: 1,000 for 25,119.
     let unit = 10u64.pow((exact as u64).max(1).ilog10().saturating_sub(1));
     (exact / unit as f64).round() as u64 * unit
 }
@@ -85,7 +86,7 @@ fn describe(slowdown_milli: u64, slower: fn(u64) -> Text, faster: fn(u64) -> Tex
     if slowdown_milli > 1_000 {
         return slower(slowdown_milli);
     }
-    // Rounded to a tenth.
+    // Invert the slowdown and round down to a tenth, still in thousandths: 330 is 3.03 times faster, which gives 3,000.
     match 10_000 / slowdown_milli.max(1) * 100 {
         1_000 => controls::real_time(),
         times_milli => faster(times_milli),

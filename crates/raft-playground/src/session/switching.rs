@@ -1,4 +1,7 @@
 //! Replaces the cluster with a new one, an example, an outage or a link, and decides what survives each switch.
+//!
+//! An *outage* is a row of the failure table, and a *code* is a history as text in a link. The *home* is the user's own
+//! cluster, which is saved while an example or an outage is on screen.
 
 use std::rc::Rc;
 
@@ -36,7 +39,7 @@ impl Session {
         *self = session;
     }
 
-    /// Call this before opening a code, and [`Session::keep_for_undo`] afterwards.
+    /// Saves the cluster so that opening a code can be undone. Afterward, pass it to [`Session::keep_for_undo`].
     pub fn set_aside(&mut self) -> ReplacedCluster {
         self.bench.set_aside()
     }

@@ -113,7 +113,8 @@ impl Workbench {
         if action.moves_time() {
             self.playhead.playback.forget_write();
         }
-        // The cursor then goes on from the selected message.
+        // Selecting an arrow in the sequence diagram moves the cursor only temporarily. If the user continues from
+        // there, forget the way back.
         if (action.moves_time() || action.changes_cluster()) && !matches!(action, Action::SelectArrow { .. }) {
             self.sequence_panel.deselect();
         }
@@ -164,7 +165,8 @@ impl Workbench {
     /// Plays up to the cluster time `us`, unless a violation stops playback earlier.
     pub(crate) fn play_to(&mut self, us: u64, on_violation: OnViolation) {
         while self.playhead.has_step_until(Instant(us)) {
-            if self.step(on_violation) {
+            let must_stop = self.step(on_violation);
+            if must_stop {
                 self.playhead.pause();
                 self.playhead.playback.drop_remainder();
                 return;
@@ -245,7 +247,8 @@ impl Workbench {
 
     /// Goes to the end of a branch. The current branch becomes the last one in the list.
     pub(crate) fn switch_to_branch(&mut self, index: usize) {
-        if self.switch_history(|timeline| timeline.switch_branch(index)) {
+        let has_switched = self.switch_history(|timeline| timeline.switch_branch(index));
+        if has_switched {
             self.select(Selection::Nothing);
         }
     }

@@ -35,7 +35,7 @@ pub(super) fn activity(run: &PreparedRun, state: &State) -> Activity {
     }
 }
 
-/// Returns `Some` only if the crashes and cuts that the trace reports leave no majority.
+/// How close the cluster comes to a majority. Returns `Some` only if the reported crashes and cuts leave none.
 pub(super) fn quorum(run: &PreparedRun, state: &State) -> Option<Quorum> {
     let is_up = |&id: &u64| server_by_number(state, id).role != TracedRole::Down;
     let mut askers: Vec<u64> = (1..=state.servers().len() as u64).filter(is_up).collect();
@@ -75,6 +75,7 @@ fn reachable_voters(run: &PreparedRun, state: &State, asker: u64) -> Tally {
     electorate(run, state, server_by_number(state, asker)).count(|voter| can_answer(run, state, asker, voter))
 }
 
+/// The page numbers servers from 1, and the trace from 0.
 fn server_by_number(state: &State, id: u64) -> &Server {
     state.server(ServerId(id as u16 - 1))
 }
@@ -104,7 +105,8 @@ fn log_tail(run: &PreparedRun, server: &Server, leader: Option<&Server>, longest
     })
 }
 
-/// A trace does not say what a leader knows, so this counts the copies that actually exist.
+/// Tallies the servers that have a leader's first uncommitted entry, or its last entry if all are committed. A trace
+/// does not say what the leader knows, so this counts the copies that actually exist.
 fn count_copies(run: &PreparedRun, state: &State, id: u64) -> Option<Copies> {
     let leader = server_by_number(state, id);
     let commit = leader.commit?;
@@ -153,6 +155,7 @@ fn recent_effects(run: &PreparedRun, state: &State) -> Vec<Effect> {
         .filter_map(|note| effect_of(run, note, lasts_us))
         .collect();
     let latest_us = recent.last().map_or(0, |effect| effect.at_us);
+    // Keep only the effects shortly before the latest one.
     recent.retain(|effect| latest_us.saturating_sub(effect.at_us) < (ROUTINE_EFFECTS + 1) * lasts_us);
     calmed(&recent)
 }

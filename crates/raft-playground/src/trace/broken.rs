@@ -11,16 +11,17 @@ use super::event_id;
 use crate::model::rules::rule_texts;
 use crate::model::trace::{TraceCause, TraceViolation};
 
-/// `leading` is the guarantee that the page shows first.
+/// Describes one of a run's violations. `first_shown` is the guarantee that the page shows first; a violation that
+/// follows from it is marked as a consequence.
 pub(super) fn describe_violation(
     history: &History,
     names: &[Rc<str>],
     violation: &Violation,
-    all: &[Violation],
-    leading: Option<Guarantee>,
+    all_violations: &[Violation],
+    first_shown: Option<Guarantee>,
 ) -> TraceViolation {
     let [name, meaning] = guarantee(violation.guarantee);
-    let diagnosis = diagnose(history, names, violation, all);
+    let diagnosis = diagnose(history, names, violation, all_violations);
     let step = |(number, what): &(u32, Text)| {
         let event = &history.events()[*number as usize];
         TraceCause {
@@ -30,13 +31,14 @@ pub(super) fn describe_violation(
             line: words::line(&grouped(event.line.into())),
         }
     };
+    // Name a rule of Raft only if the diagnosis has found exactly one cause.
     let rule = match &diagnosis.causes[..] {
         [only] => only.rule,
         _ => None,
     };
     TraceViolation {
         headline: headline(names, violation),
-        is_consequence: leading.is_some() && violation.follows_from == leading,
+        is_consequence: first_shown.is_some() && violation.follows_from == first_shown,
         name,
         meaning,
         steps: diagnosis.steps.iter().map(step).collect(),

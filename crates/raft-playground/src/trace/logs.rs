@@ -1,4 +1,4 @@
-//! A trace's log table.
+//! Builds the rows of a trace's log table. An unknown term or commit index becomes 0, and all entries count as durable.
 
 use std::rc::Rc;
 
@@ -13,7 +13,7 @@ use crate::model::{LogEntries, LogEntry, LogRow, RecordedLog};
 /// Longer labels are shortened. The tooltip shows the full content.
 const LABEL_EMS_MAX: f64 = 8.0;
 /// How many entries at the end of each log are compared with the leader's.
-const COMPARED: u64 = 2_000;
+const COMPARED_ENTRIES: u64 = 2_000;
 
 /// The logs at the cursor. An unchanged log keeps its `Rc`, so that the page can compare by pointer.
 #[derive(Default)]
@@ -82,10 +82,10 @@ pub(super) fn entry_label(entry: &Entry) -> Rc<str> {
     shortened(&entry.value, LABEL_EMS_MAX).into()
 }
 
-/// The indexes at which the leader has a different entry, among the last [`COMPARED`] that both logs have.
+/// The indexes at which the leader has a different entry, among the last [`COMPARED_ENTRIES`] that both logs have.
 fn differing_indexes(run: &PreparedRun, log: &Log, leader: &Log) -> Rc<[u64]> {
     let last = log.last_index().min(leader.last_index());
-    let both = log.iter_from(last.saturating_sub(COMPARED));
+    let both = log.iter_from(last.saturating_sub(COMPARED_ENTRIES));
     let differs = |(index, mine): (u64, EntryId)| {
         let theirs = leader.get(index)?;
         (!run.history.are_same(mine, theirs)).then_some(index)

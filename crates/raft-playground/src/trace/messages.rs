@@ -1,4 +1,7 @@
-//! A trace's messages.
+//! Turns a trace's messages into what the ring draws.
+//!
+//! A `Flight` is a message with the events that sent it and ended its trip. The trace counts servers and messages from
+//! 0, and the page counts them from 1.
 
 use playground_text::{Text, trace as words};
 use raft_trace_check::describe::short;
@@ -65,6 +68,7 @@ pub(super) fn is_lost(run: &PreparedRun, id: MessageId, flight: &Flight) -> bool
 }
 
 pub(super) fn message_kind(flight: &Flight) -> MessageKind {
+    // A reply counts as positive unless the trace says otherwise.
     let accepts = flight.message.accepts != Some(false);
     match flight.message.kind {
         Kind::PreVote => MessageKind::PreVoteRequest,

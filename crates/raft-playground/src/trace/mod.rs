@@ -60,7 +60,7 @@ pub struct Viewer {
     marked: Option<u64>,
     /// The event that is selected in the diagram.
     selected: Option<u64>,
-    /// The position from which the cursor went to the selected message. The diagram keeps ending there.
+    /// The position from which the cursor went to the selected message. The diagram still ends there.
     position_before_selection: Option<usize>,
     shows_sequence: bool,
     logs: SharedLogs,
@@ -89,6 +89,7 @@ struct PreparedRun {
 }
 
 impl PreparedRun {
+    /// The time of the last event. It is at least 1, so that callers can divide by it.
     fn end_us(&self) -> u64 {
         self.history.events().last().map_or(1, |event| event.at_us.max(1))
     }
@@ -135,6 +136,7 @@ impl Viewer {
             skipped,
             state: State::default(),
             now_us: 0,
+            // A trace may play up to 1000 times faster than real time. `open_run` sets the actual speed.
             playback: Playback::new(1, 1),
             has_stepped: false,
             marked: None,
@@ -324,7 +326,8 @@ impl Player for Viewer {
     }
 
     fn announcements(&mut self, _: Layers) -> Vec<Text> {
-        if !std::mem::take(&mut self.has_stepped) {
+        let has_stepped = std::mem::take(&mut self.has_stepped);
+        if !has_stepped {
             return Vec::new();
         }
         Vec::from_iter(self.scene().story.first().map(|line| line.what.clone()))

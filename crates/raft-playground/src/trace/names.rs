@@ -110,7 +110,8 @@ fn shared_affixes(names: &[String]) -> Trim {
     largest
 }
 
-/// The offsets, counted from one end, at which all names have a separator preceded by the same bytes.
+/// The lengths that can be trimmed from one end of all names: 0, and each shared part up to and including a separator.
+/// `byte` reads a name from that end. From the start of `raft-node-0` and `raft-node-1`, they are 0, 5 and 10.
 fn separator_offsets(names: &[String], byte: impl Fn(&[u8], usize) -> Option<u8>) -> Vec<usize> {
     let mut cuts = vec![0];
     if names.len() < 2 {

@@ -54,7 +54,7 @@ impl Opening {
     pub fn new(name: &str, bytes: Option<u64>) -> Result<Opening, Text> {
         let name = describe::short(name);
         let bytes_max = Limits::STANDARD.file_bytes;
-        if bytes > Some(bytes_max as u64) {
+        if bytes.is_some_and(|length| length > bytes_max as u64) {
             return Err(refusal(&name, TooLarge::File { bytes_max }));
         }
         Ok(Opening {
@@ -111,7 +111,8 @@ impl Opening {
     }
 
     fn advance_loading(&mut self, mut loading: Box<Loading>) -> OpeningPhase {
-        if loading.advance(EVENTS_PER_STEP) {
+        let has_more = loading.advance(EVENTS_PER_STEP);
+        if has_more {
             return OpeningPhase::Loading(loading);
         }
         if let Some(why) = loading.too_large() {
@@ -135,7 +136,8 @@ impl Opening {
         let Some(mut check) = current.or_else(|| checks.waiting.pop().map(RunCheck::new)) else {
             return OpeningPhase::Done;
         };
-        if check.advance(EVENTS_PER_STEP) {
+        let has_more = check.advance(EVENTS_PER_STEP);
+        if has_more {
             checks.current = Some(check);
         } else {
             self.runs.push(check.finish(self.runs.len() as u64 + 1));
@@ -145,6 +147,7 @@ impl Opening {
 
     /// Completes the analysis and returns the viewer. Fails if the trace exceeds a limit or has no events.
     pub fn finish(mut self) -> Result<Viewer, Text> {
+        // Perform any steps that the caller has left.
         while self.advance() {}
         if let OpeningPhase::Refused(why) = self.phase {
             return Err(refusal(&self.name, why));
@@ -165,6 +168,7 @@ impl Opening {
             .skipped
             .iter()
             .filter(|skipped| skipped.problem != Problem::NotJson);
+        // Report a reversed file if there is one, and otherwise the most frequent problem.
         match reasons.max_by_key(|skipped| (skipped.problem == Problem::NewestFirst, skipped.count)) {
             Some(skipped) if matches!(skipped.problem, Problem::Archive(_) | Problem::NewestFirst) => {
                 words::not_read_because(&self.name, describe::skipped(skipped))

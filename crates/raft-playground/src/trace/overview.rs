@@ -50,7 +50,7 @@ pub(super) struct Note {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum NoteKind {
-    /// Like `BecameCandidate` and `Restarted`, this holds the server's term.
+    /// The number here, in `BecameCandidate` and in `Restarted` is the server's term.
     Elected(Option<u64>),
     BecameCandidate(u64),
     BeganPreVote,
@@ -202,7 +202,7 @@ impl OverviewBuilder {
 
 impl NoteKind {
     pub(super) fn text(self, server: u64, history: &History, names: &[Rc<str>]) -> Text {
-        // The command prints some of these texts too, and it has no locale.
+        // Texts that the command line shares take the server's name, because it has no locale to look up a number.
         let name = &names[server as usize - 1];
         match self {
             NoteKind::Elected(Some(term)) => words::elected(name, term),

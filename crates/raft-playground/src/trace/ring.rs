@@ -168,6 +168,7 @@ fn status_text(run: &PreparedRun, state: &State, id: ServerId, votes: u64, major
     let server = state.server(id);
     match (server.role, server.vote) {
         (TracedRole::Leader, _) => {
+            // The server has led since the start of its current stretch, the period with one role and term.
             let stretches = &run.overview.lanes[usize::from(id.0)].stretches;
             let event = run.history.events().get(state.position().checked_sub(1)?)?;
             let next = stretches.partition_point(|stretch| stretch.from_us <= event.at_us);

@@ -36,6 +36,7 @@ impl RunCheck {
         })
     }
 
+    /// Processes at most `events_max` events of the current pass. Returns whether there is more to do.
     pub(super) fn advance(&mut self, events_max: usize) -> bool {
         if !self.are_guarantees_checked {
             self.are_guarantees_checked = !self.checker.advance(&self.history, events_max);
@@ -96,6 +97,7 @@ impl RunCheck {
 fn with_violations(marks: &[Mark], history: &History, events: &[u32]) -> Rc<[Mark]> {
     let violated = events.iter().map(|&event| Mark {
         at_us: history.events()[event as usize].at_us,
+        // Servers count from 1, so this mark belongs to none of them.
         server: 0,
         kind: MarkKind::Violated,
     });
@@ -132,17 +134,18 @@ fn list_failures(history: &History, names: &[Rc<str>], violations: &[Violation])
     let mut listed: Vec<&Violation> = violations.iter().collect();
     if let Some(failure) = TestFailure::find(history) {
         match violations.iter().position(|violation| failure.is(violation, history)) {
+            // Move that violation to the front.
             Some(index) => listed[..=index].rotate_right(1),
             None => failures.push((broken::failed_test(failure), failure.event)),
         }
     }
 
-    let leading = match listed.first() {
+    let first_shown = match listed.first() {
         Some(first) if failures.is_empty() => Some(first.guarantee),
         _ => None,
     };
     for violation in listed {
-        let broken = broken::describe_violation(history, names, violation, violations, leading);
+        let broken = broken::describe_violation(history, names, violation, violations, first_shown);
         failures.push((broken, violation.event));
     }
     failures

@@ -15,17 +15,18 @@ use crate::model::sequence::{Badge, Content, Fate, Sequence, Standing};
 use crate::model::{Actor, Layers, MessageKind, Role};
 use crate::view::sequence::{ITEMS_MAX, MILESTONES_MAX, Recorder};
 
-/// The most events that are read for one diagram, and how many of them follow the last line of the story.
+/// The most events that are read for one diagram.
 const EVENTS_MAX: usize = 10_000;
+/// The diagram ends at most this many events after the last notable one, such as an election or a commit.
 const QUIET_EVENTS_MAX: usize = EVENTS_MAX / 2;
 /// In a busy trace, this many are enough to fill the diagram.
-const FEW_EVENTS: usize = 1_000;
+const SMALL_WINDOW_EVENTS: usize = 1_000;
 /// The reading starts this many events earlier, to learn which messages merely repeat others.
 const WARM_UP_EVENTS: usize = 100;
 
 /// The diagram of the first `position` events, from a time on.
 pub(super) fn sequence(run: &PreparedRun, from_us: u64, position: usize, selected: Option<u64>) -> Sequence {
-    let mut sequence = read_window(run, from_us, position, FEW_EVENTS);
+    let mut sequence = read_window(run, from_us, position, SMALL_WINDOW_EVENTS);
     if sequence.has_earlier && sequence.items.len() < ITEMS_MAX {
         sequence = read_window(run, from_us, position, EVENTS_MAX);
     }
@@ -37,6 +38,7 @@ fn read_window(run: &PreparedRun, from_us: u64, position: usize, events_max: usi
     let history = &run.history;
     let Range { start: first, end } = choose_window(run, position, events_max);
 
+    // The events that led to a violation. The diagram shows them even if they are routine.
     let causes: Vec<u64> = run
         .broken
         .iter()
@@ -44,7 +46,11 @@ fn read_window(run: &PreparedRun, from_us: u64, position: usize, events_max: usi
         .collect();
     let mut state = history.state(first.saturating_sub(WARM_UP_EVENTS));
     let mut recorder = Recorder::for_trace(state.servers().iter().map(|server| Some(standing_of(server))).collect());
-    while state.position() < end && state.advance(history) {
+    while state.position() < end {
+        let has_advanced = state.advance(history);
+        if !has_advanced {
+            break;
+        }
         record_event(run, &state, &causes, &mut recorder);
     }
 
@@ -76,10 +82,10 @@ fn choose_window(run: &PreparedRun, position: usize, events_max: usize) -> Range
 /// Records the event that has led to a state: what arrived, then what changed, and then what was sent.
 fn record_event(run: &PreparedRun, state: &State, causes: &[u64], recorder: &mut Recorder) {
     let history = &run.history;
-    let nth = state.position() - 1;
-    let event = &history.events()[nth];
-    let id = event_id(nth as u32);
-    let changes = history.changes(nth);
+    let event_index = state.position() - 1;
+    let event = &history.events()[event_index];
+    let id = event_id(event_index as u32);
+    let changes = history.changes(event_index);
     let server = server_number(event.server);
     let is_cause = causes.contains(&id);
     let flight = |message: MessageId| &history.messages()[message.0 as usize];
@@ -122,7 +128,7 @@ fn record_event(run: &PreparedRun, state: &State, causes: &[u64], recorder: &mut
     }
 
     for (broken, &failing) in run.broken.iter().zip(&run.failing_events) {
-        if failing as usize == nth {
+        if failing as usize == event_index {
             recorder.change(server, None, Badge::Violation(words::violated(broken.name.clone())));
         }
     }
@@ -132,14 +138,14 @@ fn record_event(run: &PreparedRun, state: &State, causes: &[u64], recorder: &mut
 fn record_server(run: &PreparedRun, state: &State, recorder: &mut Recorder) {
     let history = &run.history;
     let notes = &run.overview.notes;
-    let nth = state.position() - 1;
-    let id = history.events()[nth].server;
+    let event_index = state.position() - 1;
+    let id = history.events()[event_index].server;
     let server = server_number(id);
     let standing = standing_of(state.server(id));
-    let notes = &notes[notes.partition_point(|note| (note.event as usize) < nth)..];
+    let notes = &notes[notes.partition_point(|note| (note.event as usize) < event_index)..];
 
     let mut badges = Vec::new();
-    for note in notes.iter().take_while(|note| note.event as usize == nth) {
+    for note in notes.iter().take_while(|note| note.event as usize == event_index) {
         match note.what {
             NoteKind::Stopped => recorder.change(server, Some(standing), Badge::Fault(words::crashes())),
             NoteKind::Restarted(_) => {
@@ -160,7 +166,7 @@ fn record_server(run: &PreparedRun, state: &State, recorder: &mut Recorder) {
     }
 
     recorder.set_standing(server, standing, None);
-    for change in history.changes(nth) {
+    for change in history.changes(event_index) {
         // Without messages, nothing else would show a vote.
         if let Change::Vote(Some(candidate)) = *change
             && candidate != id

@@ -75,15 +75,15 @@ impl SceneBuilder {
     fn build_ring(&mut self, timeline: &Timeline, view: &SessionView) -> Scene {
         let world = timeline.world();
         let last = &self.last;
-        let known = if self.history_changed { None } else { Some(&**last) };
-        let (messages, requests) = in_flight(timeline, view.dragged, known);
+        let reusable = if self.history_changed { None } else { Some(&**last) };
+        let (messages, requests) = in_flight(timeline, view.dragged, reusable);
         let mut servers = servers(world, &last.servers);
         if view.ring_only {
             keep_entry_counts(&mut servers, &last.servers);
         }
 
         self.answers.update(timeline);
-        let effects = effects(timeline, known.map_or(&[], |known| &known.activity.effects));
+        let effects = effects(timeline, reusable.map_or(&[], |reusable| &reusable.activity.effects));
         let members = current_members(world);
         let leaders = &view.situation.leaders;
         let activity = Activity {
@@ -190,7 +190,7 @@ fn details(
         return Some(last.clone());
     }
 
-    // The table does not depend on the history.
+    // The failure table does not depend on the history.
     if view.selection == Selection::Failures {
         let last_table = last.and_then(|last| match &**last {
             Details::Failures(table) => Some(&**table),

@@ -7,7 +7,7 @@ use super::clients::answer_to;
 use super::tails::entry_view;
 use crate::model::{Cargo, EntryState, label};
 
-/// The entry that stands for a message is one of its first few.
+/// A message is drawn with a single entry, which is chosen from this many of its first entries.
 const ENTRIES_CONSIDERED: usize = 3;
 
 pub(super) fn cargo(timeline: &Timeline, in_flight: &InFlight) -> Cargo {
@@ -31,6 +31,7 @@ fn raft_cargo(world: &World, message: &Message<kv::Command>) -> Option<Cargo> {
             let entries = (request.previous.index.0 + 1..).map(Index).zip(request.entries.iter());
             let (index, entry) = entries
                 .take(ENTRIES_CONSIDERED)
+                // `false` sorts before `true`, and the first of equal elements wins.
                 .min_by_key(|(_, entry)| matches!(entry.payload, Payload::NoOp))?;
             let state = if index <= request.commit {
                 EntryState::Committed

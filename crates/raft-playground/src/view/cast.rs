@@ -54,16 +54,17 @@ pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
 
         let mut symbols = BTreeSet::from([Symbol::Timer]);
         let notable_messages = add_symbols(&timeline, &mut symbols);
+        // A stop is busy if clearly more than one broadcast is in flight.
         cast.is_busy |= notable_messages > cast.servers + 1;
         cast.symbols_by_stop.push(symbols.iter().copied().collect());
         at_stops.extend(symbols);
     }
 
     // Without captions, or with goals to reach, the reader decides what happens. Only the links are known in advance.
-    let is_open = stops
+    let is_open_ended = stops
         .iter()
         .any(|stop| stop.is_end || !stop.goals().is_empty() || stop.step > STEPS_MAX);
-    if is_open {
+    if is_open_ended {
         cast.has_values = true;
         at_stops.retain(|symbol| matches!(symbol, Symbol::SlowLink | Symbol::AlteredLink));
         cast.symbols = Symbol::USUAL.into_iter().chain(at_stops).collect();
@@ -107,8 +108,8 @@ fn add_symbols(timeline: &Timeline, symbols: &mut BTreeSet<Symbol>) -> usize {
         add_entry_symbols(entry, symbols);
     }
     symbols.extend(link_symbol(world));
-    let is_counting = |server| !matches!(flight::role(server), Role::Follower | Role::Crashed);
-    symbols.extend(world.servers().iter().any(is_counting).then_some(Symbol::Tally));
+    let has_tally = |server| !matches!(flight::role(server), Role::Follower | Role::Crashed);
+    symbols.extend(world.servers().iter().any(has_tally).then_some(Symbol::Tally));
     messages.iter().filter(|message| !message.is_routine()).count()
 }
 

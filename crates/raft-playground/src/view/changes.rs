@@ -52,6 +52,7 @@ pub fn changes(before: &Scene, after: &Scene, jumped_to_us: Option<u64>) -> Vec<
         if has_new_cut(&before.links, &after.links) {
             changes.push(SceneChange::of_cluster("partitioned", words::partitioned()));
         }
+        // With the scenes swapped, a healed link looks like a new cut.
         if has_new_cut(&after.links, &before.links) {
             changes.push(SceneChange::of_cluster("healed", words::healed()));
         }
@@ -61,7 +62,7 @@ pub fn changes(before: &Scene, after: &Scene, jumped_to_us: Option<u64>) -> Vec<
         (true, false) => changes.push(SceneChange::of_cluster("paused", words::paused())),
         _ => {}
     }
-    if changes.is_empty() && snapshots_differ(before, after) {
+    if changes.is_empty() && reported_state_differs(before, after) {
         changes.push(SceneChange::of_cluster(SceneChange::OTHER, words::changed()));
     }
     changes
@@ -82,12 +83,13 @@ fn role_change(before: &ServerView, after: &ServerView) -> Option<SceneChange> {
 fn has_new_cut(before: &[LinkView], after: &[LinkView]) -> bool {
     after.iter().filter(|link| link.is_cut()).any(|link| {
         let old = before.iter().find(|old| (old.a, old.b) == (link.a, link.b));
-        old.is_none_or(|old| link.cut_a_to_b && !old.cut_a_to_b || link.cut_b_to_a && !old.cut_b_to_a)
+        old.is_none_or(|old| (link.cut_a_to_b && !old.cut_a_to_b) || (link.cut_b_to_a && !old.cut_b_to_a))
     })
 }
 
-/// Whether the scenes differ in anything that `snapshot()` reports, other than the time and the messages.
-fn snapshots_differ(before: &Scene, after: &Scene) -> bool {
+/// Whether the scenes differ in anything that the element's JavaScript method `snapshot()` reports, other than the time
+/// and the messages.
+fn reported_state_differs(before: &Scene, after: &Scene) -> bool {
     let step = |scene: &Scene| {
         scene
             .example

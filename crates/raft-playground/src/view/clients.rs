@@ -125,6 +125,7 @@ impl LatestAnswers {
                 } if has_no_answer(&newer, client) => {
                     refusals.entry((client, serial)).or_insert(Some(from.0));
                 }
+                // `None` records that the latest attempt has not been refused, which hides any earlier refusal.
                 EventKind::Asked { client, serial, .. } if has_no_answer(&newer, client) => {
                     refusals.entry((client, serial)).or_insert(None);
                 }

@@ -86,7 +86,8 @@ fn copies_of(world: &World, leader: &Leader, index: Index, configuration: &Confi
         Outlook::Waiting
     };
 
-    // A duplicate goes by its index, because the write itself may be committed already.
+    // A retried write can be in the log twice. Label an uncommitted second copy by its index rather than its content,
+    // because the first copy may be committed already.
     let is_duplicate = || label::original(index, |earlier| node.log().get(earlier)).is_some();
     let named_entry = match entry {
         Some(_) if outlook != Outlook::Committed && is_duplicate() => None,
@@ -110,7 +111,8 @@ fn copies_of(world: &World, leader: &Leader, index: Index, configuration: &Confi
     })
 }
 
-/// In joint consensus, all that is known is that each group gave the votes that were needed.
+/// The tally of the votes that elected a leader. Only their number is recorded, so the first marks are filled. In joint
+/// consensus, each group shows just the votes that it needed.
 fn winning_votes(victory: &Victory) -> Tally {
     let mut tally = electorate(&victory.configuration, victory.rules).count(|_| false);
     let is_joint = tally.groups.len() > 1;

@@ -43,7 +43,7 @@ impl Grid {
         ))
     }
 
-    /// Where a target is, if the table shows it.
+    /// The area to highlight for a target: a server's heading, a whole column or one cell. `None` if it is not shown.
     pub(super) fn area(&self, target: Target, rows: &[Row]) -> Option<Rect> {
         let top = |server: u64| Some(rows.iter().find(|row| row.log.server == server)?.top);
         match target {
@@ -76,7 +76,7 @@ impl Picture {
         let pointer_ends = pointers().map(|pointer| pointer.from.unwrap_or(pointer.index));
         let last = log_ends.chain(pointer_ends).max().unwrap_or(0);
         let has_name_at_end = pointers()
-            .any(|pointer| pointer.from == Some(last) || pointer.index == last && !pointer.has_name_on_left());
+            .any(|pointer| pointer.from == Some(last) || (pointer.index == last && !pointer.has_name_on_left()));
         let width = if has_name_at_end { width - NAME_ROOM } else { width };
 
         let even_share = (width / last.max(1) as f64).floor();

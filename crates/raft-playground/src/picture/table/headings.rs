@@ -1,4 +1,4 @@
-//! The left part of the log table: each server's name, its role and the author's note on it.
+//! The left part of the log table: each server's name, its title (the word for its role) and the author's note on it.
 
 use playground_text::{controls, logs};
 
@@ -16,9 +16,9 @@ const NOTE_FONT: Font = Font::regular(12.0);
 
 /// The layout of the rows' headings.
 pub(super) struct Headings {
-    /// Where a role begins if it is beside its name.
+    /// The left edge of a title that is beside the server's name.
     title_left: f64,
-    /// Whether the roles go below the names, unless a note is there.
+    /// Whether the titles go below the names. In a row with a note, the title stays beside the name.
     is_stacked: bool,
     /// Where the entries begin.
     pub(super) right: f64,

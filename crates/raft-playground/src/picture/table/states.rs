@@ -50,7 +50,8 @@ impl Picture {
         marks
     }
 
-    /// As many of a state machine's values as fit, each with its color.
+    /// As many of a state machine's values as fit, followed by a count of the rest: `x=1 y=2 +3`. A value that differs
+    /// from the leader's has the color `BAD`. Without any values, returns a placeholder that says why.
     fn fitting_values(&self, log: &LogRow) -> Vec<(String, Shade)> {
         let color = |differs| if differs { BAD } else { INK };
         let mut shown = Vec::new();

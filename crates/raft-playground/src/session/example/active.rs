@@ -169,7 +169,7 @@ impl ActiveExample {
         self.recording != *timeline.recording()
     }
 
-    /// The last step that the timeline shares with the example, unless it shares all of them.
+    /// The last simulation step that the timeline shares with the example. `None` if both have the same commands.
     pub(crate) fn left_after(&self, timeline: &Timeline) -> Option<u64> {
         let own = &self.recording.commands;
         let actual = &timeline.recording().commands;
@@ -255,9 +255,9 @@ impl ActiveExample {
         }
     }
 
-    /// Goes to a moment of the example's history. Up to its task, a puzzle stays open for an attempt.
+    /// Goes to a moment of the example's history. In a puzzle, a moment at or before the first stop begins an attempt.
     pub(crate) fn go_to_moment(&mut self, moment: Moment, bench: &mut Workbench) {
-        if self.example.stops.first().is_some_and(|task| moment <= task.moment()) {
+        if self.example.stops.first().is_some_and(|first| moment <= first.moment()) {
             self.go_to_stop(0, bench);
         } else {
             self.show_stop(self.stops_until(moment).len().saturating_sub(1), bench);
@@ -325,6 +325,7 @@ impl ActiveExample {
             return;
         };
         self.set_reached(stop + 1);
+        // Forget a guess made at this stop or a later one, so that its question can be asked again.
         self.guess.take_if(|guess| guess.step > stop);
         self.is_unguided = false;
         bench.playhead.pause();

@@ -32,7 +32,8 @@ enum ForecastOutcome {
 }
 
 impl Forecast {
-    /// `None` if the recording has no commands.
+    /// Simulates ahead from the last move. `solution_us` is how long the known solution takes. Returns `None` if the
+    /// recording has no commands.
     pub(super) fn of(judge: &Judge, recording: &Recording, solution_us: u64) -> Option<Forecast> {
         let &(last_move, _) = recording.commands.last()?;
         let until = Moment {
@@ -42,6 +43,7 @@ impl Forecast {
         let mut judge = judge.clone();
         let outcome = match judge.verdict(recording, until) {
             Verdict::Solved { at, .. } => ForecastOutcome::SolvedAt(at),
+            // A run that hit the step limit ended early, so it does not show that waiting is pointless.
             Verdict::Open { moves } if judge.has_no_moves_after(moves) && judge.steps() < until.step => {
                 ForecastOutcome::DeadEnd
             }
@@ -73,6 +75,9 @@ impl Forecast {
     }
 
     /// The speed that skips the wait for the goals, if that wait would be long at the usual speed.
+    ///
+    /// A slowdown is real time per cluster time, in thousandths. At a usual 10,000, a wait of 2 s takes 20 s to watch.
+    /// Its last 0.3 s keep that speed (`ENDING_US`), and the other 1.7 s pass in 1.5 s (`SKIP_US`): a slowdown of 882.
     pub(super) fn skipping_slowdown_milli(&self, now: Moment, usual_milli: u64) -> Option<u64> {
         let ForecastOutcome::SolvedAt(solved) = self.outcome else {
             return None;

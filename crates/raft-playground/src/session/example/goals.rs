@@ -43,7 +43,8 @@ impl Goals {
         self.are_met() && !were_met
     }
 
-    /// False if the user has rewound to before the goals began, or has switched to another cluster.
+    /// Whether these goals still apply at the cursor. They don't if the user has rewound to before `begin` or has
+    /// switched to another cluster.
     pub(super) fn apply_to(&mut self, timeline: &Timeline) -> bool {
         let now = timeline.moment();
         self.begin <= now && self.judge.verdict(timeline.recording(), now) != Verdict::OtherStart
@@ -52,6 +53,7 @@ impl Goals {
 
 /// The first moment, up to time `us`, at which the judge's goals are met.
 pub(crate) fn solved_before(judge: &mut Judge, recording: &Recording, us: u64) -> Option<Moment> {
+    // Only the time limits the search, not the number of steps.
     let step = u64::MAX;
     let at = Instant(us);
     match judge.verdict(recording, Moment { step, at }) {

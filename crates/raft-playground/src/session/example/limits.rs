@@ -38,7 +38,10 @@ impl<'a> Limits<'a> {
 
     /// If the puzzle forbids `command` but allows exactly one action in the server's menu, returns that action.
     pub(crate) fn only_move_instead_of(&self, command: &Command, server: NodeId) -> Option<Action> {
-        self.why_not(std::slice::from_ref(command))?;
+        let is_allowed = self.why_not(std::slice::from_ref(command)).is_none();
+        if is_allowed {
+            return None;
+        }
         let possible = self
             .menu_items(server.0)
             .filter(|item| item.why_not.is_none() && item.chosen != Some(true));
@@ -71,7 +74,8 @@ impl<'a> Limits<'a> {
         }
     }
 
-    /// Covers the actions in a server's menu. One that is missing here would look allowed until the user tries it.
+    /// Why an action is forbidden, if it is. The match must cover every action in a server's menu: a missing action
+    /// would look allowed until the user tries it.
     fn why_not_action(&self, action: &Action) -> Option<Text> {
         let world = self.timeline.world();
         let requests = Requests::new(self.timeline);
@@ -85,7 +89,7 @@ impl<'a> Limits<'a> {
         })
     }
 
-    /// A command that uses the same tool as the button.
+    /// A sample of the kind of command that the button sends, for asking whether the puzzle allows the button.
     fn command_of(&self, button: RowButton) -> Command {
         match button {
             RowButton::Write => Requests::new(self.timeline).write_next(),

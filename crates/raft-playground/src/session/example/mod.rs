@@ -32,6 +32,7 @@ pub(crate) enum ExampleState {
 }
 
 impl ExampleState {
+    /// The example that is open, if any.
     pub(crate) fn open(&self) -> Option<&ActiveExample> {
         let ExampleState::Open(open) = self else { return None };
         Some(open)

@@ -24,6 +24,7 @@ use crate::view::objections;
 
 /// A puzzle runs fast enough for its solution to take at most this much real time, unless the user has chosen a speed.
 const SOLUTION_US_MAX: u64 = 15_000_000;
+/// The slowdown, in thousandths, at which cluster time passes as fast as real time.
 const REAL_TIME_MILLI: u64 = 1_000;
 /// Homework comes without a solution, so this duration is assumed: enough for an election or two.
 const UNKNOWN_SOLUTION_US: u64 = 600_000;
@@ -63,8 +64,8 @@ pub(crate) struct PuzzleAttempt {
     pub(super) shows_hint: bool,
     /// The puzzle's ID in links.
     id: Rc<str>,
-    /// The cluster time from the task to the puzzle's last caption.
-    captions_us: u64,
+    /// The cluster time from the puzzle's first caption to its last.
+    example_duration_us: u64,
     has_solution: bool,
     /// `None` until the user has moved.
     forecast: Option<Forecast>,
@@ -86,7 +87,7 @@ impl PuzzleAttempt {
             goals: Goals::of(task, recording, task.moment())?,
             shows_hint: false,
             id: example.id.clone(),
-            captions_us: last.us.saturating_sub(task.us),
+            example_duration_us: last.us.saturating_sub(task.us),
             has_solution: puzzle.has_solution,
             forecast: None,
             refusal: None,
@@ -98,7 +99,7 @@ impl PuzzleAttempt {
     /// The slowest speed, from the default down to real time, at which the solution does not take too long.
     pub(super) fn suggested_slowdown_milli(&self) -> u64 {
         let speeds = std::iter::successors(Some(speed::SLOWDOWN_MILLI_DEFAULT), |&milli| Some(speed::faster(milli)));
-        let is_fast_enough = |milli: &u64| self.captions_us * milli / 1_000 <= SOLUTION_US_MAX;
+        let is_fast_enough = |milli: &u64| self.example_duration_us * milli / 1_000 <= SOLUTION_US_MAX;
         speeds
             .take_while(|&milli| milli > REAL_TIME_MILLI)
             .find(is_fast_enough)
@@ -169,7 +170,7 @@ impl PuzzleAttempt {
         Some(Code::new(recording, end, replay.world().trace_hash()).encode())
     }
 
-    /// Returns each solution once. A solution that came with a link is not the user's.
+    /// The user's solution, unless an earlier call has returned it. A solution that came with a link does not count.
     pub(crate) fn take_solution(&mut self, timeline: &Timeline) -> Option<Solution> {
         let verdict @ Verdict::Solved { moves, .. } = self.goals.verdict else {
             return None;
@@ -246,7 +247,7 @@ impl PuzzleAttempt {
 
     fn solution_us(&self) -> u64 {
         if self.has_solution {
-            self.captions_us
+            self.example_duration_us
         } else {
             UNKNOWN_SOLUTION_US
         }

@@ -121,8 +121,8 @@ struct TourState<'a> {
     has_cut_off_leader: bool,
     /// Whether the user's last command was a crash.
     has_just_crashed: bool,
-    /// The time since the last command.
-    quiet_us: u64,
+    /// The cluster time since the last command, or 0 if there is none.
+    since_command_us: u64,
 }
 
 impl TourState<'_> {
@@ -135,7 +135,7 @@ impl TourState<'_> {
             down: down_servers(world).collect(),
             has_cut_off_leader: Situation::of(timeline).cut_off_leader().is_some(),
             has_just_crashed: matches!(commands_before_cursor(timeline).last(), Some(Command::Crash { .. })),
-            quiet_us: last.map_or(0, |(moment, _)| world.now().0.saturating_sub(moment.at.0)),
+            since_command_us: last.map_or(0, |(moment, _)| world.now().0.saturating_sub(moment.at.0)),
         }
     }
 
@@ -158,9 +158,11 @@ impl TourState<'_> {
     }
 
     fn suggest_crash_leader(&self) -> Option<Hint> {
-        (!self.has_replaced_leader()).then_some(Hint::CrashLeader(self.leader?.0))
+        let leader = self.leader?;
+        (!self.has_replaced_leader()).then_some(Hint::CrashLeader(leader.0))
     }
 
+    /// Suggests cutting the leader off from the majority, and then writing to that leader.
     fn suggest_write_to_minority(&self) -> Option<Hint> {
         match (self.old_leader(), self.leader) {
             (Some(old), _) => (!self.has_pending_request(old)).then_some(Hint::WriteTo(old.0)),
@@ -178,6 +180,8 @@ impl TourState<'_> {
         has_cuts(self.world).then_some(if wrote { Hint::Heal } else { Hint::Write })
     }
 
+    /// Alternates between crashing a server and writing, until a write waits because no majority is up. Gives no hint
+    /// during an election.
     fn suggest_crash_and_write(&self) -> Option<Hint> {
         if !is_majority_up(self.world) {
             (!self.is_any_client_waiting()).then_some(Hint::Write)
@@ -199,14 +203,14 @@ impl TourState<'_> {
     /// Whether a client is waiting for this server's answer, and may get it soon.
     fn has_pending_request(&self, server: NodeId) -> bool {
         let mut calls = self.world.clients().iter().filter_map(|client| client.call());
-        self.quiet_us < ANSWER_WAIT_US_MAX && calls.any(|call| call.asked == server)
+        self.since_command_us < ANSWER_WAIT_US_MAX && calls.any(|call| call.asked == server)
     }
 
     /// Whether the leader's term is higher than a crashed server's.
     fn has_replaced_leader(&self) -> bool {
         let term = |server: &NodeId| self.world.server(*server).map(|server| ServerSummary::of(server).term);
-        let leads_in = self.leader.as_ref().and_then(term);
-        leads_in.is_some() && self.down.iter().any(|server| term(server) < leads_in)
+        let leader_term = self.leader.as_ref().and_then(term);
+        leader_term.is_some() && self.down.iter().any(|server| term(server) < leader_term)
     }
 
     /// A leader that has been replaced and does not know it yet.

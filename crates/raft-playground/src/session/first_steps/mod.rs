@@ -1,9 +1,9 @@
 //! The first steps: four things that a new user should try once. They are to write, to crash the leader, to cut the
 //! leader off and to change the past.
 //!
-//! Each step has a stage, which says what comes next, and a tick once it is done. The stage is derived from the
-//! situation, so it does not matter how the user got there. The tick is stored and belongs to the current cluster. The
-//! first three ticks are earned in `update_ticks_and_list`, so only situations that are shown count.
+//! Each step has a stage, which says what comes next, and a tick (a check mark) once it is done. The stage is derived
+//! from the cluster's `Situation`, so it does not matter how the user got there. The tick is stored and belongs to the
+//! current cluster. The first three ticks are earned in `update_ticks_and_list`, so only situations on screen count.
 //!
 //! `plan` turns a stage into the actions of the step's button.
 
@@ -73,7 +73,9 @@ impl FirstSteps {
         let newest_term = situation.leaders.first().map(|leader| Term(leader.term));
         let is_own = |write: &&Write| write.command >= opening::given_commands(timeline.recording());
         self.done[WRITE] |= situation.writes.iter().filter(is_own).any(Write::is_committed);
-        self.done[CRASH_LEADER] |= self.crashed_leader_term.is_some() && newest_term > self.crashed_leader_term;
+        self.done[CRASH_LEADER] |= newest_term
+            .zip(self.crashed_leader_term)
+            .is_some_and(|(newest, crashed)| newest > crashed);
         self.done[CUT_LEADER_OFF] |= stages[CUT_LEADER_OFF] == Stage::Heal;
         STEPS.map(|step| FirstStep {
             is_done: self.done[step],

@@ -39,6 +39,7 @@ impl Plan {
 
     fn begin(step: usize, situation: &Situation, timeline: &Timeline) -> Plan {
         if step == GO_BACK && elections(timeline).next().is_some() {
+            // Rewind to the middle of the history.
             let us = timeline.end().at.0 / 2;
             return Plan::of([Action::Pause, Action::SeekTo { us }]);
         }
@@ -68,6 +69,7 @@ impl Plan {
     /// Puts the leader in a minority. Crashed servers restart first, or the other side might have no majority either.
     fn cut_off(leader: NodeId, world: &World) -> Plan {
         let servers = world.servers().len() as u64;
+        // The minority is the leader and the next servers around the ring: with 5 servers and leader S5, S5 and S1.
         let from_leader = |id: u64| (id + servers - leader.0) % servers;
         let sides: Vec<bool> = (1..=servers).map(|id| from_leader(id) < (servers - 1) / 2).collect();
         let partition = Action::DoAll(partition_of_sides(&sides).into_iter().collect());
@@ -75,6 +77,7 @@ impl Plan {
     }
 }
 
+/// Restarts every crashed server and resumes every paused one.
 fn restart_all(world: &World) -> Action {
     let paused = world
         .running_nodes()

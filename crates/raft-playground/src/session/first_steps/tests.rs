@@ -153,10 +153,12 @@ fn the_partition_step_goes_through_every_stage() {
         let old = session.scene().leader.unwrap();
         session.update(Action::TakeFirstStep(CUT_LEADER_OFF));
         assert_eq!(stage(&mut session, CUT_LEADER_OFF), Stage::AwaitSecondLeader);
-        let Stage::WriteToBoth([new, both]) = play_to_next_stage(&mut session, CUT_LEADER_OFF) else {
+        let Stage::WriteToBoth([new, cut_off]) = play_to_next_stage(&mut session, CUT_LEADER_OFF) else {
             panic!("expected WriteToBoth");
         };
-        assert_eq!((session.scene().leader, both), (Some(new), old));
+        assert_eq!(session.scene().leader, Some(new));
+        assert_eq!(cut_off, old);
+
         session.update(Action::TakeFirstStep(CUT_LEADER_OFF));
         assert_eq!(stage(&mut session, CUT_LEADER_OFF), Stage::AwaitCommit);
         assert!(!is_done(&mut session, CUT_LEADER_OFF));
@@ -245,6 +247,8 @@ fn without_a_majority_the_steps_say_what_helps() {
     );
     session.update(Action::Do(Command::HealAll));
     assert!(!matches!(stage(&mut session, CUT_LEADER_OFF), Stage::NoMajority(_)));
+
+    // With three of five servers down, only a restart helps.
     let others = (1..=5).filter(|&server| server != leader);
     others
         .take(2)

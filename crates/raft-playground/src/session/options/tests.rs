@@ -34,6 +34,7 @@ fn options_survive_a_reload() {
         assert_eq!(reloaded(&session).code(), session.code());
     }
 
+    // Disabled rules and sliders survive both a reload and a reset.
     for rule in [Rule::Majority, Rule::OneVotePerTerm] {
         session.update(Action::Do(Command::SetRule { rule, on: false }));
     }
@@ -51,6 +52,7 @@ fn options_survive_a_reload() {
         ["2", "20", "50", "50", "50", "20"]
     );
 
+    // So do the switches.
     for switch in Switch::ALL {
         session.update(Action::ToggleSwitch(switch));
         let options = reloaded(&session).options();
@@ -105,8 +107,7 @@ fn options_that_cannot_be_read_are_explained() {
 #[test]
 fn incompatible_options_reset_only_the_raft_settings() {
     let (config, problems) = read_options([("nodes", "3"), ("two-stage", "on"), ("pre-vote", "on")]);
-    assert_eq!(
-        (config.servers, config.raft, problems.len()),
-        (3, Config::default().raft, 1)
-    );
+    assert_eq!(config.servers, 3);
+    assert_eq!(config.raft, Config::default().raft);
+    assert_eq!(problems.len(), 1);
 }

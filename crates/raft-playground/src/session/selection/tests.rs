@@ -103,7 +103,8 @@ fn selection_stays_when_the_cluster_is_changed() {
     ] {
         session.update(action);
         let scene = session.scene();
-        assert_eq!((scene.selection, scene.marked), (Selection::Client(1), Some(2)));
+        assert_eq!(scene.selection, Selection::Client(1));
+        assert_eq!(scene.marked, Some(2));
         assert_eq!(scene.menu.as_ref().map(|menu| menu.server), Some(2));
     }
     session.update(Action::Select(Selection::Server(4)));

@@ -106,6 +106,7 @@ impl UndoStack {
     /// Remembers a cluster that a new one replaces.
     pub(crate) fn replace_cluster(&mut self, timeline: Timeline, first_steps: FirstSteps) {
         self.changes.push(Change::Cluster(Box::new(timeline), first_steps));
+        // Keep the newest `CLUSTERS_MAX` clusters. Drop the next older one together with every change before it.
         let is_cluster = |&index: &usize| matches!(self.changes[index], Change::Cluster(..));
         if let Some(oldest) = (0..self.changes.len()).rev().filter(is_cluster).nth(CLUSTERS_MAX) {
             self.changes.drain(..=oldest);

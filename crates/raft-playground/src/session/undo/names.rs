@@ -62,7 +62,8 @@ pub(super) fn of_commands(commands: &[Command]) -> Text {
     }
 }
 
-/// `None` unless every command cuts or heals a link.
+/// Names a change to one link, to one server's links or to the whole network. Returns `None` unless every command cuts
+/// or heals a link.
 fn of_link_changes(commands: &[Command]) -> Option<Text> {
     let link = |command: &Command| match *command {
         Command::Cut { from, to } | Command::Heal { from, to } => Some((from.min(to), from.max(to))),

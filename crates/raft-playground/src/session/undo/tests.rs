@@ -46,7 +46,8 @@ fn undo_reverts_one_change_at_a_time() {
     assert_eq!(undo_label(&mut session, Lang::Zh), "S3 宕机");
 
     session.update(Action::Undo);
-    assert_eq!((session.code(), &session.scene().story), (start, &story));
+    assert_eq!(session.code(), start);
+    assert_eq!(session.scene().story, story);
     assert_eq!(undo_label(&mut session, Lang::En), "");
 
     session.update(Action::Undo);
@@ -74,7 +75,8 @@ fn undo_in_the_past_brings_the_old_future_back() {
     assert_eq!(undo_label(&mut session, Lang::En), "change S1’s links");
 
     session.update(Action::Undo);
-    assert_eq!((session.now_us(), session.end_us()), (500_000, end));
+    assert_eq!(session.now_us(), 500_000);
+    assert_eq!(session.end_us(), end);
     session.update(Action::SeekTo { us: end });
     assert_eq!(session.trace_hash(), hash);
     assert_eq!(undo_label(&mut session, Lang::En), "write x=1");
@@ -106,6 +108,7 @@ fn undo_names_each_change() {
     let on = Some((1, 2));
     for (action, en) in [
         (Action::ToggleLink { a: 2, b: 1 }, "change the link between S1 and S2"),
+        // All rules are on already, so this records nothing and the label stays.
         (Action::SwitchAllRulesOn, "change the link between S1 and S2"),
         (Action::ToggleSwitch(Switch::CheckQuorum), "change an option"),
         (

@@ -73,7 +73,10 @@ impl Workbench {
     /// Selects an arrow in the sequence diagram. With `has_details`, also moves the cursor to the arrow's message.
     pub(crate) fn select_arrow(&mut self, event: u64, has_details: bool) {
         self.sequence_panel.select(event);
-        if has_details && let Some(message) = self.sequence_panel.go_to_message(event, &mut self.playhead) {
+        if !has_details {
+            return;
+        }
+        if let Some(message) = self.sequence_panel.go_to_message(event, &mut self.playhead) {
             self.browse_to(Selection::Message(message.0));
             self.playhead.pause();
         }
@@ -88,7 +91,7 @@ impl Workbench {
         }
     }
 
-    /// Going from one message or event to the next adds nothing to the trail that Back follows.
+    /// Selects a message or an event. Going from one to another of the same kind is not remembered for the Back button.
     fn browse_to(&mut self, selection: Selection) {
         if mem::discriminant(&selection) == mem::discriminant(&self.selected.current()) {
             self.selected.show(selection);

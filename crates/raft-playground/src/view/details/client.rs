@@ -1,4 +1,4 @@
-//! The details of a client.
+//! The details of a client: the server that it takes for the leader, and its latest requests and answers.
 
 use playground_text::story;
 use raft_sim::{ClientId, Event, EventKind, Timeline};
@@ -12,8 +12,8 @@ const LINES_MAX: usize = 40;
 
 impl ClientDetails {
     pub(super) fn of(timeline: &Timeline, id: u64) -> Option<ClientDetails> {
-        let mut all = timeline.world().clients().iter();
-        let known_leader = all.find(|client| client.id().0 == id)?.known_leader();
+        let mut world_clients = timeline.world().clients().iter();
+        let known_leader = world_clients.find(|client| client.id().0 == id)?.known_leader();
         let client = clients(timeline).into_iter().find(|client| client.id == id)?;
         let lines = timeline
             .events()

@@ -85,9 +85,14 @@ pub(super) fn crashes(section: &mut FieldList, timeline: &Timeline, server: &raf
         section.values(words::crash_now(), losses);
     }
 
-    let now = timeline.world().events();
-    let mut events = timeline.events().iter().rev().filter(|event| event.id.0 <= now);
-    let last = events.find_map(|event| match event.kind {
+    // Use the server's own record of its crash, or else the latest crash among the recorded events.
+    let cursor_event = timeline.world().events();
+    let mut events = timeline
+        .events()
+        .iter()
+        .rev()
+        .filter(|event| event.id.0 <= cursor_event);
+    let recorded_crash = events.find_map(|event| match event.kind {
         EventKind::Crashed {
             kept,
             had,
@@ -100,7 +105,7 @@ pub(super) fn crashes(section: &mut FieldList, timeline: &Timeline, server: &raf
     let crash = server
         .crash()
         .map(|crash| (crash.at, crash.kept, crash.had, crash.lost_term, crash.lost_vote));
-    if let Some((at, kept, had, term, voted_for)) = crash.or(last) {
+    if let Some((at, kept, had, term, voted_for)) = crash.or(recorded_crash) {
         section.value(words::last_crash(), controls::seconds(at.0));
         let erasure = Command::EraseDisk { server: server.id() };
         let was_erased = past_commands(timeline)
@@ -116,7 +121,8 @@ pub(super) fn crashes(section: &mut FieldList, timeline: &Timeline, server: &raf
     }
 }
 
-/// Describes the entries, term and vote that are not on disk.
+/// Describes the entries, term and vote that are not on disk. The log ends at index `had` in memory and at `kept` on
+/// disk.
 fn lost(server: NodeId, kept: u64, had: u64, term: Option<Term>, voted_for: Option<NodeId>) -> Vec<Text> {
     let losses = [
         entries_after(kept, had),

@@ -1,7 +1,8 @@
 //! The details of a log entry: which servers have it, whether it is committed and why, and who first appended it.
 //!
 //! An entry is identified by its index and term (§5.3), so the details can follow it after the selected server has lost
-//! it. They use what the simulator knows, which can be more than any running server knows.
+//! it. They use what the simulator knows, which can be more than any running server knows. Throughout this file, `at`
+//! is the entry's index.
 
 mod history;
 
@@ -134,11 +135,11 @@ fn commit_verdict(world: &World, at: Index, term: Term) -> Text {
     let stored = voters().filter(|&id| stores(id)).count() as u64;
 
     let is_committed = |node: &Node<kv::Command>| at <= node.commit_index() && node.log().term_at(at) == Some(term);
-    let is_known = committed_term(world, at) == Some(term) || running_nodes(world).any(is_committed);
-    if is_known || world.config().is_committed_at_start(Position { term, index: at }) {
+    let is_known_committed = committed_term(world, at) == Some(term) || running_nodes(world).any(is_committed);
+    if is_known_committed || world.config().is_committed_at_start(Position { term, index: at }) {
         let voter_count = voters().count() as u64;
         let is_on_majority = members.is_quorum(Rules::ALL, stores);
-        return if is_on_majority && !is_known && world.is_sound() {
+        return if is_on_majority && !is_known_committed && world.is_sound() {
             logs::committed_at_start()
         } else if is_on_majority {
             logs::stored_on_majority(stored, voter_count)

@@ -1,4 +1,4 @@
-//! Collects the fields of a section.
+//! Collects the fields for one section of a server's details. A field is a name with one or more values.
 
 use playground_text::{Text, server as words, story};
 use raft_core::NodeId;
@@ -51,6 +51,7 @@ impl FieldList {
     }
 }
 
+/// Lists the servers' names, or says that there are none.
 pub(super) fn servers(servers: impl IntoIterator<Item = NodeId>) -> Text {
     let names: Vec<Text> = servers.into_iter().map(|server| story::server(server.0)).collect();
     if names.is_empty() {

@@ -144,7 +144,8 @@ fn the_saved_trace_raises_no_alarm() {
     recording.write_trace(end, |_, lines| text += lines);
     assert!(text.contains(r#"{"term":7,"value":"z=712"}"#));
     let trace = raft_trace_check::read(text.as_bytes()).unwrap();
-    assert_eq!((trace.runs.len(), trace.skipped.len()), (1, 0));
+    assert_eq!(trace.runs.len(), 1);
+    assert!(trace.skipped.is_empty());
     assert_eq!(
         raft_trace_check::verdict(&trace.runs[0].history),
         raft_trace_check::Verdict::default()
@@ -164,6 +165,7 @@ fn a_new_cluster_starts_empty() {
         let mut session = figure_7();
         session.update(action);
         let config = session.world().config();
-        assert_eq!((config.servers, config.initial_disks.len()), (servers, 0));
+        assert_eq!(config.servers, servers);
+        assert!(config.initial_disks.is_empty());
     }
 }

@@ -14,6 +14,8 @@ use crate::model::{MessageView, label};
 use crate::view::in_flight;
 
 impl MessageDetails {
+    /// Returns `None` if the message is not in flight. `dragged` is the ID of the message that the user is dragging,
+    /// and the delay that this adds in microseconds.
     pub(super) fn of(
         timeline: &Timeline,
         narrator: &Narrator,

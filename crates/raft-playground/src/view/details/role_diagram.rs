@@ -40,6 +40,7 @@ impl RoleDiagram {
             Some(RoleState::Follower | RoleState::Waiting) => why_not_a_voter(timeline.world(), server),
             _ => None,
         };
+        // For a server that cannot vote, the note on its membership replaces the last change of role.
         let last = match membership {
             Some(_) => None,
             None => last_role_change(timeline, server.id(), current),

@@ -17,6 +17,7 @@ pub(super) struct RoleMilestone {
     pub(super) to: Option<RoleState>,
     /// The term in which the server became a follower, if it did.
     pub(super) follows_since: Option<Term>,
+    /// Whether the server started or restarted here.
     pub(super) is_start: bool,
     /// Whether the user triggered the timeout.
     pub(super) is_by_hand: bool,
@@ -51,7 +52,8 @@ pub(super) fn last_role_change(
         }
     }
 
-    // A follower that moves to a higher term remains a follower.
+    // Find the role before `last`. A follower that moves to a higher term remains a follower, so go back to the first
+    // of several such milestones.
     for before in changes {
         if (before.to, last.to) == (Some(RoleState::Follower), Some(RoleState::Follower)) {
             last = before;

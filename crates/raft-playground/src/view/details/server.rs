@@ -44,6 +44,7 @@ impl ServerDetails {
 fn sections(timeline: &Timeline, server: &raft_sim::Server) -> Vec<FieldSection> {
     let mut disk = on_disk(timeline.world(), server);
     crashes(&mut disk, timeline, server);
+    // The flag says whether a section starts out expanded.
     let sections = [
         persistent_fields(server).headed(words::persistent(), true),
         volatile_fields(server).headed(words::volatile(), true),

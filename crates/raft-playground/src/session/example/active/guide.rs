@@ -26,7 +26,7 @@ impl ActiveExample {
         }
     }
 
-    /// A link may name a question that the example does not have.
+    /// Shows the answer to one of the example's questions. A link may name an unknown question, which shows no answer.
     pub(crate) fn show_answer(&mut self, question: usize) {
         let step = self.link_step();
         self.answer = (question < self.example.questions.len()).then_some(Answer { step, question });
@@ -58,6 +58,7 @@ impl ActiveExample {
         }
     }
 
+    /// What the page shows about the user's task: the progress toward its goals, and the moves that it forbids.
     pub(crate) fn practice(&self, bench: &Workbench) -> Practice {
         let timeline = bench.timeline();
         let limits = self
@@ -94,6 +95,7 @@ impl ActiveExample {
         is_shown.then_some(question)
     }
 
+    /// The part of a link that identifies what is on screen, such as `two-data-centers&step=1&question=2`.
     fn address(&self) -> String {
         let question = self.shown_answer().map(|index| format!("&question={}", index + 1));
         format!(

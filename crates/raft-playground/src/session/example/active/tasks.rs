@@ -69,16 +69,18 @@ impl ActiveExample {
             self.begin_tour_step(bench.timeline());
         }
         let Some(task) = &mut self.task else { return };
-        if !task.update(bench.timeline()) {
+        let is_just_met = task.update(bench.timeline());
+        if !is_just_met {
             return;
         }
         bench.playhead.pause();
         match task {
             Task::TourStep(_) => {
                 self.arrive_at_stop();
+                // Set up the next step's goals, which may already be met.
                 self.check_goals(bench);
             }
-            // Details would cover the good news.
+            // Close the details, which would cover the message that the puzzle is solved.
             Task::Puzzle(_) => bench.select(Selection::Nothing),
         }
         bench.scenes.invalidate_all();
@@ -97,7 +99,7 @@ impl ActiveExample {
         self.is_unguided = false;
     }
 
-    /// A tour step's goals count from the moment at which the step began, and begin again if they no longer apply.
+    /// Starts judging the current tour step's goals from the cursor, unless goals that began earlier still apply.
     fn begin_tour_step(&mut self, timeline: &Timeline) {
         if let Some(Task::TourStep(goals)) = &mut self.task
             && goals.apply_to(timeline)
@@ -111,7 +113,7 @@ impl ActiveExample {
         self.task = goals.map(|goals| Task::TourStep(Box::new(goals)));
     }
 
-    /// Only the built-in tour has hints.
+    /// The hints for the current step. `None` unless the built-in tour is waiting for the user.
     pub(super) fn tour_step(&self) -> Option<&'static TourStep> {
         if !self.is_at_tour_step() {
             return None;

@@ -116,7 +116,8 @@ fn a_user_who_leaves_an_example_can_return() {
     assert!(!example_on_screen(&mut session).has_left);
 
     session.update(Action::LeaveExample);
-    assert!(session.is_playing() && example_on_screen(&mut session).has_left);
+    assert!(session.is_playing());
+    assert!(example_on_screen(&mut session).has_left);
     session.update(Action::CloseExample);
     assert_eq!(session.scene().example, None);
 }

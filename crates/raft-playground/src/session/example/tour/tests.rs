@@ -70,7 +70,7 @@ fn elections_and_replication_play_slowly_enough_to_watch() {
     assert_eq!(session.scene().slowdown_milli, crate::session::SLOWDOWN_MILLI_DEFAULT);
 }
 
-/// Even if the user does something else first.
+/// At each step, the user first takes a detour. The hints must still lead to the end of the tour.
 #[test]
 fn the_guide_always_leads_to_the_end_of_a_step() {
     let detours = [

@@ -9,11 +9,12 @@ use super::{Replica, committed_term, replica};
 use crate::model::details::EventLine;
 
 /// The event in which a leader appended the entry.
-pub(super) fn append_line(timeline: &Timeline, at: Index, of: Term) -> Option<EventLine> {
+pub(super) fn append_line(timeline: &Timeline, at: Index, entry_term: Term) -> Option<EventLine> {
     let mut events = timeline.events().iter();
-    let event = events.find(
-        |event| matches!(event.kind, EventKind::Because(Reason::Appended { index, term }) if (index, term) == (at, of)),
-    )?;
+    let event = events.find(|event| match event.kind {
+        EventKind::Because(Reason::Appended { index, term }) => index == at && term == entry_term,
+        _ => false,
+    })?;
     Some(EventLine {
         event: event.id.0,
         at_us: event.at.0,
@@ -43,6 +44,7 @@ pub(super) fn why_missing(timeline: &Timeline, server: &Server, at: Index, term:
     let events = timeline.events();
     let appended =
         |event: &Event| matches!(event.kind, EventKind::Proposed { index, term: of } if (index, of) == (at, term));
+    // Search from the event that appended the entry, or from the start if that event is no longer recorded.
     let since = events.iter().position(appended).unwrap_or(0);
     let of_server = events[since..].iter().filter(|event| event.server == Some(id));
     let mut removed = of_server
@@ -74,7 +76,7 @@ fn describe_removal(timeline: &Timeline, event: &Event, id: NodeId, at: Index, t
     };
     // After `last_kept`, the server deleted `truncated` entries and then appended new ones up to `matched`.
     let last_kept = matched.0 - appended;
-    let in_term = leader_term(timeline, from, event).filter(|&leads| leads > term)?;
+    let in_term = leader_term(timeline, from, event).filter(|&elected_term| elected_term > term)?;
     if at.0 <= last_kept || at.0 > last_kept + truncated {
         None
     } else if at <= matched {

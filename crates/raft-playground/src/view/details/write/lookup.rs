@@ -61,7 +61,7 @@ fn user_writes(timeline: &Timeline) -> Vec<(Instant, FollowedWrite)> {
         }
     }
 
-    // A client's last requests may still be in its queue.
+    // Drop the reads, and the requests that are still queued: of 5 requests with 2 in the queue, 1 to 3 have begun.
     requests.retain(|(_, write)| {
         let client = world.clients().iter().find(|client| client.id() == write.client);
         let queued = client.map_or(0, raft_sim::Client::queued) as u64;
@@ -105,8 +105,9 @@ pub(super) fn replay_old_events(timeline: &Timeline, write: &FollowedWrite) -> V
             events.push(event.clone());
         });
     }
-    let replayed = events.last().map(|event| event.id);
+    let last_replayed = events.last().map(|event| event.id);
     let latest = timeline.events().iter();
-    events.extend(latest.filter(|event| Some(event.id) > replayed).cloned());
+    let not_replayed = latest.filter(|event| last_replayed.is_none_or(|last| event.id > last));
+    events.extend(not_replayed.cloned());
     events
 }

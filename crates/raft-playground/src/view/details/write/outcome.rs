@@ -5,6 +5,7 @@ use raft_sim::{Event, EventKind, World};
 use super::request_history::{AppendedEntry, RequestHistory, first_applied};
 use crate::model::details::WriteOutcome;
 
+/// `position` is the entry that decides the outcome, or `None` if no leader has appended the request.
 pub(super) fn outcome(
     world: &World,
     request: &RequestHistory,
@@ -12,6 +13,7 @@ pub(super) fn outcome(
     events: &[Event],
 ) -> WriteOutcome {
     let is_applied = position.is_some_and(|position| first_applied(events, &position).is_some());
+    // With certain rules of Raft switched off, even a committed write can be lost.
     if (is_applied || request.returned.is_some()) && !world.rules().keep_messages_sound() {
         return WriteOutcome::Unprotected;
     }
@@ -24,11 +26,13 @@ pub(super) fn outcome(
     if is_applied {
         return WriteOutcome::SafeUnanswered;
     }
-    let other = events.iter().rev().find_map(|event| match event.kind {
+
+    // The entry is lost for good once another entry has been applied at its index.
+    let replacing_term = events.iter().rev().find_map(|event| match event.kind {
         EventKind::Applied { index, term } if index == position.index && term != position.term => Some(term),
         _ => None,
     });
-    if let Some(term) = other {
+    if let Some(term) = replacing_term {
         return WriteOutcome::Overwritten(term.0);
     }
     // After a retry, the logs can have the write at different indexes.

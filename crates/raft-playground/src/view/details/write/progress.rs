@@ -18,7 +18,7 @@ impl FollowedWrite {
         let mut watcher = WriteWatcher {
             write: self,
             indexes: self.indexes(timeline.events()),
-            pending_writes: Vec::new(),
+            pending_disk_writes: Vec::new(),
         };
         for event in timeline.events() {
             watcher.observe(event);
@@ -77,7 +77,7 @@ struct WriteWatcher<'a> {
     /// The indexes at which leaders have appended the write.
     indexes: Vec<Index>,
     /// Pending disk writes that may contain the entry.
-    pending_writes: Vec<(NodeId, Seq)>,
+    pending_disk_writes: Vec<(NodeId, Seq)>,
 }
 
 impl WriteWatcher<'_> {
@@ -96,15 +96,16 @@ impl WriteWatcher<'_> {
             } => {
                 let has_entry = self.indexes.iter().any(|index| (first..=last).contains(&index));
                 if has_entry && let Some(server) = event.server {
-                    self.pending_writes.push((server, *seq));
+                    self.pending_disk_writes.push((server, *seq));
                 }
                 has_entry
             }
             EventKind::WriteDurable { seq } => {
-                let before = self.pending_writes.len();
-                self.pending_writes
-                    .retain(|(server, wanted)| event.server != Some(*server) || wanted > seq);
-                self.pending_writes.len() < before
+                // This disk write and all of the server's earlier ones are now durable.
+                let before = self.pending_disk_writes.len();
+                self.pending_disk_writes
+                    .retain(|(server, pending_seq)| event.server != Some(*server) || pending_seq > seq);
+                self.pending_disk_writes.len() < before
             }
             _ => false,
         }

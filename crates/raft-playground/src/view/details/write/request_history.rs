@@ -15,11 +15,14 @@ pub(super) struct AppendedEntry {
 
 #[derive(Debug, Default)]
 pub(super) struct RequestHistory {
+    /// Each time that the client sent the request, and the server that it chose.
     pub(super) asked: Vec<(EventAndTime, NodeId)>,
     pub(super) turned_away_by: Vec<(NodeId, RetryReason)>,
+    /// The events in which the request reached a server.
     pub(super) arrived: Vec<EventId>,
     /// Where leaders appended the request, oldest first.
     pub(super) appended_entries: Vec<(EventAndTime, AppendedEntry)>,
+    /// When the client received its answer.
     pub(super) returned: Option<EventAndTime>,
 }
 

@@ -76,7 +76,7 @@ pub(super) fn write_details(world: &World, events: &[Event], write: &FollowedWri
         selection: write.selection(),
         request: Some((label::operation(&write.operation), write.client.0)),
         index,
-        can_progress: next.is_some() || !is_alone && !entry.is_known_everywhere,
+        can_progress: next.is_some() || (!is_alone && !entry.is_known_everywhere),
         stages: stages.into(),
         outcome,
         is_stuck: false,
@@ -251,7 +251,8 @@ fn count_members(world: &World, completions: &[Completion], except: NodeId) -> M
     }
 }
 
-/// The messages in which the leader first sent the entry.
+/// The messages in which the leader first sent the entry. `later` is the part of `events` that begins with the step in
+/// which the entry was appended.
 fn sent_by_leader<'a>(events: &'a [Event], later: &'a [Event], position: &AppendedEntry) -> Vec<&'a Event> {
     let AppendedEntry { leader, index, .. } = *position;
     let is_sent = |event: &&Event| event.server == Some(leader) && matches!(event.kind, EventKind::Sent { .. });
@@ -269,6 +270,7 @@ fn sent_by_leader<'a>(events: &'a [Event], later: &'a [Event], position: &Append
             } => (first..=last).contains(&index),
             _ => false,
         };
+        // Follow the causes back twice: from the disk write to the message's arrival, and from there to its sending.
         let arrived = later.iter().filter(has_entry).filter_map(cause);
         for event in arrived.filter_map(cause).filter(is_sent) {
             if let Err(index) = sent.binary_search_by_key(&event.id, |event| event.id) {
@@ -316,7 +318,7 @@ fn stored_by_followers(world: &World, events: &[Event], position: &AppendedEntry
     let has_entry = |completion: &Completion| {
         let stable = world.server(completion.server).map(|server| server.disk().stable());
         stable.is_some_and(|stable| {
-            stable.log.term_at(index) == Some(term) || is_committed && stable.snapshot.last.index >= index
+            stable.log.term_at(index) == Some(term) || (is_committed && stable.snapshot.last.index >= index)
         })
     };
 
@@ -333,7 +335,7 @@ fn stored_by_followers(world: &World, events: &[Event], position: &AppendedEntry
             } if (first..=last).contains(&index) => pending_writes.push((server, seq)),
             // A disk write becomes durable together with all earlier ones.
             EventKind::WriteDurable { seq } => {
-                let is_done = |&(of, wanted): &(NodeId, Seq)| of == server && wanted <= seq;
+                let is_done = |&(of, pending_seq): &(NodeId, Seq)| of == server && pending_seq <= seq;
                 if pending_writes.iter().any(is_done) && stored.iter().all(|earlier| earlier.server != server) {
                     stored.push(Completion {
                         server,
