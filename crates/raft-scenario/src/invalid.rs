@@ -1,4 +1,5 @@
-//! Words the configuration errors of the simulator and the core, which know nothing about the user's language.
+//! Turns the simulator's and the core's configuration errors into translatable messages. Those two crates know nothing
+//! about the user's language.
 
 use playground_text::{Text, hints, invalid, zones};
 use raft_core::{ElectionStyle, SettingsError};
@@ -24,7 +25,7 @@ pub(crate) fn describe_config_error(error: ConfigError) -> Text {
     }
 }
 
-/// Names a header line that resolves a configuration's error. The other errors state the valid values themselves.
+/// Suggests a header line that fixes the error. Errors whose message already states the valid values get no hint.
 pub(crate) fn hint_for_config_error(error: ConfigError, config: &Config) -> Option<Text> {
     Some(match error {
         ConfigError::Servers(given) => hints::more_servers(given.clamp(1, Config::SERVERS_MAX)),
@@ -43,7 +44,7 @@ pub(crate) fn hint_for_config_error(error: ConfigError, config: &Config) -> Opti
     })
 }
 
-/// Half of the shortest timeout, as in the default settings. Returns `None` if that is zero.
+/// A heartbeat interval to suggest: half of the shortest timeout, as in the default settings. `None` if that is zero.
 fn fitting_heartbeat_us(config: &Config) -> Option<u64> {
     let mut timeout_us = config.raft.election_timeout_us_min;
     if let ElectionStyle::TwoStage { heartbeat_timeout_us } = config.raft.election_style {

@@ -1,4 +1,7 @@
-//! Judges an attempt at a task. The attempt must have the task's start, use only allowed moves and meet the goals.
+//! Judges a reader's attempt at a task, such as a puzzle.
+//!
+//! An attempt is a recording. It must begin with the history that the task's author set up, continue with allowed
+//! moves only, and meet the task's goals. A *move* is one action by the reader, and can consist of several commands.
 
 use crate::allowed::{Allowed, Objection};
 use crate::progress::{Forged, GoalProgress};
@@ -33,7 +36,7 @@ pub enum Verdict {
     /// The configuration, the seed or the commands before the task differ from the task's.
     OtherStart,
     NotAllowed(Objection),
-    /// A command is recorded at a moment that the history does not have, which no reader can produce.
+    /// The recording was tampered with: it has a command at a moment that never occurs in its history.
     Forged,
 }
 
@@ -62,17 +65,17 @@ impl Judge {
 
     /// Judges a recording up to a moment. The cost is proportional to the number of steps replayed.
     pub fn verdict(&mut self, recording: &Recording, until: Moment) -> Verdict {
-        let Some(own) = self.own_commands(recording) else {
+        let Some(attempt) = self.commands_after_start(recording) else {
             return Verdict::OtherStart;
         };
-        let reached = match self.progress.follow(recording, until) {
-            Ok(reached) => reached,
+        let solved_at = match self.progress.follow(recording, until) {
+            Ok(solved_at) => solved_at,
             Err(Forged) => return Verdict::Forged,
         };
-        match (
-            self.count_moves(commands_before(own, reached.unwrap_or(until))),
-            reached,
-        ) {
+
+        // Commands after the goals were met do not count.
+        let counted = commands_before(attempt, solved_at.unwrap_or(until));
+        match (self.count_moves(counted), solved_at) {
             (Err(objection), _) => Verdict::NotAllowed(objection),
             (Ok(moves), None) => Verdict::Open { moves },
             (Ok(moves), Some(at)) => Verdict::Solved { at, moves },
@@ -89,31 +92,31 @@ impl Judge {
         self.allowed.as_ref().and_then(Allowed::moves_max) == Some(moves)
     }
 
-    /// For each goal, how much of it is met at the moment of the last verdict, in percent. Only a goal that has to last
-    /// can be between 0 and 100.
+    /// For each goal, how much of it is met at the moment of the last verdict, in percent. Only a goal with a duration,
+    /// like "S2 is down for 100 ms", can be partly met.
     pub fn percents(&self, at: Moment) -> Vec<u8> {
         self.progress.percents(at.at)
     }
 
     /// Why these commands would not be allowed at a moment of a recording.
     pub fn objection(&self, recording: &Recording, now: Moment, commands: &[Command]) -> Option<Objection> {
-        let mut all = commands_before(self.own_commands(recording)?, now).to_vec();
+        let mut attempt = commands_before(self.commands_after_start(recording)?, now).to_vec();
         let moments = (now.step..).map(|step| Moment { step, ..now });
-        all.extend(moments.zip(commands.iter().cloned()));
-        self.count_moves(&all).err()
+        attempt.extend(moments.zip(commands.iter().cloned()));
+        self.count_moves(&attempt).err()
     }
 
-    /// The commands after the start; `None` if the recording has another start.
-    fn own_commands<'a>(&self, recording: &'a Recording) -> Option<&'a [(Moment, Command)]> {
-        let own = recording.commands.strip_prefix(&*self.start.commands)?;
+    /// The reader's commands; `None` if the recording does not begin with the task's start.
+    fn commands_after_start<'a>(&self, recording: &'a Recording) -> Option<&'a [(Moment, Command)]> {
+        let attempt = recording.commands.strip_prefix(&*self.start.commands)?;
         let is_later = |(moment, _): &(Moment, Command)| moment.step >= self.begin.step && moment.at >= self.begin.at;
-        // Releases differ in the reserve that a manual snapshot keeps, and a solution from any of them counts.
+        // Ignore `manual_retention`: it differs between releases, and a solution from any release counts.
         let config = Config {
             manual_retention: self.start.config.manual_retention,
             ..recording.config.clone()
         };
         let is_same_cluster = (&config, recording.seed) == (&self.start.config, self.start.seed);
-        (is_same_cluster && own.iter().all(is_later)).then_some(own)
+        (is_same_cluster && attempt.iter().all(is_later)).then_some(attempt)
     }
 
     fn count_moves(&self, commands: &[(Moment, Command)]) -> Result<u64, Objection> {

@@ -1,5 +1,7 @@
-//! The keys that a script uses. They tell "has no color", which is about a key, from "has no snapshot" and from a
-//! wording that the language lacks, such as "has no quorum".
+//! Collects the keys that a script reads or writes in the cluster's key-value store, like the "x" of "write x=1".
+//!
+//! The parser needs them to understand "S1 has no WORD". If the script writes `color=red`, "has no color" asks about
+//! that key. "has no quorum" names no key of the script, so it is reported instead of being trivially true.
 
 use std::collections::HashSet;
 
@@ -9,11 +11,12 @@ use crate::line::{Line, SourceLine};
 use crate::parse::lines;
 use crate::spelling::is_keyword;
 
-/// The default is for a condition without a script, which can be about any key.
+/// A script's keys. The default value is empty and incomplete, for a condition that is parsed without a script.
 #[derive(Debug, Default)]
 pub(crate) struct Keys {
     used: HashSet<String>,
-    /// Whether there are no others. A reader who works toward a goal can write any key.
+    /// Whether `used` has every key that can be named. False if the script sets a goal, since the reader can then write
+    /// any key.
     pub(crate) is_complete: bool,
 }
 
@@ -27,10 +30,15 @@ impl Keys {
         for written in lines(text) {
             let source = SourceLine::new(1, written);
             let mut line = source.line();
-            keys.is_complete &= !(line.accept_any(&["goal", "目标"]) && line.accept_sign(":"));
+            let is_goal = line.accept_any(&["goal", "目标"]) && line.accept_sign(":");
+            if is_goal {
+                keys.is_complete = false;
+            }
             if line.accept("log of") {
                 keys.used.extend(keys_of_entries(line));
             }
+
+            // Try each remaining token as the verb of a read or a write.
             let mut begins_clause = true;
             while let Some(verb) = line.token() {
                 keys.used
@@ -45,15 +53,16 @@ impl Keys {
         self.used.contains(word)
     }
 
-    /// A word like "y" or "k2" can only be a key, unlike "S2" or "2". Workloads and initial logs use such keys.
+    /// Whether a word is a used key or looks like a key. Workloads and initial logs make up keys like "y" and "k2": one
+    /// letter and optional digits. "S2" and "c1" have that form too, but name a server and a client.
     pub(crate) fn is_plausible(&self, word: &str) -> bool {
-        let is_short = word.chars().skip(1).all(char::is_numeric);
-        let is_name = word.len() > 1 && word.starts_with(['S', 's', 'C', 'c']);
-        self.is_used(word) || is_short && !is_name && word.starts_with(char::is_alphabetic)
+        let is_letter_and_digits = word.starts_with(char::is_alphabetic) && word.chars().skip(1).all(char::is_numeric);
+        let is_server_or_client = word.len() > 1 && word.starts_with(['S', 's', 'C', 'c']);
+        self.is_used(word) || (is_letter_and_digits && !is_server_or_client)
     }
 }
 
-/// The keys in a given log, like "1:color=red 2:size=7".
+/// The keys in the entries of an initial log, like "1:color=red 2:size=7".
 fn keys_of_entries(mut line: Line<'_>) -> Vec<String> {
     let mut keys = Vec::new();
     while let Some(token) = line.token() {
@@ -74,8 +83,8 @@ fn key_after<'a>(verb: &str, mut line: Line<'a>, begins_clause: bool) -> Option<
         return None;
     }
     let key = line.optional(|line| line.word(grammar::key()))?;
-    // These verbs also appear in captions.
-    let is_call = if is_read {
+    // These verbs also appear in prose ("they get votes quickly"), so check that the rest looks like an instruction.
+    let is_instruction = if is_read {
         begins_clause
             && (line.is_at_end()
                 || line.accept_sign(".")
@@ -85,5 +94,5 @@ fn key_after<'a>(verb: &str, mut line: Line<'a>, begins_clause: bool) -> Option<
     } else {
         line.accept_sign("=")
     };
-    is_call.then_some(key)
+    is_instruction.then_some(key)
 }

@@ -183,8 +183,8 @@ pub struct Scenario {
     pub keywords: LocalizedText,
     pub presentation: Presentation,
     pub config: Config,
-    /// Whether the servers' initial terms had to be chosen, because the terms of their last entries do not fit the
-    /// logs.
+    /// Whether the parser had to choose the servers' initial terms. A server normally starts in the term of its last
+    /// entry, but some sets of initial logs can only arise with higher terms.
     pub has_chosen_terms: bool,
     unspecified: attempts::UnspecifiedSettings,
     /// The election that `leader:` asks for.
@@ -286,7 +286,7 @@ impl Scenario {
     pub fn violates(&self) -> Vec<Property> {
         fn violated(condition: &Condition) -> Vec<Property> {
             match condition {
-                Condition::Violated(violated) => violated.clone(),
+                Condition::Violated(properties) => properties.clone(),
                 Condition::Either(groups) => groups.iter().flatten().flat_map(violated).collect(),
                 _ => Vec::new(),
             }
@@ -303,11 +303,10 @@ impl Scenario {
     /// The same script in a cluster with all rules on, so that whatever a rule prevents does not happen.
     pub fn with_all_rules(mut self) -> Scenario {
         self.config.raft.rules = Rules::ALL;
-        let steps = self.script.iter_mut();
-        steps.for_each(|step| {
+        for step in &mut self.script {
             step.actions
                 .retain(|(_, _, action)| !matches!(action, ScriptAction::Do(Instruction::Rule(_, false))));
-        });
+        }
         self
     }
 }

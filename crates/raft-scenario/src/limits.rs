@@ -19,7 +19,7 @@ const EVENTS_MAX: u64 = 5_000_000;
 /// The maximum work spent on conditions. Each event and each evaluation of a condition counts as one unit.
 const WORK_MAX: u64 = 50_000_000;
 
-/// Later failures are not reported.
+/// The maximum number of failures that a script reports. The script continues after that.
 pub(crate) const FAILURES_MAX: usize = 100;
 
 /// Counting the messages in flight takes linear time, so it is only done after this many more have been sent.
@@ -29,7 +29,7 @@ const SENT_PER_COUNT: u64 = 1_000;
 #[derive(Debug, Default)]
 pub(crate) struct Limits {
     /// How many messages had been sent when those in flight were last counted.
-    sent: u64,
+    sent_at_last_count: u64,
 }
 
 impl Limits {
@@ -49,12 +49,13 @@ impl Limits {
         if tally.work() >= WORK_MAX {
             return exceeded(failures::too_much_work(), hints::fewer_conditions());
         }
-        // The count goes down when a wait is undone.
-        self.sent = self.sent.min(world.messages());
-        if world.messages() - self.sent < SENT_PER_COUNT {
+
+        // Rewinding a wait restores an earlier world, which has sent fewer messages.
+        self.sent_at_last_count = self.sent_at_last_count.min(world.messages());
+        if world.messages() - self.sent_at_last_count < SENT_PER_COUNT {
             return None;
         }
-        self.sent = world.messages();
+        self.sent_at_last_count = world.messages();
         let messages = world.in_flight().count();
         if messages < MESSAGES_MAX {
             return None;

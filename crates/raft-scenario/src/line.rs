@@ -4,8 +4,9 @@
 //! the parser looks ahead on a copy, and assigns the copy back to keep what it has read. `accept` skips keywords if
 //! they follow and returns whether they did; `expect` returns an error instead of `false`.
 //!
-//! Keywords that fail to match are noted in the `SourceLine`, which all cursors share. Completions and spelling hints
-//! come from these notes, so even a failed attempt has an effect. Use [`Line::quiet_copy`] to avoid offering a keyword.
+//! Keywords that fail to match are recorded in the `SourceLine`, which all cursors share. Completions and spelling
+//! hints come from this record, so even a failed attempt has an effect. Use [`Line::quiet_copy`] to avoid offering a
+//! keyword. A *sign* is punctuation or an arrow, like ":" or "->".
 
 mod errors;
 mod names;
@@ -26,9 +27,9 @@ pub(crate) use source::SourceLine;
 pub(crate) const QUOTED_CHARS_MAX: usize = 250;
 
 /// A longer line gets no completions or corrections of its spelling, which would make it slow to parse.
-const NOTED_BYTES_MAX: usize = 10_000;
+const COMPLETION_BYTES_MAX: usize = 10_000;
 
-/// Whether an editor offers a keyword that the parser has tried.
+/// Whether the editor offers a keyword that the parser has tried. Later variants are more restrictive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Offer {
     Preferred,
@@ -44,8 +45,9 @@ pub(crate) struct Line<'a> {
     source: &'a SourceLine<'a>,
     /// The current position in the source's `ascii`, in bytes.
     at: usize,
+    /// Lets a negated or conjugated phrase, like "is not the leader", match the grammar's plain phrase.
     inflection: Inflection,
-    /// Applies to the keywords that are tried from here.
+    /// Restricts how the keywords that this cursor tries are offered. `Never` in a quiet copy.
     offer: Offer,
 }
 
@@ -69,7 +71,7 @@ impl<'a> Line<'a> {
 
     /// Records that these words would have been valid here, for completions and suggestions.
     fn record_tried(&self, words: &'static str, offer: Offer) {
-        if self.source.end > NOTED_BYTES_MAX {
+        if self.source.end > COMPLETION_BYTES_MAX {
             return;
         }
         let mut tried = self.source.tried.borrow_mut();
@@ -90,7 +92,7 @@ impl<'a> Line<'a> {
         self.source.original(start.at, self.at)
     }
 
-    /// Whether only a comment or nothing follows.
+    /// Whether only a comment or nothing follows. Also records where that comment begins.
     pub(crate) fn is_at_end(&self) -> bool {
         let rest = self.rest();
         let is_comment = ["#", "//", "```"].iter().any(|mark| rest.starts_with(mark));
@@ -124,7 +126,7 @@ impl<'a> Line<'a> {
         Some(token)
     }
 
-    /// Skips everything up to the next semicolon, if there is one, and that too.
+    /// Moves past the next semicolon. Returns `false` without moving if there is none.
     pub(crate) fn skip_past_semicolon(&mut self) -> bool {
         let Some(offset) = self.rest().find(';') else {
             return false;
@@ -220,7 +222,7 @@ impl<'a> Line<'a> {
         self.accept_as(words, Offer::Preferred)
     }
 
-    /// Skips all of the words or none. After a partial match, the missing words are also noted where the match ended.
+    /// Skips all of the words or none. After a partial match, the missing words are also recorded where it ended.
     fn accept_as(&mut self, words: &'static str, offer: Offer) -> bool {
         let mut ahead = *self;
         let mut missing = words;

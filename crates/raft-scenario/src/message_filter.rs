@@ -82,7 +82,8 @@ impl MessageFilter {
                 match line.optional(Line::key_value) {
                     Some(write) => self.with_write = Some(write),
                     None => {
-                        let _is_optional = line.accept("entry");
+                        // "with entry 2" or just "with 2".
+                        line.accept("entry");
                         self.with_entry = Some(line.index()?);
                     }
                 }
@@ -135,8 +136,8 @@ impl MessageFilter {
         }
     }
 
-    /// The end of a condition's subject, and the other end. The subject is the sender of a sent message, and the
-    /// receiver of a received or missed one.
+    /// Returns the endpoint of a condition's subject, then the opposite endpoint. That is `(from, to)` in "S1 sent …",
+    /// and `(to, from)` if S1 received or missed the message.
     pub(crate) fn own_and_other_end(&self, fate: MessageFate) -> (Option<&Endpoint>, Option<&Endpoint>) {
         match fate {
             MessageFate::Sent => (self.from.as_ref(), self.to.as_ref()),
@@ -144,12 +145,12 @@ impl MessageFilter {
         }
     }
 
-    /// The servers at both ends.
+    /// The selectors of the sender and the receiver, where the filter names servers.
     pub(crate) fn servers(&self) -> [Option<&ServerSelector>; 2] {
         [MessageFate::Received, MessageFate::Sent].map(|fate| self.peers(fate))
     }
 
-    /// The servers at the other end.
+    /// The servers opposite a condition's subject: S2 in "S1 sent heartbeat to S2".
     pub(crate) fn peers(&self, fate: MessageFate) -> Option<&ServerSelector> {
         match self.own_and_other_end(fate) {
             (_, Some(Endpoint::Server(who))) => Some(who),

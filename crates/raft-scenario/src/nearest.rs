@@ -1,4 +1,4 @@
-//! Finds the valid lines that are most like a refused one.
+//! Finds the valid lines that are most like a line that the parser has refused, for "did you mean" suggestions.
 //!
 //! The clause with the error is written anew, phrase by phrase, in a beam search. The phrases are those that the editor
 //! would offer at each point, and the author's own values. Only lines that the parser accepts are suggested. If
@@ -40,7 +40,7 @@ const ENDINGS: &[&str] = &[
     "servers: 3",
 ];
 
-/// The parser, in the place where it refused the line.
+/// Access to the parser in its state just before the refused line, so that replacements can be tried.
 pub(crate) struct Grammar<'a> {
     /// Prepares a line for `parse`, with the script's names.
     pub(crate) source: &'a dyn Fn(&str) -> SourceLine<'_>,
@@ -79,7 +79,7 @@ pub(crate) fn with_nearest(mut error: ParseError, written: &str, grammar: &Gramm
 }
 
 impl Grammar<'_> {
-    /// Turns "a new leader is elected" into "S2 or S3 leads". Without "new", the old leader would count too.
+    /// Turns "a new leader is elected" into "S2 or S3 leads". Just dropping "new" would match the old leader too.
     fn with_named_successors(&self, clause: &Clause) -> Option<String> {
         let rest = idioms::after_new_leader(&clause.text)?;
         let successors: Vec<String> = self.successors.iter().map(|id| format!("S{id}")).collect();
@@ -124,7 +124,8 @@ impl Grammar<'_> {
         let lines: Vec<String> = drafts
             .iter()
             .filter(is_plausible)
-            .filter(|draft| draft.omitted_words(words) == omitted && shown.insert(draft.sorted_words()))
+            .filter(|draft| draft.omitted_words(words) == omitted)
+            .filter(|draft| shown.insert(draft.sorted_words()))
             .filter_map(|draft| self.replace_clause(clause, &draft.text))
             .take(SUGGESTIONS_MAX)
             .collect();
@@ -171,7 +172,8 @@ impl Grammar<'_> {
         (self.parse)(&(self.source)(line).without_hints()).is_ok()
     }
 
-    /// The keywords that can follow. Returns `None` if the parser does not get this far.
+    /// The keywords that can follow `beginning`, or `None` if the parser does not get that far. Appends `PROBE`, which
+    /// matches no keyword, and collects the keywords that the parser tries there.
     fn offers_after(&self, beginning: &str) -> Option<Vec<(&'static str, Offer)>> {
         let space = if beginning.trim().is_empty() { "" } else { " " };
         let beginning = format!("{beginning}{space}");

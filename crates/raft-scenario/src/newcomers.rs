@@ -1,4 +1,6 @@
-//! The zones of servers that a script adds: `add voter S4 in zone east`, or `zone of S4: east` in the header.
+//! Assigns zones to *newcomers*, the servers that a script adds to the initial cluster.
+//!
+//! A script names the zone with `add voter S4 in zone east`, or `zone of S4: east` in the header.
 
 use playground_text::{grammar, mistakes};
 use raft_core::{Change, NodeId};
@@ -8,6 +10,7 @@ use crate::error::{ParseError, ParseErrorKind};
 use crate::line::Line;
 use crate::{Instruction, ScriptAction, ScriptStep};
 
+/// A line that puts servers into a zone.
 #[derive(Clone, Debug)]
 pub(crate) struct Placement {
     line: usize,
@@ -71,6 +74,7 @@ pub(crate) fn assign_zones(
                 zones.list[zone].newcomers.push(server);
                 zones.list[zone].newcomers.sort_unstable();
             }
+            // A server that was already placed can be named again, but only with the same zone.
             if zones.zone_of(server) != zone {
                 return Err(invalid(mistakes::two_zones(server.0)));
             }
@@ -92,6 +96,7 @@ fn adds(command: &Command, server: NodeId) -> bool {
     }
 }
 
+/// The `zone of` lines for a script that reproduces this recording.
 pub(crate) fn header_lines(recording: &Recording) -> impl Iterator<Item = String> {
     let Config { servers, zones, .. } = &recording.config;
     let is_added = |server| recording.commands.iter().any(|(_, command)| adds(command, server));

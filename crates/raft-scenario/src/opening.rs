@@ -17,7 +17,7 @@ use crate::{
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Opening {
     pub(crate) leader: NodeId,
-    /// The number of the header line, which is also that of the election's steps.
+    /// The number of the `leader:` line. The opening's steps are attributed to this line.
     pub(crate) line: usize,
     pub(crate) text: String,
 }
@@ -69,7 +69,8 @@ impl Opening {
         }
     }
 
-    /// The highest term, if the leader starts below it and would not campaign a second time by itself.
+    /// The highest initial term, if the opening needs a second campaign. A server that starts below that term may only
+    /// learn of it from its first campaign, and with manual timeouts it would never try again.
     fn term_to_catch_up_with(&self, config: &Config) -> Option<Term> {
         let disks = &config.initial_disks;
         let highest = disks.iter().map(|disk| disk.term).max()?;
@@ -88,6 +89,7 @@ impl Opening {
             let log = world.server(id)?.log();
             Some((log.term_at(log.last_index()), log.last_index()))
         };
+        // A voter only supports a candidate whose log is at least as up to date: by last term, then by last index.
         let supporters = members
             .voters()
             .iter()
@@ -101,21 +103,22 @@ impl Opening {
 
     /// The manual timeouts during the election: the author's, and the rivals'.
     pub(crate) fn timeouts_during(&self, config: &Config) -> Vec<ManualTimeout> {
-        let rivals = self.rivals(config, TIME_US_MAX);
+        let rivals = self.rival_timeouts(config, TIME_US_MAX);
         config.manual_timeouts.iter().copied().chain(rivals).collect()
     }
 
-    /// The manual timeouts that reproduce an election which has just ended. Usually no rival could have timed out yet.
+    /// The manual timeouts to keep in the recording once the opening has ended: the author's, and those of the rivals
+    /// that could have timed out by now. Most openings end before any rival could.
     pub(crate) fn timeouts_after(&self, config: &Config, world: &World) -> Vec<ManualTimeout> {
         let was_needed = |rival: &ManualTimeout| {
             let shortest_us = world.settings_of(rival.server).leader_stickiness_us();
             shortest_us.min(config.raft.leader_stickiness_us()) <= rival.until_us
         };
-        let rivals = self.rivals(config, world.now().0).filter(was_needed);
+        let rivals = self.rival_timeouts(config, world.now().0).filter(was_needed);
         config.manual_timeouts.iter().copied().chain(rivals).collect()
     }
 
-    fn rivals(&self, config: &Config, until_us: u64) -> impl Iterator<Item = ManualTimeout> {
+    fn rival_timeouts(&self, config: &Config, until_us: u64) -> impl Iterator<Item = ManualTimeout> {
         let rivals = (1..=config.servers).map(NodeId).filter(|&id| id != self.leader);
         rivals.map(move |server| ManualTimeout { server, until_us })
     }

@@ -76,7 +76,7 @@ impl Scenario {
         Ok(scenario)
     }
 
-    /// Whether a text is meant to be a scenario, perhaps with mistakes: one of its lines is a title or a step.
+    /// Whether a text looks like a scenario, perhaps with mistakes: one of its lines is a title or a step.
     pub fn is_meant(text: &str) -> bool {
         lines(text).any(|written| {
             let source = SourceLine::new(1, written);
@@ -168,7 +168,7 @@ impl Parser {
         let line = source.line();
         let written = source.written();
 
-        // Captions and texts can begin with anything.
+        // Reject other languages' comment marks, except in continued prose, which can begin with anything.
         let is_text = matches!(self.continuation, Continuation::Text(_) | Continuation::Caption { .. });
         if let Some(mark) = comment_mark(written)
             && !(is_text && self.is_indented(written))
@@ -211,7 +211,7 @@ impl Parser {
             let parsed = add_actions(&mut line, step, is_sequence);
             parsed.map(|_| ()).map_err(|error| with_time_hint(start, error))
         } else {
-            // If the line has an error, the continuation stays `Mistake`.
+            // A header line. Set `Mistake` first, so that it remains if `parse` returns an error.
             let above = std::mem::replace(&mut self.continuation, Continuation::Mistake);
             self.continuation = self.head.parse(&mut line, above)?;
             Ok(())
@@ -264,9 +264,9 @@ fn check_choices(script: &[ScriptStep]) -> Result<(), ParseError> {
     let mut captions = script.iter().flat_map(ScriptStep::captions).peekable();
     while let Some((line, caption)) = captions.next() {
         let kind = match caption.choices.len() {
-            1 | 5.. => ParseErrorKind::NumberOfChoices,
-            2.. if captions.peek().is_none() => ParseErrorKind::Missing(grammar::answering_caption()),
-            _ => continue,
+            2..=4 if captions.peek().is_none() => ParseErrorKind::Missing(grammar::answering_caption()),
+            0 | 2..=4 => continue,
+            _ => ParseErrorKind::NumberOfChoices,
         };
         return Err(ParseError::in_line(line, kind));
     }

@@ -62,6 +62,7 @@ impl Phrase<'_> {
         }
         let failed = |kind: FailureKind| {
             PhraseError::Failed(Box::new(Failure {
+                // A phrase is not part of a script, whose lines count from 1.
                 line: 0,
                 text: self.text.to_string(),
                 at: timeline.world().now(),
@@ -109,6 +110,7 @@ impl Phrase<'_> {
         Ok(Judge::new(&task, timeline.recording(), timeline.moment()))
     }
 
+    /// Runs `parse` on the whole phrase. An error gets the same hints and suggestions as in a script.
     fn parse<T>(self, parse: impl Fn(&mut Line<'_>) -> Result<T, ParseError>) -> Result<T, PhraseError> {
         let parse_source = |source: &SourceLine<'_>| {
             let mut line = source.line();
@@ -121,6 +123,7 @@ impl Phrase<'_> {
             fits_cluster: &|_| true,
             is_header: false,
             zones: None,
+            // These servers only appear in an example, "S2 or S3 leads".
             successors: &[2, 3].map(raft_core::NodeId),
         };
         let parse_whole = |text: &str| {
@@ -129,8 +132,9 @@ impl Phrase<'_> {
             }
             parse_source(&(grammar.source)(text))
         };
-        let tried = |error| with_tried_hint(error, |text| parse_whole(text).map(drop));
-        parse_whole(self.text).map_err(|error| PhraseError::Parse(with_nearest(tried(error), self.text, &grammar)))
+        let with_checked_hint = |error| with_tried_hint(error, |text| parse_whole(text).map(drop));
+        parse_whole(self.text)
+            .map_err(|error| PhraseError::Parse(with_nearest(with_checked_hint(error), self.text, &grammar)))
     }
 }
 

@@ -44,6 +44,7 @@ pub struct Play {
     pub world: World,
     /// All events; empty if the script was [played without them](Scenario::begin).
     pub events: Vec<Event>,
+    /// The captions, each with the moment at which playback pauses for it.
     pub stops: Vec<Stop>,
     /// The notes that belong to no caption.
     pub notes: Vec<(Moment, Lifeline, LocalizedText)>,
@@ -58,19 +59,19 @@ pub struct Play {
 #[derive(Debug)]
 pub struct Playing {
     runner: ScriptRunner,
-    /// What remains of the script.
+    /// What remains of the script. The current step is at the front.
     script: VecDeque<ScriptStep>,
     /// How long a step waits for its condition.
     wait_us_max: u64,
-    /// What the first step or its current expectation waits for, if it has begun.
+    /// The wait in progress, for the current step's trigger or for an "expect … within".
     wait: Option<Wait>,
-    /// How many actions of the first step have been carried out; `None` while the step is waiting.
+    /// How many actions of the current step have been carried out; `None` while the step is waiting.
     actions_done: Option<usize>,
     /// When the last step began.
     begun_at: Moment,
     lines: Vec<(usize, Moment)>,
     /// Whether the script exceeded a limit.
-    is_stopped: bool,
+    is_aborted: bool,
     /// The properties that the script expects to be violated.
     expected_violations: Vec<Property>,
     puzzle: Option<Puzzle>,
@@ -94,7 +95,9 @@ impl Scenario {
     /// If the configuration has been changed so that it does not pass [`Config::check`](raft_sim::Config::check).
     pub fn play(&self) -> Play {
         let mut playing = Playing::new(self, true);
-        while playing.advance() {}
+        while playing.advance() {
+            // Each call plays one more simulator step or action.
+        }
         playing.finish()
     }
 
@@ -113,7 +116,7 @@ impl Playing {
         Playing {
             begun_at: Moment::default(),
             lines: Vec::new(),
-            is_stopped: false,
+            is_aborted: false,
             runner: ScriptRunner::new(scenario, keeps_events),
             script: scenario.script.iter().cloned().collect(),
             wait_us_max: scenario.wait_us_max,
@@ -126,7 +129,7 @@ impl Playing {
 
     /// Executes one step of the cluster, or one instruction of the script. Returns whether there was anything to do.
     pub fn advance(&mut self) -> bool {
-        if self.is_stopped {
+        if self.is_aborted {
             return false;
         }
         let Some(step) = self.script.pop_front() else {
@@ -138,7 +141,7 @@ impl Playing {
         let mut is_step_over = false;
         match (exceeded_limit, self.actions_done) {
             // A limit stops the script, unless the current wait can end by rewinding to its checkpoint.
-            (Some(reason), _) if !can_rewind => self.stop(&step, reason),
+            (Some(reason), _) if !can_rewind => self.abort(&step, reason),
             (exceeded_limit, None) => self.await_trigger(&step, exceeded_limit.is_some()),
             (_, Some(done)) if done < step.actions.len() => self.run_action(&step, done),
             // The last step lasts until all timed faults have ended.
@@ -155,7 +158,7 @@ impl Playing {
     }
 
     /// Ends the script with a failure at the line that is running.
-    fn stop(&mut self, step: &ScriptStep, reason: Text) {
+    fn abort(&mut self, step: &ScriptStep, reason: Text) {
         let action = self.actions_done.and_then(|done| step.actions.get(done));
         let (line, text) = action.map_or((step.line, &step.text), |(line, text, _)| (*line, text));
         self.runner.failures.push(Failure {
@@ -165,7 +168,7 @@ impl Playing {
             kind: FailureKind::TooManySteps,
             situation: reason,
         });
-        self.is_stopped = true;
+        self.is_aborted = true;
     }
 
     /// Runs one step of the cluster, or ends the wait if the step's time or condition has come.
@@ -232,7 +235,7 @@ impl Playing {
         // A limit can stop the script during its opening.
         runner.end_opening();
         if self.puzzle.is_none() {
-            // The reader takes over an ordinary cluster.
+            // The reader takes over from here, and expects servers to time out by themselves.
             runner.end_manual_timeouts();
         }
         if self.script.is_empty() {

@@ -30,8 +30,9 @@ pub struct Presentation {
     pub image: Option<ImageSetting>,
     /// What the log table leaves out.
     pub hide: Option<PageSetting>,
-    /// These two are for the sequence diagram.
+    /// The sequence diagram's columns.
     pub lifelines: Option<PageSetting>,
+    /// The sequence diagram's labels.
     pub labels: Option<PageSetting>,
 }
 
@@ -60,7 +61,7 @@ impl ImageSetting {
     }
 }
 
-/// A setting whose words only the page knows.
+/// A setting that this crate keeps as text, because only the page knows its valid values. The position is for errors.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PageSetting {
     line: usize,
@@ -88,7 +89,7 @@ impl Presentation {
         parts.any(|part| part == "sequence")
     }
 
-    /// Returns whether the line belongs to the presentation.
+    /// Parses and stores a line that begins with one of the `HEADINGS`. Returns `false` for any other line.
     pub(crate) fn parse_line(&mut self, line: &mut Line<'_>) -> Result<bool, ParseError> {
         let start = *line;
         let Some(heading) = Presentation::HEADINGS.into_iter().find(|heading| line.accept(heading)) else {
@@ -103,7 +104,8 @@ impl Presentation {
             let names = parse_names(written).map_err(|why| {
                 value.with_example(value.error(ParseErrorKind::Invalid(why)), &corrected_names(written))
             })?;
-            !std::mem::replace(&mut self.names, names).given().is_empty()
+            let previous = std::mem::replace(&mut self.names, names);
+            !previous.given().is_empty()
         } else {
             let written = line.rest_before_comment();
             let keywords = || in_ascii(written).to_lowercase();
@@ -129,8 +131,7 @@ impl Presentation {
     }
 }
 
-/// The text of a scenario whose header has this line of the presentation, such as `image: strip`, instead of any that
-/// it had.
+/// Sets a header line, such as `image: strip`, in a scenario's text. Replaces an existing line with that heading.
 pub fn with_heading(text: &str, heading: &str, value: &str) -> String {
     let text = without_byte_order_mark(text);
     let parser = Parser::new(text);
@@ -156,7 +157,8 @@ pub fn with_heading(text: &str, heading: &str, value: &str) -> String {
     let (written, ending) = lines[at];
     let margin = &written[..written.len() - written.trim_start().len()];
     let line = format!("{margin}{heading}: {value}");
-    lines.splice(at..at + usize::from(existing.is_some()), [(&*line, ending)]);
+    let replaced_count = usize::from(existing.is_some());
+    lines.splice(at..at + replaced_count, [(&*line, ending)]);
     lines
         .into_iter()
         .flat_map(|(written, ending)| [written, ending])

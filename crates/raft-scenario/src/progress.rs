@@ -21,7 +21,7 @@ pub(crate) struct GoalProgress {
     goals: Vec<Goal>,
     /// When the task begins.
     begin: Moment,
-    player: Replayer,
+    replayer: Replayer,
     /// The part of the recording that has been replayed.
     replayed: Recording,
     /// The time of the last step, or a later time at which the goals had held for long enough.
@@ -42,18 +42,18 @@ pub(crate) struct Forged;
 
 impl GoalProgress {
     pub(crate) fn new(goals: Vec<Goal>, recording: &Recording, begin: Moment) -> GoalProgress {
-        let player = Replayer::new(recording);
+        let replayer = Replayer::new(recording);
         GoalProgress {
             tally: EventTally::new(goals.iter().flat_map(|goal| &goal.conditions)),
             true_since: vec![None; goals.len()],
             replayed: Recording::new(recording.config.clone(), recording.seed),
-            now: player.world.now(),
+            now: replayer.world.now(),
             since: None,
             goals_passed: 0,
             solved_at: None,
             goals,
             begin,
-            player,
+            replayer,
         }
     }
 
@@ -63,8 +63,8 @@ impl GoalProgress {
             *self = GoalProgress::new(std::mem::take(&mut self.goals), recording, self.begin);
         }
         while self.solved_at.is_none() {
-            let world = &self.player.world;
-            let next = self.player.next_step_at(recording);
+            let world = &self.replayer.world;
+            let next = self.replayer.next_step_at(recording);
             let begins_now = self.since.is_none() && world.steps() >= self.begin.step && self.begin.at <= until.at;
             let can_step = world.steps() < until.step && next.is_some_and(|next| next <= until.at);
 
@@ -85,15 +85,16 @@ impl GoalProgress {
         Ok(self.solved_at)
     }
 
-    /// On a tie, the simulator's own steps come before `at`, and recorded commands come after it.
+    /// Whether a stage that is due at `at` is evaluated before the next step. At equal times, the simulator's own steps
+    /// come first, then the evaluation, and then the recorded commands.
     fn precedes_next_step(&self, at: Instant, recording: &Recording) -> bool {
-        let own_step = self.player.world.next_step_at();
-        let step_or_command = self.player.next_step_at(recording);
+        let own_step = self.replayer.world.next_step_at();
+        let step_or_command = self.replayer.next_step_at(recording);
         own_step.is_none_or(|next| at < next) && step_or_command.is_none_or(|next| at <= next)
     }
 
     pub(crate) fn steps(&self) -> u64 {
-        self.player.world.steps()
+        self.replayer.world.steps()
     }
 
     /// For each goal, how much of it is met at a time before the next step, in percent.
@@ -121,7 +122,7 @@ impl GoalProgress {
     /// Whether the part replayed so far is a prefix of this history.
     fn is_prefix_of(&self, recording: &Recording, until: Moment) -> bool {
         let Recording { config, seed, commands } = &self.replayed;
-        let is_ahead = |moment: Moment| moment.step >= self.player.world.steps() && moment.at >= self.now;
+        let is_ahead = |moment: Moment| moment.step >= self.replayer.world.steps() && moment.at >= self.now;
         let next = recording.commands.get(commands.len());
         (config, seed) == (&recording.config, &recording.seed)
             && recording.commands.starts_with(commands)
@@ -130,16 +131,16 @@ impl GoalProgress {
     }
 
     fn step(&mut self, recording: &Recording) -> Result<(), Forged> {
-        let world = &self.player.world;
-        if let Some(recorded @ (moment, _)) = self.player.next_command(recording) {
-            let passes_step = moment.at > world.now() && world.next_step_at().is_some_and(|next| next < moment.at);
-            if passes_step || moment.at < world.now() {
+        let world = &self.replayer.world;
+        if let Some(recorded @ (moment, _)) = self.replayer.next_command(recording) {
+            let skips_due_step = moment.at > world.now() && world.next_step_at().is_some_and(|next| next < moment.at);
+            if skips_due_step || moment.at < world.now() {
                 return Err(Forged);
             }
             self.replayed.commands.push(recorded.clone());
         }
-        step_and_count(&mut self.player, recording, &mut self.tally);
-        self.evaluate(self.player.world.now());
+        step_and_count(&mut self.replayer, recording, &mut self.tally);
+        self.evaluate(self.replayer.world.now());
         Ok(())
     }
 
@@ -166,7 +167,7 @@ impl GoalProgress {
         self.now = self.now.max(now);
         let Some(since) = self.since else { return };
         let context = Context {
-            world: &self.player.world,
+            world: &self.replayer.world,
             tally: &self.tally,
             since,
         };
@@ -182,7 +183,7 @@ impl GoalProgress {
             self.goals_passed = self.current_stage().end;
             self.since = Some(self.tally.begin_epoch());
             self.solved_at = (self.goals_passed == self.goals.len()).then_some(Moment {
-                step: self.player.world.steps(),
+                step: self.replayer.world.steps(),
                 at: self.now,
             });
         }
@@ -190,14 +191,14 @@ impl GoalProgress {
 }
 
 /// Replays the next step and counts its events.
-pub(crate) fn step_and_count(player: &mut Replayer, recording: &Recording, tally: &mut EventTally) {
+pub(crate) fn step_and_count(replayer: &mut Replayer, recording: &Recording, tally: &mut EventTally) {
     let mut events = Vec::new();
-    let messages = player.world.messages();
-    player.step(recording, &mut events);
+    let messages = replayer.world.messages();
+    replayer.step(recording, &mut events);
     let sent = if tally.needs_messages() {
-        tally.sent_after(messages, &player.world)
+        tally.sent_after(messages, &replayer.world)
     } else {
         Vec::new()
     };
-    tally.count(&events, &sent, &player.world);
+    tally.count(&events, &sent, &replayer.world);
 }

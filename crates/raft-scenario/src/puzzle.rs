@@ -24,8 +24,10 @@ pub struct Puzzle {
 }
 
 impl Puzzle {
-    /// Checks a played script whose task began at `begin`. After its `end`, the cluster runs for `wait_us` longer.
-    /// Returns when the goals are met, and what is wrong with the puzzle.
+    /// Checks that the solution meets the goals in the stated number of moves, and that doing nothing does not.
+    ///
+    /// The task starts at `begin`. After the script's `end`, the cluster runs for `wait_us` longer. Returns the moment
+    /// at which the solution meets the goals, and the puzzle's flaw if it has one.
     pub(crate) fn check(
         &self,
         task: &Task,
@@ -38,13 +40,17 @@ impl Puzzle {
             at: end.at.after_us(wait_us),
         };
         let mut judge = Judge::new(task, recording, begin);
-        let solved = match self.line.map(|_| judge.verdict(recording, until)) {
+        let has_solution = self.line.is_some();
+        let solution_verdict = has_solution.then(|| judge.verdict(recording, until));
+        let solved = match solution_verdict {
             None => None,
             Some(Verdict::Solved { at, moves }) => Some((at, moves)),
             Some(Verdict::NotAllowed(objection)) => return (None, Some(FailureKind::NotAllowed(objection))),
             Some(_) => return (None, Some(FailureKind::NotSolved)),
         };
-        let failure = match (judge.verdict(&judge.start().clone(), until), solved, self.moves) {
+
+        let without_moves = judge.start().clone();
+        let failure = match (judge.verdict(&without_moves, until), solved, self.moves) {
             (Verdict::Solved { .. }, ..) => Some(FailureKind::SolvesItself),
             (_, Some((_, moves)), Some(stated)) if moves != stated => Some(FailureKind::OtherMoves(moves)),
             _ => None,

@@ -1,4 +1,4 @@
-//! Requests that a server refuses: membership changes and leadership transfers.
+//! Detects that a server has refused a script's membership change or leadership transfer, and builds the failure.
 
 use raft_core::{Index, Node, NodeId, Refusal};
 
@@ -11,7 +11,7 @@ use raft_sim::{Command, Event, EventKind, World};
 /// The failure if a command was refused. `events` are the command's events.
 pub(crate) fn refusal_failure(events: &[Event], world: &World) -> Option<FailureKind> {
     let (command, by, why) = find_refusal(events)?;
-    if is_already_so(command, by, why) {
+    if is_redundant(command, by, why) {
         return None;
     }
     let node = by.and_then(|id| world.node_of(id));
@@ -43,10 +43,11 @@ fn find_refusal(events: &[Event]) -> Option<(&Command, Option<NodeId>, Refusal)>
     })
 }
 
-/// Asking for what is already the case is not a mistake, just like crashing a server that is down.
-fn is_already_so(command: &Command, by: Option<NodeId>, why: Refusal) -> bool {
+/// Whether the command asks for what is already the case. Like crashing a server that is down, this is not a failure.
+fn is_redundant(command: &Command, by: Option<NodeId>, why: Refusal) -> bool {
     match command {
         Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. } => {
+            // This is how a leader refuses a transfer to itself.
             why == Refusal::NotAVoter && by == Some(*to)
         }
         _ => why == Refusal::NoChange,

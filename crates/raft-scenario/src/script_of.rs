@@ -22,6 +22,9 @@ use crate::setting::reserve_line;
 use crate::spelling::{char_in_ascii, in_ascii};
 use wordings::wordings;
 
+/// The seed of a scenario without a `seed:` line.
+const DEFAULT_SEED: u64 = 1;
+
 /// Writes a scenario that reproduces the recording's history up to `end`.
 ///
 /// # Panics
@@ -59,13 +62,14 @@ fn write_header(recording: &Recording, title: &str) -> String {
         title.trim()
     };
     let mut text = format!("{VERSION_LINE}\ntitle: {title}\n");
-    if recording.seed != 1 {
+    if recording.seed != DEFAULT_SEED {
         text += &format!("seed: {}\n", recording.seed);
     }
     let settings = settings::header_lines(&recording.config);
     for line in settings.into_iter().chain(newcomers::header_lines(recording)) {
         text.extend([&line, "\n"]);
     }
+    // Scripts call this setting "manual snapshot reserve". It only matters if a snapshot is taken on command.
     let retention = recording.config.manual_retention;
     if retention != Config::default().manual_retention && has_manual_snapshot(recording) {
         text.extend([&reserve_line(retention), "\n"]);
@@ -82,7 +86,7 @@ struct ScriptWriter<'a> {
     player: Replayer,
     /// The header and the finished blocks.
     text: String,
-    /// The beginning of the current block, like "at 5 ms".
+    /// The beginning of the current block, like "at 5 ms". Empty before the first block.
     trigger: String,
     /// The actions of the current block.
     actions: Vec<String>,
@@ -119,6 +123,7 @@ impl ScriptWriter<'_> {
         for _ in 0..count {
             self.player.step(self.recording, &mut events);
         }
+        // A refused request fails the script unless it begins with "try to". A comment needs no such prefix.
         if refusal_failure(&events, &self.player.world).is_some() && !action.starts_with('#') {
             action.insert_str(0, "try to ");
         }
@@ -210,7 +215,7 @@ fn inexact_wording(wordings: &[String], world: &World) -> String {
     }
 }
 
-/// A key or a value, in quotation marks unless it is a plain word. "no" is a keyword after "if".
+/// A key or a value, in quotation marks unless it is a plain word. "no" is quoted too, because of "if no x".
 fn quote_if_needed(text: &str) -> String {
     if !text.is_empty() && text.chars().all(char::is_alphanumeric) && !text.eq_ignore_ascii_case("no") {
         return text.to_string();

@@ -108,6 +108,7 @@ impl Scenario {
 
         let mut findings = Findings::default();
         for nth in 0..attempts {
+            // Alternate between variations of the author's solution and random plans.
             let plan = if has_solution && nth % 2 == 0 {
                 search.vary_solution()
             } else {
@@ -154,6 +155,7 @@ impl SolutionSearch {
             }
         }
         let at = timeline.world().now().after_us(self.solution_us + EXTRA_US);
+        // Only the time limits the attempt, not the number of steps.
         (timeline.recording().clone(), Moment { step: u64::MAX, at })
     }
 
@@ -162,12 +164,12 @@ impl SolutionSearch {
         let setup_len = self.start.recording().commands.len();
         let cursor = timeline.moment();
         let moments = (cursor.step..).map(|step| Moment { step, ..cursor });
-        let mut all = timeline.recording().commands[setup_len..].to_vec();
-        all.extend(moments.zip(commands.iter().cloned()));
-        self.allowed.count_moves(&all).is_ok()
+        let mut attempt = timeline.recording().commands[setup_len..].to_vec();
+        attempt.extend(moments.zip(commands.iter().cloned()));
+        self.allowed.count_moves(&attempt).is_ok()
     }
 
-    /// Plans up to two more moves than the solution has, each after a pause.
+    /// Plans up to two more moves than a solution is expected to need, each after a pause.
     fn random_plan(&mut self) -> Vec<PlannedMove> {
         let moves = 1 + self.random_below(self.moves + 2);
         (0..moves)
@@ -184,11 +186,14 @@ impl SolutionSearch {
         for (pause_us, fixed_move) in self.authors_moves.clone() {
             // Four of the 2n + 2 outcomes change a move, so on average one or two of the n moves change.
             match self.random_below(2 * self.authors_moves.len() as u64 + 2) {
+                // Leave the move out.
                 0 => {}
+                // Replace it with a random move.
                 1 => plan.push(PlannedMove {
                     pause_us,
                     fixed_move: None,
                 }),
+                // Make it at another time.
                 2 | 3 => plan.push(PlannedMove {
                     pause_us: self.random_pause_us(),
                     fixed_move: Some(fixed_move),
@@ -218,17 +223,17 @@ impl SolutionSearch {
 
 /// Groups a script's commands after `begin` into moves, each with the pause before it.
 fn group_into_moves(play: &Play, begin: Moment) -> Vec<(u64, Move)> {
-    let own = play
+    let solution = play
         .recording
         .commands
         .iter()
         .filter(|(moment, _)| moment.step >= begin.step);
-    let own: Vec<_> = own.cloned().collect();
+    let solution: Vec<_> = solution.cloned().collect();
     let allowed = play.stops[0].task.allowed.as_ref();
-    let count = |len: usize| allowed.and_then(|allowed| allowed.count_moves(&own[..len]).ok());
+    let count = |len: usize| allowed.and_then(|allowed| allowed.count_moves(&solution[..len]).ok());
     let mut moves: Vec<(u64, Move)> = Vec::new();
     let mut last = begin.at;
-    for (position, (moment, command)) in own.iter().enumerate() {
+    for (position, (moment, command)) in solution.iter().enumerate() {
         match moves.last_mut() {
             // A command that does not raise the number of moves belongs to the previous move.
             Some((_, commands)) if count(position) == count(position + 1) => commands.push(command.clone()),

@@ -1,4 +1,4 @@
-//! Names servers, by number or by role.
+//! How a script refers to servers: by number ("S1"), by role ("the leader") or by zone ("zone east").
 
 use std::fmt;
 
@@ -150,7 +150,7 @@ impl ServerSelector {
         })
     }
 
-    /// A zone that the cluster lacks is a mistake in the script, whereas a leader or a server can still appear.
+    /// Fails if the selector names an unknown zone. Unlike a missing leader or server, a zone can never appear later.
     pub(crate) fn check_zone(&self, world: &World) -> Result<(), Unknown> {
         match self {
             Self::Zone(name) | Self::AnyInZone(name) if world.config().zones.named(name).is_none() => {
@@ -160,7 +160,7 @@ impl ServerSelector {
         }
     }
 
-    /// The numbers of these servers. Some may not exist.
+    /// The numbers of these servers. Some may not exist. For "somebody" and "a majority", returns all that could count.
     pub fn ids(&self, world: &World) -> Vec<NodeId> {
         let leader = world.leader();
         let follows = |server: &&Server| {
@@ -218,10 +218,10 @@ impl fmt::Display for ServerSelector {
 /// The current configuration: the leader's or, without a leader, the one in the most up-to-date log.
 pub(crate) fn current_configuration(world: &World) -> Configuration {
     let leader = world.leader().and_then(|id| world.server(id));
-    let end = |server: &&Server| {
+    let last_term_and_index = |server: &&Server| {
         let log = server.log();
         (log.term_at(log.last_index()), log.last_index())
     };
-    let server = leader.or_else(|| world.servers().iter().max_by_key(end));
+    let server = leader.or_else(|| world.servers().iter().max_by_key(last_term_and_index));
     server.map(Server::configuration).unwrap_or_default()
 }

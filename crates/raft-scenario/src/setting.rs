@@ -47,7 +47,7 @@ pub enum Setting {
     CompactionKeeps(u64),
     /// "snapshot chunk: 100 bytes".
     SnapshotChunk(u64),
-    /// "without: one-vote-per-term". All other rules are switched on.
+    /// "without: one-vote-per-term". Switches these rules off.
     Without(Vec<Rule>),
     /// "latency: 10 to 15 ms".
     Latency(u64, u64),
@@ -63,7 +63,8 @@ pub enum Setting {
     ClientTimeout(u64),
     /// "snapshot every: 10 entries".
     SnapshotEvery(u64),
-    /// "manual snapshot reserve: none", "for followers" or "for the next leader".
+    /// "manual snapshot reserve: none", "for followers" or "for the next leader". The *reserve* is the scripts' word
+    /// for [`Config::manual_retention`]: the entries that a server keeps when it is told to take a snapshot.
     ManualSnapshotReserve(Retention),
     /// "former leaders: answer" or "stay silent".
     FormerLeadersAnswer(bool),

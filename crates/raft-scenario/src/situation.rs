@@ -18,8 +18,7 @@ use servers::ServerAspect;
 
 use raft_sim::{Client, Config, Server, World};
 
-/// A condition can be arbitrarily wide, so only this many aspects are described. "a client" alone has one for each
-/// client.
+/// How many aspects are described at most. "a client" alone expands to one per client, so leave room for a few more.
 const ASPECTS_MAX: usize = Config::CLIENTS_MAX as usize + 8;
 
 /// What a condition asks about.
@@ -27,7 +26,7 @@ const ASPECTS_MAX: usize = Config::CLIENTS_MAX as usize + 8;
 enum Aspect {
     /// Roles and terms. Also the fallback for conditions without a more specific aspect.
     Roles,
-    /// The roles, and what counts as stepping down, which is less than authors expect.
+    /// The roles, plus a hint about "stepped down", which covers fewer cases than authors expect.
     SteppingDown,
     Members,
     Client(ClientId),
@@ -65,12 +64,12 @@ pub(crate) fn describe_servers(world: &World) -> Text {
 
 impl Aspect {
     /// Adds what a condition asks about, without duplicates.
-    fn collect(condition: &Condition, all: &mut Vec<Aspect>) {
+    fn collect(condition: &Condition, aspects: &mut Vec<Aspect>) {
         let asked = match condition {
-            Condition::Not(condition) => return Aspect::collect(condition, all),
+            Condition::Not(condition) => return Aspect::collect(condition, aspects),
             Condition::Either(groups) => {
                 let conditions = groups.iter().flatten();
-                return conditions.for_each(|condition| Aspect::collect(condition, all));
+                return conditions.for_each(|condition| Aspect::collect(condition, aspects));
             }
             Condition::Member(..) | Condition::Members(_) => Aspect::Members,
             Condition::Client(client, _) | Condition::ClientTimes(client, ..) => Aspect::Client(*client),
@@ -83,8 +82,8 @@ impl Aspect {
             }
             _ => Aspect::Roles,
         };
-        if all.len() < ASPECTS_MAX && !all.contains(&asked) {
-            all.push(asked);
+        if aspects.len() < ASPECTS_MAX && !aspects.contains(&asked) {
+            aspects.push(asked);
         }
     }
 

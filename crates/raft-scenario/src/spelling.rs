@@ -79,7 +79,8 @@ pub(crate) fn is_tense_of(token: &str, keyword: &str) -> bool {
         &["caught", "catch"],
     ];
     let is_regular = keyword.strip_suffix("ed").is_some_and(|stem| {
-        // The present tense is the stem ("crash"), or has an "e" more ("vote") or a consonant less ("log").
+        // The present tense is the stem ("crashed"), the stem plus "e" ("voted"), or the stem without its doubled
+        // consonant ("logged").
         let is_doubled = matches!(stem.as_bytes(), [.., one, other] if one == other && *one != b's');
         let base = if is_doubled {
             &stem[..stem.len() - 1]
@@ -92,7 +93,8 @@ pub(crate) fn is_tense_of(token: &str, keyword: &str) -> bool {
     is_regular || IRREGULAR.iter().any(is_irregular)
 }
 
-/// The length in bytes of a name at the start of a text. An accented letter can be one character or two.
+/// If the text begins with this name, returns the length of the match in bytes. ASCII case is ignored, and "é" matches
+/// whether it is one character or an "e" with a combining accent.
 pub(crate) fn len_of_name(text: &str, name: &str) -> Option<usize> {
     let mut letters = Vec::new();
     for letter in name.chars().map(char_in_ascii) {

@@ -39,6 +39,7 @@ enum CountKey {
     },
     /// The flag says whether the answer was stale; `None` matches both.
     ToldAnyValue(ClientId, Option<bool>),
+    /// A compare-and-set has failed.
     NotAsExpected(ClientId),
     TurnedAway(ClientId),
     AskedAgain(ClientId),
@@ -148,12 +149,15 @@ impl EventTally {
         tally
     }
 
+    /// Creates the empty counts for a filter. Only events that have a count are counted.
     fn register(&mut self, filter: &EventFilter) {
         if let EventFilter::Event(ServerEvent::AppliedWrite(key, value), _) = filter {
             self.write_positions.entry((key.clone(), value.clone())).or_default();
         }
         match filter {
-            EventFilter::Event(event, _) => drop(self.counts.entry(CountKey::Server(event.clone())).or_default()),
+            EventFilter::Event(event, _) => {
+                self.counts.entry(CountKey::Server(event.clone())).or_default();
+            }
             EventFilter::Message(fate, filter) if self.messages_of(*fate, filter).is_none() => {
                 self.messages.push(WatchedMessages {
                     fate: *fate,
@@ -166,8 +170,9 @@ impl EventTally {
     }
 
     fn messages_of(&self, fate: MessageFate, filter: &MessageFilter) -> Option<&WatchedMessages> {
-        let mut all = self.messages.iter();
-        all.find(|messages| messages.fate == fate && messages.filter == *filter)
+        self.messages
+            .iter()
+            .find(|messages| messages.fate == fate && messages.filter == *filter)
     }
 
     /// Whether any condition needs more than the world's current state.

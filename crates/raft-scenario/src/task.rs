@@ -1,4 +1,4 @@
-//! Tasks: the reader's goals, and the tools allowed for reaching them.
+//! Tasks: the reader's goals, and the *tools* (kinds of actions, like crashing a server) allowed for reaching them.
 //!
 //! ```text
 //! goal: S2 is down for 100 ms | S2 is switched off | S2 已关机
@@ -57,7 +57,8 @@ impl Task {
     pub fn parse(text: &str) -> Result<Task, ParseError> {
         let mut task = Task::default();
         let names = text.lines().next().and_then(declared_names);
-        for (position, written) in text.lines().enumerate().skip(usize::from(names.is_some())) {
+        let lines_read = usize::from(names.is_some());
+        for (position, written) in text.lines().enumerate().skip(lines_read) {
             let source = SourceLine::new(position + 1, written).with_names(names.unwrap_or_default());
             let mut line = source.line();
             if !task.parse_line(&mut line)? {
@@ -75,7 +76,8 @@ impl Task {
             self.parse_goal(line)?;
         } else if line.accept("may") {
             line.expect_colon(&start)?;
-            if self.allowed.replace(Allowed::parse(line)?).is_some() {
+            let previous = self.allowed.replace(Allowed::parse(line)?);
+            if previous.is_some() {
                 let error = start.error(ParseErrorKind::Repeated(grammar::quoted("may")));
                 return Err(error.with_hint(hints::remove_one()));
             }

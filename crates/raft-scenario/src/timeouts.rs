@@ -9,10 +9,13 @@ use crate::line::{Line, TIME_US_MAX};
 use crate::quantities::time;
 use crate::server_selector::ServerSelector;
 
+/// The end time of a manual timeout whose line has no "until".
+const OPEN_ENDED_US: u64 = TIME_US_MAX;
+
 /// One `timeouts` line of the header.
 pub(crate) struct Timeouts {
     servers: Vec<NodeId>,
-    /// `None` for "automatic", which overrides the lines above.
+    /// When the timeouts stop being manual. `None` for "automatic", which overrides the lines above.
     until_us: Option<u64>,
 }
 
@@ -45,19 +48,21 @@ pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<Timeouts>, ParseError>
         None
     } else {
         line.expect("manual")?;
-        Some(line.after_keyword(&["until"], Line::time_us)?.unwrap_or(TIME_US_MAX))
+        Some(line.after_keyword(&["until"], Line::time_us)?.unwrap_or(OPEN_ENDED_US))
     };
     let servers = servers.unwrap_or_else(|| (1..=Config::SERVERS_MAX).map(NodeId).collect());
     Ok(Some(Timeouts { servers, until_us }))
 }
 
-/// Points to the header's form if something like "of S2: manual" follows where it is not valid.
+/// Rejects a wrong way to ask for manual timeouts, like "election timeout: never". The error shows the right way.
 pub(crate) fn refuse_manual(line: Line<'_>) -> Result<(), ParseError> {
     let mut ahead = line.quiet_copy();
     if ahead.accept("of") {
         ahead.optional(ServerSelector::parse_joined);
     }
-    let _is_optional = ahead.accept_sign(":") || ahead.accept("to");
+    if !ahead.accept_sign(":") {
+        ahead.accept("to");
+    }
     if ahead.accept_any(&["manual", "never", "off", "none"]) {
         return Err(line.error(ParseErrorKind::Invalid(mistakes::manual_timeouts())));
     }
@@ -67,12 +72,13 @@ pub(crate) fn refuse_manual(line: Line<'_>) -> Result<(), ParseError> {
 /// Ends the manual timeouts that have no end yet.
 pub(crate) fn end_open_timeouts(timeouts: &[ManualTimeout], now: Instant) -> Vec<ManualTimeout> {
     let mut timeouts = timeouts.to_vec();
-    for manual in timeouts.iter_mut().filter(|manual| manual.until_us == TIME_US_MAX) {
+    for manual in timeouts.iter_mut().filter(|manual| manual.until_us == OPEN_ENDED_US) {
         manual.until_us = now.0;
     }
     timeouts
 }
 
+/// Writes manual timeouts as header lines. Consecutive servers with the same end time share a line.
 pub(crate) fn header_lines(timeouts: &[ManualTimeout]) -> impl Iterator<Item = String> {
     timeouts
         .chunk_by(|one, other| one.until_us == other.until_us)

@@ -1,4 +1,4 @@
-//! How often an event has happened.
+//! The part of a condition that says how often an event has happened, as in "S1 crashed at least twice".
 
 use playground_text::grammar;
 
@@ -15,11 +15,11 @@ pub enum Times {
 }
 
 impl Times {
-    /// Parses "twice", "3 times" or "at least once"; `None` if the text does not continue with a number of times. A
-    /// step that waits until something happens "twice" continues after the second time, so then the number is a
-    /// minimum.
+    /// Parses "twice", "3 times" or "at least once"; `None` if the text does not continue with a number of times.
+    ///
+    /// A bare "twice" means "at least twice" if a step waits for it (`is_awaited`), and "exactly twice" otherwise.
     pub(crate) fn parse(line: &mut Line<'_>, is_awaited: bool) -> Result<Option<Times>, ParseError> {
-        let plain = if is_awaited { Times::AtLeast } else { Times::Exactly };
+        let default_bound = if is_awaited { Times::AtLeast } else { Times::Exactly };
         let bound: Option<fn(u64) -> Times> = if line.accept("at least") {
             Some(Times::AtLeast)
         } else if line.accept("at most") {
@@ -27,6 +27,7 @@ impl Times {
         } else if line.accept("more than") {
             Some(|times| Times::AtLeast(times + 1))
         } else if line.accept_synonyms(&["fewer than", "less than"]) {
+            // Reject "fewer than 0 times", which would underflow below.
             if line.clone().optional(|line| line.integer(grammar::number())) == Some(0) {
                 return Err(line.expected(grammar::positive_number()));
             }
@@ -36,6 +37,7 @@ impl Times {
         } else {
             None
         };
+
         let numbered = |line: &mut Line<'_>| {
             let times = line.integer(grammar::number())?;
             line.expect("times").map(|()| times)
@@ -48,7 +50,7 @@ impl Times {
             line.optional(numbered)
         };
         match (times, bound) {
-            (Some(times), bound) => Ok(Some(bound.unwrap_or(plain)(times))),
+            (Some(times), bound) => Ok(Some(bound.unwrap_or(default_bound)(times))),
             (None, Some(_)) => Err(line.expected(one_of(&["once", "twice", "3 times"]))),
             (None, None) => Ok(None),
         }

@@ -42,20 +42,21 @@ pub(crate) fn all(truths: impl Iterator<Item = Truth>) -> Truth {
     not(any(truths.map(not)))
 }
 
-/// Stops as soon as `needed` are true. That number must be positive.
+/// Whether at least `needed` values are true; `needed` must be positive. If that depends on the unknown values, returns
+/// the first one's reason. For true, unknown and false, "at least 1" is true, "2" is unknown and "3" is false.
 pub(crate) fn at_least(needed: usize, truths: impl Iterator<Item = Truth>) -> Truth {
-    let mut certain = 0;
+    let mut true_count = 0;
     let mut unknown = Vec::new();
     for truth in truths {
         match truth {
-            Ok(holds) => certain += usize::from(holds),
+            Ok(holds) => true_count += usize::from(holds),
             Err(why) => unknown.push(why),
         }
-        if certain == needed {
+        if true_count == needed {
             return Ok(true);
         }
     }
-    if certain + unknown.len() < needed {
+    if true_count + unknown.len() < needed {
         Ok(false)
     } else {
         Err(unknown[0])

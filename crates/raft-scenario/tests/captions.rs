@@ -112,6 +112,7 @@ fn play_with_claims(source: &str) -> (usize, Vec<String>) {
             }
             script.extend(claims.iter().map(|claim| format!("    expect {claim}\n")));
         }
+        // A `when` or an `expect` covers the captions below it, until the next unindented line.
         is_checked = line.starts_with("when ") || line.contains("expect ") || is_checked && line.starts_with(' ');
         script.extend([line, "\n"]);
     }
@@ -141,5 +142,6 @@ fn a_premature_caption_is_detected() {
         \x20   time out S1\n\
         \x20   time out S2\n\
         \x20   say: S1 and S2 both ask S3 for its vote.";
-    assert_eq!(play_with_claims(early).1.len(), 2);
+    let (_, failures) = play_with_claims(early);
+    assert_eq!(failures.len(), 2, "neither server is a candidate yet");
 }

@@ -21,7 +21,7 @@ fn a_leader_survives_shorter_timeouts() {
     }
 }
 
-/// One interval and one latency together are longer than the shortest timeout.
+/// The new heartbeat interval plus the latency (50 + 180 ms) exceeds the new minimum election timeout (200 ms).
 #[test]
 fn a_leader_survives_shorter_timeouts_just_before_its_heartbeat() {
     assert_passes(&format!(

@@ -1,4 +1,4 @@
-//! What the page's editor offers: its templates and its cheat sheet.
+//! The templates and the cheat sheet of the page's editor are valid scenario text.
 
 use std::fs;
 
@@ -36,6 +36,8 @@ fn the_parser_accepts_the_cheat_sheet_in_every_language() {
             Some((.., text)) => text.as_str(),
             None => panic!("there is no text {name}"),
         };
+
+        // Assemble all rows into one scenario, each in the part where its kind of line belongs.
         let mut head = String::new();
         let mut actions = String::new();
         let mut steps = String::new();
@@ -54,9 +56,11 @@ fn the_parser_accepts_the_cheat_sheet_in_every_language() {
                 }
             }
         }
-        let text = format!("{head}at 0 ms: say: The task.\n{steps}{actions}then: say: The answer.");
-        let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
-        let actions = scenario.script.iter().flat_map(|step| &step.actions);
-        assert!(scenario.puzzle.is_some() && actions.count() > 25);
+
+        let source = format!("{head}at 0 ms: say: The task.\n{steps}{actions}then: say: The answer.");
+        let scenario = Scenario::parse(&source).unwrap_or_else(|error| panic!("{error}\n{source}"));
+        let parsed_actions = scenario.script.iter().flat_map(|step| &step.actions);
+        assert!(scenario.puzzle.is_some());
+        assert!(parsed_actions.count() > 25);
     }
 }

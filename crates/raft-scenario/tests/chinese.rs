@@ -32,18 +32,19 @@ fn english_in_failure(failure: &Failure) -> impl Iterator<Item = String> {
 fn damaged_copies(source: &str, tried: &mut BTreeSet<String>) -> Vec<String> {
     const REPLACEMENTS: [&str; 5] = ["\"", "“", "S9", "never", "; x"];
     let lines: Vec<&str> = source.lines().collect();
-    let mut mutants = Vec::new();
+    let mut copies = Vec::new();
     for (number, line) in lines.iter().enumerate() {
         let words: Vec<&str> = line.split(' ').collect();
         let is_prose = line.len() > 70 || !line.is_ascii() || line.contains(['.', '?', '#']);
         let indexes = (0..words.len()).filter(|&index| !words[index].is_empty());
+        // Any word is valid in prose, so only the first word of such a line is worth damaging.
         for index in indexes.take(if is_prose { 1 } else { usize::MAX }) {
             let pair = words[index.saturating_sub(1)..=index].join(" ");
             if !tried.insert(pair.replace(char::is_numeric, "")) {
                 continue;
             }
             for damaged in damaged_lines(&words, index, REPLACEMENTS[tried.len() % REPLACEMENTS.len()]) {
-                mutants.push(
+                copies.push(
                     [&lines[..number], &[&damaged], &lines[number + 1..]]
                         .concat()
                         .join("\n"),
@@ -51,7 +52,7 @@ fn damaged_copies(source: &str, tried: &mut BTreeSet<String>) -> Vec<String> {
             }
         }
     }
-    mutants
+    copies
 }
 
 fn damaged_lines(words: &[&str], index: usize, replacement: &str) -> Vec<String> {
@@ -94,10 +95,8 @@ fn mutated_scenarios_are_explained_in_chinese() {
     }
 
     assert!(english.is_empty(), "{english:#?}");
-    assert!(
-        errors > 1_000 / stride && failures > 10 / stride,
-        "{errors} errors, {failures} failures"
-    );
+    assert!(errors > 1_000 / stride, "only {errors} errors");
+    assert!(failures > 10 / stride, "only {failures} failures");
 }
 
 #[test]
@@ -157,6 +156,7 @@ fn rare_errors_are_explained_in_chinese() {
 
 #[test]
 fn situations_are_described_in_chinese() {
+    // There is no S9, so these checks fail, and each failure describes an aspect of the cluster.
     let checks = "expect S9 leads; expect S9 voted for S1; expect S9 has 1 entry; expect S9 has entry 1\n\
         expect S9 has entry 2; expect S9 has log 7; expect S9 logged x=7; expect S9 has committed 7\n\
         expect S9 has a snapshot; expect S9 is writing; expect the clock of S9 runs 7% fast\n\
@@ -181,7 +181,8 @@ fn situations_are_described_in_chinese() {
     };
     let failures: Vec<_> = checks.lines().flat_map(failures_of).collect();
     let english: BTreeSet<String> = failures.iter().flat_map(english_in_failure).collect();
-    assert!(failures.len() > 150 && english.is_empty(), "{english:#?}");
+    assert!(failures.len() > 150, "only {} failures", failures.len());
+    assert!(english.is_empty(), "{english:#?}");
 }
 
 #[test]

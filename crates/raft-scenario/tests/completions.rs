@@ -14,10 +14,8 @@ fn options(text: &str) -> Vec<String> {
 fn assert_offers(text: &str, offered: &[&str], not_offered: &[&str]) {
     let options = options(text);
     let is_offered = |word: &&str| options.iter().any(|option| option == word);
-    assert!(
-        offered.iter().all(is_offered) && !not_offered.iter().any(is_offered),
-        "{text:?}: {options:?}"
-    );
+    assert!(offered.iter().all(is_offered), "{text:?}: {options:?}");
+    assert!(!not_offered.iter().any(is_offered), "{text:?}: {options:?}");
 }
 
 #[test]
@@ -44,6 +42,7 @@ fn the_head_and_the_script_have_their_own_words() {
 
 #[test]
 fn a_partly_typed_word_or_phrase_is_completed() {
+    // `replaces` is the number of characters before the cursor that a completion overwrites.
     for (typed, replaces, expected) in [
         ("then: cra", 3, &["crash"][..]),
         ("then：ＣＲ", 2, &["crash"]),

@@ -53,7 +53,8 @@ when S3 has all matched: read x
             index: Index(index),
         })
     };
-    assert_eq!([7, 8].map(is_committed), [true, false]);
+    assert!(is_committed(7));
+    assert!(!is_committed(8));
 }
 
 #[test]
@@ -67,6 +68,8 @@ fn named_commands_survive_a_link_and_count_in_its_hash() {
     let play = Scenario::parse(&text).unwrap().play();
     let code = Code::new(play.recording.clone(), play.end, play.trace_hash).encode();
     assert_eq!(Code::decode(&code).unwrap().recording, play.recording);
+
+    // Another value in an initial entry changes the hash.
     let other = Scenario::parse(&text.replace("red", "blue")).unwrap().play();
     assert_ne!(other.trace_hash, play.trace_hash);
 }
@@ -107,6 +110,8 @@ fn a_stopped_workload_writes_no_more() {
         scenario_text("workload: 1 client every 100 ms", &script)
     };
     assert_passes_and_round_trips(&text("stop the workload"));
+
+    // As a control, a workload that keeps running exceeds 20 entries.
     let play = Scenario::parse(&text("heal everything").replace("2 s", "9 s"))
         .unwrap()
         .play();
@@ -148,10 +153,8 @@ fn unreachable_disks_are_refused_at_their_line_in_both_languages() {
         ("at 0 ms\nlog of S1: 1", 4, "before the first step"),
     ] {
         let error = Scenario::parse(&scenario_text(head, "at 1 ms")).expect_err(head);
-        assert!(
-            error.line == line && error.to_string().contains(reason),
-            "{head}: {error}"
-        );
+        assert_eq!(error.line, line, "{head}: {error}");
+        assert!(error.to_string().contains(reason), "{head}: {error}");
     }
 }
 

@@ -1,4 +1,7 @@
 //! A healthy majority makes progress, whatever the other servers do. Each script is played with many seeds.
+//!
+//! A *deaf* server can send messages but not receive them. A `when` is an assertion too: the script fails if its
+//! condition does not come true in time.
 
 use crate::support::{ELECTIONS, assert_passes, assert_passes_with};
 

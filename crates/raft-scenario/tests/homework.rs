@@ -1,4 +1,5 @@
-//! A puzzle without its solution: it keeps the secret, and judges every attempt like the original.
+//! *Homework* is a puzzle without its solution, hints and comments. It must reveal none of them, and must judge every
+//! attempt like the original puzzle.
 
 use raft_core::Rule;
 use raft_scenario::{FailureKind, Judge, LocalizedText, Play, Scenario, Verdict, included, without_solution};
@@ -30,6 +31,7 @@ fn homework_is_judged_like_the_original() {
         assert_eq!(play.stops[0], solved.stops[0], "{text}");
         assert_eq!(&play.recording, judge_for(&solved).start(), "{text}");
 
+        // Three attempts: the author's solution, no moves at all, and a forbidden move.
         let begin = play.stops[0].moment;
         let mut cheat = play.recording.clone();
         let forbidden = Command::SetRule {
@@ -38,7 +40,7 @@ fn homework_is_judged_like_the_original() {
         };
         cheat.commands.push((begin, forbidden));
         let until = Moment {
-            step: u64::MAX,
+            step: u64::MAX, // Only the time limits the replay.
             ..solved.end
         };
         let attempts = [&solved.recording, &play.recording, &cheat];
@@ -97,10 +99,8 @@ fn no_word_of_a_secret_remains() {
         let homework = without_solution(text).unwrap();
         assert!(homework.split_whitespace().eq(public.split_whitespace()), "{homework}");
         let puzzle = Scenario::parse(&homework).unwrap().puzzle.unwrap();
-        assert_eq!(
-            [puzzle.hint, puzzle.learned],
-            [(); 2].map(|()| LocalizedText::default())
-        );
+        assert_eq!(puzzle.hint, LocalizedText::default());
+        assert_eq!(puzzle.learned, LocalizedText::default());
         assert_eq!(puzzle.line, None);
         assert_eq!(puzzle.idea.goals.len(), 0);
         assert_eq!(without_solution(&homework).as_ref(), Some(&homework));
@@ -183,7 +183,8 @@ fn a_puzzle_needs_neither_moves_nor_a_solution() {
             .iter()
             .any(|(_, command)| *command == Command::Crash { server: NodeId(1) })
     );
-    assert!(findings.shorter.is_none() && findings.around.is_none());
+    assert!(findings.shorter.is_none());
+    assert!(findings.around.is_none());
 }
 
 #[test]
@@ -205,6 +206,7 @@ fn a_puzzle_without_a_solution_must_end_with_its_task() {
         ("then: say: Go.\ncrash S1", 5, "the solution is missing"),
     ] {
         let error = Scenario::parse(&format!("{STOP_S1}{script}")).unwrap_err();
-        assert!(error.line == line && error.to_string().contains(message), "{error}");
+        assert_eq!(error.line, line, "{error}");
+        assert!(error.to_string().contains(message), "{error}");
     }
 }

@@ -44,21 +44,24 @@ fn instructions_for_missing_servers_fail() {
         ("remove S7", Some(7)),
     ] {
         let kind = missing.map_or(FailureKind::NoMatch, |id| FailureKind::NoServer(NodeId(id)));
-        assert_eq!(
-            failures_and_command_count(&format!("at 10 ms: {instruction}")),
-            (vec![kind], 0),
-            "{instruction}"
-        );
+        let (failures, command_count) = failures_and_command_count(&format!("at 10 ms: {instruction}"));
+        assert_eq!(failures, [kind], "{instruction}");
+        assert_eq!(command_count, 0, "{instruction}");
     }
-    let at_once = failures_and_command_count("at 0 ms: time out S1\nwhen S1 leads: crash S4");
-    assert_eq!(at_once, (vec![FailureKind::NoServer(NodeId(4))], 1));
+
+    // Only the timeout is recorded, because S4 has not been added.
+    let (failures, command_count) = failures_and_command_count("at 0 ms: time out S1\nwhen S1 leads: crash S4");
+    assert_eq!(failures, [FailureKind::NoServer(NodeId(4))]);
+    assert_eq!(command_count, 1);
+
     // A server that has been added exists from then on.
-    let later = failures_and_command_count(
+    let (failures, command_count) = failures_and_command_count(
         "at 0 ms: time out S1\n\
          when S1 has all matched: add voter S4\n\
          then: crash S4",
     );
-    assert_eq!(later, (vec![], 3));
+    assert_eq!(failures, []);
+    assert_eq!(command_count, 3);
 }
 
 #[test]
@@ -88,15 +91,16 @@ fn invalid_settings_are_not_applied() {
         "line 5, at 10 ms: this cannot be set because the heartbeat interval must be less than the minimum election \
          timeout: set heartbeat: 10 s"
     );
-    // The settings are valid if they are changed one after the other.
-    let both = "set heartbeat: 10 s\n    set election timeout: 20 to 30 s";
+
+    // Each change is checked on its own, so the election timeout must be raised before the heartbeat interval.
+    let heartbeat_first = "set heartbeat: 10 s\n    set election timeout: 20 to 30 s";
     assert_eq!(
-        failures_and_command_count(&format!("at 10 ms:\n    {both}")),
+        failures_and_command_count(&format!("at 10 ms:\n    {heartbeat_first}")),
         (vec![too_slow], 1)
     );
-    let other_way_round = "set election timeout: 20 to 30 s\n    set heartbeat: 10 s";
+    let timeout_first = "set election timeout: 20 to 30 s\n    set heartbeat: 10 s";
     assert_eq!(
-        failures_and_command_count(&format!("at 10 ms:\n    {other_way_round}")),
+        failures_and_command_count(&format!("at 10 ms:\n    {timeout_first}")),
         (vec![], 2)
     );
 }
@@ -106,7 +110,9 @@ fn redundant_crashes_and_restarts_are_harmless() {
     let script = "at 0 ms: restart S1; resume S1; crash S2\n\
         +1 ms: crash S2\n\
         expect S1 is up and S2 is down";
-    assert_eq!(failures_and_command_count(script), (vec![], 4));
+    let (failures, command_count) = failures_and_command_count(script);
+    assert_eq!(failures, []);
+    assert_eq!(command_count, 4);
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -12,9 +12,10 @@ fn parse(rest: &str) -> Scenario {
 /// Plays a script and returns the work that it took.
 fn measure_work(rest: &str) -> u64 {
     let mut playing = parse(rest).begin();
-    let mut slices = 0..10_000_000;
+    let mut advances = 0;
     while playing.advance() {
-        slices.next().expect("the script ends");
+        advances += 1;
+        assert!(advances <= 10_000_000, "the script does not end");
     }
     playing.work()
 }
@@ -118,6 +119,7 @@ fn endless_script_stops_with_a_reason() {
 
 #[test]
 fn multiplying_messages_hit_the_limit() {
+    // Each line doubles the messages in flight, so the limit is reached well before the last line.
     let double = "  duplicate the message\n".repeat(40);
     let play = play_until_stopped(&format!("latency: 1 s\nat 0 ms: time out S1\n+1 ms:\n{double}"));
     let line = play.failures[0].line;
@@ -155,7 +157,7 @@ fn conditions_that_take_too_long_are_named() {
     assert!(why.contains("conditions"), "{why}");
 }
 
-/// If the time grew with the square of the length, it would take minutes.
+/// If parsing took quadratic time in the line's length, this test would run for minutes.
 #[test]
 fn a_line_can_be_long() {
     let many = vec!["S1 leads"; 38_000].join(" and ");

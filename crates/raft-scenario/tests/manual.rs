@@ -41,7 +41,8 @@ fn examples(heading: &str) -> Vec<String> {
 
 #[test]
 fn the_examples_of_the_manual_are_understood() {
-    for (heading, before, after, least) in [
+    // Each example goes between `before` and `after`. `count_floor` guards against a table that is silently skipped.
+    for (heading, before, after, count_floor) in [
         ("Settings", "", "\nat 0 ms: crash S1", 20),
         ("Instructions", "at 0 ms: ", "", 40),
         ("Conditions", "at 0 ms: expect ", "", 80),
@@ -50,10 +51,10 @@ fn the_examples_of_the_manual_are_understood() {
         ("Conditions", "then: say: Go.\n  goal: ", " for 1 s", 80),
     ] {
         let examples = examples(heading);
-        assert!(examples.len() > least, "{heading}: {}", examples.len());
+        assert!(examples.len() > count_floor, "{heading}: {}", examples.len());
         for example in examples {
             let scenario = Scenario::parse(&format!("title: t\n{before}{example}{after}"));
-            // Leases need another setting.
+            // Ignore configuration errors: "lease drift" parses, but is only valid together with check-quorum.
             let error = scenario
                 .err()
                 .filter(|error| !matches!(error.kind, ParseErrorKind::Config(_)));

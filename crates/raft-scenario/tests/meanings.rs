@@ -71,6 +71,8 @@ fn within_limits_a_wait() {
         assert_eq!(late.end.at.0, 120_000);
         assert_eq!(late.recording.commands.len(), 3, "one timeout and two crashes");
     }
+
+    // An expectation that already holds takes no time.
     assert_eq!(
         play("when S1 leads\nexpect S1 was elected within 1 s").end.at.0,
         100_000
@@ -86,6 +88,7 @@ fn a_negation_applies_to_each_named_server() {
 
 #[test]
 fn the_rest_excludes_the_other_end() {
+    // The script's commands, without the initial "time out S1".
     let cuts = |script| {
         play(script)
             .recording
@@ -112,10 +115,13 @@ fn a_reboot_brings_a_server_back_whether_it_is_up_or_down() {
 #[test]
 fn a_commit_index_is_exact() {
     let failures = |index| play(&format!("write x=1\n+1 s: expect S2 has commit index {index}")).failures;
-    assert_eq!([1, 2, 3].map(|index| failures(index).len()), [1, 0, 1]);
+    // Entry 1 is the leader's no-op, and entry 2 is the write.
+    assert_eq!(failures(1).len(), 1);
+    assert_eq!(failures(2), []);
+    assert_eq!(failures(3).len(), 1);
 }
 
-/// The page's answers say so, in `quorum-does-not-shrink`.
+/// Checks a claim that the built-in scenario `quorum-does-not-shrink` makes in its answers.
 #[test]
 fn a_leader_can_remove_a_member_while_exactly_half_are_down() {
     for (options, outcome) in [("none", "c1 was told x=1"), ("check-quorum", "c1 waits")] {

@@ -147,7 +147,8 @@ fn doubtful_lines_pass_with_a_warning_that_can_be_avoided() {
         ("write x=1; drop requests", "in flight", "write x=1; drop the request"),
     ] {
         let found = note(doubtful).expect(doubtful);
-        assert!(found.contains("line 6") && found.contains(warning), "{found}");
+        assert!(found.contains("line 6"), "{found}");
+        assert!(found.contains(warning), "{found}");
         assert_eq!(note(clear), None);
     }
 }

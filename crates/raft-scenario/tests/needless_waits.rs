@@ -151,7 +151,7 @@ fn a_learner_that_was_away_learns_of_its_removal() {
     );
 }
 
-/// The limit that `Settings::check_quorum` documents, and its remedy.
+/// Check-quorum does not depose a leader with a stalled disk, as `Settings::check_quorum` documents. Crashing it helps.
 #[test]
 fn a_leader_with_a_stalled_disk_stays_until_it_is_stopped() {
     assert_passes(

@@ -14,7 +14,7 @@ const MOMENTS_PER_HISTORY: usize = 12;
 /// Whether a condition holds; `None` means "cannot tell".
 type Truth = Option<bool>;
 
-/// Each condition with its negations. A leading "not" is added to those.
+/// Each row is a condition followed by its negations. The test adds one more: the condition with a leading "not".
 #[rustfmt::skip]
 const OPPOSITES: &[&[&str]] = &[
     &["S1 leads", "S1 does not lead", "S1 isn't the leader", "S1 no longer leads", "the leader is not S1"],

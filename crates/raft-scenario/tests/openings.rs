@@ -1,4 +1,5 @@
-//! Setting the stage: a given leader, manual timeouts, newcomers' zones and empty seats.
+//! How a scenario sets up its cluster: `leader:`, manual timeouts, the zones of servers that are added later
+//! (*newcomers*), and notes on servers that do not exist yet (*empty seats*).
 
 use raft_scenario::{FailureKind, Play, Scenario, script_of};
 use raft_sim::{Code, NodeId, Timeline};
@@ -104,11 +105,15 @@ fn manual_timeouts_wait_for_the_script() {
             "the cluster is an ordinary one after the script"
         );
     }
+
+    // A candidate does not start a second election by itself.
     play_and_round_trip(
         "timeouts: manual\n\
          then: isolate S1; time out S1\n\
          +2 s: expect S1 is a candidate in term 1",
     );
+
+    // The only server with automatic timeouts wins.
     play_and_round_trip("timeouts of S1, S2, S3, S5: manual\nwhen S4 leads term 1");
 }
 
@@ -126,8 +131,11 @@ fn a_newcomer_joins_its_zone() {
         ))
         .world;
         let latency_us = |to| world.network().link(NodeId(4), NodeId(to)).latency_us_max;
-        assert_eq!([1, 3].map(latency_us), [20_000, 250]);
+        assert_eq!(latency_us(1), 20_000, "half of the round trip between the zones");
+        assert_eq!(latency_us(3), 250, "within the zone");
     }
+
+    // Each server that is added without naming a zone, or "none", gets a warning.
     for (script, warnings) in [
         ("zone of S4: none\nthen: add voter S4", 0),
         ("then: add voter S4 in zone south", 0),
@@ -140,6 +148,8 @@ fn a_newcomer_joins_its_zone() {
             "{script}"
         );
     }
+
+    // An existing server cannot change zones.
     let moved = Scenario::parse(&format!("title: t\n{start}\nthen: add voter S3 in zone north"));
     assert!(moved.unwrap_err().to_string().contains("cannot move"));
 }

@@ -8,6 +8,7 @@ use crate::support::{HEAD, parse_error};
 
 #[test]
 fn errors_name_position_and_expectation() {
+    // `parse_error` puts a four-line header above each text, so the texts begin on line 5.
     let expected = [
         ("at 0 ms: expect nobody leads", "no error"),
         (
@@ -180,7 +181,7 @@ fn settings_only_have_to_be_valid_together() {
 
 #[test]
 fn synonyms_parse_like_the_documented_phrases() {
-    for (plain, usual) in [
+    for (synonym, documented) in [
         ("at 0 ms: heal", "at 0 ms: heal everything"),
         ("at 0 ms: heal; crash S1", "at 0 ms: heal everything; crash S1"),
         ("at 0 ms: heal and crash S1", "at 0 ms: heal everything and crash S1"),
@@ -217,7 +218,7 @@ fn synonyms_parse_like_the_documented_phrases() {
             });
             steps.collect::<Vec<_>>()
         };
-        assert_eq!(meaning(plain), meaning(usual), "{plain}");
+        assert_eq!(meaning(synonym), meaning(documented), "{synonym}");
     }
 }
 

@@ -7,7 +7,7 @@ use raft_sim::{Command, Instant, Moment, NodeId, Recording};
 /// How many attempts the search makes at each puzzle. `PUZZLE_ATTEMPTS` asks for more.
 const ATTEMPTS: u64 = 600;
 
-/// The start of an included puzzle, then these steps, and five seconds more.
+/// Plays an included puzzle with these steps in place of its solution, followed by five more seconds.
 fn play_attempt(name: &str, steps: &str) -> (Judge, Recording, Moment) {
     let included = named(name).unwrap_or_else(|| panic!("there is no puzzle {name}"));
     let (start, _) = included.source.split_once("solution:").unwrap();
@@ -270,14 +270,14 @@ fn tampered_recording_is_rejected() {
 fn verdict_is_independent_of_seek_order() {
     let steps = "then: write x=1 by c1 to S1\nwhen S1 sent entries with 2 to S5: crash S1";
     let (mut judge, recording, _) = play_attempt("nobody-was-told", steps);
-    let fresh = judge.clone();
+    let unused_judge = judge.clone();
     let mut seen = Vec::new();
     // One judge moves forward and then jumps around. At each time, it must agree with a new judge.
     for ms in (200..1_200).step_by(37).chain([700, 250, 1_100]) {
-        let step = u64::MAX;
+        let step = u64::MAX; // Only the time limits the replay.
         let at = Instant(ms * 1_000);
         let until = Moment { step, at };
-        let mut fresh = fresh.clone();
+        let mut fresh = unused_judge.clone();
         assert_eq!(
             judge.verdict(&recording, until),
             fresh.verdict(&recording, until),
@@ -288,7 +288,8 @@ fn verdict_is_independent_of_seek_order() {
     }
 
     // The times cover both goals unmet, both met, and the second one partly met.
-    assert!(seen.contains(&vec![0, 0]) && seen.contains(&vec![100, 100]), "{seen:?}");
+    assert!(seen.contains(&vec![0, 0]), "{seen:?}");
+    assert!(seen.contains(&vec![100, 100]), "{seen:?}");
     assert!(seen.iter().any(|percents| (1..100).contains(&percents[1])), "{seen:?}");
 }
 

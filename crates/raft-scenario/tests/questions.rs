@@ -44,6 +44,8 @@ fn exactly_one_choice_must_come_true() {
     let right = play("choice: S2 crashed | Gone\nchoice: S1 was elected").unwrap();
     assert_eq!(right.stops[0].right_choice, Some(1));
     assert_eq!(&*right.stops[0].choices[1].zh, "S1 was elected");
+
+    // The question fails if both choices come true, or neither does.
     assert_eq!(
         failures("choice: S1 leads\nchoice: somebody leads"),
         [FailureKind::TrueChoices(2)]
@@ -52,6 +54,8 @@ fn exactly_one_choice_must_come_true() {
         failures("choice: S3 leads\nchoice: S4 leads"),
         [FailureKind::TrueChoices(0)]
     );
+
+    // A single choice does not even parse.
     let error = play("choice: S1 leads").unwrap_err().to_string();
     assert_eq!(error, "line 3, column 1: a question needs two to four choices");
 }

@@ -29,14 +29,19 @@ fn edit(text: &str, random: &mut Random) -> String {
     for _ in 0..=random.below(4) {
         let at = random.below(chars.len());
         match random.below(6) {
+            // Delete up to eight characters.
             0 => drop(chars.drain(at..(at + 1 + random.below(8)).min(chars.len()))),
             1 => chars.insert(at, INSERTED[random.below(INSERTED.len())]),
+            // Copy a piece to another place.
             2 => {
                 let piece: Vec<char> = chars[at..(at + random.below(30)).min(chars.len())].to_vec();
                 let to = random.below(chars.len());
                 chars.splice(to..to, piece);
             }
-            3 => chars.splice(at..at, ABOVE_U64_MAX.chars()).for_each(drop),
+            3 => {
+                chars.splice(at..at, ABOVE_U64_MAX.chars());
+            }
+            // Swap two lines.
             4 => {
                 let mut lines: Vec<String> = chars.iter().collect::<String>().lines().map(String::from).collect();
                 let one = random.below(lines.len());

@@ -51,8 +51,9 @@ fn play_release(release: &str) -> PlayedRelease {
 
 #[test]
 fn scenarios_of_early_releases_hold() {
-    let counts = ["be85307", "48a382b", "4597d0d5"].map(|release| play_release(release).scenario_count);
-    assert_eq!(counts, [62, 77, 98]);
+    assert_eq!(play_release("be85307").scenario_count, 62);
+    assert_eq!(play_release("48a382b").scenario_count, 77);
+    assert_eq!(play_release("4597d0d5").scenario_count, 98);
 }
 
 #[test]
@@ -89,7 +90,7 @@ fn released_solutions_solve_the_current_puzzles() {
         let current = included::named(name).expect(name).scenario().play();
         let mut judge = Judge::new(&current.stops[0].task, &current.recording, current.stops[0].moment);
         let until = Moment {
-            step: u64::MAX,
+            step: u64::MAX, // Only the time limits the replay.
             at: solved.end.at.after_us(1_000_000),
         };
         let verdict = judge.verdict(&solved.recording, until);
@@ -99,6 +100,8 @@ fn released_solutions_solve_the_current_puzzles() {
     assert_eq!(count, 2 * 16, "16 puzzles in each release");
 }
 
+/// This puzzle has no `version:` line and relies on an older default for "manual snapshot reserve". It fails under
+/// `play`, but `play_as_written` retries it with the older setting.
 #[test]
 fn an_older_puzzle_gets_its_snapshot_sent_and_so_does_its_homework() {
     let text = "title: t\n\
@@ -120,11 +123,11 @@ fn an_older_puzzle_gets_its_snapshot_sent_and_so_does_its_homework() {
     let homework = Scenario::parse(&without_solution(text).unwrap()).unwrap();
     assert_eq!(homework.play_as_written().recording.config, solved.recording.config);
 
-    // Homework that was copied without the reserve accepts the solution too.
+    // Homework that was copied without that setting accepts the solution too.
     let start = scenario.play();
     let mut judge = Judge::new(&start.stops[0].task, &start.recording, start.stops[0].moment);
     let until = Moment {
-        step: u64::MAX,
+        step: u64::MAX, // Only the time limits the replay.
         at: solved.end.at.after_us(1_000_000),
     };
     assert!(matches!(

@@ -114,7 +114,7 @@ fn removed_dead_server_gets_no_messages() {
     );
 }
 
-/// S5 has the higher term of the two, and S4 learns of it while it receives the snapshot.
+/// S4 and S5 are both removed. S5 reaches a higher term, which S4 learns of while it receives the snapshot.
 #[test]
 fn removed_server_gets_snapshot_despite_rising_term() {
     assert_passes_with(

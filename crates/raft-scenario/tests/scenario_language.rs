@@ -36,12 +36,16 @@ fn links_can_have_their_own_latency_and_loss() {
     assert_passes(
         "loss S1 -> S2, S3 100 %; write x=1 by c1\n+50 ms: expect S2 missed entries from S1 and S3 lacks entry 2",
     );
+
+    // The header can configure links too.
     let head = "title: t\n\
         servers: 3\n\
         loss S2, S3 <-> S1: 100 %\n\
         at 10 ms: time out S1\n\
         +200 ms: expect not S1 leads";
     assert_eq!(Scenario::parse(head).unwrap().play().failures, []);
+
+    // A single server is not a link.
     assert!(error("latency of S1: 5 ms").ends_with("or specify links, like \"latency S1 <-> S2: 10 ms\""));
     assert!(error("at 0 ms: latency S1 5 ms").contains("expected \"->\" or \"<->\", found \"5\""));
 }
@@ -80,7 +84,7 @@ fn members_can_be_replaced_by_voters_and_learners() {
     assert_passes(
         "replace the members by S1, S4, learners S2, S3\n+200 ms: expect the members are S1, S4 and learners S2, S3",
     );
-    // Without learners in the list, any member can be one.
+    // If the expectation lists no learners, it does not distinguish them from voters.
     assert_passes("add learner S4\n+200 ms: expect the members are S1, S2, S3, S4 and S4 is a learner");
     assert_passes("remove a follower\n+200 ms: expect the members are S1, S3");
     assert_passes("add S4\n+200 ms: expect S4 is a voter");
@@ -193,8 +197,11 @@ fn a_refused_request_can_be_expected() {
     ] {
         assert_passes(script);
     }
+
+    // Expecting one server's refusal does not excuse another's.
     let other = failures("remove S3 at S2; remove S3 at S3\nexpect S3 refused");
-    assert!(other.len() == 1 && other[0].starts_with("S2 refused"), "{other:?}");
+    assert_eq!(other.len(), 1, "{other:?}");
+    assert!(other[0].starts_with("S2 refused"), "{other:?}");
 }
 
 #[test]

@@ -24,7 +24,11 @@ fn check_all(is_selected: impl Fn(&Included) -> bool, check: impl Fn(&Included) 
         }
     };
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
-    std::thread::scope(|scope| (0..threads).for_each(|_| drop(scope.spawn(work))));
+    std::thread::scope(|scope| {
+        for _ in 0..threads {
+            scope.spawn(work);
+        }
+    });
     let failures = failures.into_inner().expect("no thread panics");
     assert!(failures.is_empty(), "\n{}", failures.join("\n"));
 }
@@ -37,7 +41,7 @@ fn scenarios_pass_with_any_seed() {
         |_| true,
         |included| {
             let mut scenario = included.scenario();
-            // The random numbers are part of a puzzle.
+            // A puzzle only has to work with its own seed.
             let seed_count = if scenario.puzzle.is_some() { 1 } else { SEEDS };
             let own_seed = scenario.seed;
 
@@ -105,12 +109,12 @@ fn every_scenario_has_both_languages() {
 /// The lecture uses two-stage elections, but no example should use them before they are explained.
 #[test]
 fn the_course_uses_two_stage_elections_once_it_has_explained_them() {
-    let class: Vec<&Included> = all().filter(|included| included.chapter == "course").collect();
-    let explained = class
+    let course: Vec<&Included> = all().filter(|included| included.chapter == "course").collect();
+    let explained = course
         .iter()
         .position(|included| included.name == "course-two-stages")
         .expect("the course explains two-stage elections");
-    for (index, included) in class.iter().enumerate() {
+    for (index, included) in course.iter().enumerate() {
         let is_two_stage = included.scenario().config.raft.election_style == ElectionStyle::TWO_STAGE;
         assert_eq!(is_two_stage, index >= explained, "{}", included.name);
     }
@@ -127,5 +131,7 @@ fn a_course_applies_its_election_style_to_its_scenarios() {
     let style = |name| named(name).unwrap().scenario().config.raft.election_style;
     assert_eq!(style("split-vote"), ElectionStyle::Standard);
     assert_eq!(style("course-split-vote"), ElectionStyle::TWO_STAGE);
+
+    // No built-in scenario has Windows line endings.
     assert_eq!(all().find(|included| included.source.contains('\r')), None);
 }

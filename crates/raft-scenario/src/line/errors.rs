@@ -23,7 +23,7 @@ impl Line<'_> {
         }
     }
 
-    /// Adds a hint to replace everything from here to `end` with `wording`. A line that is too long to quote gets none.
+    /// Adds a hint to replace everything from here to `end` with `wording`, unless the line is too long to quote.
     pub(crate) fn suggest(&self, error: ParseError, end: &Line<'_>, wording: &str, hint: Text) -> ParseError {
         let source = self.source;
         if source.hides_errors.get() || source.written.chars().nth(QUOTED_CHARS_MAX).is_some() {
@@ -61,6 +61,7 @@ impl Line<'_> {
 
     /// The error for a line that does not continue with `what`.
     pub(crate) fn expected(&self, what: Text) -> ParseError {
+        // The caller will discard the error, so skip the slow search for a hint.
         if self.source.hides_errors.get() {
             let found = String::new();
             return self.error(ParseErrorKind::Expected { what, found });

@@ -53,7 +53,7 @@ impl<'a> Line<'a> {
         self.next_name(|name| !is_reserved_name(name))
     }
 
-    /// Refuses a name such as "Leader", because its server and the role that it means can be different servers.
+    /// Rejects a display-only name such as "Leader" as ambiguous: the server with that name may not be the leader.
     pub(crate) fn refuse_displayed_name(&self) -> Result<(), ParseError> {
         match (self.given_name(), self.next_name(is_reserved_name)) {
             (None, Some((server, len))) => {
@@ -64,6 +64,8 @@ impl<'a> Line<'a> {
         }
     }
 
+    /// The server with the longest qualifying name at the cursor, and the name's length in bytes. Only whole words
+    /// match: "db" matches neither "db2" nor "db-east".
     fn next_name(&self, qualifies: fn(&str) -> bool) -> Option<(NodeId, usize)> {
         let is_in_word = |letter: char| letter.is_alphanumeric() || letter == '_';
         let matches = (1..)
@@ -103,8 +105,8 @@ impl<'a> Line<'a> {
             && chars.next().is_some_and(char::is_numeric)
     }
 
-    /// Records the names that start with this letter as completions. A completion's probe is never a word, so this is
-    /// skipped if a word follows.
+    /// Records the servers' or the clients' names as completions. Numbered names are skipped if a word follows, because
+    /// the editor asks for completions by putting a placeholder that is not a word at the cursor.
     fn record_tried_names(&self, letter: char) {
         let names: &[&str] = if letter == SERVER_LETTER { &SERVERS } else { &CLIENTS };
         if letter == SERVER_LETTER {
@@ -175,15 +177,16 @@ impl<'a> Line<'a> {
         self.source.keys.is_used(self.peek())
     }
 
-    /// Reads a key after "no", where a stray word must not pass for one.
+    /// Reads the key in "has no x". An unlikely key, as in "has no quorum", is an error if all of the script's keys are
+    /// known, and a warning otherwise.
     pub(crate) fn key_after_no(&mut self) -> Result<Arc<str>, ParseError> {
         let word = self.peek();
         if !word.is_empty() && !self.source.keys.is_plausible(word) {
-            let doubt = mistakes::unused_key(word);
+            let message = mistakes::unused_key(word);
             if self.source.keys.is_complete {
-                return Err(self.error(ParseErrorKind::Unmeant(doubt)));
+                return Err(self.error(ParseErrorKind::Unmeant(message)));
             }
-            self.warn(doubt);
+            self.warn(message);
         }
         self.word(grammar::key()).map(Arc::from)
     }

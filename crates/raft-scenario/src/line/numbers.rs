@@ -59,6 +59,7 @@ impl Line<'_> {
         if whole > NUMBER_MAX {
             return Err(too_large());
         }
+        // Pad with zeros on the right: the "5" of "1.5" is 500000 millionths.
         let decimals: u64 = format!("{decimals:0<DECIMAL_PLACES$}")
             .parse()
             .expect("six digits are a number");
@@ -75,7 +76,8 @@ impl Line<'_> {
         }
         let thousands = after_digits.strip_prefix(['\'', '’', '_']).unwrap_or_default();
         let digits = thousands.chars().take_while(char::is_ascii_digit).count();
-        if digits == 3 {
+        let is_thousands_group = digits == 3;
+        if is_thousands_group {
             let hint = hints::no_separator();
             return Err(self.error(ParseErrorKind::Thousands).with_hint(hint));
         }
@@ -197,6 +199,7 @@ impl Line<'_> {
         let start = *self;
         let number = self.millionths(grammar::percentage())?;
         if self.accept_sign("%") || self.accept_any(&["percent", "per cent"]) {
+            // 5% is read as 5,000,000 millionths, and is 50,000 ppm.
             Ok(number / 100)
         } else if number == 0 && self.peek().is_empty() {
             Ok(0)
@@ -217,8 +220,8 @@ impl Line<'_> {
         if ppm <= ppm_max {
             Ok(ppm)
         } else {
-            let max = ppm_max / (ONE / 100);
-            Err(self.error(ParseErrorKind::TooLarge { max }))
+            let percent_max = ppm_max / (ONE / 100);
+            Err(self.error(ParseErrorKind::TooLarge { max: percent_max }))
         }
     }
 }

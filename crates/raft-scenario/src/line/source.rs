@@ -89,7 +89,7 @@ impl<'a> SourceLine<'a> {
         })
     }
 
-    /// Prefers an exceeded limit to the error that the parser ended up with.
+    /// The error to report for this line: the exceeded size limit if there was one, or else the parser's final error.
     pub(crate) fn cause_of(&self, error: ParseError) -> ParseError {
         self.exceeded.get().cloned().unwrap_or(error)
     }

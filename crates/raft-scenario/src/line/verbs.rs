@@ -14,7 +14,7 @@ pub(super) struct Inflection {
     gap_end: usize,
     /// Whether those words replace an article, like the "no" of "has no snapshot".
     replaces_article: bool,
-    /// A verb that can be in any tense, like the "crash" of "did not crash".
+    /// The position of a verb that can be in any tense, like the "crash" of "did not crash".
     verb: Option<usize>,
 }
 
@@ -30,8 +30,9 @@ impl Line<'_> {
     pub(super) fn accept_word(&mut self, keyword: &str) -> bool {
         let Inflection { gap_start, verb, .. } = self.inflection;
         let mut token = self.peek();
-        if (self.at + 1..self.at + token.len()).contains(&gap_start) {
-            // The "is" of "isn't".
+        let gap_splits_token = (self.at + 1..self.at + token.len()).contains(&gap_start);
+        if gap_splits_token {
+            // Compare only the "is" of "isn't".
             token = &token[..gap_start - self.at];
         }
         if is_keyword(token, keyword) || verb == Some(self.at) && is_tense_of(token, keyword) {
@@ -63,7 +64,7 @@ impl Line<'_> {
             start = self.at + verb.len();
             ahead.accept_sign("'t") || ahead.accept_sign("’t")
         } else {
-            // A bare "not" goes before the subject.
+            // Only "does not" can follow here. A bare "not" comes before the subject, as in "not S1 leads".
             return self.accept("does not");
         };
         if is_adverb {
@@ -79,6 +80,7 @@ impl Line<'_> {
     /// Reads a "no" after the next verb, which remains to be read: "took no snapshot" continues as "took a snapshot".
     pub(crate) fn accept_no(&mut self) -> bool {
         let mut ahead = *self;
+        // Any verb can precede "no", but the editor only offers "no" after "has".
         if !ahead.accept("has") {
             ahead = ahead.quiet_copy();
             ahead.skip(ahead.peek().len());

@@ -13,7 +13,7 @@ use crate::line::Offer;
 
 /// How many drafts of each length are continued.
 const BEAM_WIDTH: usize = 24;
-/// How many drafts of each length are tried to find those.
+/// How many drafts of each length are examined at most. Many are dead ends, which do not count toward the beam.
 const TRIES_MAX: usize = 4 * BEAM_WIDTH;
 
 impl Grammar<'_> {
@@ -56,7 +56,8 @@ impl Grammar<'_> {
     }
 }
 
-/// Whether these offers show that a new action or condition begins here.
+/// Whether a new action or condition begins here. The parser offers "expect" at the start of an action, and "violated"
+/// at the start of a condition.
 fn begins_clause(offers: &[(&str, Offer)]) -> bool {
     offers.iter().any(|(phrase, _)| ["expect", "violated"].contains(phrase))
 }

@@ -8,18 +8,19 @@ pub(super) struct Clause {
     pub(super) before: String,
     pub(super) text: String,
     pub(super) after: String,
-    /// Whether the mistake is a known one.
+    /// Whether this is a common mistake, for which the `advice` module has a ready-made hint.
     pub(super) has_advice: bool,
 }
 
 impl Clause {
-    /// The clause around an error's column.
+    /// The clause around an error's column. In "at 5 ms: crsh S1; restart S2", that is "crsh S1".
     pub(super) fn at(written: &str, column: usize, is_header: bool) -> Clause {
         let plain = in_ascii(written).to_ascii_lowercase();
         let at = plain.chars().take(column - 1).map(char::len_utf8).sum();
         let (earlier, later) = plain.split_at(at);
         let (openers, closers) = delimiters(earlier, is_header);
 
+        // The clause runs from the last opener before the error to the first closer after it, without outer spaces.
         let starts = openers
             .iter()
             .filter_map(|sign| Some(earlier.rfind(sign)? + sign.len()));
@@ -28,7 +29,7 @@ impl Clause {
         let end = at + ends.min().unwrap_or(later.len());
         let end = plain[..end].trim_end().len().max(start);
 
-        // Both versions of the line have the same number of characters.
+        // Cut the original line at the same places. Its byte offsets can differ from `plain`'s, so count characters.
         let mut chars = written.chars();
         let mut take = |part: &str| chars.by_ref().take(part.chars().count()).collect();
         Clause {

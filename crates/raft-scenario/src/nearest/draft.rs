@@ -34,7 +34,7 @@ const MARGIN: i32 = 3;
 /// The most that a draft can lose to penalties.
 const PENALTY_MAX: i32 = 18;
 
-/// A longer clause is prose. Must not exceed the number of bits in `Draft::used`.
+/// Longer clauses get no rewordings. Must not exceed the number of bits in `Draft::used`.
 const WORDS_MAX: usize = 16;
 /// Words and signs that carry little meaning.
 #[rustfmt::skip]
@@ -45,7 +45,7 @@ const FILLERS: &[&str] = &[
 const NEGATIONS: &[&str] = &[
     "not", "no", "never", "nobody", "nothing", "cannot", "lacks", "neither", "none", "except",
 ];
-/// What the parser reads without offering it.
+/// Signs and sample values that the parser accepts but never offers as completions.
 const UNOFFERED_TOKENS: [&str; 5] = [":", "1", "x=1", "%", "|"];
 
 /// The beginning of a new wording.
@@ -144,7 +144,7 @@ impl Words {
             .iter()
             .chain(&UNOFFERED_TOKENS.map(|sample| (sample, Offer::Preferred)))
         {
-            // The verb after it would need another form, and a leading "not" says the same.
+            // "S1 does not leads" would be ungrammatical, and "not S1 leads" says the same.
             if phrase == "does not" {
                 continue;
             }
@@ -181,7 +181,7 @@ impl Words {
         let matches = self.matches.entry(keyword).or_insert_with(|| {
             let words = self.words.iter().enumerate();
             words
-                .filter_map(|(position, word)| word.distance_to(keyword).map(|penalty| Match { position, penalty }))
+                .filter_map(|(position, word)| word.penalty_for(keyword).map(|penalty| Match { position, penalty }))
                 .collect()
         });
         let unused = matches.iter().filter(|word| !draft.has_used(word.position));
@@ -218,7 +218,7 @@ impl Word {
     }
 
     /// The penalty for writing a keyword in place of this word, if they are related.
-    fn distance_to(&self, keyword: &str) -> Option<i32> {
+    fn penalty_for(&self, keyword: &str) -> Option<i32> {
         if is_keyword(&self.text, keyword) || self.text.strip_suffix("es") == Some(keyword) {
             return Some(0);
         }
@@ -233,7 +233,7 @@ impl Draft {
         self.score > 0 && !self.ends_with_separator() && self.negations == words.negations()
     }
 
-    /// Whether it lacks at most a few fillers.
+    /// Whether the draft is a close match: it omits at most two fillers, and costs no more than two added keywords.
     pub(super) fn omits_only_fillers(&self, words: &Words) -> bool {
         words.unused_worth(self) < WORD_SCORE && self.penalty <= 2 * ADDED_PENALTY
     }

@@ -1,8 +1,13 @@
-//! Constructions whose meaning the search would lose, because it compares single words.
+//! Rewrites English idioms that the parser rejects, like "neither S1 nor S2 leads", into suggestions for the author.
+//!
+//! The general search for similar lines compares single words, so it would lose the meaning of these idioms.
 
 use crate::spelling::in_ascii;
 
-/// Says the same in the script's language, if the clause has such a construction. The result may still be invalid.
+/// Translates a clause into the script's language. Returns `None` if it has no known idiom.
+///
+/// If the result does not parse, the caller suggests no rewording at all. Returning the clause unchanged therefore
+/// suppresses a misleading suggestion.
 pub(super) fn reword(clause: &str) -> Option<String> {
     let clause = in_ascii(clause);
     let words: Vec<&str> = clause.split_whitespace().collect();
@@ -43,10 +48,10 @@ pub(super) fn reword(clause: &str) -> Option<String> {
             clause.replace("eventually", "").replace("  ", " ").trim()
         ),
         [client, "retries" | "retried", times @ ..] => [&[*client, "asked again"], times].concat().join(" "),
-        // No wording excludes the current server, so the clause stays invalid and nothing is suggested.
+        // The language cannot express "another server", so suggest nothing.
         ["another", ..] => clause.clone(),
         [client, "got", "no", "answer" | "reply"] if client.starts_with('c') => format!("{client} was told no value"),
-        // Without "has", the sign stays, so that nothing is suggested.
+        // "S1 has x!=1" becomes "S1 does not have x=1". For any other use of "!=", suggest nothing.
         _ if clause.contains("!=") => match clause.split_once(" has ") {
             Some((who, value)) => format!("{who} does not have {}", value.replace("!=", "=")),
             None => clause.clone(),

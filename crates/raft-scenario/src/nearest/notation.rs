@@ -1,4 +1,5 @@
-//! Repairs a line whose words are right, but whose notation is not: it lacks a trigger, commas or quotation marks.
+//! Repairs a line whose words are right, but whose notation is not: it lacks commas, quotation marks or a trigger like
+//! "at 0 ms:". The repairs are only suggested to the author.
 
 use raft_sim::Zones;
 
@@ -30,6 +31,8 @@ fn with_server_lists(line: &str) -> String {
         .split(' ')
         .map(|word| expand_server_range(word).unwrap_or(word.to_owned()))
         .collect();
+
+    // Put a comma between adjacent servers.
     for next in 1..words.len() {
         let is_server = server_number(words[next].trim_end_matches([':', ';'])).is_some();
         if is_server && server_number(&words[next - 1]).is_some() {
@@ -48,7 +51,7 @@ fn without_brackets(line: &str) -> String {
     line.replace(['{', '}'], "")
 }
 
-/// Spells out "S3-S5". In "S3-S4", the dash is as likely to be a link.
+/// Turns "S3-S5" into "S3, S4, S5". A range needs three servers, because "S3-S4" could just as well mean a link.
 fn expand_server_range(word: &str) -> Option<String> {
     let (first, last) = word.split_once('-')?;
     let servers: Vec<String> = (server_number(first)?..=server_number(last)?)
@@ -85,6 +88,7 @@ fn with_quotes(line: &str) -> String {
 fn with_zone_keyword(written: &str, column: usize, zones: &Zones) -> Option<String> {
     let source = SourceLine::new(1, written);
     let mut line = source.line();
+    // Move to the first zone name at or after the error. Returns `None` if the line ends first.
     while line.column() < column || zones.named(line.peek()).is_none() {
         line.token()?;
     }

@@ -35,7 +35,7 @@ pub(super) fn add_actions(
         if let Some(caption_line) = CaptionLine::parse(line, is_sequence)? {
             match caption_line {
                 CaptionLine::Words { .. } => check_no_action(*line, ActionLikeness::Instruction)?,
-                // A note is so terse that it can read like an instruction.
+                // A terse note can read like an instruction, so it takes stronger evidence to reject one.
                 CaptionLine::Annotation(Annotation::Note(..)) | CaptionLine::Note(..) => {
                     check_no_action(*line, ActionLikeness::NamesServer)?;
                 }
@@ -114,7 +114,7 @@ fn add_to_caption(
         } => {
             let words = line.rest_as_written().to_string();
             match last_caption.map(|caption| caption.words_mut(is_chinese)) {
-                Some(text) if text.is_empty() => *text = words,
+                Some(translation) if translation.is_empty() => *translation = words,
                 _ => {
                     let mut caption = Caption {
                         is_question,
@@ -145,7 +145,10 @@ pub(super) fn parse_action(line: &mut Line<'_>) -> Result<ScriptAction, ParseErr
 
 /// Parses what follows the "expect" at `start`.
 fn parse_expectation(start: &Line<'_>, line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
-    let _is_optional = line.accept_sign(":") || line.accept("that");
+    // "expect: …" and "expect that …" both mean "expect …".
+    if !line.accept_sign(":") {
+        line.accept("that");
+    }
     let conditions = Condition::parse_all(line, false)?;
     let without_deadline = line.written_since(start);
     let Some(us) = parse_within_us(line)? else {

@@ -25,8 +25,8 @@ impl Parser {
                     continue_text(text, line.rest_as_written());
                 }
             }
-            // With mixed tabs and spaces, a line may only look deeper. It then continues the caption unless it is an
-            // action.
+            // A more deeply indented line continues the caption's text. With mixed tabs and spaces, the depth can
+            // depend on the tab width. Such a line continues the caption unless it reads like an action.
             Continuation::Caption {
                 indentation: caption_indentation,
                 is_chinese,
@@ -51,7 +51,7 @@ impl Parser {
                     None => Continuation::Step,
                 };
             }
-            // An action shows that the mistake above was meant to be a step.
+            // The line above had an error. If this line is an action, assume that the line above began a step.
             Continuation::Mistake => {
                 let mut ahead = line;
                 if parse_action(&mut ahead).is_ok() || CaptionLine::parse(&mut line, is_sequence)?.is_some() {

@@ -17,7 +17,7 @@ use crate::{ScriptAction, When};
 
 const SENTENCE_ENDS: [char; 6] = ['.', '?', '!', '。', '？', '！'];
 
-/// How clearly some words are an action rather than prose.
+/// How clearly some words are an action rather than prose, from least to most clearly.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum ActionLikeness {
     /// "crash the leader" or "look at S1", which can also be the end of a sentence.
@@ -56,6 +56,7 @@ impl ActionLikeness {
         }
     }
 
+    /// Whether a line of this likeness must be an action, given the `text` that it would continue.
     fn cannot_continue(self, text: &str) -> bool {
         match self {
             ActionLikeness::Instruction => text.ends_with(SENTENCE_ENDS),
@@ -65,6 +66,7 @@ impl ActionLikeness {
     }
 }
 
+/// Whether the instruction between two cursors names a server after its first word.
 fn names_server(start: Line<'_>, end: Line<'_>) -> bool {
     let mut line = start.quiet_copy();
     while line.token().is_some() && line.column() < end.column() {

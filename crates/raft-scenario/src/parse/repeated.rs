@@ -27,13 +27,15 @@ pub(super) fn hint(above: &[&str], later: &str, names: ServerNames) -> Option<Te
     if later.chars().count() > QUOTED_CHARS_MAX {
         return None;
     }
+
+    // Find the nearest earlier line that conflicts with `later`, by parsing the two together.
     let position = above.iter().rposition(|earlier| {
         parse_header(&[earlier, later], names).is_err_and(|error| matches!(error.kind, ParseErrorKind::Repeated(_)))
     })?;
     let earlier = above[position];
     let line_number = position as u64 + 1;
 
-    // A line like "log of S1, S1: 1" repeats itself, whatever is above it.
+    // Give no hint if `later` is invalid on its own, like "log of S1, S1: 1". No earlier line is to blame then.
     parse_header(&[later], names).ok()?;
 
     match merge_lists(earlier, later) {
@@ -52,7 +54,7 @@ fn parse_header(lines: &[&str], names: ServerNames) -> Result<(), ParseError> {
     Ok(())
 }
 
-/// One line with the items of both, if they are lists. It may be invalid.
+/// Merges "may: crash" and "may: write" into "may: crash, write". The caller must check that the result parses.
 fn merge_lists(earlier: &str, later: &str) -> Option<String> {
     let (heading, mut items) = heading_and_items(earlier)?;
     let (_, later_items) = heading_and_items(later)?;

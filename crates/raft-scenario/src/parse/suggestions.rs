@@ -24,11 +24,11 @@ pub(super) fn with_suggestions(mut error: ParseError, text: &str, names: ServerN
 }
 
 impl Parser {
-    /// Adds suggestions to the error of the next line.
+    /// Adds the most similar valid lines to the error of `written`. The parser must have read the lines above it.
     fn with_nearest(&self, error: ParseError, written: &str) -> ParseError {
-        let mut after = self.trial_copy();
-        if after.parse_line(&self.prepare_line(1, written)).is_ok() {
-            // The line only conflicts with an earlier one.
+        let mut trial = self.trial_copy();
+        if trial.parse_line(&self.prepare_line(1, written)).is_ok() {
+            // A trial copy forgets the earlier lines. So this line only conflicts with one of them, and is well worded.
             return error;
         }
         let grammar = Grammar {
@@ -38,7 +38,7 @@ impl Parser {
                 let mut parser = self.trial_copy();
                 parser.parse_line(&self.prepare_line(1, written)).is_ok() && parser.head.build_config().is_ok()
             },
-            is_header: after.script.is_empty(),
+            is_header: trial.script.is_empty(),
             zones: self.head.zones(),
             successors: &self.head.first_followers(),
         };

@@ -34,23 +34,28 @@ impl When {
     }
 }
 
-/// Skips the colon, which must follow if an action comes next.
+/// Skips the colon after a trigger. If it is missing and an action follows, the error shows the corrected line.
 pub(super) fn expect_colon_of_step(line: &mut Line<'_>) -> Result<(), ParseError> {
     if line.accept_sign(":") {
         return Ok(());
     }
     let here = *line;
     let mut ahead = here.quiet_copy();
-    let _is_other_sign = [",", ";", ".", "-"].iter().any(|sign| ahead.accept_sign(sign));
-    let first = ahead;
+    // Skip a sign that was typed instead of the colon, as in "at 5 ms, crash S1".
+    for sign in [",", ";", ".", "-"] {
+        if ahead.accept_sign(sign) {
+            break;
+        }
+    }
+    let action_start = ahead;
     let is_action = match parse_action(&mut ahead) {
         Ok(_) => true,
         // The first word of the action was understood.
-        Err(error) => error.column > first.column(),
+        Err(error) => error.column > action_start.column(),
     };
     if is_action {
         let step = here.written_since(&line.beginning());
-        let action = first.rest_as_written();
+        let action = action_start.rest_as_written();
         let error = here.error(ParseErrorKind::NoColon);
         return Err(line.beginning().suggest_rest(error, &format!("{step}: {action}")));
     }

@@ -37,15 +37,15 @@ impl ScriptRunner {
             missed_line: self.missed_line,
             ..caption.at(self.world.moment())
         };
-        for (line, text, annotation) in &caption.annotations {
+        for (annotation_line, annotation_text, annotation) in &caption.annotations {
             for who in annotation.servers() {
                 let must_be_added = |id: &NodeId| id.0 > self.named_server_count && self.world.server(*id).is_none();
                 let future_ids = who.ids(&self.world).into_iter().filter(must_be_added);
                 self.future_servers
-                    .extend(future_ids.map(|id| FutureServer::new(*line, text, id)));
+                    .extend(future_ids.map(|id| FutureServer::new(*annotation_line, annotation_text, id)));
             }
             if let Err(kind) = stop.annotate(annotation, &self.world) {
-                self.fail(*line, text, kind, &[]);
+                self.fail(*annotation_line, annotation_text, kind, &[]);
             }
         }
         self.stops.push(stop);
@@ -84,7 +84,7 @@ impl ScriptRunner {
             },
         };
         for lifeline in lifelines {
-            // A lifeline is there before its server is added.
+            // A note can name a server before it is added. At the end, the runner checks that the server exists.
             if let Lifeline::Server(id) = lifeline {
                 self.future_servers.push(FutureServer::new(line, text, id));
             }
@@ -92,16 +92,23 @@ impl ScriptRunner {
         }
     }
 
-    /// Checks the solution, runs until it meets the goals, and adds the "learned" caption there.
+    /// Checks the author's solution, runs the cluster until the goals are met, and adds the closing caption there.
     pub(super) fn finish_puzzle(&mut self, puzzle: &Puzzle, wait_us: u64) {
-        let Some(first) = self.stops.first() else { return };
-        let span = [first.moment, self.world.moment()];
-        let (solved, failure) = puzzle.check(&first.task, &self.recording, span, wait_us);
+        let Some(task_stop) = self.stops.first() else {
+            return;
+        };
+        let span = [task_stop.moment, self.world.moment()];
+        let (solved, failure) = puzzle.check(&task_stop.task, &self.recording, span, wait_us);
         if let Some(kind) = failure {
             self.fail(puzzle.line.unwrap_or(NO_LINE), "", kind, &[]);
         }
         if let Some(solved) = solved.filter(|solved| *solved > self.world.moment()) {
-            while self.world.steps() < solved.step && self.world.step(&mut self.events) {}
+            while self.world.steps() < solved.step {
+                let has_stepped = self.world.step(&mut self.events);
+                if !has_stepped {
+                    break;
+                }
+            }
             if solved.at > self.world.now() {
                 self.world.idle_until(solved.at);
             }

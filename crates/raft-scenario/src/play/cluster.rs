@@ -46,10 +46,10 @@ impl ScriptRunner {
             if let (Instruction::To(ServerAction::TimeOut, _), &Command::TimeOut { server }) = (instruction, &command) {
                 self.shorten_election_delay(server);
             }
-            let first = self.events.len();
+            let first_event = self.events.len();
             self.issue_unprocessed(command);
-            refused = refused.or_else(|| refusal_failure(&self.events[first..], &self.world));
-            self.process_events(first);
+            refused = refused.or_else(|| refusal_failure(&self.events[first_event..], &self.world));
+            self.process_events(first_event);
         }
 
         if let Some(refused) = refused
@@ -86,9 +86,9 @@ impl ScriptRunner {
 
     /// Issues and records a command, and processes its events.
     pub(super) fn issue(&mut self, command: Command) {
-        let first = self.events.len();
+        let first_event = self.events.len();
         self.issue_unprocessed(command);
-        self.process_events(first);
+        self.process_events(first_event);
     }
 
     /// Issues and records a command. The caller must pass its events to `process_events`.
@@ -112,26 +112,26 @@ impl ScriptRunner {
                 }
             }
             (_, Some((at, server))) if is_due(at) => {
-                self.election_delays.retain(|wait| *wait != (at, server));
+                self.election_delays.retain(|delay_end| *delay_end != (at, server));
                 self.world.idle_until(at);
                 if self.world.waits_to_campaign(server) {
                     self.issue(Command::TimeOut { server });
                 }
             }
             _ => {
-                let first = self.events.len();
+                let first_event = self.events.len();
                 self.world.step(&mut self.events);
-                self.process_events(first);
+                self.process_events(first_event);
             }
         }
     }
 
     pub(super) fn next_step_at(&self) -> Option<Instant> {
-        let wait = self.next_delay_end().map(|(at, _)| at);
+        let delay_end = self.next_delay_end().map(|(at, _)| at);
         self.world
             .next_step_at()
             .into_iter()
-            .chain(wait)
+            .chain(delay_end)
             .chain(self.endings.next_at())
             .min()
     }

@@ -10,6 +10,7 @@ use crate::{MessageFault, MessageFilter};
 pub(super) struct FaultRule {
     pub(super) fault: MessageFault,
     pub(super) filter: MessageFilter,
+    /// Whether the rule ends after one message, as in "drop the next vote".
     pub(super) once: bool,
 }
 
@@ -24,9 +25,9 @@ impl ScriptRunner {
                 if self.fault_rules[position].once {
                     self.fault_rules.remove(position);
                 }
-                let first = self.events.len();
+                let first_of_fault = self.events.len();
                 self.issue_unprocessed(fault.command(in_flight.id));
-                self.count_events(first);
+                self.count_events(first_of_fault);
             }
         }
     }

@@ -49,7 +49,7 @@ impl FutureServer {
 pub(super) struct ScriptRunner {
     /// The election that `leader:` asks for, until it is over.
     pub(super) opening: Option<Opening>,
-    /// When it was over. `at` counts from here.
+    /// When the opening ended. The script's `at` times count from here.
     pub(super) story_start: Option<Instant>,
     /// The servers that have no zone but need one.
     unplaced: Vec<NodeId>,
@@ -85,6 +85,7 @@ pub(super) struct ScriptRunner {
     pub(super) watched_servers: BTreeMap<NodeId, usize>,
     /// The line of the last `when`, if it timed out.
     pub(super) missed_line: Option<usize>,
+    /// The captions so far, each with its moment.
     pub(super) stops: Vec<Stop>,
     pub(super) notes: Vec<(Moment, Lifeline, LocalizedText)>,
     pub(super) question: Option<OpenQuestion>,
@@ -131,7 +132,7 @@ impl ScriptRunner {
         runner
     }
 
-    /// Adds a failure. `script_conditions` are those that were false, if any; the situation describes their subjects.
+    /// Adds a failure. `conditions` are those that were false, if any; the failure describes the state they ask about.
     pub(super) fn fail(&mut self, line: usize, text: &str, kind: FailureKind, conditions: &[Condition]) {
         if self.failures.len() >= FAILURES_MAX {
             return;
@@ -149,7 +150,7 @@ impl ScriptRunner {
         });
     }
 
-    /// The opening ends with its last step, which waits for a condition and has no actions.
+    /// Starts the script's clock and lets the other servers time out again. Does nothing unless the opening is running.
     pub(super) fn end_opening(&mut self) {
         if let Some(opening) = self.opening.take() {
             self.story_start = Some(self.world.now());

@@ -20,7 +20,7 @@ use crate::{Condition, FailureKind, ScriptStep, Unknown, When};
 #[derive(Debug)]
 pub(super) struct Wait {
     pub(super) until: Instant,
-    /// How many more steps may run at `until`, if not all of them.
+    /// For "at 5 ms after 2 steps": how many more simulator steps may run at `until`. `None` if there is no limit.
     steps_left: Option<u64>,
     /// `None` unless the step is a `when`.
     condition: Option<WaitForCondition>,
@@ -131,6 +131,8 @@ impl ScriptRunner {
         has_time
     }
 
+    /// Ends a wait. A timed step moves the clock to its time. A `when` whose condition is still false rewinds to its
+    /// checkpoint, or fails if it has none.
     pub(super) fn end_wait(&mut self, wait: Wait, step: &ScriptStep) {
         let (Some(WaitForCondition { epoch, checkpoint }), When::Until(conditions)) = (wait.condition, &step.when)
         else {
@@ -141,7 +143,7 @@ impl ScriptRunner {
         };
 
         self.missed_line = None;
-        // A follower that is too slow to catch up does not spoil the opening.
+        // The opening (the election that `leader:` asks for) succeeds once its server leads, even if a follower lags.
         let is_elected = self
             .opening
             .as_ref()

@@ -15,7 +15,7 @@ const NAME_COLUMNS_MAX: u64 = 16;
 const COMMAS: [char; 3] = [',', '，', '、'];
 /// These separate or quote things in a script.
 const SIGNS: [&str; 9] = ["|", ";", "=", "\"", "`", "#", "<", ">", "//"];
-/// Apart from roles, the words that can come where a server does.
+/// Keywords that can appear in the same position as a server's name. Roles like "the leader" are checked separately.
 const RESERVED: [&str; 16] = [
     "nobody",
     "no one",
@@ -63,6 +63,7 @@ pub fn parse_names(text: &str) -> Result<ServerNames, Text> {
         {
             return Err(mistakes::repeated_name(name));
         }
+        // Only the second server can be named "S2".
         if plain != format!("s{}", nth + 1) && is_server_or_client(&plain) {
             return Err(mistakes::ambiguous_name(name));
         }
@@ -70,7 +71,7 @@ pub fn parse_names(text: &str) -> Result<ServerNames, Text> {
     Ok(ServerNames::new(&names))
 }
 
-/// A valid list that is like an invalid one. Each name is shortened, numbered or replaced, as far as necessary.
+/// Repairs an invalid list of names for a hint. Each name is shortened, numbered or replaced, as far as necessary.
 pub(super) fn corrected_names(list: &str) -> String {
     let given = list.split(COMMAS).filter(|name| !name.trim().is_empty());
     let mut names: Vec<String> = Vec::new();
@@ -108,7 +109,7 @@ pub(crate) fn is_reserved_name(name: &str) -> bool {
         })
 }
 
-/// Spells the names in a list as they were declared.
+/// Spells the names in a list as they were declared: "ALICE" becomes "Alice" after "names: Alice".
 pub(super) fn with_declared_spelling(list: &str, names: ServerNames) -> String {
     let respell = |item: &str| {
         let written = item.trim_end_matches(COMMAS).trim();

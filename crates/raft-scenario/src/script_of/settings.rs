@@ -1,5 +1,5 @@
-//! Writes settings. The structs are destructured field by field, so that a new field does not compile until it has
-//! been added here.
+//! Writes a cluster's configuration as the lines of a script. The structs are destructured field by field, so that a
+//! new field does not compile until it has been added here.
 //!
 //! To write only what has changed, both configurations are written out in full, and their common lines are dropped.
 
@@ -14,7 +14,7 @@ use crate::timeouts;
 
 /// The header lines for the settings that differ from the default.
 pub(super) fn header_lines(config: &Config) -> Vec<String> {
-    let changed = difference(cluster_lines(config), &cluster_lines(&Config::default()));
+    let changed = lines_not_in(cluster_lines(config), &cluster_lines(&Config::default()));
     let disks = config.initial_disks.iter().flat_map(disk_lines);
     changed.into_iter().map(comment_out_if_invalid).chain(disks).collect()
 }
@@ -52,7 +52,7 @@ fn disk_lines(disk: &InitialDisk) -> Vec<String> {
 
 /// The instruction that changes the settings of the nodes. It cannot switch a rule on.
 pub(super) fn set_instruction(old: &Settings, new: &Settings) -> String {
-    let mut changed = difference(node_lines(new), &node_lines(old));
+    let mut changed = lines_not_in(node_lines(new), &node_lines(old));
     // "election: two-stage" keeps the heartbeat timeout of servers that already have one.
     if old.election_style != ElectionStyle::Standard && new.election_style == ElectionStyle::TWO_STAGE {
         for setting in changed.iter_mut().filter(|setting| setting.starts_with("election:")) {
@@ -60,13 +60,13 @@ pub(super) fn set_instruction(old: &Settings, new: &Settings) -> String {
         }
     }
     if changed.is_empty() {
-        // The command still has an effect: it overrides the settings of single servers.
+        // Even without a change, the command overrides the settings of single servers. So restate the first setting.
         changed.push(node_lines(new).swap_remove(0));
     }
     format!("set {}", changed.join(" with "))
 }
 
-fn difference(mut settings: Vec<String>, others: &[String]) -> Vec<String> {
+fn lines_not_in(mut settings: Vec<String>, others: &[String]) -> Vec<String> {
     settings.retain(|setting| !others.contains(setting));
     settings
 }

@@ -1,4 +1,4 @@
-//! The instructions that can express a command.
+//! Turns a recorded simulator command back into *wordings*: script instructions, like "crash S1", that could issue it.
 
 use raft_core::NodeId;
 use raft_sim::{Command, Links, MessageId, Operation, World, kv};
@@ -44,12 +44,18 @@ fn only_wording(command: &Command, world: &World) -> String {
         Command::Crash { server } => format!("crash S{server}"),
         Command::SetDrift { server, ppm: 0 } => format!("the clock of S{server} runs right"),
         Command::SetDrift { server, ppm } => {
-            let way = if *ppm > 0 { "fast" } else { "slow" };
-            format!("the clock of S{server} runs {} {way}", percent(ppm.unsigned_abs()))
+            let direction = if *ppm > 0 { "fast" } else { "slow" };
+            format!(
+                "the clock of S{server} runs {} {direction}",
+                percent(ppm.unsigned_abs())
+            )
         }
         Command::SetClock { server, by_us } => {
-            let way = if *by_us < 0 { "back" } else { "forward" };
-            format!("the clock of S{server} jumps {way} by {}", time(by_us.unsigned_abs()))
+            let direction = if *by_us < 0 { "back" } else { "forward" };
+            format!(
+                "the clock of S{server} jumps {direction} by {}",
+                time(by_us.unsigned_abs())
+            )
         }
         Command::TimeOut { server } if delays_election(world, *server) => format!("expire the timer of S{server}"),
         Command::SetDisk { server, disk } => {
@@ -82,9 +88,9 @@ fn only_wording(command: &Command, world: &World) -> String {
     }
 }
 
-fn link_wordings(verb: &str, from: NodeId, to: NodeId, after: &str) -> Vec<String> {
+fn link_wordings(verb: &str, from: NodeId, to: NodeId, suffix: &str) -> Vec<String> {
     ["<->", "->"]
-        .map(|arrow| format!("{verb} S{from} {arrow} S{to}{after}"))
+        .map(|arrow| format!("{verb} S{from} {arrow} S{to}{suffix}"))
         .into()
 }
 
@@ -95,7 +101,8 @@ fn link_setting_wordings(name: &str, on: Links, value: &str) -> Vec<String> {
     }
 }
 
-/// An empty group can only be written as "the rest", which is exact if the other groups name all servers.
+/// Two wordings for a partition. The first writes an empty group as "the rest", which is exact if the other groups name
+/// all servers. The second leaves empty groups out.
 fn partition_wordings(groups: &[Vec<NodeId>]) -> Vec<String> {
     let wording = |empty: Option<&str>| {
         let name = |group: &Vec<NodeId>| {
@@ -116,16 +123,16 @@ fn partition_wordings(groups: &[Vec<NodeId>]) -> Vec<String> {
     vec![wording(Some("the rest")), wording(None)]
 }
 
-/// The number is only needed if several messages fit the description.
-fn message_wordings(verb: &str, id: MessageId, after: &str, world: &World) -> Vec<String> {
+/// Names a message by its description alone, and then with its number, in case several messages fit the description.
+fn message_wordings(verb: &str, id: MessageId, suffix: &str, world: &World) -> Vec<String> {
     let in_flight = world.in_flight().find(|in_flight| in_flight.id == id);
     let what = in_flight.map_or_else(
         || "message".to_string(),
         |in_flight| describe_message(&in_flight.packet),
     );
     vec![
-        format!("{verb} the {what}{after}"),
-        format!("{verb} the {what} number {}{after}", id.0),
+        format!("{verb} the {what}{suffix}"),
+        format!("{verb} the {what} number {}{suffix}", id.0),
     ]
 }
 

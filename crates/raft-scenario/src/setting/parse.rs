@@ -33,6 +33,7 @@ impl Setting {
             missing_colon: None,
         };
         let Some(setting) = Setting::parse_name_and_value(&mut name, line)? else {
+            // If a name matched but lacked its colon, `expect_colon` builds the error.
             return match name.missing_colon {
                 Some(mut name_end) => name_end.expect_colon(beginning).map(|()| None),
                 None => Ok(None),
@@ -53,6 +54,7 @@ impl Setting {
     fn parse_name_and_value<'a>(name: &mut NameReader<'a>, line: &mut Line<'a>) -> Result<Option<Setting>, ParseError> {
         let setting = if name.accept(line, "servers") {
             let servers = line.integer(grammar::number_of_servers())?;
+            // The unit is optional: "servers: 3 servers".
             line.accept("servers");
             Setting::Servers(servers)
         } else if name.accept(line, "zones") {
@@ -132,7 +134,7 @@ struct NameReader<'a> {
 }
 
 impl<'a> NameReader<'a> {
-    /// Moves `line` to the value if the setting has this name. Returns whether it has.
+    /// Moves `line` to the value if the setting has this name. Returns whether the name matched.
     fn accept(&mut self, line: &mut Line<'a>, name: &'static str) -> bool {
         let mut ahead = self.start;
         if !ahead.accept_synonyms(other_names(name)) && !ahead.accept(name) {
@@ -187,15 +189,18 @@ fn parse_election(line: &mut Line<'_>) -> Result<ElectionStyle, ParseError> {
     }
 }
 
+/// Parses which entries a server retains after a manual snapshot. Scripts call these entries the *reserve*.
 fn parse_reserve(line: &mut Line<'_>) -> Result<Retention, ParseError> {
-    let mut all = [Retention::Nothing, Retention::ForFollowers, Retention::ForNextLeader].into_iter();
-    all.find(|&retention| line.accept(reserve_name(retention)))
+    let mut values = [Retention::Nothing, Retention::ForFollowers, Retention::ForNextLeader].into_iter();
+    values
+        .find(|&retention| line.accept(reserve_name(retention)))
         .ok_or_else(|| line.expected(one_of(&["none", "for followers", "for the next leader"])))
 }
 
 fn parse_former_leaders(line: &mut Line<'_>) -> Result<bool, ParseError> {
-    let mut all = [true, false].into_iter();
-    all.find(|&answer| line.accept(former_leaders_name(answer)))
+    let mut values = [true, false].into_iter();
+    values
+        .find(|&answer| line.accept(former_leaders_name(answer)))
         .ok_or_else(|| line.expected(one_of(&[true, false].map(former_leaders_name))))
 }
 

@@ -20,6 +20,7 @@ pub(super) enum ServerAspect {
     Entries,
     Entry(Index),
     Log,
+    /// The writes to this key in each log.
     Logged(Arc<str>),
     Committed,
     Snapshots,
@@ -32,6 +33,7 @@ pub(super) enum ServerAspect {
     /// What each leader believes about the logs of the others.
     KnownLogs,
     NextIndexes,
+    /// This key's value in each state machine.
     Value(Arc<str>),
 }
 
@@ -181,9 +183,9 @@ fn describe_log(server: &Server, subject: Vec<Text>) -> Text {
 }
 
 /// Joins a list and truncates it, because it can be as long as a log.
-fn join_truncated(mut words: impl Iterator<Item = String>, by: &str) -> String {
+fn join_truncated(mut words: impl Iterator<Item = String>, separator: &str) -> String {
     const WORDS_MAX: usize = 100;
     let mut first: Vec<String> = words.by_ref().take(WORDS_MAX).collect();
     first.extend(words.next().map(|_| "…".to_string()));
-    first.join(by)
+    first.join(separator)
 }

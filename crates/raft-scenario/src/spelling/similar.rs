@@ -56,18 +56,18 @@ pub(crate) fn nearest<'a>(text: &str, keywords: impl Iterator<Item = &'a str>) -
         return Some((*keyword).to_string());
     }
 
-    let mut nearest = None;
+    let mut first_match = None;
     for keyword in keywords {
         if let Some(digits) = number_glued_to(keyword, first) {
             return Some(format!("{keyword} {digits}"));
         }
         // A keyword like "time out" can be typed as one word or as several.
-        let count = keyword.split([' ', '-']).count().min(words.len());
-        if (1..=count).any(|count| is_mistyped(&words[..count].concat(), keyword)) {
-            nearest = nearest.or(Some(keyword));
+        let words_max = keyword.split([' ', '-']).count().min(words.len());
+        if (1..=words_max).any(|count| is_mistyped(&words[..count].concat(), keyword)) {
+            first_match = first_match.or(Some(keyword));
         }
     }
-    nearest.map(str::to_string)
+    first_match.map(str::to_string)
 }
 
 /// The "50" of "at50", where the space after the keyword is missing.
@@ -86,15 +86,15 @@ pub(crate) fn resembles(token: &str, keyword: &str) -> bool {
         .iter()
         .filter(|(word, _)| *word == keyword)
         .flat_map(|(_, synonyms)| *synonyms);
-    // "InstallSnapshot" and "snapshot".
-    let is_part = |part: &str, whole: &str| {
+    // A word resembles a compound that ends with it: "snapshot" and "InstallSnapshot".
+    let ends_compound = |part: &str, whole: &str| {
         part.len() >= SIMILAR_LEN_MIN
             && whole.contains(char::is_uppercase)
             && whole.to_ascii_lowercase().ends_with(part)
     };
     has_same_stem
-        || is_part(token, keyword)
-        || is_part(keyword, token)
+        || ends_compound(token, keyword)
+        || ends_compound(keyword, token)
         || synonyms.any(|synonym| is_keyword(token, synonym))
         || common_prefix_len > 0 && (is_tense_of(token, keyword) || is_mistyped(token, keyword))
 }

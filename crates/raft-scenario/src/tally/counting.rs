@@ -19,7 +19,8 @@ impl EventTally {
     /// messages.
     pub(crate) fn count(&mut self, events: &[Event], sent: &[InFlight], world: &World) {
         self.add_work(events.len() as u64);
-        if !std::mem::replace(&mut self.has_read_initial_logs, true) {
+        if !self.has_read_initial_logs {
+            self.has_read_initial_logs = true;
             for server in world.servers() {
                 self.record_written(Some(server), Index(1), server.log().last_index());
             }
@@ -88,7 +89,9 @@ impl EventTally {
                 self.count_message(MessageFate::Missed, on, *message, world);
                 self.latest.in_flight.remove(message);
             }
-            EventKind::AnswerLost { message, .. } => drop(self.latest.in_flight.remove(message)),
+            EventKind::AnswerLost { message, .. } => {
+                self.latest.in_flight.remove(message);
+            }
             EventKind::Started { .. } => self.add_event(ServerEvent::Restarted, on),
             EventKind::Paused => self.add_event(ServerEvent::Paused, on),
             EventKind::Resumed => self.add_event(ServerEvent::Resumed, on),
@@ -97,7 +100,9 @@ impl EventTally {
                 client,
                 serial,
                 operation,
-            } => drop(self.latest.calls.insert(*client, (*serial, operation.clone()))),
+            } => {
+                self.latest.calls.insert(*client, (*serial, operation.clone()));
+            }
             EventKind::Returned {
                 client,
                 serial,
@@ -106,7 +111,7 @@ impl EventTally {
                 ..
             } => self.count_answer(*client, *serial, answer, *stale),
             EventKind::TurnedAway { client, from, why, .. } => {
-                let named = match why {
+                let redirected_to = match why {
                     RetryReason::Refused(Refusal::Transferring { to }) => Some(*to),
                     _ => why.leader(),
                 };
@@ -114,7 +119,7 @@ impl EventTally {
                     &CountKey::TurnedAway(*client),
                     EventServers {
                         on: Some(*from),
-                        peer: named,
+                        peer: redirected_to,
                     },
                 );
             }
@@ -206,7 +211,8 @@ impl EventTally {
             Packet::Reply(reply) => (Some(reply.from), None),
         };
         for messages in self.messages.iter_mut().filter(|messages| messages.fate == fate) {
-            // The condition's servers are only resolved when it is evaluated.
+            // Match only the content here, by overriding the filter's servers with the message's own. Roles like "the
+            // leader" are resolved later, when the condition is evaluated.
             let mut filter = messages.filter.clone();
             if let Some(id) = from {
                 filter = filter.sent_by(ServerSelector::Server(id));
@@ -227,7 +233,7 @@ impl EventTally {
         }
     }
 
-    /// Records that a server's log has changed after `last_unchanged`.
+    /// Invalidates the cached comparisons of a server's log beyond `last_unchanged`.
     fn record_log_change(&mut self, server: Option<NodeId>, last_unchanged: Index) {
         for ((one, other), logs_match_until) in self.logs_match_until.get_mut() {
             if server == Some(*one) || server == Some(*other) {

@@ -17,7 +17,8 @@ impl Epoch {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Count {
     total: u64,
-    /// The epochs that have such events, each with the count at its start.
+    /// The epochs that have events, in order, each with the total at its start. Two events in epoch 1 and one in
+    /// epoch 4 give `[(1, 0), (4, 2)]` and a total of 3.
     epochs: Vec<(Epoch, u64)>,
 }
 

@@ -50,14 +50,14 @@ impl EventTally {
         since: Epoch,
         world: &World,
     ) -> usize {
-        let from_here = match fate {
+        let filter_for_server = match fate {
             MessageFate::Sent => filter.clone().sent_by(ServerSelector::Server(id)),
             MessageFate::Received | MessageFate::Missed => filter.clone().received_by(ServerSelector::Server(id)),
         };
         let counts = self.messages_of(fate, filter).map(|messages| &messages.counts);
         let counts = counts.into_iter().flatten();
         let matching = counts.filter(|(servers, messages)| {
-            servers.match_pair(id, only_peer) && from_here.matches(&messages.first, world)
+            servers.match_pair(id, only_peer) && filter_for_server.matches(&messages.first, world)
         });
         self.sum(matching.map(|(_, messages)| messages.count.since(since)))
     }
@@ -116,16 +116,16 @@ impl EventTally {
         }
 
         // Skip the entries that are known to be the same, and those that either log has compacted.
-        let mut all = self.logs_match_until.borrow_mut();
-        let until = all.entry(pair).or_default();
-        *until = one.base().index.max(other.base().index).max(*until);
-        let mut entries = one.iter_from(until.next()).zip(other.iter_from(until.next()));
+        let mut cache = self.logs_match_until.borrow_mut();
+        let last_equal = cache.entry(pair).or_default();
+        *last_equal = one.base().index.max(other.base().index).max(*last_equal);
+        let mut entries = one.iter_from(last_equal.next()).zip(other.iter_from(last_equal.next()));
         let first_difference = entries.find(|(mine, theirs)| {
             self.add_work(1);
             mine != theirs
         });
-        *until = first_difference.map_or(one.last_index(), |((index, _), _)| index.previous());
-        *until == one.last_index()
+        *last_equal = first_difference.map_or(one.last_index(), |((index, _), _)| index.previous());
+        *last_equal == one.last_index()
     }
 }
 
