@@ -11,6 +11,7 @@ struct Counter {
 }
 
 impl Counter {
+    /// Applies a client's write, which `serial` numbers within the client's session. The answer is the new total.
     fn add(&mut self, rules: Rules, client: u64, serial: u64, amount: u64) -> Outcome<u64> {
         let value = &mut self.value;
         self.sessions.once(rules, ClientId(client), Serial(serial), || {
@@ -25,6 +26,8 @@ fn a_retried_write_gets_the_original_answer() {
     let mut counter = Counter::default();
     assert_eq!(counter.add(Rules::ALL, 1, 1, 5), Outcome::Done(5));
     assert_eq!(counter.add(Rules::ALL, 2, 1, 1), Outcome::Done(6));
+
+    // Client 1 retries after client 2 has changed the counter.
     assert_eq!(counter.add(Rules::ALL, 1, 1, 5), Outcome::Repeated(5));
     assert_eq!(counter.value, 6);
 }
@@ -51,6 +54,7 @@ fn a_forgotten_session_no_longer_deduplicates() {
     let _ = counter.add(Rules::ALL, 1, 1, 5);
     assert_eq!(counter.sessions.latest(ClientId(1)), Some((Serial(1), &5)));
     assert_eq!(counter.sessions.iter().count(), 1);
+
     counter.sessions.forget(ClientId(1));
     assert_eq!(counter.sessions.latest(ClientId(1)), None);
     assert_eq!(counter.add(Rules::ALL, 1, 1, 5), Outcome::Done(10));

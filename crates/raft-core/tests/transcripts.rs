@@ -1,9 +1,11 @@
 //! Transcripts: one script per behaviour, named by its topic first.
 //!
 //! A script holds commands for a cluster and, below each `---`, their output, for readers who know the paper but not
-//! necessarily Rust. A line with `*` is a decision in the words of the playground, which this crate does not know. Here
-//! only its place counts. `UPDATE_GOLDENFILES=1 cargo test -p raft-playground --test integration transcripts::`
-//! rewrites the output, and without the variable it compares the words, too.
+//! necessarily Rust. A line with `*` explains a node's decision. Its text comes from `raft-playground`, so the tests
+//! here check only that the line is present.
+//!
+//! `cargo test -p raft-playground --test integration transcripts::` compares the text, too. With
+//! `UPDATE_GOLDENFILES=1`, that command rewrites the expected output.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -305,16 +307,17 @@ fn every_script_starts_with_a_description() {
 
 #[test]
 fn transcripts_cover_every_reason_and_refusal() {
-    let mut player = TranscriptRunner::default();
+    let mut runner = TranscriptRunner::default();
     for name in TRANSCRIPTS {
-        goldenscript::generate(&mut player, &read(name)).unwrap();
+        goldenscript::generate(&mut runner, &read(name)).unwrap();
     }
     let all: BTreeSet<&str> = REASONS.iter().chain(REFUSALS).copied().collect();
-    let missing: Vec<_> = all.difference(&player.shown).collect();
+    let missing: Vec<_> = all.difference(&runner.shown).collect();
     assert!(missing.is_empty(), "no script shows {missing:?}");
 }
 
-/// Except for the rule that the host's state machine reads, which `sessions.rs` tests.
+/// Each rule has a script that switches it off, whose output must change when the rule is on again. The exception is
+/// `DeduplicateRetries`, which belongs to the host's state machine and is tested in `sessions.rs`.
 #[test]
 fn disabling_any_rule_changes_its_transcript() {
     for rule in Rule::ALL.iter().filter(|&&rule| rule != Rule::DeduplicateRetries) {
@@ -330,11 +333,11 @@ fn disabling_any_rule_changes_its_transcript() {
             .match_indices("\n\n")
             .map(|(position, _)| position + 1)
             .chain([on.len()]);
-        let mut beginnings = ends.map(|end| &on[..end]).filter(|text| text.contains("\n---\n"));
+        let mut prefixes = ends.map(|end| &on[..end]).filter(|text| text.contains("\n---\n"));
         let differs = |text: &str| match goldenscript::generate(&mut TranscriptRunner::default(), text) {
             Ok(played) => played != text,
             Err(error) => panic!("{name} fails with its rule on, before it shows a difference: {error}"),
         };
-        assert!(beginnings.any(differs), "{name} shows nothing that the rule prevents");
+        assert!(prefixes.any(differs), "{name} shows nothing that the rule prevents");
     }
 }

@@ -1,4 +1,4 @@
-//! Measures the speed of the simulation, of seeking, and the memory of a history.
+//! Benchmarks the simulator: its speed, the time to seek to a moment in a history, and a history's memory use.
 //!
 //! Speeds are in simulated seconds per second of processor time, so that a busy machine matters little. The same run
 //! measures how fast the machine computes the node's random numbers, for comparison.
@@ -126,17 +126,18 @@ fn thread_cpu_time() -> Option<Duration> {
 }
 
 fn measure_random_numbers() -> Measurement {
+    const DRAWS: i32 = 20_000_000;
     let seconds = median_seconds(|seed| {
         let mut random = Random::new(seed);
         let start = Stopwatch::start();
-        for _ in 0..20_000_000 {
+        for _ in 0..DRAWS {
             black_box(random.next_u64());
         }
         start.elapsed()
     });
     Measurement {
         name: "the node's random number generator",
-        figure: 20.0 / seconds,
+        figure: f64::from(DRAWS) / 1e6 / seconds,
         budget: Budget::Yardstick,
         unit: "million per second",
     }
@@ -224,6 +225,7 @@ fn measure_slowest_seek() -> Measurement {
     let mut timeline = Timeline::new(measured_cluster(), 1);
     timeline.advance_to(Instant(600 * SECOND_US));
     let mut random = Random::new(2);
+    // Each seek's target, and its fastest time so far.
     let mut seeks: Vec<_> = (0..1_000)
         .map(|_| (Instant(random.between(0, 600 * SECOND_US)), Duration::MAX))
         .collect();

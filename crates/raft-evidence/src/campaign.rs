@@ -7,7 +7,7 @@
 //! 4. One staged fault strains the cluster: an erased disk, slow disks, a large write or a deposed leader.
 //! 5. Everything is repaired. The cluster must elect a leader, agree, and answer a client.
 //!
-//! In the first four phases, `surprises` can hit any server at any step.
+//! In the first four phases, a server can also get a *surprise*: a fault or request right after one of its steps.
 //!
 //! A seed determines the whole campaign, starting with its [`Swarm`]: the cluster's configuration and the kinds of
 //! faults. Every command is recorded, so a failure can be replayed and shrunk. This file runs the phases and checks the
@@ -67,8 +67,8 @@ pub fn run_for(seed: u64, fault_phase_us: u64) -> Result<Summary, Box<FailedCamp
     run_campaign(campaign, seed)
 }
 
-/// Runs a campaign without surprises, which stops only for this property: without a rule, the cluster can violate
-/// others first.
+/// Runs a campaign without surprises, and ignores all properties except `target`. With one of Raft's rules switched
+/// off, the cluster may violate other properties first.
 pub(crate) fn run_for_property(
     swarm: Swarm,
     random: Random,
@@ -129,7 +129,7 @@ pub(crate) struct Campaign {
     liveness: Option<LivenessChecker>,
     members: MembersChecker,
     surprises: Option<Surprises>,
-    /// The highest usages of the checkers so far.
+    /// How close any server has come to its limits on received messages.
     usages: Usages,
 }
 
@@ -258,6 +258,7 @@ impl Campaign {
         }
     }
 
+    /// Runs the liveness checker if it is active, and the membership checker unless only one property counts.
     fn check_step(&mut self) -> PhaseResult {
         if let Some(liveness) = &mut self.liveness {
             liveness.check(&self.world).map_err(Finding::Outage)?;
@@ -268,6 +269,7 @@ impl Campaign {
         }
     }
 
+    /// Records a command and runs it in the world.
     pub(crate) fn issue(&mut self, command: Command) {
         // The command is recorded first, because an assertion can fail in it.
         self.recording.commands.push((self.world.moment(), command));

@@ -8,7 +8,7 @@
 //! can be sent as many as *copies* = 2 + round trip / heartbeat interval times before its answer arrives, because
 //! heartbeats repeat it. A server receives at most:
 //!
-//! | | |
+//! | traffic | allowance (the rows of one kind add up) |
 //! | --- | --- |
 //! | AppendEntries | one in each heartbeat interval, and one for each read that asks a majority |
 //! | | three for each entry: messages that overtake earlier ones are rejected and sent again |
@@ -228,6 +228,8 @@ impl CostChecker {
     }
 }
 
+/// The *copies* in the table at the top of the file.
+///
 /// How often a message can be sent before its answer arrives: once, and again with each heartbeat in a round trip.
 fn copies_per_message(world: &World) -> u64 {
     let write_us = world.servers().iter().map(|server| server.disk().config().write_us_max);

@@ -167,13 +167,16 @@ mod tests {
     }
 
     #[test]
-    fn a_distance_has_two_sides() {
+    fn tolerances_apply_in_both_directions() {
         let tenth = Tolerance::Percent(10.0);
         assert!(tenth.allows(90.0, 100.0) && tenth.allows(110.0, 100.0));
         assert!(!tenth.allows(89.9, 100.0) && !tenth.allows(110.1, 100.0));
+
         let half_again = Tolerance::Factor(1.5);
         assert!(half_again.allows(100.0, 150.0) && half_again.allows(150.0, 100.0));
         assert!(!half_again.allows(99.0, 150.0) && !half_again.allows(151.0, 100.0));
+
+        // A lower bound ignores the published median.
         assert!(Tolerance::LongerThanMs(10.0).allows(f64::INFINITY, 1.0));
         assert!(!Tolerance::LongerThanMs(10.0).allows(10.0, 1.0));
     }

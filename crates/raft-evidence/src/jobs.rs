@@ -1,4 +1,4 @@
-//! Runs the campaigns of many seeds on several threads, and shows the progress.
+//! Runs one campaign (a simulated cluster under random faults) per seed on several threads, and shows the progress.
 
 mod progress_bar;
 
@@ -30,7 +30,7 @@ pub struct Total {
 pub struct FailuresOfKind {
     /// How many seeds failed in this way.
     pub seeds: u64,
-    /// The failure of the lowest one.
+    /// The failure with the lowest seed.
     pub first: Box<FailedCampaign>,
 }
 
@@ -156,7 +156,9 @@ mod tests {
             .values()
             .map(|kind| (kind.first.seed, kind.seeds))
             .collect();
-        assert_eq!((kinds, total.failed()), (vec![(5, 2), (4, 3)], 5));
+        // The two panics are one kind, first seen at seed 5. The three missing answers begin at seed 4.
+        assert_eq!(kinds, [(5, 2), (4, 3)]);
+        assert_eq!(total.failed(), 5);
     }
 
     #[test]

@@ -65,7 +65,7 @@ pub struct LivenessChecker {
     settings: Option<Settings>,
     /// The servers that work together.
     group: BTreeSet<NodeId>,
-    /// How many servers there were when the group was determined.
+    /// How many servers there were when the group was determined, or 0 before the first check.
     servers: usize,
     /// When to check next if no relevant event happens.
     check_at: Instant,
@@ -76,7 +76,7 @@ pub struct LivenessChecker {
     unsettled_until: Index,
     /// When the cluster last made progress.
     progress_at: Instant,
-    /// How far it was then.
+    /// The cluster's progress at `progress_at`.
     progress: Progress,
     /// The guarantee at the last check.
     guarantee: Guarantee,
@@ -223,6 +223,7 @@ impl LivenessChecker {
                     return Err(Outage::Waste(resource));
                 }
             } else if self.group.contains(&id) {
+                // For a removed server, only the chunks are limited.
                 let chunks = usages.of(Resource::Chunks);
                 if chunks.spent > REMOVED_CHUNKS_FACTOR * chunks.allowed {
                     return Err(Outage::Waste(Resource::Chunks));

@@ -1,4 +1,4 @@
-//! The command line of the crate. `cargo xtask` runs it in release mode.
+//! The command line for the benchmarks, the fuzzer and the model checker. `cargo xtask` runs it in release mode.
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -180,6 +180,7 @@ fn print_failure(failure: &FailedCampaign) {
         "Shrinking its {} commands, which can take a minute.\n",
         failure.recording.commands.len()
     );
+    // Shrinking can hit the same failed assertion many times, so silence the panic messages meanwhile.
     std::panic::set_hook(Box::new(|_| ()));
     let counterexample = shrink::shrink(&failure.recording, Goal::of(&failure.problem), failure.moment.at);
     let _ = std::panic::take_hook();
@@ -217,8 +218,8 @@ fn run_rules(path: Option<&Path>) -> ExitCode {
             .map_or(0, |counterexample| counterexample.recording.commands.len());
         let id = search.rule.id();
         let breaks = search.breaks.id();
-        let of = rules::SEARCHES.len();
-        println!("{seconds:6.0} s  {done:2} of {of}  {id:<30} {breaks:<22} {median}, {commands} commands");
+        let total = rules::SEARCHES.len();
+        println!("{seconds:6.0} s  {done:2} of {total}  {id:<30} {breaks:<22} {median}, {commands} commands");
     });
 
     let rows: Vec<table::RuleRow> = results.iter().map(table::RuleRow::from).collect();
@@ -244,6 +245,7 @@ fn run_rules(path: Option<&Path>) -> ExitCode {
 mod tests {
     use super::*;
 
+    /// Parses the flags of `fuzz` into (seeds, first seed, jobs), or returns clap's exit code.
     fn fuzz(flags: &[&str]) -> Result<(u64, u64, usize), i32> {
         let matches = command().try_get_matches_from(["raft-evidence", "fuzz"].iter().chain(flags));
         let matches = matches.map_err(|error| error.exit_code())?;
@@ -261,6 +263,8 @@ mod tests {
         assert_eq!(fuzz(&[]), Ok((1_000, 0, jobs::available())));
         assert_eq!(fuzz(&["--jobs", "2", "--jobs", "1"]), Ok((1_000, 0, 1)));
         assert_eq!(fuzz(&["--seeds", "5", "--from", "7", "--jobs", "256"]), Ok((5, 7, 256)));
+
+        // Invalid arguments exit with code 2.
         for refused in ["0", "257", "4294967295", "18446744073709551616", "-1", "many"] {
             assert_eq!(fuzz(&["--jobs", refused]), Err(2), "{refused}");
         }

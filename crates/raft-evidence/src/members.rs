@@ -29,9 +29,10 @@ impl WrongMembers {
 pub struct MembersChecker {
     /// The servers to check next.
     changed: Vec<NodeId>,
-    /// The committed configuration entries, oldest first, and how far the committed log has been searched for them.
+    /// The committed configuration entries, oldest first.
     committed: Vec<(Index, Configuration)>,
-    searched: Index,
+    /// The last committed entry that `search_committed` has read.
+    searched_up_to: Index,
 }
 
 impl MembersChecker {
@@ -73,6 +74,7 @@ impl MembersChecker {
         let Some(node) = server.node() else { return Ok(()) };
         for snapshot in [node.snapshot(), &server.disk().stable().snapshot] {
             let index = snapshot.last.index;
+            // A server that was added later may start with an empty snapshot that names no members.
             let is_newcomer = index == Index(0) && server.id().0 > world.config().servers;
             let is_right = match self.committed.iter().rfind(|(at, _)| *at <= index) {
                 Some((_, configuration)) => snapshot.configuration == *configuration,
@@ -94,11 +96,11 @@ impl MembersChecker {
 
     fn search_committed(&mut self, world: &World) {
         let committed = world.properties().expect("the world checks its properties").committed();
-        for (index, entry) in committed.iter_from(self.searched.next()) {
+        for (index, entry) in committed.iter_from(self.searched_up_to.next()) {
             if let Some(configuration) = configuration_in(entry) {
                 self.committed.push((index, configuration.clone()));
             }
-            self.searched = index;
+            self.searched_up_to = index;
         }
     }
 }
@@ -128,6 +130,8 @@ mod tests {
         let mut world = World::new(config, 1);
         let mut checker = MembersChecker::default();
         prepare(&mut checker);
+
+        // Run for two seconds, and request the change once, after the first second.
         let mut change = Some(Change::AddVoter(NodeId(4)));
         while world.now() < Instant(2_000_000) {
             let mut events = Vec::new();

@@ -89,13 +89,16 @@ mod tests {
             moment: world.moment(),
             problem: Finding::NoAnswer,
         };
+
         let goal = Goal::of(&failure.problem);
         let counterexample = shrink(&failure.recording, goal, failure.moment.at);
         assert!(counterexample.is_none(), "no client waits");
+
         let text = of_failure(&failure, counterexample.as_ref());
         let code = text.rsplit('#').next().expect("the last line is a link");
         let code = Code::decode(code.trim()).expect("which can be read");
-        assert_eq!((code.recording, code.moment), (failure.recording, failure.moment));
+        assert_eq!(code.recording, failure.recording);
+        assert_eq!(code.moment, failure.moment);
     }
 
     #[test]

@@ -72,7 +72,7 @@ pub fn play_observed(
     if script.config.check().is_err() {
         return None;
     }
-    let mut player = Reproducer {
+    let mut reproducer = Reproducer {
         world: World::new(script.config.clone(), script.seed),
         recording: Recording::new(script.config.clone(), script.seed),
         goal,
@@ -81,14 +81,14 @@ pub fn play_observed(
         members: MembersChecker::default(),
     };
     // An assertion that fails while another problem is wanted does not count.
-    let played = catch_unwind(AssertUnwindSafe(|| player.play(script, until, observer)));
+    let played = catch_unwind(AssertUnwindSafe(|| reproducer.play(script, until, observer)));
     let (reached, moment) = match played {
-        Ok(reached) => (reached, player.world.moment()),
-        Err(_) => (goal == Goal::Panics, before_last_step(&player.world)),
+        Ok(reached) => (reached, reproducer.world.moment()),
+        Err(_) => (goal == Goal::Panics, before_last_step(&reproducer.world)),
     };
     reached.then_some(Counterexample {
         moment,
-        recording: player.recording,
+        recording: reproducer.recording,
         goal,
     })
 }
@@ -133,7 +133,7 @@ impl Reproducer {
                 return true;
             }
             self.command(command, observer);
-            if self.is_reached() {
+            if self.check_goal() {
                 return true;
             }
         }
@@ -182,7 +182,7 @@ impl Reproducer {
                 observer,
             };
             self.world.step(&mut observers);
-            if self.is_reached() {
+            if self.check_goal() {
                 return true;
             }
         }
@@ -190,7 +190,8 @@ impl Reproducer {
         false
     }
 
-    fn is_reached(&mut self) -> bool {
+    /// Runs the goal's checker on the events since the last call. Returns whether the problem has occurred.
+    fn check_goal(&mut self) -> bool {
         match self.goal {
             Goal::Violates(property) => {
                 let properties = self.world.properties();

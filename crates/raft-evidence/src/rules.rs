@@ -1,8 +1,8 @@
 //! Searches for a violation without each rule, and for the shortest history that shows it.
 //!
-//! A search runs campaigns with the rule off until one property is violated, whatever else is violated first. Its
-//! swarms are biased, because some rules matter only in rare situations. The [catalogue](SEARCHES) has the bias of each
-//! search.
+//! A search switches one of Raft's rules off and runs campaigns (simulated clusters under random faults) until a chosen
+//! property is violated. It ignores all other violations. Some rules matter only in rare situations, so each search in
+//! the [catalogue](SEARCHES) has a *bias*: a change to the cluster and its faults that makes the situation likely.
 
 mod biases;
 mod catalogue;
@@ -19,7 +19,7 @@ use raft_sim::{Property, Timeline};
 use crate::campaign::{self, FailedCampaign, Finding};
 use crate::reproduce::{Counterexample, Goal};
 use crate::shrink;
-use crate::swarm::{Fault, Swarm};
+use crate::swarm::{Fault, Swarm, flip_coin};
 
 pub use catalogue::SEARCHES;
 
@@ -62,9 +62,14 @@ pub struct SearchResult {
 impl SearchResult {
     /// The median of the seeds; `None` if more than half of the searches found nothing.
     pub fn median(&self) -> Option<u64> {
-        let mut seeds: Vec<u64> = self.seeds.iter().map(|seeds| seeds.unwrap_or(u64::MAX)).collect();
+        // Sorts after every search that succeeded.
+        const NOT_FOUND: u64 = u64::MAX;
+        let mut seeds: Vec<u64> = self.seeds.iter().map(|seeds| seeds.unwrap_or(NOT_FOUND)).collect();
         seeds.sort_unstable();
-        seeds.get(seeds.len() / 2).copied().filter(|&median| median != u64::MAX)
+        seeds
+            .get(seeds.len() / 2)
+            .copied()
+            .filter(|&median| median != NOT_FOUND)
     }
 }
 
@@ -151,7 +156,7 @@ impl RuleSearch {
         swarm.fault_phase_us = 15_000 * MS;
         swarm.config.servers = swarm.config.servers.clamp(2, 5);
         // Without randomness, the rest of a history changes less when a command is left out.
-        if random.between(0, 1) == 1 {
+        if flip_coin(random) {
             swarm.config.network.latency_us_max = swarm.config.network.latency_us_min;
             swarm.config.disk.write_us_max = swarm.config.disk.write_us_min;
         }

@@ -1,11 +1,11 @@
-//! Scripts: histories by time, as they are shrunk; and how to replay them and recordings.
+//! Plays the two forms of a simulated history: a [`Recording`] and a *script* ([`TimedHistory`]).
 //!
 //! A recording has the step of each command, and leaving out a command shifts the steps of all later ones. A script has
-//! only times, and is recorded again each time it is played.
+//! only times, so the shrinker can remove commands freely. Playing a script produces a new recording.
 
 use raft_sim::{Command, Config, Event, Instant, Moment, Recording, World};
 
-/// A history by time.
+/// A script: a cluster, a seed and commands that are scheduled by time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimedHistory {
     pub config: Config,
@@ -25,6 +25,7 @@ impl TimedHistory {
         }
     }
 
+    /// A copy without the commands at positions `from..until`.
     pub(crate) fn without(&self, from: usize, until: usize) -> TimedHistory {
         let mut commands = self.commands.clone();
         commands.drain(from..until);
@@ -58,18 +59,25 @@ pub fn replay(recording: &Recording, moment: Moment) -> (Vec<Event>, World) {
     let mut world = World::new(recording.config.clone(), recording.seed);
     let mut commands = recording.commands.iter().peekable();
     while world.steps() < moment.step {
-        match commands.next_if(|(at, _)| at.step == world.steps()) {
-            Some((at, command)) => {
-                // Nothing happens until then. Steps that an earlier command of this moment has caused come later.
-                if at.at > world.now() {
-                    world.advance_to(at.at, &mut events);
+        match commands.next_if(|(issued, _)| issued.step == world.steps()) {
+            Some((issued, command)) => {
+                // Advance only if time has passed. Otherwise, steps caused by an earlier command at the same time
+                // would run before this command.
+                if issued.at > world.now() {
+                    world.advance_to(issued.at, &mut events);
                 }
                 world.command(command, &mut events);
             }
-            None if world.step(&mut events) => (),
-            None => break,
+            None => {
+                let has_stepped = world.step(&mut events);
+                if !has_stepped {
+                    break;
+                }
+            }
         }
     }
+
+    // The moment can lie between two steps. Move the clock there, unless that would run another step.
     if world.next_step_at().is_none_or(|next| next > moment.at) {
         world.advance_to(moment.at, &mut events);
     }

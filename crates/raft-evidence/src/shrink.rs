@@ -96,7 +96,7 @@ impl Shrinker {
 
     /// How long a smaller script is played: as long as the best one, or until liveness is violated after the last
     /// command.
-    fn play_until(&self, script: &TimedHistory) -> Instant {
+    fn end_time_for(&self, script: &TimedHistory) -> Instant {
         // `World::liveness_timeout_us` allows 20 standard elections, or 60 two-stage elections of about three timeouts
         // each. Allow one more.
         let timeouts = match script.config.raft.election_style {
@@ -117,13 +117,14 @@ impl Shrinker {
     }
 
     /// Replaces the best script by a smaller one if it still has the problem, with its own seed or another one.
+    /// Returns whether the best script was replaced.
     fn try_script(&mut self, script: &TimedHistory) -> bool {
         let own = script.seed;
         let is_short = script.commands.len() <= RESEEDED_COMMANDS_MAX;
         let seeds = if is_short { self.seeds } else { 0 };
         let others = (0..seeds).filter(|&seed| seed != own);
         for seed in [own].into_iter().chain(others) {
-            let until = self.play_until(script);
+            let until = self.end_time_for(script);
             if self.budget_us < until.0 {
                 return false;
             }
@@ -240,10 +241,13 @@ impl Shrinker {
             while let Some(&(at, _)) = self.best.commands.get(position) {
                 let rounded_down = at.0 / unit * unit;
                 let rounded_up = at.0.div_ceil(unit) * unit;
-                for round in [rounded_down, rounded_up] {
+                for rounded in [rounded_down, rounded_up] {
                     let mut script = self.best.clone();
-                    script.commands[position].0 = Instant(round);
-                    if round != at.0 && script.commands.is_sorted_by_key(|&(at, _)| at) && self.try_script(&script) {
+                    script.commands[position].0 = Instant(rounded);
+                    if rounded == at.0 || !script.commands.is_sorted_by_key(|&(at, _)| at) {
+                        continue;
+                    }
+                    if self.try_script(&script) {
                         break;
                     }
                 }

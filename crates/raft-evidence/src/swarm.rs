@@ -1,4 +1,4 @@
-//! Swarms: the random cluster of a campaign, and the faults that can happen to it.
+//! Draws the *swarm* of a campaign (one simulated run): a random cluster, and the faults that can happen to it.
 //!
 //! This is swarm testing (Groce and others, 2012): a swarm has only some kinds of faults, each with a random weight. So
 //! rare combinations occur undisturbed by all other faults.
@@ -90,7 +90,7 @@ pub struct Swarm {
     pub faults: Vec<(Fault, u64)>,
     /// The mean time between two faults, in microseconds.
     pub pause_us: u64,
-    /// The length of the first phase, in microseconds.
+    /// How long random faults are injected, in microseconds.
     pub fault_phase_us: u64,
     /// By how many millionths clocks can run fast or slow.
     pub drift_ppm_max: u64,
@@ -160,7 +160,7 @@ impl Swarm {
         }
     }
 
-    /// The weight of a fault; zero: it does not happen.
+    /// The relative weight of a fault, or 0 if the fault never happens.
     pub fn weight(&self, fault: Fault) -> u64 {
         let found = self.faults.iter().find(|(other, _)| *other == fault);
         found.map_or(0, |&(_, weight)| weight)
@@ -297,7 +297,7 @@ pub(crate) fn choose<T: Copy>(random: &mut Random, choices: &[T]) -> T {
     choices[pick_index(random, choices.len())]
 }
 
-/// A random index of a list with this length.
+/// A random index into a list of this length, or 0 if the list is empty.
 pub(crate) fn pick_index(random: &mut Random, len: usize) -> usize {
     let last = len.saturating_sub(1) as u64;
     usize::try_from(random.between(0, last)).expect("an index into a list")

@@ -1,4 +1,7 @@
-//! The table of rules in `rules.md`. `cargo xtask rules` writes it, and a test checks each row.
+//! Generates `rules.md`, a table of what breaks when each of Raft's rules is switched off.
+//!
+//! A row is the result of a *search*, which tries random seeds until a property is violated. `cargo xtask rules` writes
+//! the file, and a test replays each row.
 
 mod pre_vote;
 
@@ -31,7 +34,7 @@ pub const EXPLAINED: &[(Rule, &str)] = &[(
 /// The part of a search's result that the table shows.
 #[derive(Clone, Debug)]
 pub struct RuleRow {
-    /// The median of the seeds; `None` if most searches failed.
+    /// The median number of seeds needed to find a violation, or `None` if most searches found none.
     pub seeds: Option<u64>,
     /// The shortest history, and its last moment.
     pub history: Option<(Recording, Moment)>,

@@ -159,7 +159,8 @@ impl WaitChecker {
                 write.appended_by = Some(leader);
                 write.bytes
             }
-            // The late retry of an earlier call has an unknown size.
+            // The late retry of an earlier call has an unknown size. Treat it as the largest, so that it overtakes
+            // no other write.
             _ => u64::MAX,
         };
 
@@ -253,13 +254,16 @@ impl WaitingWrite {
         let Err(RetryReason::Refused(Refusal::TooMuchUncommitted { bytes })) = *result else {
             return;
         };
+
+        // A refusal by a different leader starts the count over.
         self.refusals.take_if(|refusals| refusals.leader != server);
         let refusals = self.refusals.get_or_insert_with(|| Refusals {
             leader: server,
             is_overtaken: false,
             backlogs: Vec::new(),
         });
-        if std::mem::take(&mut refusals.is_overtaken) {
+        if refusals.is_overtaken {
+            refusals.is_overtaken = false;
             refusals.backlogs.push(bytes);
         }
     }

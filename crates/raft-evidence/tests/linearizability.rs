@@ -96,7 +96,7 @@ impl Recipe {
         let key: Arc<str> = format!("k{}", random.between(1, self.keys)).into();
         let value = random.between(1, self.values).to_string().into();
         if random.between(1, 100) <= self.compare_and_sets_percent {
-            let expected = self.some_value(random);
+            let expected = self.random_value_or_none(random);
             return Operation::Write(Write::CompareAndSet { key, expected, value });
         }
         match random.between(0, 1) {
@@ -108,14 +108,15 @@ impl Recipe {
         }
     }
 
-    fn some_value(&self, random: &mut Random) -> Option<Arc<str>> {
+    fn random_value_or_none(&self, random: &mut Random) -> Option<Arc<str>> {
         let value = random.between(0, self.values);
         (value > 0).then(|| value.to_string().into())
     }
 
+    /// An answer that is probably wrong. A read's random value can happen to be the true one.
     fn lie(&self, random: &mut Random, truth: &Answer) -> Answer {
         match truth {
-            Answer::Value(_) => Answer::Value(self.some_value(random)),
+            Answer::Value(_) => Answer::Value(self.random_value_or_none(random)),
             // Here a put can fail too, not just a compare-and-set.
             Answer::Written => Answer::NotAsExpected,
             Answer::NotAsExpected => Answer::Written,

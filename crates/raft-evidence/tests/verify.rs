@@ -1,4 +1,5 @@
-//! Explores smaller bounds than `cargo xtask verify`, and tests some of the rules that it shows to be necessary.
+//! Runs the quick part of `cargo xtask verify`: the model checker on small clusters, with all rules on and with one
+//! rule off. A *bound* limits a run's timeouts, crashes and requests.
 
 use raft_core::Rule;
 use raft_evidence::verify::{Bound, NeededRule, SearchOrder, bounds, needed_rules, run, small_bounds};
@@ -8,9 +9,13 @@ fn small_bounds_hold_every_property() {
     for bound in small_bounds() {
         let outcome = run(&bound, SearchOrder::Everything, &mut |_| ());
         assert!(outcome.holds(), "{}, {bound}: {outcome:?}", bound.name);
-        let reads = usize::from(outcome.held.contains(&"Linearizable reads"));
-        assert_eq!(outcome.held.len(), 5 + reads, "the properties of figure 3");
-        assert_eq!(bound.name.contains("read"), reads == 1);
+        let checks_reads = outcome.held.contains(&"Linearizable reads");
+        assert_eq!(
+            outcome.held.len(),
+            5 + usize::from(checks_reads),
+            "the properties of figure 3"
+        );
+        assert_eq!(bound.name.contains("read"), checks_reads);
         assert!(outcome.seen.contains(&"two candidates at once") || bound.timeouts == 1);
     }
 }
@@ -99,10 +104,11 @@ S3 votes for S2 in term 1
 Election Safety is violated: leaders were S1 in term 1, S2 in term 1";
     let events: Vec<&str> = steps.iter().filter_map(|step| step.lines().next()).collect();
     assert_eq!(events.join("\n"), expected);
+
+    let second_vote = &steps[5];
+    assert!(second_vote.contains("S3 voted for S2 in term 1."), "{second_vote}");
     assert!(
-        steps[5].contains("S3 voted for S2 in term 1.")
-            && steps[5].contains("Without the rule that votes must be saved to disk"),
-        "{}",
-        steps[5]
+        second_vote.contains("Without the rule that votes must be saved to disk"),
+        "{second_vote}"
     );
 }

@@ -31,7 +31,8 @@ impl Curve {
         let in_ms = |us: Option<u64>| us.map_or(f64::INFINITY, |us| us as f64 / 1e3);
         let mut times: Vec<f64> = trials.into_iter().map(in_ms).collect();
         times.sort_unstable_by(f64::total_cmp);
-        // Each trial goes in the middle of its step, as in the published curves.
+        // Each trial goes in the middle of its step, as in the published curves: four trials get the probabilities
+        // 1/8, 3/8, 5/8 and 7/8.
         let shares = (0..times.len()).map(|position| (position as f64 + 0.5) / count);
         Curve::new(times.iter().copied().zip(shares).collect())
     }
@@ -68,7 +69,8 @@ impl Curve {
         1.0 - self.share_before(first_over)
     }
 
-    /// The share of trials that the points before `position` represent.
+    /// The share of trials that the points before `position` represent. The boundary between two points is halfway
+    /// between their probabilities.
     fn share_before(&self, position: usize) -> f64 {
         if position == 0 {
             return 0.0;

@@ -54,7 +54,7 @@ pub struct CrashTrial {
     cluster: Recorder,
     seed: u64,
     crashed_at: Instant,
-    crashed_in: Term,
+    term_at_crash: Term,
     deadline: Instant,
 }
 
@@ -70,7 +70,7 @@ impl CrashTrial {
         CrashTrial {
             seed,
             crashed_at,
-            crashed_in: highest_term(cluster.world()),
+            term_at_crash: highest_term(cluster.world()),
             deadline: crashed_at.after_us(wait_us.min(WAIT_US_MAX)),
             cluster,
         }
@@ -84,14 +84,20 @@ impl CrashTrial {
     pub fn advance(&mut self, steps: u64) -> Option<Downtime> {
         for _ in 0..steps {
             let has_leader = everybody_follows(self.cluster.world());
-            if has_leader || !self.cluster.step_until(self.deadline, &mut ()) {
-                self.cluster.assert_correct(self.seed);
-                let world = self.cluster.world();
-                return Some(Downtime {
-                    downtime_us: has_leader.then(|| world.now().since_us(self.crashed_at)),
-                    terms: highest_term(world).0 - self.crashed_in.0,
-                });
+            if !has_leader {
+                let has_stepped = self.cluster.step_until(self.deadline, &mut ());
+                if has_stepped {
+                    continue;
+                }
             }
+
+            // There is a new leader, or the time is up.
+            self.cluster.assert_correct(self.seed);
+            let world = self.cluster.world();
+            return Some(Downtime {
+                downtime_us: has_leader.then(|| world.now().since_us(self.crashed_at)),
+                terms: highest_term(world).0 - self.term_at_crash.0,
+            });
         }
         None
     }
@@ -140,7 +146,9 @@ mod tests {
             ..DowntimeSettings::PAPER
         };
         let outcome = CrashTrial::new(settings, 1, 15_000_000).finish();
-        assert_eq!((outcome.downtime_us, outcome.terms), (None, 100));
+        assert_eq!(outcome.downtime_us, None);
+        // One split vote every 150 ms, for 15 s.
+        assert_eq!(outcome.terms, 100);
     }
 
     /// Covers the extremes of the element's settings, including timeouts far below the latency.

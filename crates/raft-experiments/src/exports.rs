@@ -1,6 +1,9 @@
 //! The functions of `experiments.wasm`, which `web/experiments/program.js` calls. Each instance performs one run.
 //!
 //! They take only numbers and return a single string, so the program needs no generated bindings and no imports.
+//!
+//! The caller starts a run with one of the `start_` functions and calls `advance_run` until it returns false. To get
+//! the results so far, it calls `write_report` and reads that many bytes of JSON at `report_address`.
 
 // An exported name counts as unsafe, because it could clash with another one.
 #![allow(unsafe_code)]
@@ -37,7 +40,7 @@ extern "C" fn start_throughput(clients: u32, servers: u32, latency_us: u32, clie
     RUN.set(Some(Box::new(Throughput::new(settings))));
 }
 
-/// See [`SlicedRun::advance`].
+/// Simulates for about a millisecond. Returns whether there is more to do.
 #[unsafe(no_mangle)]
 extern "C" fn advance_run() -> bool {
     RUN.with_borrow_mut(|run| run.as_mut().is_some_and(|run| run.advance()))

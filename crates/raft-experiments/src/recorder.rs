@@ -1,4 +1,6 @@
 //! A trial's cluster, together with the recording that replays it on the page.
+//!
+//! The recording is shared as a [`Code`], the text in a link. A code *opens* at the moment that the page shows first.
 
 use raft_sim::{Code, Command, Config, Instant, Moment, Observer, Recording, TraceHash, World};
 
@@ -8,6 +10,7 @@ pub(crate) struct Recorder {
     recording: Recording,
     /// The time at which the recording should open. Cleared once the world reaches it.
     opens_at: Option<Instant>,
+    /// The moment at which the recording opens, and the hash with which the page verifies its replay up to there.
     opening: (Moment, TraceHash),
 }
 

@@ -58,7 +58,7 @@ impl SlicedRun for Downtime {
             return true;
         };
 
-        let us = json(downtime_us);
+        let us = number_or_null(downtime_us);
         let code = trial.code().encode();
         let point = format!(r#"{{"seed":{seed},"us":{us},"terms":{terms},"code":"{code}"}}"#);
         self.unreported.push(point);
@@ -73,7 +73,7 @@ impl SlicedRun for Downtime {
         let curve = (!self.downtimes_us.is_empty()).then(|| Curve::of_trials(self.downtimes_us.clone()));
         let [median, p90, p99, longest] = [0.5, 0.9, 0.99, 1.0].map(|share| {
             let ms = curve.as_ref().map(|curve| curve.quantile(share));
-            json(ms.filter(|ms| ms.is_finite()).map(|ms| (ms * 1e3).round() as u64))
+            number_or_null(ms.filter(|ms| ms.is_finite()).map(|ms| (ms * 1e3).round() as u64))
         });
         let figures = format!(r#""medianUs":{median},"p90Us":{p90},"p99Us":{p99},"longestUs":{longest}"#);
         report(&mut self.unreported, self.crashes, WAIT_US, &figures)
@@ -125,12 +125,14 @@ impl SlicedRun for Throughput {
     }
 }
 
+/// Builds a report and empties `unreported`, which has one JSON object per trial. `figures` holds the statistics as
+/// JSON fields without braces.
 fn report(unreported: &mut Vec<String>, planned: usize, trial_us_max: u64, figures: &str) -> String {
     let trials = std::mem::take(unreported).join(",");
     format!(r#"{{"trials":[{trials}],"planned":{planned},"trialUsMax":{trial_us_max},"figures":{{{figures}}}}}"#)
 }
 
-fn json(number: Option<u64>) -> String {
+fn number_or_null(number: Option<u64>) -> String {
     number.map_or_else(|| "null".to_owned(), |number| number.to_string())
 }
 
@@ -169,6 +171,8 @@ mod tests {
             latency_us: 20_000,
             clients_lose: false,
         }));
+
+        // Add up the writes for each loss rate. The trials cycle through the rates.
         let mut sums = [0; LOSSES_PERCENT.len()];
         for (position, rest) in report.split(r#""writes":"#).skip(1).enumerate() {
             sums[position % LOSSES_PERCENT.len()] += rest.split(',').next().unwrap().parse::<u64>().unwrap();

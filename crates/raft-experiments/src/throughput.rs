@@ -63,7 +63,12 @@ impl LoadTrial {
             let served = world.clients().iter().filter(|client| client.returned().is_some());
             served.count() as u64 == settings.clients
         };
-        while !is_warm(cluster.world()) && cluster.step_until(Instant(WARM_UP_US_MAX), &mut ()) {}
+        while !is_warm(cluster.world()) {
+            let has_stepped = cluster.step_until(Instant(WARM_UP_US_MAX), &mut ());
+            if !has_stepped {
+                break;
+            }
+        }
 
         let ppm = loss_percent * 10_000;
         if ppm > 0 {
@@ -90,14 +95,17 @@ impl LoadTrial {
     ///
     /// Panics if a property is violated. The message includes the seed.
     pub fn advance(&mut self, steps: u64) -> Option<Throughput> {
-        if (0..steps).all(|_| self.cluster.step_until(self.deadline, &mut self.answers)) {
-            return None;
+        for _ in 0..steps {
+            let has_stepped = self.cluster.step_until(self.deadline, &mut self.answers);
+            if !has_stepped {
+                self.cluster.assert_correct(self.seed);
+                return Some(Throughput {
+                    writes: self.answers.0,
+                    terms: highest_term(self.cluster.world()) - self.first_term,
+                });
+            }
         }
-        self.cluster.assert_correct(self.seed);
-        Some(Throughput {
-            writes: self.answers.0,
-            terms: highest_term(self.cluster.world()) - self.first_term,
-        })
+        None
     }
 
     /// The trial's recording, which opens when the loss begins.

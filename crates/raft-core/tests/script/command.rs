@@ -1,13 +1,16 @@
-//! The language of the scripts. Each variant is a command, written in snake case. A field marked `key` is written as
-//! `name=value`, and the others are positional.
+//! The language of the test scripts in `tests/transcripts`. Each variant is a command, written in snake case. A field
+//! marked `key` is written as `name=value`, and the others are positional.
 
 /// The commands. A server is named by its number.
 #[derive(goldenscript::Command)]
 pub(crate) enum Command {
     /// `cluster 3`: three servers with empty disks. Each waits exactly 150 ms for a leader, unless `election` says
     /// otherwise (`election=150-300`): clocks move only when the script says so, so random times would show nothing.
-    /// `members={1,2+3}` has learners. `without=majority` switches a rule off. `lease=100000` allows clocks to drift by
-    /// as many parts per million. `rounds=true` shows the rounds of messages.
+    ///
+    /// - `members={1,2+3}` makes servers 1 and 2 voters, and server 3 a learner.
+    /// - `without=majority` switches that rule off.
+    /// - `lease=100000` enables leases, assuming that clocks drift by at most 100,000 parts per million.
+    /// - `rounds=true` prints each message's round number.
     Cluster {
         size: u64,
         #[arg(key)]
@@ -58,7 +61,7 @@ pub(crate) enum Command {
         #[arg(key, optional)]
         data: String,
     },
-    /// `join 4`: a new server, which knows no member, or a crashed one with a new disk.
+    /// `join 4`: starts a new or crashed server with an empty disk, so it knows no members.
     Join { server: u64 },
     /// Moves the server's clock to the deadline of its election timer.
     Timeout { server: u64 },

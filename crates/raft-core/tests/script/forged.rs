@@ -6,7 +6,7 @@ use super::cluster::Result;
 use super::command::Command;
 use super::parse::{parse_entries, parse_members, parse_position};
 
-/// The body of a message that no server has sent.
+/// Builds the message's body from the command's arguments. Each `kind` uses only some of them.
 pub(super) fn body(command: &Command) -> Result<Body<String>> {
     let Command::Message {
         kind,

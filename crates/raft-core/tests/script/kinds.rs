@@ -1,4 +1,6 @@
 //! Names every kind of reason and refusal, so that a test can check that the transcripts show each at least once.
+//!
+//! A reason is a node's explanation of a decision. A refusal is its answer to a request that it cannot accept.
 
 use raft_core::aliases::{
     ChunkOutOfOrder, InvalidMessage, NextIndexDecreased, ReadIndexStarted, SnapshotChunkReceived, StaleMessage,
@@ -6,8 +8,8 @@ use raft_core::aliases::{
 };
 use raft_core::{EntriesRejection, IgnoreReason, Reason, Refusal, VoteDenial};
 
-/// Lists all kinds of reasons or refusals, and defines a function that returns the kind of one. The compiler makes sure
-/// that none is missing.
+/// From a list of `pattern => name` pairs, defines the constant `$all` with every name, and the function `$kind_of`
+/// that maps a value to its name. The `match` is exhaustive, so the compiler reports a missing kind.
 macro_rules! kinds {
     ($all:ident, $kind_of:ident($what:ty), $($pattern:pat => $kind:literal,)*) => {
         pub(crate) const $all: &[&str] = &[$($kind),*];

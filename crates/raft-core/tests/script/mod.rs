@@ -28,7 +28,7 @@ use setup::{load_disk, new_cluster};
 #[derive(Default)]
 pub(crate) struct TranscriptRunner {
     cluster: Cluster,
-    /// If `None`, decision lines have no text.
+    /// Puts a node's decisions into words. If `None`, the transcript only marks where each decision was made.
     pub(crate) describe: Option<cluster::Describe>,
     /// The kinds of reasons that the transcript shows.
     pub(crate) shown: BTreeSet<&'static str>,

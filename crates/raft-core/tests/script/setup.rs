@@ -8,6 +8,7 @@ use super::cluster::{Cluster, Result};
 use super::command::Command;
 use super::parse::{parse_entries, parse_members, parse_position};
 
+/// Builds the cluster that a `cluster` command describes.
 pub(super) fn new_cluster(command: &Command) -> Result<Cluster> {
     let Command::Cluster {
         size,
@@ -71,6 +72,7 @@ pub(super) fn new_cluster(command: &Command) -> Result<Cluster> {
     Ok(Cluster::new(&configuration, settings, *rounds))
 }
 
+/// Gives a server the snapshot, term, vote and log that a `disk` command describes.
 pub(super) fn load_disk(cluster: &mut Cluster, command: &Command) -> Result<()> {
     let Command::Disk {
         server,

@@ -1,6 +1,6 @@
-//! How transcripts write messages, writes and logs.
+//! Formats messages, disk writes and logs for the transcripts, the expected output of the test scripts.
 //!
-//! Notation: `3@2` is the position of entry 3, which is of term 2. An entry itself is written like a box of the
+//! Notation: `3@2` is the position of entry 3, from term 2. An entry itself is written like a box of the
 //! paper's figure 6: `2:x=3` for its term and command, and `2` alone for a no-op of term 2. Members are written in
 //! braces: `{1,2,3}` are voters, `{1,2,3+4}` also has a learner, and `{1,2,3=>1,2,4}` is joint. A compacted log is
 //! written `..2@1 2:x=3`: it begins after entry 2.

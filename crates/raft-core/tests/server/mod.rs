@@ -17,15 +17,15 @@ pub(crate) struct Server {
     settings: Settings,
     /// `None` while the server is down.
     node: Option<Node<String>>,
-    /// What its own clock shows.
+    /// The time on the server's own clock.
     now: Instant,
     /// What survives a crash.
     disk: Stable<String>,
     /// Pending writes, oldest first.
     writes: VecDeque<(Seq, Write<String>)>,
-    /// The latest durable write since the last start.
+    /// The latest durable write since the last start, or `Seq(0)` if there is none.
     durable: Seq,
-    /// Messages that must not be sent before a write is durable.
+    /// Unsent messages, each with the write that must be durable first.
     held: Vec<(Seq, Message<String>)>,
     /// How often the server has started. Each start uses a different seed.
     starts: u64,
@@ -39,7 +39,7 @@ pub(crate) struct Persisted {
     pub(crate) seq: Seq,
     /// The messages that waited for these writes.
     pub(crate) released: Vec<Message<String>>,
-    /// The effects of the node.
+    /// What the node did when it learned that the writes are durable.
     pub(crate) effects: Vec<Effect<String>>,
 }
 
@@ -140,6 +140,7 @@ impl Server {
         Some(Persisted { seq, released, effects })
     }
 
+    /// Moves the oldest pending write to the disk, without telling the node.
     fn write_oldest(&mut self) -> Option<Seq> {
         let (seq, write) = self.writes.pop_front()?;
         self.disk.write(write);
@@ -147,7 +148,8 @@ impl Server {
         Some(seq)
     }
 
-    /// Calls the node, if the server is running, and records its writes and the messages that must wait.
+    /// Passes `input` to the node, or ticks the node if `input` is `None`. Queues the resulting writes and the messages
+    /// that wait for them. Does nothing while the server is down.
     fn call(&mut self, input: Option<Input<String>>) -> Vec<Effect<String>> {
         let mut effects = Effects::new();
         if let Some(node) = &mut self.node {

@@ -32,7 +32,7 @@ pub(crate) struct Servers<C, const BUFFERED: bool = false> {
 struct Server<C> {
     node: Node<C>,
     disk: Stable<C>,
-    /// The latest write of which the node knows that it is durable.
+    /// The latest write that was reported to the node as durable.
     confirmed: Seq,
     applied: Applied,
 }
@@ -57,7 +57,7 @@ impl<C: Write> Sink<C> for Host<'_, C> {
         self.disk.write(write);
     }
 
-    /// The write that the message waits for was earlier, so it is durable.
+    /// Sends at once: `persist` is synchronous, so the write that the message waits for is already durable.
     #[inline(always)]
     fn send(&mut self, _: Seq, message: impl FnOnce() -> Message<C>) {
         self.network.extend(std::iter::once_with(message));
@@ -75,7 +75,7 @@ impl<C: Write> Sink<C> for Host<'_, C> {
     }
 }
 
-/// What a client writes.
+/// A client's command, identified by a number. Unrelated to `raft_core::Write`, which is a disk write.
 pub(crate) trait Write: Command {
     fn new(number: u64, setup: Setup) -> Self;
 
@@ -250,7 +250,7 @@ impl<C: Write, const BUFFERED: bool> Cluster for Servers<C, BUFFERED> {
     }
 }
 
-/// The cost of a checkpoint of a leader with so many entries, in nanoseconds.
+/// The median time to clone a leader with `entries` commands in its log, as the simulator does for a checkpoint.
 pub(crate) fn clone_ns(setup: Setup, entries: u64) -> f64 {
     const CLONES: u32 = 1_000;
     let mut servers = Servers::<u64>::elect(setup);

@@ -24,7 +24,7 @@ use std::process::ExitCode;
 use std::time::Instant;
 
 /// The core must be this many times as fast as the crate `raft`, for each kind of work.
-const BUDGET: f64 = 4.0;
+const SPEEDUP_MIN: f64 = 4.0;
 /// The largest batch of entries in a message, in bytes.
 const BATCH_BYTES: u64 = 64 * 1024;
 /// The most messages with entries in flight to a follower.
@@ -49,7 +49,7 @@ const SMALL: Setup = Setup {
     value_bytes: 8,
 };
 
-/// Servers with a leader.
+/// The operations that both implementations provide. To "finish all messages" is to deliver them until none are left.
 trait Cluster {
     /// Elects the first server, and finishes all messages.
     fn elect(setup: Setup) -> Self;
@@ -90,11 +90,11 @@ impl Applied {
 /// A kind of work.
 #[derive(Clone, Copy)]
 enum Work {
-    /// So many proposals at once, and the next ones when all servers have applied them.
+    /// `times` batches of `at_once` proposals. Each batch waits until all servers have applied the previous one.
     Writes { at_once: u64, times: u64 },
     /// Only heartbeats.
     Heartbeats { times: u64 },
-    /// A follower catches up with so many entries.
+    /// A follower catches up after missing `entries` entries.
     CatchUp { entries: u64 },
 }
 
@@ -252,7 +252,7 @@ fn main() -> ExitCode {
         } else {
             measure::<core::Value>(task)
         };
-        let meets_budget = ratio >= BUDGET;
+        let meets_budget = ratio >= SPEEDUP_MIN;
         if !meets_budget {
             missed += 1;
         }
@@ -261,7 +261,7 @@ fn main() -> ExitCode {
     let ns = core::clone_ns(SMALL, ENTRIES_CLONED);
     println!("{:<34} {ns:>9.0}", format!("a clone, {ENTRIES_CLONED} entries"));
     println!(
-        "\nthe budget is {BUDGET} times as fast on every task: {}",
+        "\nthe budget is {SPEEDUP_MIN} times as fast on every task: {}",
         verdict(missed)
     );
     if missed == 0 {
@@ -298,11 +298,11 @@ fn measure<C: core::Write>(task: &Task) -> f64 {
     let with_list = ratio_of(&compare::<core::Servers<C, true>>(task));
 
     let messages = |cost: &Cost| format!("({:.2})", cost.messages);
-    let (of_core, of_peer) = &rounds[0];
+    let (core_cost, peer_cost) = &rounds[0];
     println!(
         "{name:<34} {core:>9.0} {:>8} {peer:>9.0} {:>8} {ratio:>6.1}x {with_list:>11.1}x",
-        messages(of_core),
-        messages(of_peer)
+        messages(core_cost),
+        messages(peer_cost)
     );
     ratio
 }

@@ -1,4 +1,6 @@
 //! Drives the crate `raft` as its documentation says, with its storage in memory.
+//!
+//! This is the side of the benchmark that `raft-core` is compared with. The first server is the leader.
 
 use raft::eraftpb::{Entry, EntryType, Message};
 use raft::storage::MemStorage;
@@ -22,10 +24,14 @@ struct Server {
 impl Servers {
     /// Lets the servers take turns until all of them in a row have had nothing to do.
     fn drain(&mut self) {
-        let mut idle = 0;
+        let mut idle_in_a_row = 0;
         for position in (0..self.servers.len()).cycle() {
-            idle = if self.handle_ready(position) { 0 } else { idle + 1 };
-            if idle == self.servers.len() {
+            idle_in_a_row = if self.handle_ready(position) {
+                0
+            } else {
+                idle_in_a_row + 1
+            };
+            if idle_in_a_row == self.servers.len() {
                 return;
             }
         }

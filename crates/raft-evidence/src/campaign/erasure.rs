@@ -30,9 +30,11 @@ pub(crate) fn is_redundant_follower(world: &World, id: NodeId) -> bool {
 
 /// Whether a removed server may lose its disk and be added again under its old name.
 ///
-/// The disk held its votes. It may vote again in the same term only if no candidate counts its vote: if every other
-/// server either has the committed entry that removes it, or is itself removed and knows it. Nor may a message that
-/// it sent before arrive later: it could acknowledge entries that are lost.
+/// An erased server forgets its votes and entries, which is safe under two conditions:
+///
+/// - No candidate would count a second vote from it. Every other server must have committed the removal, or know that
+///   it has been removed itself.
+/// - None of its messages is still in flight, because one could acknowledge entries that are now lost.
 pub(crate) fn may_lose_disk(world: &World, removed: NodeId) -> bool {
     if was_only_voter(world, removed) {
         return false;

@@ -1,8 +1,10 @@
 //! The first phase of a campaign: random faults at random times.
 //!
-//! The campaign's swarm chooses the kind of each fault, and this module draws its details. Many kinds can also undo an
-//! earlier fault, so that the cluster does not end up completely broken. Adding or reordering a random draw changes the
-//! history of every seed, including the seeds in the tests.
+//! A campaign is one simulated run, and its swarm is the configuration and mix of faults drawn for that run. The swarm
+//! chooses the kind of each fault, and this module draws its details. Many kinds can also undo an earlier fault, so
+//! that the cluster does not end up completely broken.
+//!
+//! Adding or reordering a random draw changes the history of every seed, including the seeds in the tests.
 
 use raft_sim::{Command, DiskConfig, Instant, Links, MessageId, NodeId, Server};
 
@@ -121,7 +123,7 @@ impl Campaign {
     }
 
     /// With a probability of one half, a random server that matches, if there is one.
-    fn random_match(&mut self, matches: impl Fn(&Server) -> bool) -> Option<NodeId> {
+    fn maybe_pick_server(&mut self, matches: impl Fn(&Server) -> bool) -> Option<NodeId> {
         let servers = self.world.servers().iter().filter(|server| matches(server));
         let matching: Vec<NodeId> = servers.map(Server::id).collect();
         if matching.is_empty() || !flip_coin(&mut self.random) {
@@ -143,7 +145,7 @@ impl Campaign {
     }
 
     fn pause_or_resume(&mut self) -> Command {
-        match self.random_match(Server::is_paused) {
+        match self.maybe_pick_server(Server::is_paused) {
             Some(server) => Command::Resume { server },
             None => Command::Pause {
                 server: self.random_server_or_leader(),
@@ -240,7 +242,7 @@ impl Campaign {
     }
 
     fn stall_or_unstall(&mut self) -> Command {
-        match self.random_match(|server| server.disk().is_stalled()) {
+        match self.maybe_pick_server(|server| server.disk().is_stalled()) {
             Some(server) => Command::UnstallDisk { server },
             None => Command::StallDisk {
                 server: self.random_server_or_leader(),

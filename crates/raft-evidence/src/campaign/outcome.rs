@@ -15,7 +15,7 @@ pub struct Summary {
     pub commands: u64,
     /// The committed entries, with no-ops.
     pub committed: u64,
-    /// The coverage properties that were seen.
+    /// The coverage properties that were seen: situations that at least some campaigns must reach.
     pub seen: Vec<Property>,
     /// How close any server came to its limits on received messages.
     pub usages: Usages,
@@ -61,7 +61,8 @@ impl Finding {
         }
     }
 
-    /// The same for all problems of one kind: an assertion's message can contain numbers.
+    /// A key for grouping findings: the description without digits, so that "entry 3 is missing" and "entry 12 is
+    /// missing" are the same kind.
     pub fn kind(&self) -> String {
         self.describe().replace(|letter: char| letter.is_ascii_digit(), "")
     }

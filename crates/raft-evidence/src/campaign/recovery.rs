@@ -26,7 +26,7 @@ impl Campaign {
 
         let write = self.next_put(FRESH_CLIENT).to(self.world.leader().unwrap_or(NodeId(1)));
         self.issue(write);
-        // Any command except a client's call restarts the time that the cluster has to agree.
+        // Nothing is left to heal. Unlike a client's call, this command restarts the world's liveness check.
         self.issue(Command::HealAll);
         let deadline = self.world.now().after_us(self.world.liveness_timeout_us());
         while self.is_waiting(FRESH_CLIENT) || self.properties().awaits_liveness() {

@@ -15,10 +15,10 @@ impl Campaign {
     }
 
     pub(super) fn random_change(&mut self) -> Change {
-        let any = NodeId(self.random.between(1, Config::SERVERS_MAX));
+        let server = NodeId(self.random.between(1, Config::SERVERS_MAX));
         match self.random.between(0, 4) {
-            0 => Change::AddLearner(any),
-            1 | 2 => Change::AddVoter(any),
+            0 => Change::AddLearner(server),
+            1 | 2 => Change::AddVoter(server),
             3 => Change::Remove(self.random_server_or_leader()),
             _ => Change::Replace(self.random_configuration()),
         }

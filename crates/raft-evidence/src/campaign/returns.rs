@@ -119,11 +119,15 @@ impl Campaign {
         self.issue(Command::Restart { server: absent });
     }
 
-    /// Whether a server is not a member, or has almost everything that the leader has committed.
+    /// Whether a server has almost everything that the leader has committed. Also true if there is no leader, or if
+    /// the server is not a member.
     fn has_caught_up(&self, id: NodeId) -> bool {
         let commit_index = |id| self.world.node_of(id).map(|node| node.commit_index().0);
-        let leader = self.world.leader().and_then(commit_index);
-        !self.configuration_in_force().contains(id) || commit_index(id).map(|index| index + LAG_MAX) >= leader
+        let Some(leader_commit) = self.world.leader().and_then(commit_index) else {
+            return true;
+        };
+        !self.configuration_in_force().contains(id)
+            || commit_index(id).is_some_and(|index| index + LAG_MAX >= leader_commit)
     }
 
     /// Removes a server and adds it again with an empty disk, so soon that the leader still remembers it.
@@ -139,10 +143,10 @@ impl Campaign {
         Ok(())
     }
 
-    /// What happens while a server is away.
+    /// Makes random writes, snapshots, membership changes and transfers. Half of the time, `absent` is removed.
     fn change_while_away(&mut self, absent: NodeId) -> PhaseResult {
         let is_removed = flip_coin(&mut self.random);
-        self.write_for(1_000 * MS)?;
+        self.write_for_up_to(1_000 * MS)?;
         self.maybe_take_snapshot();
         if is_removed {
             self.change_and_wait(Change::Remove(absent))?;
@@ -150,7 +154,7 @@ impl Campaign {
 
         for _ in 0..self.random.between(0, 3) {
             match self.random.between(0, 3) {
-                0 => self.write_for(500 * MS)?,
+                0 => self.write_for_up_to(500 * MS)?,
                 1 => self.maybe_take_snapshot(),
                 2 => {
                     let id = NodeId(self.random.between(1, Config::SERVERS_MAX));
@@ -191,7 +195,7 @@ impl Campaign {
         Ok(())
     }
 
-    /// Whether the leader has a configuration that is not committed yet.
+    /// Whether the leader has a configuration that is not committed yet. Also true while there is no leader.
     fn is_change_pending(&self) -> bool {
         let leader = self.world.leader().and_then(|leader| self.world.node_of(leader));
         leader.is_none_or(|node| {
@@ -209,7 +213,7 @@ impl Campaign {
         Ok(())
     }
 
-    fn write_for(&mut self, us_max: u64) -> PhaseResult {
+    fn write_for_up_to(&mut self, us_max: u64) -> PhaseResult {
         let earliest_end = self.world.now().after_us(self.random.between(0, us_max));
         self.write_until(|campaign| campaign.world.now() >= earliest_end)
     }

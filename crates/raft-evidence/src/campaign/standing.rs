@@ -1,4 +1,4 @@
-//! The second phase of a campaign: persistent faults, while a majority works.
+//! The second phase of a campaign: *standing* faults, which last until the phase ends, while a majority works.
 //!
 //! Everything is repaired. Then some servers are cut off in one or both directions, paused or crashed, and stay so.
 //! Meanwhile the members change, removed servers keep running, and leadership is transferred. [`LivenessChecker`] knows
@@ -49,18 +49,18 @@ impl Campaign {
     pub(super) fn run_with_standing_faults(&mut self) -> PhaseResult {
         self.repair();
         let settings = self.world.settings().clone();
-        let mut standing = settings.clone();
+        let mut phase_settings = settings.clone();
         if flip_coin(&mut self.random) {
-            standing.election_style = ElectionStyle::Standard;
-            standing.pre_vote = true;
-            standing.check_quorum = true;
+            phase_settings.election_style = ElectionStyle::Standard;
+            phase_settings.pre_vote = true;
+            phase_settings.check_quorum = true;
         }
         // New voters must catch up with a log that busy clients extend. With one entry per message they would be too
         // slow.
         if self.swarm.config.workload.is_some() {
-            standing.batch_bytes_max = LARGE_BATCH_BYTES;
+            phase_settings.batch_bytes_max = LARGE_BATCH_BYTES;
         }
-        self.issue(Command::SetSettings(standing.into()));
+        self.issue(Command::SetSettings(phase_settings.into()));
 
         self.liveness = Some(LivenessChecker::default());
         // The faults can happen before or after the next election.

@@ -13,20 +13,20 @@ use crate::swarm::{LARGE_BATCH_BYTES, choose, pick_index, scale_timing};
 /// The size of the large write, which leaves no room for any other write.
 const LARGE_BYTES: u64 = 200;
 
-/// The staged faults. Each campaign has one of them.
+/// A fault that is staged step by step. Each campaign has one.
 #[derive(Clone, Copy, PartialEq)]
-enum Strain {
+enum StagedFault {
     ErasedFollower,
     LargeWrite,
     IsolatedLeader,
     SlowDisks,
 }
 
-const STRAINS: &[Strain] = &[
-    Strain::ErasedFollower,
-    Strain::LargeWrite,
-    Strain::IsolatedLeader,
-    Strain::SlowDisks,
+const STAGED_FAULTS: &[StagedFault] = &[
+    StagedFault::ErasedFollower,
+    StagedFault::LargeWrite,
+    StagedFault::IsolatedLeader,
+    StagedFault::SlowDisks,
 ];
 
 impl Campaign {
@@ -34,20 +34,20 @@ impl Campaign {
     pub(super) fn run_staged_fault(&mut self) -> PhaseResult {
         self.repair();
         let settings = self.world.settings().clone();
-        let mut strained = settings.clone();
-        strained.batch_bytes_max = LARGE_BATCH_BYTES;
-        strained.uncommitted_bytes_max = LARGE_BYTES + 1;
-        // After a strain only one log may be able to win, and two-stage elections can then take any number of terms.
-        strained.election_style = ElectionStyle::Standard;
+        let mut phase_settings = settings.clone();
+        phase_settings.batch_bytes_max = LARGE_BATCH_BYTES;
+        phase_settings.uncommitted_bytes_max = LARGE_BYTES + 1;
+        // After the fault, only one log may be able to win, and two-stage elections can then take any number of terms.
+        phase_settings.election_style = ElectionStyle::Standard;
 
-        let strain = choose(&mut self.random, STRAINS);
-        if strain == Strain::SlowDisks {
+        let fault = choose(&mut self.random, STAGED_FAULTS);
+        if fault == StagedFault::SlowDisks {
             // A few writers must be enough to put a new entry into each heartbeat.
-            strained.check_quorum = true;
-            strained.heartbeat_interval_us = 75 * MS;
+            phase_settings.check_quorum = true;
+            phase_settings.heartbeat_interval_us = 75 * MS;
         }
 
-        self.issue(Command::SetSettings(strained.into()));
+        self.issue(Command::SetSettings(phase_settings.into()));
         self.liveness = Some(LivenessChecker::default());
         self.await_agreement()?;
         if self.varies_settings() {
@@ -55,11 +55,11 @@ impl Campaign {
         }
 
         if let Some(leader) = self.world.leader() {
-            match strain {
-                Strain::ErasedFollower => self.erase_a_follower(leader)?,
-                Strain::LargeWrite => self.write_large_among_small(leader)?,
-                Strain::IsolatedLeader => self.isolate_the_leader(leader)?,
-                Strain::SlowDisks => self.lose_entries_for_slow_disks(leader)?,
+            match fault {
+                StagedFault::ErasedFollower => self.erase_a_follower(leader)?,
+                StagedFault::LargeWrite => self.write_large_among_small(leader)?,
+                StagedFault::IsolatedLeader => self.isolate_the_leader(leader)?,
+                StagedFault::SlowDisks => self.lose_entries_for_slow_disks(leader)?,
             }
         }
 
@@ -106,7 +106,8 @@ impl Campaign {
         let asks_at = self.world.now().after_us(100 * MS);
         let deadline = self.liveness_deadline();
         let mut has_asked = false;
-        // Among many removed servers, a client that asks at random can take any time to find the leader again.
+        // Reaching the deadline is not a failure: a client that tries servers at random can take arbitrarily long to
+        // find the leader among many removed servers.
         while (!has_asked || self.is_waiting(large_writer)) && self.world.now() < deadline {
             if !has_asked && self.world.now() >= asks_at {
                 self.values_written += 1;

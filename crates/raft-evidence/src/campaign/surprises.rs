@@ -28,7 +28,7 @@ enum Surprise {
 /// The surprises of one campaign.
 #[derive(Clone, Debug)]
 pub(super) struct Surprises {
-    /// A generator of their own, so that a seed determines the same swarm with and without surprises.
+    /// A separate generator, so that a seed draws the same cluster and kinds of faults with and without surprises.
     random: Random,
     kinds: Vec<Surprise>,
     /// There is one surprise in this many steps, on average.
@@ -39,10 +39,12 @@ impl Surprises {
     /// Draws the surprises of a seed, and the ways in which its hosts handle snapshots.
     pub(super) fn draw(seed: u64, config: &mut Config) -> Surprises {
         use Surprise::{Members, Settings, Snapshot, TimeOut, TornWrite, Transfer};
+        // Inverting the seed gives a different sequence from the campaign's own generator.
         let mut random = Random::new(!seed);
-        // Without the entries for its followers, a leader cannot avoid sending one snapshot after another.
+        // Both choices keep the entries that followers need. Otherwise a leader would send one snapshot after another.
         config.manual_retention = choose(&mut random, &[Retention::ForFollowers, Retention::ForNextLeader]);
         config.newcomers_know_initial_members = flip_coin(&mut random);
+
         let mut kinds = vec![Snapshot, TornWrite, Members, Transfer, TimeOut, Settings];
         kinds.retain(|&kind| {
             let chances_in_four = if kind == Snapshot { 3 } else { 1 };
@@ -60,10 +62,12 @@ impl Campaign {
     pub(super) fn maybe_surprise(&mut self, server: NodeId) {
         let Some(surprises) = &mut self.surprises else { return };
         let Some(node) = self.world.node_of(server) else { return };
-        // A new server is in this state for only a few steps.
+        // A new server that has committed entries but does not know the members yet is surprised more often, because
+        // that state lasts only a few steps.
         let is_new = node.commit_index().0 > 0 && !node.knows_members_at(node.commit_index());
         let one_in = if is_new { 8 } else { surprises.one_in };
-        if surprises.random.between(1, one_in) > 1 {
+        let is_surprised = surprises.random.between(1, one_in) == 1;
+        if !is_surprised {
             return;
         }
 

@@ -60,7 +60,7 @@ fn limits_of_raft_are_not_reported() {
     run(2320090687).expect("a successor may campaign in a term that a removed server has started too");
 }
 
-/// The cases need the history in which former leaders let their writers wait.
+/// These seeds reach their situations only if a deposed leader leaves its pending writes unanswered.
 #[test]
 fn what_raft_allows_is_not_reported() {
     for (seed, case) in [

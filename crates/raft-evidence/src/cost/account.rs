@@ -8,16 +8,16 @@ use raft_sim::{Packet, Server, World, kv};
 /// What one server has received.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Account {
-    /// The entries that it lacked at first.
+    /// The entries that the server lacked when the counting began.
     pub(super) lacked: Volume,
     /// How many messages to or from the server were on their way at first. Each answer may
     /// cause another message.
     pub(super) unanswered: u64,
-    /// The terms of its own entry and of the leader's, wherever it has rejected a probe because they differ.
+    /// The conflicts for which the server rejected an AppendEntries, as (its own entry's term, the leader's).
     pub(super) conflicts: BTreeSet<(Term, Term)>,
-    /// AppendEntries.
+    /// The number of AppendEntries requests.
     pub(super) appends: u64,
-    /// The entries in them.
+    /// The entries in those requests.
     pub(super) entries: Volume,
     pub(super) vote_requests: u64,
     /// The chunks of each snapshot since the server last joined, by the term of the leader and the last index.
@@ -41,11 +41,11 @@ pub(super) struct Chunks {
 
 impl Account {
     pub(super) fn new(node: &raft_core::Node<kv::Command>, world: &World) -> Account {
-        // A deposed leader, too, sends what it believes to be missing.
-        let mut known = node.commit_index();
+        // An entry counts as lacking if any leader, even a deposed one, does not know that the server has it.
+        let mut known_up_to = node.commit_index();
         for leader in world.running_nodes().filter_map(raft_core::Node::leader_state) {
             if let Some(peer) = leader.progress.get(node.id()) {
-                known = known.min(peer.match_index);
+                known_up_to = known_up_to.min(peer.match_index);
             }
         }
 
@@ -54,7 +54,7 @@ impl Account {
             Packet::Request(_) | Packet::Reply(_) => false,
         });
         Account {
-            lacked: Volume::after(known, world),
+            lacked: Volume::after(known_up_to, world),
             unanswered: unanswered.count() as u64,
             ..Account::default()
         }
@@ -85,7 +85,7 @@ impl Account {
 
     pub(super) fn most_snapshots_from_one_leader(&self) -> u64 {
         let terms = self.snapshots.keys().map(|&(term, _)| term);
-        let count = |of| self.snapshots.keys().filter(|&&(term, _)| term == of).count() as u64;
+        let count = |leader_term| self.snapshots.keys().filter(|&&(term, _)| term == leader_term).count() as u64;
         terms.map(count).max().unwrap_or(0)
     }
 }

@@ -76,8 +76,12 @@ fn endless_elections_are_a_waste() {
     // With this rule off, no server wins an election while all logs are equal.
     let mut world = three_servers(|config| config.raft.rules = Rules::ALL.without(Rule::EqualLogsMayWin));
     let mut cost = CostChecker::new(&world, world.members());
+
+    // Vote requests are allowed until a leader is due.
     let soon = Instant(world.liveness_timeout_us());
     assert_eq!(usages_after(&mut world, &mut cost, soon).exceeded(), None);
+
+    // After that, the allowance stops growing while the requests continue.
     let late = Instant(20 * soon.0);
     let exceeded = usages_after(&mut world, &mut cost, late).exceeded();
     assert_eq!(exceeded, Some(Resource::VoteRequests));

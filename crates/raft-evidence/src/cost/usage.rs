@@ -1,6 +1,6 @@
 //! How much of each kind of network traffic a server has received, and how much it may receive.
 
-/// What was sent, and what may have been sent at most.
+/// How much of one resource a server has received (`spent`), and its limit (`allowed`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Usage {
     pub spent: u64,
@@ -68,7 +68,7 @@ impl Usages {
         exceeded.next().map(|(resource, _)| resource)
     }
 
-    /// Replaces each usage that is closer to its limit in `other`.
+    /// For each resource, keeps whichever of the two usages has spent the larger share of its limit.
     pub fn keep_highest(&mut self, other: &Usages) {
         for (mine, theirs) in self.0.iter_mut().zip(other.0) {
             if theirs.share() > mine.share() {

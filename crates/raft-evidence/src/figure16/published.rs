@@ -1,4 +1,4 @@
-//! The published curves.
+//! Reads the published measurements behind the paper's figure 16: how long a cluster has no leader after a crash.
 
 use raft_experiments::Curve;
 use raft_experiments::downtime::PUBLISHED_CSV;
@@ -9,12 +9,13 @@ use super::TimeoutRange;
 pub const ATTRIBUTION: &str =
     "Published curves: Diego Ongaro, dissertation, chapter 9, CC BY 4.0; digitized from the figure.";
 
-/// The published curve of a line.
+/// The published distribution of downtimes for one range of election timeouts.
 ///
 /// # Panics
 ///
-/// If there is none.
+/// If the data is malformed or has no rows for this range.
 pub fn published(line: &TimeoutRange) -> Curve {
+    // The CSV file writes a range with a hyphen instead of an en dash. Its first row names the columns.
     let name = line.to_string().replace('–', "-");
     let rows = PUBLISHED_CSV.lines().filter(|row| !row.starts_with('#')).skip(1);
     let points = rows.filter_map(|row| {
@@ -48,8 +49,10 @@ mod tests {
 
     #[test]
     fn the_data_agrees_with_the_dissertation() {
-        let [none, _, five_ms, _, fifty_ms, _] = LINES.map(|line| published(&line));
-        assert!(none.share_over(9_800.0) == 1.0 && none.share_over(10_000.0) >= 0.99);
+        // The curves are named by how much randomness their timeouts have.
+        let [no_randomness, _, five_ms, _, fifty_ms, _] = LINES.map(|line| published(&line));
+        assert_eq!(no_randomness.share_over(9_800.0), 1.0);
+        assert!(no_randomness.share_over(10_000.0) >= 0.99);
         assert_eq!(five_ms.median().round(), 287.0);
         assert_eq!(fifty_ms.longest().ceil(), 513.0);
     }

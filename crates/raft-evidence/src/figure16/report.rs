@@ -1,4 +1,4 @@
-//! Formats the comparison with the published curves.
+//! Formats the table that compares our simulated downtimes after a leader's crash with the paper's figure 16.
 
 use std::fmt;
 
@@ -37,9 +37,10 @@ impl fmt::Display for CurveComparison {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let CurveComparison { line, ours, published } = self;
         write!(f, "{line:<7}")?;
-        let figures: [fn(&Curve) -> f64; 4] = [Curve::median, |c| c.quantile(0.9), |c| c.quantile(0.99), Curve::mean];
-        for figure in figures {
-            write!(f, " {:>8}  {:>9} ", ms(figure(ours)), ms(figure(published)))?;
+        let statistics: [fn(&Curve) -> f64; 4] =
+            [Curve::median, |c| c.quantile(0.9), |c| c.quantile(0.99), Curve::mean];
+        for statistic in statistics {
+            write!(f, " {:>8}  {:>9} ", ms(statistic(ours)), ms(statistic(published)))?;
         }
         let ratio = ours.median() / published.median();
         let ratio = if ratio.is_finite() {
@@ -52,7 +53,7 @@ impl fmt::Display for CurveComparison {
     }
 }
 
-/// Formats milliseconds. A trial without a result took at least as long as it waited.
+/// Formats milliseconds. Infinity means that a trial gave up waiting for a leader, and prints as ">" and that limit.
 fn ms(ms: f64) -> String {
     if ms.is_finite() {
         format!("{ms:.0}")
@@ -63,13 +64,13 @@ fn ms(ms: f64) -> String {
 
 /// Compares what the dissertation says about its curves with ours. `rows` has the order of [`LINES`].
 pub fn summary(rows: &[CurveComparison; LINES.len()]) -> String {
-    let [none, _, five_ms, _, fifty_ms, _] = rows;
+    let [no_randomness, _, five_ms, _, fifty_ms, _] = rows;
     format!(
         "Published: without randomness, elections \"consistently\" took over 10 s. Ours: {:.0}% of trials took over \
          10 s.\n\
          Published: with 5 ms of randomness, the median was 287 ms. Ours: {} ms.\n\
          Published: with 50 ms of randomness, the worst of 1,000 trials took 513 ms. Ours: {} ms.",
-        none.ours.share_over(10_000.0) * 100.0,
+        no_randomness.ours.share_over(10_000.0) * 100.0,
         ms(five_ms.ours.median()),
         ms(fifty_ms.ours.longest()),
     )
@@ -81,12 +82,16 @@ mod tests {
 
     #[test]
     fn a_row_reports_its_deviation() {
-        let of = |ms: u64| Curve::of_trials(vec![Some(ms * 1_000)]);
+        let curve_of = |ms: u64| Curve::of_trials(vec![Some(ms * 1_000)]);
         let row = |line: TimeoutRange, ours: Curve| CurveComparison::new(line, ours).to_string();
-        let [none, .., widest] = LINES;
-        assert!(row(widest, of(171)).ends_with("1.00   within 10%: yes"));
-        assert!(row(widest, of(342)).ends_with("2.00   within 10%: NO"));
-        let never = row(none, Curve::of_trials(vec![None]));
+        let [no_randomness, .., widest] = LINES;
+
+        // The published median is 171 ms.
+        assert!(row(widest, curve_of(171)).ends_with("1.00   within 10%: yes"));
+        assert!(row(widest, curve_of(342)).ends_with("2.00   within 10%: NO"));
+
+        // A trial that never elects a leader counts as "over 10 s".
+        let never = row(no_randomness, Curve::of_trials(vec![None]));
         assert!(
             never.contains(" >600000 ") && never.ends_with("over 10 s: yes"),
             "{never}"

@@ -8,16 +8,16 @@ const ERASE_REST: &str = "\x1b[K";
 
 /// Shows the progress: as a bar on a terminal, else as a line every few seconds.
 pub(super) struct ProgressBar {
-    count: u64,
+    total: u64,
     start: Instant,
     last_drawn: Option<Instant>,
     is_terminal: bool,
 }
 
 impl ProgressBar {
-    pub(super) fn new(count: u64) -> ProgressBar {
+    pub(super) fn new(total: u64) -> ProgressBar {
         ProgressBar {
-            count,
+            total,
             start: Instant::now(),
             last_drawn: None,
             is_terminal: std::io::stderr().is_terminal(),
@@ -26,16 +26,16 @@ impl ProgressBar {
 
     pub(super) fn show(&mut self, done: u64, events: u64) {
         let now = Instant::now();
-        let every = Duration::from_millis(if self.is_terminal { 200 } else { 5_000 });
-        if now.duration_since(self.last_drawn.unwrap_or(self.start)) < every {
+        let redraw_interval = Duration::from_millis(if self.is_terminal { 200 } else { 5_000 });
+        if now.duration_since(self.last_drawn.unwrap_or(self.start)) < redraw_interval {
             return;
         }
         self.last_drawn = Some(now);
         let seconds = now.duration_since(self.start).as_secs_f64();
-        let text = describe_progress(done, self.count, events, seconds);
+        let text = describe_progress(done, self.total, events, seconds);
         let mut out = std::io::stderr();
         let _ = if self.is_terminal {
-            write!(out, "\r{} {text}{ERASE_REST}", draw_bar(done, self.count))
+            write!(out, "\r{} {text}{ERASE_REST}", draw_bar(done, self.total))
         } else {
             writeln!(out, "{text}")
         };
@@ -61,8 +61,8 @@ fn describe_progress(done: u64, total: u64, events: u64, seconds: f64) -> String
     let left = match done {
         0 => String::new(),
         _ => {
-            let left = (seconds * (total - done) as f64 / done as f64).round() as u64;
-            format!(", about {}:{:02} left", left / 60, left % 60)
+            let seconds_left = (seconds * (total - done) as f64 / done as f64).round() as u64;
+            format!(", about {}:{:02} left", seconds_left / 60, seconds_left % 60)
         }
     };
     format!("{done} of {total} seeds, {rate:.2} million events per second{left}")

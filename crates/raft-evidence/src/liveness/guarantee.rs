@@ -21,23 +21,24 @@ pub(super) enum Guarantee {
     LeaderStays,
 }
 
+/// The strongest guarantee that holds for `group` under the world's current faults and settings.
 pub(super) fn guarantee_for(group: &BTreeSet<NodeId>, membership: &Membership, world: &World) -> Guarantee {
-    let is_in = |id: NodeId| group.contains(&id);
+    let is_in_group = |id: NodeId| group.contains(&id);
     if group.is_empty() || !world.is_healthy_among(&group.iter().copied().collect::<Vec<_>>()) {
         return Guarantee::Nothing;
     }
     if !membership
         .configurations(world)
-        .all(|configuration| configuration.is_quorum(Rules::ALL, is_in))
+        .all(|configuration| configuration.is_quorum(Rules::ALL, is_in_group))
     {
         return Guarantee::Nothing;
     }
 
-    let raft = world.settings();
+    let settings = world.settings();
     let mut outside = world
         .servers()
         .iter()
-        .filter(|server| server.node().is_some() && !is_in(server.id()));
+        .filter(|server| server.node().is_some() && !is_in_group(server.id()));
     // A server whose disk has stalled still answers heartbeats. So a leader outside the group can hear from a
     // majority, and stay, although it cannot commit.
     let is_stalled = |server: &Server| server.disk().is_stalled();
@@ -48,7 +49,7 @@ pub(super) fn guarantee_for(group: &BTreeSet<NodeId>, membership: &Membership, w
     // The rest depends on whether there are no running servers outside the group, exactly one, or more.
     match (outside.next(), outside.next()) {
         (None, _) => Guarantee::LeaderStays,
-        _ if raft.pre_vote && raft.check_quorum => Guarantee::LeaderStays,
+        _ if settings.pre_vote && settings.check_quorum => Guarantee::LeaderStays,
         (Some(server), None) if receives_nothing(world, server) && !leads(server) => Guarantee::Commits,
         (Some(server), None) if server.disk().is_stalled() && is_connected(world, server) => Guarantee::Commits,
         _ => Guarantee::Nothing,

@@ -7,14 +7,16 @@ use raft_sim::{NodeId, World};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Membership {
-    /// The last committed configuration, and how far the committed log has been searched for it.
+    /// The last committed configuration.
     pub(super) committed: Configuration,
+    /// The last committed entry that `search_committed` has read, or 0 if it has read none.
     pub(super) searched_up_to: Index,
-    /// The committed entry that removed each server which is not a member.
+    /// For each former member, the index of the committed entry that removed it.
     pub(super) removed_at: BTreeMap<NodeId, Index>,
 }
 
 impl Membership {
+    /// Whether the server is in any configuration that can be in force.
     pub(super) fn is_member(&self, world: &World, id: NodeId) -> bool {
         self.configurations(world)
             .any(|configuration| configuration.contains(id))

@@ -3,8 +3,8 @@
 use raft_core::Role;
 use raft_sim::{Server, World};
 
-/// How far the cluster is. Servers that are far behind may have to catch up before anything else is committed, so
-/// catching up counts too. Values are compared field by field, in this order.
+/// How much work the cluster has done. Servers that are far behind may have to catch up before anything else is
+/// committed, so catching up counts too. Values are compared field by field, in this order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Progress {
     /// The sum of the commit indexes.

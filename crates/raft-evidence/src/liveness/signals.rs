@@ -30,7 +30,7 @@ pub(super) enum Signal {
     },
     /// The leader has committed its own removal.
     LeaderRemoved,
-    /// A successor has started an election in this term.
+    /// The target of a leadership transfer has started an election for this term.
     TimeoutNowReceived(NodeId, Term),
     TransferBegan(NodeId),
     TransferAbandoned(NodeId),
@@ -71,6 +71,7 @@ impl Signal {
     }
 }
 
+/// Whether the command sets settings that differ from `settings` only in the heartbeat interval and election timeouts.
 fn changes_only_timing(command: &Command, settings: Option<&Settings>) -> bool {
     let (Command::SetSettings(new), Some(old)) = (command, settings) else {
         return false;

@@ -21,7 +21,7 @@ const CAMPAIGNS_MAX: u32 = 2;
 pub(super) struct Leadership {
     /// Whether the whole group follows one of its servers, or the successor after a transfer.
     pub(super) is_led: bool,
-    /// Whether this has been true since the last disturbance.
+    /// Whether `is_led` has been true since the last disturbance.
     pub(super) was_led: bool,
     /// The target of a transfer that must succeed.
     transfer: Option<NodeId>,
@@ -39,7 +39,7 @@ impl LivenessChecker {
     pub(super) fn check_signal(&mut self, signal: Signal, world: &World) -> Result<(), Outage> {
         match signal {
             Signal::Disturbed => (),
-            // The limits on messages and the time to commit follow from the timing.
+            // The limits on messages and on the time to commit depend on the timeouts, so both counts start over.
             Signal::Retimed => {
                 self.cost = None;
                 self.progress_at = world.now();
@@ -86,9 +86,9 @@ impl LivenessChecker {
         let is_in_group = self.group.contains(&server);
         let is_removed = self.leadership.was_led && is_in_group && !self.membership.is_member(world, server);
 
-        // The leader tells a removed server of its removal. If it stepped down just then, the next leader does so when
-        // the removed server campaigns, which must not affect the others. The same holds for a server that was away,
-        // because the leader stops sending to a removed server that is silent.
+        // The leader normally tells a removed server of its removal. The server can miss that message if it was away,
+        // if the leader has changed, or if the leader has compacted entries that the server lacks. In those cases its
+        // timeout is expected: it learns of the removal by campaigning.
         let was_away = self
             .membership
             .removed_at
@@ -143,6 +143,7 @@ impl LivenessChecker {
         let mut is_added_again = false;
         for (_, removed) in self.leadership.removed_terms.iter().filter(|(term, _)| *term == theirs) {
             is_removed_term = true;
+            // Without a committed removal the right side is `None`, and the comparison is false.
             lacks_removal |= last_index < self.membership.removed_at.get(removed).copied();
             is_added_again |= self.membership.is_member(world, *removed);
         }

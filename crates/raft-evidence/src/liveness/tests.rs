@@ -74,7 +74,7 @@ fn a_removed_server_does_not_disturb_the_others() {
 }
 
 #[test]
-fn other_timeouts_do_not_excuse_a_new_election() {
+fn changing_the_timeouts_does_not_excuse_a_new_election() {
     let mut world = World::new(cluster_of(3), 1);
     let mut checker = LivenessChecker::default();
     checker.advance(&mut world, Instant(2_000 * MS)).unwrap();
@@ -147,7 +147,7 @@ fn a_group_has_a_majority_if_there_is_one() {
     }
 
     assert_eq!(find_group(&world, &all), BTreeSet::from([1, 2, 3].map(NodeId)));
-    // For a configuration with two other servers.
+    // A smaller group is preferred if the larger one has no majority.
     let two = Configuration::new([2, 4].map(NodeId));
     assert_eq!(find_group(&world, &two), BTreeSet::from([2, 4].map(NodeId)));
 }

@@ -1,4 +1,7 @@
-//! Biases of the swarms: what must happen often so that a rule matters.
+//! Steers random simulations toward the situations in which one of Raft's rules matters.
+//!
+//! Each function adjusts a *swarm*: one run's cluster, and the faults that can happen to it. The number beside a fault
+//! is its relative weight. `Fault::Ask` is a client's request.
 
 use raft_core::Random;
 
@@ -6,7 +9,7 @@ use crate::swarm::{Fault, Swarm};
 
 pub(super) fn no_bias(_: &mut Swarm, _: &mut Random) {}
 
-/// Only these faults happen. The situation that a rule guards against is rare if all faults happen.
+/// Replaces all of the swarm's faults. The situation that a rule guards against is rare if all faults happen.
 pub(super) fn set_faults(swarm: &mut Swarm, faults: &[(Fault, u64)]) {
     swarm.faults = faults.to_vec();
 }
@@ -31,6 +34,7 @@ pub(super) fn frequent_elections(swarm: &mut Swarm, random: &mut Random) {
 }
 
 pub(super) fn one_entry_per_message(swarm: &mut Swarm) {
+    // A batch always has room for one entry, however small the limit.
     swarm.config.raft.batch_bytes_max = 1;
     swarm.config.raft.in_flight_max = 1;
 }

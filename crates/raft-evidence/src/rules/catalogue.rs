@@ -13,7 +13,7 @@ use super::openings::{
     figure_8, late_snapshot, learners_decide, new_side_decides, old_lease, stale_tail, term_after_entries,
 };
 use super::{MS, RuleSearch};
-use crate::swarm::Fault;
+use crate::swarm::{Fault, flip_coin};
 
 /// Pairs of a searched rule and another rule that is off too, because it would hide the effect.
 pub(super) const ALSO_OFF: &[(Rule, Rule)] = &[(Rule::AcknowledgeOnlyTheRequest, Rule::NoOpPerTerm)];
@@ -355,7 +355,7 @@ pub const SEARCHES: &[RuleSearch] = &[
         apply_bias: |swarm, random| {
             swarm.config.raft.election_style = ElectionStyle::Standard;
             swarm.config.raft.check_quorum = true;
-            swarm.config.raft.pre_vote = random.between(0, 1) == 1;
+            swarm.config.raft.pre_vote = flip_coin(random);
             swarm.set_weight(Fault::Partition, 2);
         },
     },

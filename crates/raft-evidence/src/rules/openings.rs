@@ -168,9 +168,11 @@ pub(super) fn learners_decide(swarm: &mut Swarm, random: &mut Random) {
     open_with(swarm, random, script);
 }
 
-/// Server 1 leads, and has not heard from 3 for an election timeout; else it would keep the entries that 3 lacks. The
-/// entries x and y take long to 3, and only x reaches 2. Server 1 compacts x, learns from 3 that it lacks y, and sends
-/// the snapshot. But x and y arrive first, and y is committed.
+/// Makes a snapshot arrive after entries that follow it.
+///
+/// S1 leads and has not heard from S3 for an election timeout, so it no longer keeps the entries that S3 lacks. Entries
+/// x and y travel slowly to S3, and only x reaches S2. S1 compacts x, learns that S3 lacks y, and sends the snapshot.
+/// But x and y arrive first, and y is committed.
 pub(super) fn late_snapshot(swarm: &mut Swarm, random: &mut Random) {
     frequent_elections(swarm, random);
     use_three_servers(swarm, 10 * MS);
@@ -201,8 +203,8 @@ pub(super) fn late_snapshot(swarm: &mut Swarm, random: &mut Random) {
     open_with(swarm, random, script);
 }
 
-/// Server 3 leads, and only it has x and y. Server 1 becomes the leader with the vote of 2. Server 3 receives its empty
-/// heartbeat and acknowledges up to y. Before this reply arrives, server 1 appends z, and counts 3 for it.
+/// S3 leads and appends x and y, which reach nobody. S1 is elected with S2's vote. S3 receives S1's empty heartbeat and
+/// acknowledges up to y. S1 appends z before that reply arrives, and so wrongly counts S3 as having z.
 pub(super) fn stale_tail(swarm: &mut Swarm, random: &mut Random) {
     frequent_elections(swarm, random);
     use_three_servers(swarm, 10 * MS);

@@ -175,10 +175,8 @@ fn check_panic(is_cause: fn(&EventKind) -> bool) {
     let report = report(&counterexample);
     let code = report.rsplit('#').next().expect("the last line is a link");
     let code = Code::decode(code.trim()).expect("which can be read");
-    assert_eq!(
-        (&code.recording, code.moment),
-        (&counterexample.recording, world.moment())
-    );
+    assert_eq!(code.recording, counterexample.recording);
+    assert_eq!(code.moment, world.moment());
     assert!(code.matches(world.trace_hash()));
 
     // Shrinking it again does not play beyond that moment.

@@ -49,13 +49,13 @@ pub(super) fn record_partly_connected_cluster() -> Recording {
         }
     }
 
-    // The leader must be one that a majority still reaches.
-    let leads = |seed: &u64| {
+    // Choose a seed that elects S1, S2 or S3, which still reach a majority after the cuts.
+    let elects_connected_leader = |seed: &u64| {
         let mut world = World::without_properties(script.config.clone(), *seed);
         world.advance_to(CUT_AT, &mut ());
         world.leader().is_some_and(|leader| leader.0 <= 3)
     };
-    script.seed = (0..100).find(leads).unwrap_or(0);
+    script.seed = (0..100).find(elects_connected_leader).unwrap_or(0);
     play_through(&script, Instant(0)).0
 }
 
@@ -64,7 +64,7 @@ pub(super) fn end_of_the_minute(recording: &Recording) -> Moment {
     world.moment()
 }
 
-/// The number of elections in the minute after the links are cut.
+/// The number of leaders elected in the minute after the links are cut.
 pub(super) fn count_elections(recording: &Recording, pre_vote: bool) -> u64 {
     struct Counter(u64);
     impl Observer for Counter {

@@ -18,6 +18,7 @@ fn rows() -> Vec<Vec<&'static str>> {
     rows.map(cells).collect()
 }
 
+/// Cuts off a row's *code*, the encoded history in its last column.
 fn without_code(line: &str) -> &str {
     line.split("`#").next().unwrap_or(line)
 }
@@ -115,6 +116,7 @@ fn without_pre_vote_partly_connected_servers_depose_stable_leaders() {
     let (_, code) = parse_row(rows().last().unwrap());
     let code = code.unwrap();
     let (_, world) = replay(&recording, end_of_the_minute(&recording));
-    assert_eq!((code.recording.clone(), code.moment), (recording, world.moment()));
+    assert_eq!(code.recording, recording);
+    assert_eq!(code.moment, world.moment());
     assert!(code.matches(world.trace_hash()));
 }

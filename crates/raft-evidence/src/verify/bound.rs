@@ -9,13 +9,13 @@ use super::state::server_slot;
 /// The limits of a run. Within them, every interleaving is explored.
 #[derive(Clone, Debug)]
 pub struct Bound {
-    /// A title.
+    /// The bound's title in the report.
     pub name: &'static str,
     /// The number of servers, which are numbered from 1.
     pub servers: u64,
-    /// How many of them, from 1 on, are voters at the start.
+    /// Servers `1..=voters` are the voters at the start.
     pub voters: u64,
-    /// How many of them, from 1 on, can time out.
+    /// Only servers `1..=campaigners` can time out and start elections.
     pub campaigners: u64,
     /// How many election timeouts there are. Each starts a term or a pre-vote.
     pub timeouts: u8,
@@ -39,7 +39,7 @@ pub struct Bound {
 /// A prepared state: S1 has been elected and has committed its no-op, and no message is in flight.
 #[derive(Clone, Copy, Debug)]
 pub struct Start {
-    /// How many servers, from 1 on, have taken part. The others have missed everything.
+    /// Servers `1..=servers` have taken part. The others have missed everything.
     pub servers: u64,
 }
 

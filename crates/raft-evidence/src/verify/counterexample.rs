@@ -1,4 +1,6 @@
-//! Describes the steps of a counterexample in the words of the page. A log is a list of the terms of its entries.
+//! Describes the model checker's path to a violation, with the same sentences as the playground's page.
+//!
+//! A log is printed as the terms of its entries, such as `[1 1 2]`.
 
 use playground_text::{Lang, events};
 use raft_core::{Effect, Entry, Index, Log};
@@ -24,6 +26,8 @@ pub(super) fn describe(cluster: &ClusterModel, property: &str, path: Path<Cluste
 /// What happens to a server, and below it each of its decisions.
 fn describe_step(cluster: &ClusterModel, state: &ClusterState, action: Transition) -> String {
     let mut lines = vec![describe_event(cluster, state, action)];
+
+    // Run the action again to collect its effects, and the switched-off rules that influenced them.
     let mut effects = Vec::new();
     let mut missing = Vec::new();
     cluster.apply_action(state, action, Some(&mut missing), &mut |node, effect| {

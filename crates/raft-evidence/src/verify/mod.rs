@@ -4,13 +4,12 @@
 //! and what an observer remembers; two states are equal if all of this is equal. An action is an expired timer, an
 //! arriving message, a disk write that becomes durable, a crash with what it leaves on disk, a compaction or a request
 //! to a leader. A [`Bound`] limits only the number of timeouts, crashes, compactions and requests, and may begin with a
-//! prepared state ([`Start`]). `catalogue` lists the bounds, and the rules
-//! that are shown to be necessary.
+//! prepared state ([`Start`]). `catalogue` lists the bounds, and the rules that are shown to be necessary.
 //!
 //! # Why these simplifications lose nothing
 //!
-//! - **Time.** The clock of every host is at the end of time, where all deadlines are, too. So a timer is either armed
-//!   or not, as in the paper's asynchronous model, and the checker lets it expire at any moment.
+//! - **Time.** Clocks are fixed at `u64::MAX`, the "end of time", and deadlines saturate there. So a timer is either
+//!   armed or not, as in the paper's asynchronous model, and the checker lets it expire at any moment.
 //! - **Random numbers and write numbers.** After each call the node forgets both
 //!   ([`normalize`](raft_core::Node::normalize)). Random numbers only set deadlines, which are all equal
 //!   here; write numbers are only compared with each other. A test compares every effect with those of a node that
@@ -22,7 +21,7 @@
 //! - **Dead messages.** Replies that every receiver would ignore from now on are removed. A test compares the reachable
 //!   states with and without them.
 //! - **Symmetry.** Servers that have not done anything yet are alike, so only the first of them acts next. No decision
-//!   depends on the order of the numbers.
+//!   depends on the order of the servers' IDs.
 //!
 //! # What is not covered
 //!

@@ -120,8 +120,8 @@ impl Model for ClusterModel {
         Some(next)
     }
 
-    /// A candidate counts replies, for a rule that can be switched off, and replies can be duplicated without end.
-    /// Above the number of servers the count makes no difference.
+    /// Keeps the search finite. A candidate counts every granted reply in case `Rule::DistinctVotes` is off, and the
+    /// network can repeat a reply forever. A count above the number of servers leads to nothing new.
     fn within_boundary(&self, state: &ClusterState) -> bool {
         let grants = |node: &Node<u64>| node.candidate_state().map_or(0, |candidate| candidate.grants);
         state
@@ -149,8 +149,8 @@ impl ClusterModel {
         }
     }
 
-    /// The last server that can act now. Servers that have not acted are alike if the bound does not name them, so it
-    /// is enough if the first of them acts.
+    /// The highest server ID that may act now. If the servers are interchangeable and only S1 has acted, this is S2:
+    /// letting S3 act first would give the same states with two IDs swapped.
     fn last_to_act(&self, state: &ClusterState) -> NodeId {
         let servers = self.bound.servers;
         if self.is_symmetric {
@@ -164,6 +164,7 @@ impl ClusterModel {
         match node.role() {
             Role::Leader(_) => state.used.heartbeats < self.bound.heartbeats,
             _ if node.id().0 > self.bound.campaigners => false,
+            // The delay of a two-stage election belongs to a timeout that has already been counted.
             Role::Follower(follower) if follower.waits_to_stand => true,
             _ => state.used.timeouts < self.bound.timeouts,
         }

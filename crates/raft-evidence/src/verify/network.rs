@@ -110,7 +110,7 @@ impl SentMessages {
     }
 }
 
-/// Every message of all states, once.
+/// Interns messages: each distinct message is stored once for all states and threads.
 #[derive(Debug, Default)]
 pub(super) struct Messages {
     table: RwLock<Table>,
@@ -123,6 +123,7 @@ struct Table {
 }
 
 impl Messages {
+    /// The message's envelope. Adds the message to the table if it is new.
     pub(super) fn envelope(&self, message: Message<u64>) -> Envelope {
         let known = self.table.read().expect(NO_PANIC).envelopes.get(&message).copied();
         known.unwrap_or_else(|| {

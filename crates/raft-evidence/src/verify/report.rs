@@ -1,4 +1,7 @@
 //! The command `verify`: explores all bounds, searches for violations without each rule, and prints the results.
+//!
+//! A *bound* is a small cluster with limits on its timeouts, crashes and requests. An *example* is a situation that the
+//! model checker must reach, to show that those limits are not too tight.
 
 use std::time::{Duration, Instant as Clock};
 

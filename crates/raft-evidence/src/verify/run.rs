@@ -1,4 +1,4 @@
-//! Runs the model checker within a bound.
+//! Runs the model checker within a bound: a small cluster with limits on its timeouts, crashes and requests.
 
 use std::thread;
 use std::time::{Duration, Instant as Clock};
@@ -17,7 +17,7 @@ pub struct Exploration {
     pub violated: Vec<(&'static str, Vec<String>)>,
     /// The properties that hold in all explored states.
     pub held: Vec<&'static str>,
-    /// The examples that were seen.
+    /// The examples that were seen. An example is a situation that must be reachable, such as "a server leads".
     pub seen: Vec<&'static str>,
     /// The examples that were not seen.
     pub missed: Vec<&'static str>,
@@ -63,7 +63,7 @@ pub fn run(bound: &Bound, search: SearchOrder, on_progress: &mut dyn FnMut(&Expl
             let violated = HasDiscoveries::AllOf([property].into());
             wait_for_checker(checker.finish_when(violated).spawn_bfs(), on_progress)
         }
-        // The checker counts states instead of steps, and excludes the maximum.
+        // A path of `steps` steps has `steps + 1` states, and the checker's limit on states is exclusive.
         SearchOrder::Steps(steps) => wait_for_checker(checker.target_max_depth(steps + 2).spawn_bfs(), on_progress),
     }
 }

@@ -28,12 +28,13 @@ pub(super) struct ModelServer {
 
 /// The results of a call that affect more than the server itself.
 pub(super) struct CallContext<'a> {
+    /// Converts a message into the short form that states hold.
     pub(super) envelope: &'a dyn Fn(raft_core::Message<u64>) -> Envelope,
     /// The messages that the server sends now.
     pub(super) outgoing: Vec<Envelope>,
-    /// Collects the missing rules of each call, for a counterexample.
+    /// Collects the switched-off rules that affected each call, to explain a counterexample.
     pub(super) missing_rules: Option<&'a mut Vec<MissingRules<u64>>>,
-    /// Receives all other effects, in order.
+    /// Receives all effects except writes and messages, in order.
     pub(super) observe: &'a mut dyn FnMut(&Node<u64>, Effect<u64>),
 }
 

@@ -1,4 +1,4 @@
-//! A state of the whole cluster.
+//! One state in the model checker's search: the servers, the network and a summary of the path that led there.
 
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ pub struct ClusterState {
     pub(super) history: Fingerprinted<ObservedPast>,
 }
 
-/// The used part of the bound.
+/// How many of each limited action have happened so far. The run's `Bound` sets the limits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct BoundUsage {
     pub(super) timeouts: u8,
@@ -26,7 +26,7 @@ pub(super) struct BoundUsage {
     pub(super) crashes: u8,
     pub(super) compactions: u8,
     pub(super) requests: u8,
-    /// The last server that has acted; zero if there is none.
+    /// The highest ID among the servers that have acted, or 0 if none has.
     pub(super) last_actor: u64,
 }
 

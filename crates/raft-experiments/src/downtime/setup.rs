@@ -106,6 +106,7 @@ impl Setup {
             cluster: Recorder::new(settings.config(), random.next_u64()),
             settings,
             seed,
+            // Placeholders until the election below has ended.
             leader: NodeId(0),
             followers: Vec::new(),
         };
@@ -148,8 +149,8 @@ impl Setup {
         }
     }
 
-    /// Makes the leader's next heartbeat reach all servers at the same time. That heartbeat starts the trial's first
-    /// timers. If the trial's interval is shorter, it leaves a microsecond early.
+    /// Step 3: makes the leader's next heartbeat reach all servers at the same time, which starts the trial's timers.
+    /// The settings change a microsecond before the heartbeat is due, so a shorter interval sends it that much earlier.
     fn synchronize_heartbeat(&mut self) {
         let heartbeat_at = self.next_heartbeat_at();
         let is_in_time = self.cluster.world().now() < heartbeat_at;

@@ -16,7 +16,7 @@ const ELECTION_TICKS: usize = 8;
 pub(crate) struct Adapter {
     node: Option<RawNode<MemStorage>>,
     register: Option<u64>,
-    /// A mistake of the host, to see that the search finds it: all messages leave before the state is saved.
+    /// Plants a bug that the test runner must find: all messages are sent before the state is saved.
     sends_before_saving: bool,
 }
 
@@ -51,12 +51,14 @@ impl Server for Adapter {
             Input::Start { .. } => (),
             Input::Time => {
                 node.tick();
+                // The tick length depends on the term and the server.
                 let mut random = fastrand::Rng::with_seed(node.raft.term << 8 | node.raft.id);
                 answer.wake_us = Some(now_us + random.u64(TICK_US..2 * TICK_US));
             }
             // The library may refuse a message or a proposal.
             Input::Receive(message) => _ = node.step(decode(&message["bytes"])),
-            // A follower would forward it, and a repeated message would apply it twice.
+            // Only a leader takes client requests. A follower would forward the request, and if the network duplicated
+            // that message, the request would be applied twice.
             _ if node.raft.state != StateRole::Leader => (),
             Input::Write(id) => _ = node.propose(vec![], format!("write {id}").into_bytes()),
             Input::Read(id) => _ = node.propose(vec![], format!("read {id}").into_bytes()),
@@ -123,7 +125,7 @@ fn apply(entry: &Entry, register: &mut Option<u64>) -> Option<Reply> {
     Some(Reply { id, value: *register })
 }
 
-fn start(own: u64, servers: &[String], saved: &Value) -> RawNode<MemStorage> {
+fn start(own_id: u64, servers: &[String], saved: &Value) -> RawNode<MemStorage> {
     let disk = MemStorage::new_with_conf_state((servers.iter().map(|name| id(name)), []));
     if !saved.is_null() {
         let entries: Vec<Entry> = saved["entries"].as_array().into_iter().flatten().map(decode).collect();
@@ -135,7 +137,7 @@ fn start(own: u64, servers: &[String], saved: &Value) -> RawNode<MemStorage> {
         min_election_tick: ELECTION_TICKS,
         max_election_tick: ELECTION_TICKS + 1,
         max_size_per_msg: 40,
-        ..Config::new(own)
+        ..Config::new(own_id)
     };
     RawNode::new(&config, disk, &slog::Logger::root(slog::Discard, slog::o!())).expect("a valid configuration")
 }
@@ -156,7 +158,7 @@ fn save_and_report_log(node: &RawNode<MemStorage>, answer: &mut Answer) {
     });
 }
 
-/// The bytes of a message, and the fields that help to find a cause.
+/// A message as JSON: its encoded bytes for the receiver, and readable fields for diagnosing a failure.
 fn describe(message: &Message) -> Value {
     let mut fields = json!({
         "to": format!("S{}", message.to),
@@ -184,7 +186,7 @@ fn id(server: &str) -> u64 {
     server[1..].parse().expect("servers are called S1, S2, and so on")
 }
 
-/// A text with one character for each byte.
+/// Encodes a protobuf message as a JSON string, with one character for each byte.
 fn encode(item: &impl protobuf::Message) -> Value {
     let bytes = item.write_to_bytes().expect("it has all its fields");
     bytes.into_iter().map(char::from).collect::<String>().into()

@@ -1,6 +1,6 @@
-//! Tries the reader of traces on real libraries: `raft-libraries FIRST_SEED SEEDS`.
+//! Tests the trace checker on runs of the crates `raft` and `openraft`: `raft-libraries FIRST_SEED SEEDS`.
 //!
-//! No correct run may be called broken, inferred logs must be the true ones, and a planted bug must get the blame.
+//! The checker must accept every correct run, infer the right logs from their lengths, and name each planted bug.
 //! `RAFT_TRACE` names the file for the runs of openraft. The traces that fail are saved beside it.
 
 mod adapter;
@@ -59,12 +59,12 @@ const SEEDS_OF_BUGS: Range<u64> = 0..30;
 /// the logs that are inferred from lengths match the true ones.
 fn check_correct_runs(seeds: Range<u64>, file: &Path) -> bool {
     let mut failures = 0;
-    let mut seen = RunTotals::default();
+    let mut totals = RunTotals::default();
     let mut compared = 0;
     for seed in seeds {
         let lines = tikv::run(seed, None);
         let truth = read_history(&Detail::FULL.write(&lines));
-        seen.add(&truth);
+        totals.add(&truth);
         for detail in Detail::ALL {
             let text = detail.write(&lines);
             let history = read_history(&text);
@@ -83,24 +83,24 @@ fn check_correct_runs(seeds: Range<u64>, file: &Path) -> bool {
             }
         }
     }
-    println!("raft: {seen}; {compared} inferred entries compared; {failures} traces misjudged");
+    println!("raft: {totals}; {compared} inferred entries compared; {failures} traces misjudged");
     failures == 0
 }
 
 /// Compares inferred logs with the true ones after each event. Returns how many entries were known.
 fn compare(inferred: &History, truth: &History) -> Result<u64, String> {
-    let mut ours = inferred.state(0);
-    let mut theirs = truth.state(0);
+    let mut inferred_state = inferred.state(0);
+    let mut true_state = truth.state(0);
     let mut known = 0;
-    while ours.advance(inferred) && theirs.advance(truth) {
-        let event = truth.events()[theirs.position() - 1];
-        let ours = &ours.server(event.server).log;
-        let theirs = theirs.server(event.server);
-        if ours.last_index() != theirs.log.last_index() {
+    while inferred_state.advance(inferred) && true_state.advance(truth) {
+        let event = truth.events()[true_state.position() - 1];
+        let inferred_log = &inferred_state.server(event.server).log;
+        let true_server = true_state.server(event.server);
+        if inferred_log.last_index() != true_server.log.last_index() {
             return Err(format!("line {}: the inferred log has the wrong length", event.line));
         }
-        for (index, entry) in theirs.log.iter_from(theirs.snapshot + 1) {
-            match ours.get(index).and_then(|entry| inferred.entry(entry).term) {
+        for (index, entry) in true_server.log.iter_from(true_server.snapshot + 1) {
+            match inferred_log.get(index).and_then(|entry| inferred.entry(entry).term) {
                 None => (),
                 term if term == truth.entry(entry).term => known += 1,
                 Some(term) => return Err(format!("line {}: entry {index} is not from term {term}", event.line)),
@@ -148,20 +148,20 @@ fn check_adapter(seeds: &Range<u64>, file: &Path) -> bool {
 /// Returns whether all runs of openraft pass the checker, and something was committed.
 fn check_openraft(seeds: Range<u64>, file: &Path) -> bool {
     let mut failures = 0;
-    let mut seen = RunTotals::default();
+    let mut totals = RunTotals::default();
     for seed in seeds {
         fs::write(file, "").expect("the trace can be written");
         open::run(seed);
         let text = fs::read_to_string(file).expect("the trace can be read");
         let history = read_history(&text);
-        seen.add(&history);
+        totals.add(&history);
         if let Some(violation) = raft_trace::check(&history).first() {
             failures += 1;
             save(file, &format!("openraft-{seed}"), &text, &format!("{violation:?}"));
         }
     }
-    println!("openraft: {seen}; {failures} traces misjudged");
-    failures == 0 && seen.commits > 0
+    println!("openraft: {totals}; {failures} traces misjudged");
+    failures == 0 && totals.commits > 0
 }
 
 /// Breaks one rule at a time. Returns whether each is blamed at least once, and no trace with messages blames another.
@@ -203,7 +203,8 @@ fn check_planted_bugs(file: &Path) -> bool {
 
 fn read_history(text: &str) -> History {
     let mut trace = raft_trace::read(text.as_bytes()).expect("a text can be read");
-    assert_eq!((trace.runs.len(), &trace.skipped[..]), (1, &[][..]));
+    assert_eq!(trace.runs.len(), 1);
+    assert!(trace.skipped.is_empty(), "{:?}", trace.skipped);
     trace.runs.remove(0).history
 }
 

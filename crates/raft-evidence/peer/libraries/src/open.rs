@@ -1,5 +1,5 @@
-//! A random run of openraft in virtual time, with crashes, partitions, snapshots and changes of members. The helper of
-//! the manual writes its trace. The seed decides the faults, but not the library's timeouts.
+//! A random run of openraft in virtual time, with crashes, partitions, snapshots and changes of members. The trace is
+//! written by `watch`, the helper that users copy. The seed decides the faults, but not the library's timeouts.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
@@ -128,7 +128,7 @@ impl Network {
 }
 
 impl Link {
-    /// The other server, after the latency of the link.
+    /// Waits for the link's latency, which differs between links, and returns the receiver if it is reachable.
     async fn reach(&self) -> Result<Raft, NetworkError> {
         sleep(Duration::from_millis(3 * self.from + self.to)).await;
         let Servers { running, partitioned } = &*self.network.servers();

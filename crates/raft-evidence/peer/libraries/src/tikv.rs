@@ -36,7 +36,7 @@ struct Cluster {
     lines: Vec<Line>,
 }
 
-/// Runs a cluster whose hosts break a rule, or none.
+/// Runs three or five servers and returns their trace. `bug` is the rule that the servers are made to break, if any.
 pub(crate) fn run(seed: u64, bug: Option<Rule>) -> Vec<Line> {
     let mut random = Rng::with_seed(seed);
     let ids = 1..=if random.bool() { 3 } else { 5 };
@@ -73,6 +73,7 @@ impl Cluster {
         let dice = self.random.u32(0..100);
         self.inject_fault(target, dice);
 
+        // A leader proposes a membership change in 3% of the ticks, and a write in 25%.
         let changes_members = dice >= 97 && self.bug.is_none();
         for id in ids {
             // Clocks of different speeds take the place of the library's random timeouts, which have no seed.
@@ -140,6 +141,7 @@ impl Cluster {
                 _ = node.step(message);
             });
         }
+        // The leader pauses replication until it is told that the transfer has ended, even if the snapshot was lost.
         if message.msg_type == MessageType::MsgSnapshot {
             self.act(from, None, |node| node.report_snapshot(to, SnapshotStatus::Finish));
         }
@@ -169,7 +171,8 @@ impl Cluster {
         self.lines.push(Line::crash(id));
     }
 
-    /// Does something on a server that runs. Then saves, applies and sends what comes of it.
+    /// Runs `action` on a server unless it is down, and then saves, applies and sends the results. `received` is the
+    /// message that the action delivers, for the trace.
     fn act(&mut self, id: u64, received: Option<&Message>, action: impl FnOnce(&mut Node)) {
         let Some(node) = &mut self.servers[id as usize - 1].node else {
             return;

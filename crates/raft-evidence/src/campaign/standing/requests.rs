@@ -41,7 +41,7 @@ impl Campaign {
             let is_change = matches!(command, Command::ChangeMembers { .. });
             self.issue(command);
 
-            // A change takes two round trips. Without this, a transfer would rarely fall into one.
+            // A change takes two round trips. Start some transfers during one, which chance alone rarely does.
             if is_change && transfer_weight > 0 && flip_coin(&mut self.random) {
                 let soon_us = self.random.between(1, 60 * MS);
                 self.advance_us(soon_us)?;
@@ -76,7 +76,8 @@ impl Campaign {
 
         let mut group = find_group(&self.world, &current);
         let is_new = |id: &NodeId| self.world.server(*id).is_none();
-        // A new server reaches all others, also the one that must receive nothing.
+        // Without PreVote and CheckQuorum, a cut-off server must receive nothing. A new server's links are not cut, so
+        // adding one would break that condition.
         if next.members().any(|id| is_new(&id))
             && !self.tolerates_any_fault()
             && self.world.network().cuts().next().is_some()

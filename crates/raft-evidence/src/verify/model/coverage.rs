@@ -1,4 +1,4 @@
-//! Notes the rare events that a search has come across. All threads share the flags, and never clear them.
+//! Notes the rare events that the model checker has seen. All threads share the flags, and never clear them.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -7,12 +7,13 @@ use raft_core::{Effect, Node, Reason};
 use super::{ClusterModel, Transition};
 use crate::verify::state::ClusterState;
 
-/// What a run has seen, to show that its bound is not too narrow. It is not part of any state.
+/// Evidence that a run's limits were wide enough to reach the interesting cases. It is not part of any state.
 #[derive(Debug, Default)]
 pub(super) struct Coverage {
     pub(super) lost_write: AtomicBool,
     /// A write reached the disk, but the server crashed before it learned that.
     pub(super) hidden_write: AtomicBool,
+    /// A message had an effect when it arrived a second time.
     pub(super) duplicated: AtomicBool,
     pub(super) snapshot: AtomicBool,
     pub(super) snapshot_with_new_members: AtomicBool,
@@ -20,6 +21,7 @@ pub(super) struct Coverage {
     pub(super) early_compaction: AtomicBool,
     pub(super) pre_vote_granted: AtomicBool,
     pub(super) pre_vote_denied: AtomicBool,
+    /// The target of a leadership transfer won its election.
     pub(super) successor_elected: AtomicBool,
 }
 

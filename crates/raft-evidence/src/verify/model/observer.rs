@@ -16,6 +16,7 @@ pub(super) fn record_effect(history: &mut Cow<'_, ObservedPast>, node: &Node<u64
         history.committed.get(position).map(|known| &known.entry)
     };
     match effect {
+        // The first entry that any server applies at an index is the one that all others must apply there.
         Effect::Apply { index, entry } => match committed_at(index) {
             Some(known) if *known == entry => {}
             Some(_) => history.to_mut().has_diverged = true,
@@ -37,8 +38,9 @@ pub(super) fn record_effect(history: &mut Cow<'_, ObservedPast>, node: &Node<u64
             }
         }
         Effect::ReadReady { id, index } => {
-            let mut asked = history.reads.iter();
-            let is_stale = asked.any(|&(asked, committed)| asked == id && index < committed);
+            // A read is stale if it misses an entry that was already committed when the read was requested.
+            let mut reads = history.reads.iter();
+            let is_stale = reads.any(|&(read_id, committed)| read_id == id && index < committed);
             let history = history.to_mut();
             history.read = true;
             history.has_stale_read |= is_stale;

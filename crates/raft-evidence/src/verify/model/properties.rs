@@ -196,7 +196,11 @@ pub(super) fn all(bound: &Bound) -> Vec<Property<ClusterModel>> {
 fn always<const N: usize>() -> Property<ClusterModel> {
     Property::always(ALWAYS[N].name, |cluster, state| {
         let found = &cluster.found.always[N];
-        (ALWAYS[N].holds)(cluster, state) || found.swap(true, Ordering::Relaxed)
+        if (ALWAYS[N].holds)(cluster, state) {
+            return true;
+        }
+        // `swap` returns the old value, so only the first violation yields false.
+        found.swap(true, Ordering::Relaxed)
     })
 }
 

@@ -1,4 +1,7 @@
 //! Tests that the model's reductions save states without hiding any behavior.
+//!
+//! The two reductions drop *dead* messages, which can have no more effect, and skip states that differ only in the
+//! servers' IDs.
 
 use std::collections::HashSet;
 use std::hash::Hash;

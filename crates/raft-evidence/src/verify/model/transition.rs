@@ -179,7 +179,7 @@ fn compaction_input(state: &ClusterState, id: NodeId) -> Input<u64> {
     }
 }
 
-/// The used part of the bound after an action.
+/// Counts an action against the run's limits on timeouts, crashes and so on. `before` is the node that acts.
 fn used_after(state: &ClusterState, action: Transition, before: &Node<u64>) -> BoundUsage {
     let mut used = state.used;
     match (action, before.role()) {

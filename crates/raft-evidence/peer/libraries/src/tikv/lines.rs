@@ -1,4 +1,7 @@
-//! Writes a run of the crate `raft` as a trace, in more or less detail. Each detail has the same lines.
+//! Writes a run of the crate `raft` as a trace, one JSON object per line.
+//!
+//! A `Detail` chooses which fields are written. It never omits a line, so two traces of a run can be compared line by
+//! line.
 
 use std::fmt::{self, Write as _};
 
@@ -6,7 +9,7 @@ use raft::prelude::*;
 
 use super::Node;
 
-/// The parts of a line. Each is empty or begins with a comma.
+/// One event of a server. Each string holds JSON fields to concatenate, so it is empty or begins with a comma.
 #[derive(Default)]
 pub(crate) struct Line {
     server: u64,
@@ -23,6 +26,7 @@ pub(crate) struct Detail {
     pub(crate) has_messages: bool,
 }
 
+/// How much a trace reveals of each log.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Logs {
     Entries,
@@ -48,6 +52,7 @@ impl Detail {
 
     pub(crate) fn write(self, lines: &[Line]) -> String {
         let mut text = String::from("{\"run\":\"raft\"}\n");
+        // The run has no clock, so a line's position serves as its time.
         for (ms, line @ Line { server, state, .. }) in lines.iter().enumerate() {
             let log = match self.logs {
                 Logs::Entries => &line.entries,
