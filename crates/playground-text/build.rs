@@ -1,4 +1,7 @@
-//! Lists the added languages: the folders in `languages/`, or in the folder that `PLAYGROUND_LANGUAGES` names.
+//! Compiles in the languages beyond English and Chinese, by generating `added.rs` with their names and file contents.
+//!
+//! Each language is a folder named by its tag, such as `de`, in `languages/` or in the folder that
+//! `PLAYGROUND_LANGUAGES` names. A missing file counts as empty.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -18,7 +21,10 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         .filter(|path| path.is_dir())
         .collect();
     folders.sort();
-    let (mut added, mut files, mut command_files) = (String::new(), Vec::new(), Vec::new());
+
+    let mut lang_infos = String::new();
+    let mut files = Vec::new();
+    let mut command_files = Vec::new();
     for folder in folders {
         let tag = folder.file_name().unwrap_or_default().to_string_lossy();
         let is_tag = tag
@@ -31,21 +37,24 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
             )
             .into());
         }
+
         let read = |name: &str| match fs::read_to_string(folder.join(name)) {
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(String::new()),
             text => text.map_err(|error| format!("{tag}/{name}: {error}")),
         };
         let [texts, examples] = [read("texts.txt")?, read("examples.txt")?];
-        let mut words = translation::Translation::parse(format!("{tag}/texts.txt"), &texts)?;
-        let name = words.get("language.name").unwrap_or(&tag);
-        let comma = words.get("language.comma").unwrap_or(", ");
-        let and = words.get("language.and").unwrap_or(" and ");
-        added += &format!("LangInfo {{ tag: {tag:?}, name: {name:?}, comma: {comma:?}, list: [{comma:?}, {and:?}] }},");
+        let mut translated = translation::Translation::parse(format!("{tag}/texts.txt"), &texts)?;
+        let name = translated.get("language.name").unwrap_or(&tag);
+        let comma = translated.get("language.comma").unwrap_or(", ");
+        let and = translated.get("language.and").unwrap_or(" and ");
+        lang_infos +=
+            &format!("LangInfo {{ tag: {tag:?}, name: {name:?}, comma: {comma:?}, list: [{comma:?}, {and:?}] }},");
         files.push([texts, examples]);
         command_files.push(read("command.txt")?);
     }
+
     let code = format!(
-        "const ADDED: &[LangInfo] = &[{added}];\n\
+        "const ADDED: &[LangInfo] = &[{lang_infos}];\n\
          #[cfg(not(target_family = \"wasm\"))]\nconst FILES: &[[&str; 2]] = &{files:?};\n\
          const COMMAND_FILES: &[&str] = &{command_files:?};\n"
     );

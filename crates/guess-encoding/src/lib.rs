@@ -1,6 +1,7 @@
 //! Guesses the encoding of a text that is not Unicode, with Firefox's detector.
 //!
-//! The detector's tables are large, so the page loads this crate as a program of its own, and only for such a text.
+//! The detector's tables are large, so the page loads this crate as a separate WebAssembly file, and only when the user
+//! opens such a text.
 
 #[cfg(target_family = "wasm")]
 mod exports;
@@ -17,9 +18,11 @@ pub fn guess(bytes: &[u8]) -> &'static str {
     detector.feed(bytes, true);
     let likeliest = detector.guess(None, Utf8Detection::Deny);
     let is_latin = [WINDOWS_1252, WINDOWS_1250, WINDOWS_1254, WINDOWS_1257, ISO_8859_2].contains(&likeliest);
-    let is_short = bytes.iter().filter(|byte| !byte.is_ascii()).count() < EVIDENCE_BYTES_MIN;
-    // In doubt, expect the playground's other language. EUC-JP resembles GBK, and no spreadsheet saves it.
-    match likeliest == EUC_JP || is_short && !is_latin {
+    let has_little_evidence = bytes.iter().filter(|byte| !byte.is_ascii()).count() < EVIDENCE_BYTES_MIN;
+    // In doubt, guess again as if the text came from a `.cn` site, because Chinese is the playground's second language.
+    // EUC-JP is always doubtful: it resembles GBK, and no spreadsheet saves it.
+    let is_doubtful = likeliest == EUC_JP || (has_little_evidence && !is_latin);
+    match is_doubtful {
         true => detector.guess(Some(b"cn"), Utf8Detection::Deny).name(),
         false => likeliest.name(),
     }

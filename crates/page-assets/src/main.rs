@@ -1,5 +1,7 @@
-//! Writes the page's generated data to a folder: the examples, their scenarios, the scripts' texts and constants, the
-//! colors, the first picture, and the tutorial's pictures and signs. `web/build.mjs` turns them into the page's files.
+//! A build step that writes the page's generated data to a folder, from which `web/build.mjs` bundles it.
+//!
+//! The data consists of the examples and their source scenarios, the texts and constants that the JavaScript imports,
+//! the colors, the picture shown while the page loads, and the tutorial's pictures and inline icons (*signs*).
 
 mod first_picture;
 mod pictures;
@@ -55,7 +57,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// What the scripts need to know before the program has loaded; see `web/element/built.d.ts`.
+/// The constants that the JavaScript needs before the WebAssembly has loaded; see `web/element/built.d.ts`.
 fn constants() -> serde_json::Value {
     serde_json::json!({
         "CLUSTER_OPTIONS": OPTIONS,
@@ -73,6 +75,7 @@ fn templates(topic: &str) -> BTreeMap<&'static str, BTreeMap<&'static str, Strin
     Lang::ALL.map(|lang| (lang.tag(), in_language(lang))).into()
 }
 
+/// The playground's colors as a style sheet: the light and dark themes, high-contrast mode, and each term's color.
 fn palette() -> String {
     let light = custom_properties(Theme::Light);
     let dark = custom_properties(Theme::Dark);

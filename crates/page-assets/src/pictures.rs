@@ -1,11 +1,11 @@
 //! Draws the tutorial's still pictures, which replace its figures in print and when JavaScript is off.
 //!
-//! A picture shows its figure after running the commands in `data-picture`, or else the exercise's commands. Drawing
-//! fails if an exercise does not have exactly one right choice, or if a command button depends on what the reader did
-//! before.
+//! A *figure* is a live playground in the tutorial's HTML. Its buttons and its multiple-choice exercise control it with
+//! commands such as `--reset --do=… --until=…`, which the browser normally runs. This module runs them on a [`Session`]
+//! instead. The picture shows the figure after the commands in `data-picture`, or else the exercise's.
 //!
-//! A figure is a scenario in the tutorial's HTML. Its buttons and exercises control it with commands such as `--reset
-//! --do=… --until=…`, which the browser normally runs. This module runs them on a [`Session`] instead.
+//! Drawing also checks the tutorial. It fails if an exercise does not have exactly one right choice, or if a button's
+//! result depends on what the reader did before.
 
 mod markup;
 
@@ -31,7 +31,7 @@ const PAGES: [(&str, Lang, &str); 2] = [
 /// The size of the ring, in pixels.
 const SIZE: (f64, f64) = (560.0, 500.0);
 const FRAME_US: u64 = 100_000;
-/// Limits how long a command can keep a reader waiting for the answer.
+/// An `--until` command must reach its goal within this many frames, so that a reader does not wait too long.
 const FRAMES_MAX: usize = 300;
 
 /// The name and content of each picture.
@@ -44,6 +44,7 @@ pub(crate) fn all() -> impl Iterator<Item = Result<(String, String), String>> {
     })
 }
 
+/// Checks a figure's buttons and exercise, and draws its picture as SVG.
 fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
     if figure.parts.contains("rules") {
         return Ok(rules_still(Colors::Variable, lang.into()).to_string());
@@ -147,6 +148,7 @@ mod tests {
     /// Only Chinese courses teach the two-stage election.
     const CHINESE_ONLY: &str = "stages";
 
+    /// The figures that both tutorials share, without their translated titles.
     fn figures(html: &str) -> Vec<Figure> {
         let without_title = |mut figure: Figure| {
             let lines = figure.scenario.lines().map(str::trim);
@@ -201,14 +203,18 @@ mod tests {
                     "every figure names its layers"
                 );
                 let has_logs = values(section, "show").iter().any(|parts| parts.contains("logs"));
-                let before = known.len();
+                let earlier_count = known.len();
                 let names = layers.iter().flat_map(|list| list.split(' '));
                 for name in names.chain(has_logs.then_some("logs")) {
                     if !known.contains(&name) {
                         known.push(name);
                     }
                 }
-                assert!(known.len() - before <= 2, "{file}: {:?}", &known[before..]);
+                assert!(
+                    known.len() - earlier_count <= 2,
+                    "{file}: {:?}",
+                    &known[earlier_count..]
+                );
             }
             assert!(known.len() > 15, "{known:?}");
         }

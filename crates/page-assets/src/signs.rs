@@ -1,4 +1,5 @@
-//! The marks and the colors that the tutorial's text shares with its figures.
+//! The signs and colors that the tutorial's text shares with its figures. A *sign* is a small inline icon that shows
+//! how the figures draw something, such as a leader or a heartbeat.
 
 use std::collections::BTreeMap;
 

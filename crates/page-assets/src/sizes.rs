@@ -1,15 +1,15 @@
-//! Exports the sizes that the element shares with a figure's image or a copied iframe, as CSS properties.
+//! Exports layout sizes as CSS custom properties, so that Rust and the style sheets use the same numbers.
 //!
-//! `web/element/height.css` adds up the parts' heights, so that a live figure is laid out from the same numbers as its
-//! image. `web/element/links.js` reads the iframes' heights. All lengths are in pixels.
+//! `web/element/height.css` adds up these heights, so that a live `<raft-playground>` is as tall as the SVG image that
+//! it replaces. `web/element/links.js` reads the heights for the `<iframe>` code that users copy. The *ring* is the
+//! drawing of the servers. All lengths are in pixels.
 
 use raft_playground::layout::SERVERS_MAX;
 use raft_playground::picture::poster::{CAPTION_HEIGHT, INSET, ROW_HEIGHT, RingHeights};
 use raft_playground::picture::{CELL_HEIGHT, LARGE_CELL_HEIGHT, SPAN_HEIGHT, table_height};
 use raft_playground::session::Config;
 
-// The parts of the layout with a panel, which puzzles use.
-/// The ring and the guide beside it, in a wide column.
+/// The height of the ring and the side panel in a wide column. Puzzles use this layout.
 const STAGE_HEIGHT_MAX: f64 = 490.0;
 const HEADLINE_HEIGHT: f64 = 50.0;
 /// One row of the controls: either the actions or the playback buttons.
@@ -45,7 +45,7 @@ pub(crate) fn style_sheet() -> String {
         format!(".sized-box{{{layouts}}}"),
     ];
 
-    // The attribute gives the number of servers until the program has set `data-seats`.
+    // The `nodes` attribute gives the number of servers until the WebAssembly has loaded and set `data-seats`.
     for servers in 1..=SERVERS_MAX {
         let selector = format!(":host([nodes='{servers}']),.sized-box[data-seats='{servers}']");
         rules.push(format!("{selector}{{{}}}", for_servers(servers)));
@@ -63,6 +63,7 @@ fn iframe_heights(servers: usize) -> String {
     ])
 }
 
+/// The properties that depend on the number of servers: the log table's rows, and the ring's height in each layout.
 fn for_servers(servers: usize) -> String {
     let ring = RingHeights::of(servers);
     let heights = in_pixels(&[

@@ -121,7 +121,7 @@ fn texts(lang: Lang) -> Vec<(&'static str, String)> {
     all(lang).map(|(_, name, text)| (name, text)).collect()
 }
 
-/// A template without its placeholders, but with the alternatives of each choice.
+/// The words that a template can display. `{0}` is dropped, and `{0|entry|entries}` leaves `entry|entries`.
 fn words(template: &str) -> String {
     let mut words = String::new();
     let mut rest = template;
@@ -137,6 +137,7 @@ fn words(template: &str) -> String {
     words + rest
 }
 
+/// Whether a character is in the CJK blocks or is a full-width form.
 fn is_chinese(letter: char) -> bool {
     matches!(letter, '\u{2e80}'..='\u{9fff}' | '\u{ff00}'..='\u{ffef}')
 }
@@ -171,8 +172,11 @@ fn no_english_is_left_in_chinese() {
             words = words.split(['“', '”']).step_by(2).collect::<Vec<_>>().join(" ");
         }
         for word in words.split(|letter: char| !letter.is_ascii_alphabetic()) {
-            let is_key = word.len() <= 1;
-            assert!(is_key || allowed.contains(word), "{name}: {word} in {text}");
+            let is_at_most_one_letter = word.len() <= 1;
+            assert!(
+                is_at_most_one_letter || allowed.contains(word),
+                "{name}: {word} in {text}"
+            );
         }
     }
 }
@@ -182,8 +186,10 @@ fn chinese_has_chinese_punctuation() {
     for (name, text) in texts(Lang::Zh) {
         let letters: Vec<char> = words(&text).chars().collect();
         for pair in letters.windows(2) {
-            let is_wrong = is_chinese(pair[0]) && matches!(pair[1], ',' | ';' | '?' | '!' | '(');
-            assert!(!is_wrong, "{name}: {text}");
+            let has_ascii_punctuation = is_chinese(pair[0]) && matches!(pair[1], ',' | ';' | '?' | '!' | '(');
+            assert!(!has_ascii_punctuation, "{name}: {text}");
+
+            // No space follows Chinese punctuation. Texts with placeholders are exempt, as `words` adds spaces there.
             let is_spaced = matches!(pair[0], '，' | '。' | '；' | '：' | '、' | '！' | '？') && pair[1] == ' ';
             assert!(!is_spaced || text.contains('{'), "{name}: {text}");
         }
@@ -213,12 +219,14 @@ fn build_with(texts: &str) -> Result<[String; 2], String> {
 fn added_languages_fall_back_to_english() {
     let [chinese, german] =
         build_with("language.name = Deutsch\nstory.elected = {server:name} führt in Term {term}").unwrap();
-    assert!(german.contains("\n{0:name} führt in Term {1}\n") && german.contains("\n{0:name} crashed\n"));
+    assert!(german.contains("\n{0:name} führt in Term {1}\n"), "a translated text");
+    assert!(german.contains("\n{0:name} crashed\n"), "an untranslated text");
     assert!(
         chinese.contains("\nDeutsch\n") && german.contains("\nEnglish\n"),
         "the language button cycles through all languages"
     );
 
+    // A mistake in a translation fails the build, and the error names its line.
     for (texts, expected) in [
         (
             "\nstory.elected = {server:name}",

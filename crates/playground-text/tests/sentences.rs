@@ -27,8 +27,11 @@ fn entries_are_named_by_their_content() {
         (messages::entry(5).into(), "entry 5", "条目 5"),
         (messages::entries(5, 7).into(), "entries 5 to 7", "条目 5–7"),
     ] {
-        let (en, zh) = (format!("S4 appended {en}"), format!("S4 追加{zh}"));
-        check(&story::appended(4, entries), &en, &zh);
+        check(
+            &story::appended(4, entries),
+            &format!("S4 appended {en}"),
+            &format!("S4 追加{zh}"),
+        );
     }
 }
 

@@ -36,7 +36,7 @@ impl<V> ByNode<V> {
         self.slot(id).map(|slot| &mut self.list[slot].1)
     }
 
-    /// The slot of a server's value. It stays valid until a server is inserted or removed.
+    /// A server's position in the list. It stays valid until a server is inserted or removed.
     pub(crate) fn slot(&self, id: NodeId) -> Option<usize> {
         id.find_in(&self.list, |(id, _)| *id)
     }
@@ -112,9 +112,9 @@ impl<V> ByNode<V> {
 }
 
 impl<V> FromIterator<(NodeId, V)> for ByNode<V> {
-    fn from_iter<I: IntoIterator<Item = (NodeId, V)>>(known: I) -> Self {
+    fn from_iter<I: IntoIterator<Item = (NodeId, V)>>(pairs: I) -> Self {
         let mut map = ByNode::new();
-        for (id, value) in known {
+        for (id, value) in pairs {
             map.insert_if_new(id, value);
         }
         map

@@ -47,11 +47,11 @@ impl Durability {
     pub(crate) fn issue(&mut self, entries: Option<(Index, Index)>) -> Seq {
         self.issued = self.issued.next();
         if let Some((first, last)) = entries {
-            let end = self
+            let written_until = self
                 .pending_entries
                 .back()
                 .map_or(self.durable_index, |pending| pending.last);
-            if first <= end {
+            if first <= written_until {
                 self.truncate_after(first.previous());
             }
             self.pending_entries
@@ -60,6 +60,7 @@ impl Durability {
         self.issued
     }
 
+    /// Stops counting the entries after `kept`, in both durable and pending writes, because they are being replaced.
     #[cold]
     fn truncate_after(&mut self, kept: Index) {
         self.durable_index = self.durable_index.min(kept);
@@ -98,7 +99,8 @@ impl Durability {
         }
     }
 
-    /// Renumbers the writes relative to the last durable one and returns the amount subtracted.
+    /// Renumbers the writes so that the last durable one is zero, and returns the amount subtracted. This lets a model
+    /// checker treat two nodes as equal if they differ only in how many writes they have completed.
     pub(crate) fn renumber(&mut self) -> Seq {
         let subtracted = core::mem::take(&mut self.durable);
         self.issued.0 -= subtracted.0;

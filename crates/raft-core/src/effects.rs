@@ -1,4 +1,5 @@
-//! A node's inputs and effects.
+//! The interface between a node and its *host*, the program that runs it and does all I/O. The host passes in each
+//! [`Input`], and carries out the [`Effect`]s that result.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -44,6 +44,7 @@ impl<'de> Deserialize<'de> for Configuration {
             let problem = format_args!("server {id} is both a voter and a learner");
             return Err(D::Error::custom(problem));
         }
+        // If `outgoing` is empty, the result is not joint.
         Ok(Configuration::new(outgoing).joint_with(&next.with_learners(learners)))
     }
 }

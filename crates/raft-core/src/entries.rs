@@ -153,6 +153,7 @@ mod tests {
         assert_eq!(one.clone().skip(0), one);
         assert_eq!(one.clone().skip(1), Entries::new());
         assert_eq!(one.clone().into_iter().collect::<Entries<u64>>(), one);
+
         let many = Entries::from_iter([1, 2, 3].map(entry));
         assert_eq!(many.clone().skip(2), Entries::from(entry(3)));
         assert_eq!(many.clone().skip(4), Entries::new());

@@ -88,6 +88,7 @@ impl<C> Log<C> {
     /// The entries from `index` to the end of its block. The slice is empty if `index` is not in the log.
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     fn rest_of_block(&self, index: Index) -> &[Entry<C>] {
+        // Find the entry's block, and how many entries follow it in that block.
         let (block, entries_after) = match self.last.index.0.checked_sub(index.0) {
             Some(to_last) if to_last < self.tail.len() as u64 => (&self.tail, to_last),
             _ => match self.block_of(index) {
@@ -161,7 +162,8 @@ impl<C> Log<C> {
     /// The last index at or before `limit` whose term is at most `term`.
     ///
     /// When the consistency check fails, both sides use this to skip a whole term at once (end of §5.3): a log that has
-    /// `term` at `limit` cannot contain the entries after the returned index.
+    /// `term` at `limit` cannot contain the entries after the returned index. For example, if this log's terms are
+    /// `[1, 1, 4, 4]` and the other log has term 3 at index 4, the logs can match only up to index 2.
     #[must_use]
     pub fn last_with_term_at_most(&self, term: Term, limit: Index) -> Index {
         let mut index = limit.min(self.last_index());
@@ -299,7 +301,8 @@ impl<C: Clone> Extend<Entry<C>> for Log<C> {
     }
 }
 
-/// The distance from `index` up to a multiple of [`BLOCK_LEN`]. Negating works because `BLOCK_LEN` divides 2^64.
+/// How many entries follow `index` in a full block: 24 for entry 40, and 0 for entry 64. This is `-index` modulo
+/// [`BLOCK_LEN`], which wrapping negation preserves because `BLOCK_LEN` divides 2^64.
 #[inline]
 fn distance_to_block_end(index: Index) -> u64 {
     index.0.wrapping_neg() % BLOCK_LEN

@@ -290,14 +290,14 @@ impl<C> AppendEntries<C> {
     /// Checks that the entries' terms never decrease and never exceed the leader's.
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     fn is_valid(&self, leader_term: Term) -> bool {
-        let mut before = self.previous.term;
+        let mut previous_term = self.previous.term;
         for entry in &self.entries {
-            if entry.term < before || entry.term == Term(0) {
+            if entry.term < previous_term || entry.term == Term(0) {
                 return false;
             }
-            before = entry.term;
+            previous_term = entry.term;
         }
-        self.previous.is_valid() && before <= leader_term
+        self.previous.is_valid() && previous_term <= leader_term
     }
 }
 

@@ -192,6 +192,7 @@ impl<C: Command> Node<C> {
     pub fn receive(&mut self, now: Instant, mut message: Message<C>, effects: &mut impl Sink<C>) {
         let Message { from, term, .. } = message;
         let slot = self.progress_slot(from);
+        // `admit` may adopt the message's term, even if it then drops the message.
         if !self.is_routine(&message, slot.is_some()) && !self.admit(now, &message, effects) {
             return;
         }

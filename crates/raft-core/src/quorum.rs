@@ -313,6 +313,7 @@ impl Tally {
 }
 
 /// The highest value that a majority of the members has reached, which is the median of their values.
+/// For `[9, 7, 5, 2, 1]` it is 5, because three of the five members have at least 5.
 fn reached_by_majority<T: Ord + Copy + Default>(members: &[NodeId], rules: Rules, value: &impl Fn(NodeId) -> T) -> T {
     // This runs for every commit, so clusters of the usual sizes avoid an allocation.
     const ON_STACK_MAX: usize = 9;
@@ -430,6 +431,7 @@ mod tests {
             new in prop::collection::vec(0u64..20, 1..12),
             old in prop::collection::vec(0u64..20, 0..12),
         ) {
+            // Servers 1 to `split` are the new voters, and the rest are the old ones.
             let split = new.len() as u64;
             let ids = |range: core::ops::RangeInclusive<u64>| Configuration::new(range.map(NodeId));
             let all: Vec<u64> = new.iter().chain(&old).copied().collect();

@@ -26,6 +26,7 @@ impl Random {
     /// A uniformly distributed number from `min` to `max` inclusive, or `min` if the range is empty.
     pub fn between(&mut self, min: u64, max: u64) -> u64 {
         let Some(span) = max.checked_sub(min).and_then(|width| width.checked_add(1)) else {
+            // The range either covers all of `u64` or is empty.
             return if min <= max { self.next_u64() } else { min };
         };
         // The high half of the product maps the full range to the span (Lemire, 2019). The bias, below span / 2^64, is
@@ -56,6 +57,8 @@ mod tests {
             seen[usize::try_from(n - 7).unwrap()] = true;
         }
         assert_eq!(seen, [true; 3]);
+
+        // A single value, an empty range, and the full range, whose length overflows.
         assert_eq!(random.between(5, 5), 5);
         assert_eq!(random.between(5, 4), 5);
         let _ = random.between(0, u64::MAX);

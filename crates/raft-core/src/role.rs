@@ -1,4 +1,7 @@
 //! A server's role, with the state that is specific to it.
+//!
+//! A leader numbers its heartbeats in *rounds*, and replies echo the number. Once a majority has answered a round, the
+//! leader knows that it still led when that round began. Reads and leases rely on this.
 
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
@@ -7,7 +10,7 @@ use crate::{ByNode, Index, Instant, NodeId, Progress, ReadId, Round, Seq, Timer}
 
 /// A server's role (§5.1, figure 4).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[repr(u8)] // A tag of its own is faster to read than one hidden in a field.
+#[repr(u8)] // An explicit discriminant is faster to read than one packed into a field's niche.
 pub enum Role {
     /// Answers requests and waits to hear from a leader.
     Follower(Follower),

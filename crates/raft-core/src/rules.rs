@@ -216,8 +216,11 @@ mod tests {
                 assert_eq!(without.has(other), other != rule);
             }
             assert_eq!(without.with(rule), Rules::ALL);
+
+            // A cluster stays marked as broken after the rule is switched back on.
             let again = without.in_a_broken_cluster().with(rule);
             assert!(again.has(rule) && !again.are_all_on() && !again.keep_messages_sound());
+
             assert_eq!(Rule::from_id(rule.id()), Some(rule));
             let same_number = Rule::ALL.iter().filter(|other| other.number() == rule.number());
             assert_eq!(same_number.count(), 1, "{rule:?}");

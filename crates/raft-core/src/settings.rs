@@ -264,7 +264,8 @@ impl Settings {
     }
 
     /// How long a lease lasts by the leader's clock, in microseconds. The lease ends before any voter grants a vote,
-    /// even if the leader's clock runs as slow as allowed and the voters' clocks run as fast as allowed.
+    /// even if the leader's clock runs as slow as allowed and the voters' clocks run as fast as allowed. With 10%
+    /// drift, for example, a timeout of 150 ms gives 150 × 0.9 / 1.1 ≈ 123 ms. `None` if lease reads are off.
     #[must_use]
     pub fn lease_us(&self) -> Option<u64> {
         let drift = u128::from(self.lease_drift_ppm_max?);

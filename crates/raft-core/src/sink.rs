@@ -136,6 +136,7 @@ impl<C> Effects<C> {
     }
 }
 
+// `extend(once_with(…))` makes room first and then builds the effect in place, which saves the copy that `push` makes.
 impl<C: Clone> Sink<C> for Effects<C> {
     fn push(&mut self, effect: Effect<C>) {
         self.list.push(effect);

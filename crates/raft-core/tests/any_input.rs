@@ -29,7 +29,7 @@ use crate::server::Server;
 /// Election Safety and State Machine Safety (the paper's figure 3), which hold only without forged messages.
 #[derive(Default)]
 struct Agreement {
-    /// The position of each term's leader.
+    /// Each term's leader, as an index into the world's servers.
     leaders: BTreeMap<Term, usize>,
     /// The first state that any server was seen to have after each entry.
     states: BTreeMap<Index, State>,
@@ -43,10 +43,12 @@ impl Agreement {
                 assert_eq!(first, server, "two leaders of term {term}");
             }
 
-            // A state is a hash of all entries before it, so it is enough to compare the latest ones.
-            let known = self.states.keys().next_back().copied().unwrap_or_default();
-            let first = observed.states.keys().next().copied().unwrap_or_default();
-            for (index, state) in observed.states.range(first.max(known.min(observed.state.applied))..) {
+            // A state is a hash of all entries before it, so it is enough to compare from the highest index recorded so
+            // far, or from this server's latest state if it is behind.
+            let highest_recorded = self.states.keys().next_back().copied().unwrap_or_default();
+            let oldest_kept = observed.states.keys().next().copied().unwrap_or_default();
+            let start = oldest_kept.max(highest_recorded.min(observed.state.applied));
+            for (index, state) in observed.states.range(start..) {
                 let agreed = *self.states.entry(*index).or_insert(*state);
                 assert_eq!(agreed, *state, "two servers applied different entries");
             }
@@ -56,6 +58,7 @@ impl Agreement {
 
 /// Runs without faults until the cluster settles: clocks run at one rate, writes become durable and messages arrive.
 fn heal(world: &mut World, agreement: &mut Agreement) {
+    // Allow 30 seconds, in steps of 10 ms.
     for _ in 0..3_000 {
         for server in 0..world.servers.len() {
             world.handle(&Event::Wait { server, us: 10_000 });

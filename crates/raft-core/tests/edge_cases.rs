@@ -168,6 +168,7 @@ fn a_leader_steps_down_after_one_election_timeout() {
 
 #[test]
 fn every_valid_term_has_a_successor() {
+    // A damaged message carries a huge term. Whether S2 adopts or ignores it, a leader must still be elected.
     for term in [Term::JUMP_MAX, Term::JUMP_MAX + 1, Term::VALID_MAX.0] {
         let mut servers = cluster(3);
         servers[1].receive(NodeId(3), Term(term), Body::RequestVoteReply { granted: false });
@@ -244,15 +245,19 @@ fn an_incoming_snapshot_is_dropped_when_useless() {
         })
     };
     let entries = || vec![entry(Term(1), Payload::NoOp), entry(Term(1), Payload::NoOp)];
+
+    // A follower keeps an incomplete snapshot.
     let mut follower = Server::new(1, Settings::default(), voters(3));
     follower.receive(NodeId(2), Term(1), chunk());
     assert_eq!(follower.node.snapshot_bytes_received(), 100);
 
+    // A second follower commits the snapshot's entries from its log before the snapshot is complete.
     let mut caught_up = Server::new(1, Settings::default(), voters(3));
     caught_up.receive(NodeId(2), Term(1), chunk());
     caught_up.receive(NodeId(2), Term(1), append(entries(), Index(2)));
     assert_eq!(caught_up.node.snapshot_bytes_received(), 0, "the snapshot is obsolete");
 
+    // A new leader takes over before the first follower's snapshot is complete.
     follower.receive(NodeId(3), Term(2), append(entries(), Index(0)));
     assert_eq!(
         follower.node.snapshot_bytes_received(),
@@ -317,6 +322,7 @@ fn a_sink_may_drop_a_message_without_building_it() {
     let round = Round(1);
     leader.receive(NodeId(2), Term(1), Body::AppendEntriesReply { match_index, round });
 
+    // The node must end up in the same state whether the sink builds the message or drops it.
     let mut with_ordinary_sink = leader.node.clone();
     with_ordinary_sink.step(leader.now, Input::Propose(SizedCommand(1)), &mut Effects::new());
     let mut queue = FullQueue { dropped: 0 };

@@ -313,6 +313,7 @@ fn a_log_beyond_the_maximum_index_is_refused() {
 
 #[test]
 fn snapshot_beyond_the_log_is_refused() {
+    // The snapshot ends after the log's last entry.
     let mut stable = Stable::<u64>::new(Configuration::new([NodeId(1)]));
     let mut json = serde_json::to_value(&stable).unwrap();
     json["snapshot"]["last"] = serde_json::json!({"term": 1, "index": 7});
@@ -322,6 +323,7 @@ fn snapshot_beyond_the_log_is_refused() {
         "{why}"
     );
 
+    // The snapshot ends before the log begins.
     stable.log.reset(Position {
         term: Term(1),
         index: Index(7),

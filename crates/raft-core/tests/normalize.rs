@@ -1,7 +1,8 @@
 //! A node that is normalized after each call behaves like one that never is.
 //!
-//! Normalizing resets a node's random number generator and renumbers its writes. The test hides the first difference by
-//! running at the highest possible time, and translates the numbers of writes between the two nodes.
+//! Normalizing resets a node's random number generator and renumbers its writes. The test runs at the highest possible
+//! time, where all deadlines saturate and random timeouts make no difference. It translates the writes' numbers between
+//! the two nodes.
 
 use raft_core::{
     Configuration, Effect, Effects, ElectionStyle, Input, Instant, Message, Node, NodeId, Random, Seq, Settings, Stable,
@@ -90,7 +91,7 @@ impl Pair {
 
 #[test]
 fn normalizing_changes_no_later_behaviour() {
-    let mut leaders = 0;
+    let mut calls_as_leader = 0;
     for seed in 0..200 {
         let election_style = match seed % 2 {
             0 => ElectionStyle::Standard,
@@ -107,6 +108,7 @@ fn normalizing_changes_no_later_behaviour() {
 
         for number in 0..400 {
             let server = draw(3);
+            // `None` is a tick. Messages are never removed, so each can arrive many times and at any server.
             let input = match draw(20) {
                 0 => None,
                 1 => Some(Input::Propose(number)),
@@ -117,8 +119,8 @@ fn normalizing_changes_no_later_behaviour() {
                 _ => Some(Input::Message(messages[draw(messages.len())].clone())),
             };
             messages.extend(servers[server].call(input));
-            leaders += usize::from(servers[server].normalized.leader_state().is_some());
+            calls_as_leader += usize::from(servers[server].normalized.leader_state().is_some());
         }
     }
-    assert!(leaders > 1000, "too few leaders were tested: {leaders}");
+    assert!(calls_as_leader > 1000, "too few leaders were tested: {calls_as_leader}");
 }

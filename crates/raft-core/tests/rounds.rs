@@ -1,4 +1,7 @@
-//! The number of rounds that a leader remembers is limited, whether followers answer or not.
+//! A leader's list of open rounds stays short, whether followers answer or not.
+//!
+//! Heartbeats are numbered in *rounds*. With lease reads on, the leader remembers when each round began until a
+//! majority has answered it. Until then, the round is *open*.
 
 use raft_core::{
     Configuration, Effect, Effects, Input, Instant, Message, Node, NodeId, ReadId, ReadMode, Settings, Stable,
@@ -62,7 +65,8 @@ fn an_isolated_leader_has_few_open_rounds() {
     let nodes = [1, 2, 3].map(|id| Node::new(NodeId(id), settings.clone(), stable.clone(), id));
     let [mut leader, mut voter, _] = nodes;
     let mut effects = Effects::new();
-    // Deliver only vote requests and their replies.
+
+    // Elect the leader, delivering only vote requests and their replies.
     let mut limit = Limit::default();
     while leader.leader_state().is_none() {
         limit.count();
@@ -76,7 +80,9 @@ fn an_isolated_leader_has_few_open_rounds() {
             carry_out(&mut leader, now, &mut effects);
         }
     }
-    // A new leader treats all followers as if they had just answered.
+
+    // From here on, nothing is delivered. Each heartbeat opens a round, until CheckQuorum makes the leader step down
+    // one election timeout after its election.
     let heartbeats = settings.election_timeout_us_max / settings.heartbeat_interval_us;
     for _ in 0..heartbeats {
         let now = leader.next_deadline().unwrap();

@@ -1,10 +1,11 @@
 //! Finds the figures in the tutorial. This parser understands only our own markup, not HTML in general.
 
-/// A `<raft-playground>`, and the exercise that follows it in its scene.
+/// A `<raft-playground>` element, and the multiple-choice exercise that follows it.
 #[derive(Debug, PartialEq)]
 pub(crate) struct Figure {
     pub(crate) id: String,
     pub(crate) scenario: String,
+    /// The simulated time at which the figure opens, from an attribute such as `at="150 ms"`.
     pub(crate) at_us: Option<u64>,
     /// The value of the `show` attribute.
     pub(crate) parts: String,
@@ -12,7 +13,7 @@ pub(crate) struct Figure {
     pub(crate) highlight: String,
     /// The commands that lead to the moment shown in the picture.
     pub(crate) picture: Option<String>,
-    /// The commands that answer the question.
+    /// The commands that run to reveal the exercise's answer; `None` if there is no exercise.
     pub(crate) exercise: Option<String>,
     /// The condition under which each choice is right.
     pub(crate) choices: Vec<String>,
@@ -51,6 +52,7 @@ fn figure(rest: &str, html: &str) -> Figure {
     }
 }
 
+/// The `command` attribute of each button on the page that targets the figure `id`.
 fn commands_for(id: &str, html: &str) -> Vec<String> {
     html.split("<button")
         .filter_map(|rest| between(rest, "", ">"))
@@ -69,6 +71,7 @@ fn attribute(tag: &str, name: &str) -> Option<String> {
     Some(value.replace("&gt;", ">").replace("&lt;", "<"))
 }
 
+/// The text between the first `start` and the next `end`. An empty `start` matches at the beginning.
 fn between<'a>(text: &'a str, start: &str, end: &str) -> Option<&'a str> {
     Some(text.split_once(start)?.1.split_once(end)?.0)
 }

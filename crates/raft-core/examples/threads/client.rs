@@ -1,4 +1,4 @@
-//! A client, which repeats each write under the same number until it gets an answer.
+//! A client, which retries each write with the same serial number until it gets an answer.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -53,7 +53,8 @@ impl Client {
         }
     }
 
-    /// Writes until `is_over` is set. Returns the number of acknowledged writes.
+    /// Increments this client's counter until `is_over` is set, and returns the number of acknowledged writes. Fails
+    /// unless the n-th write sets the counter to n, and a final read agrees.
     pub(crate) fn write_until(mut self, is_over: &AtomicBool) -> Result<u64> {
         let client = self.id;
         let mut writes = 0;
@@ -65,6 +66,7 @@ impl Client {
             }
             writes = counter;
         }
+
         let counter = self.counter(&Request::Read(client))?;
         println!(
             "client {}: {writes} writes acknowledged, counter at {counter}",
@@ -90,7 +92,7 @@ impl Client {
         Ok(())
     }
 
-    /// Sends the request to one server after another until one has done it.
+    /// Sends the request until it succeeds, following redirects and trying the next server when one does not answer.
     fn ask(&mut self, request: &Request) -> Result<Answer> {
         let started = Instant::now();
         let mut problem = "no server answers".to_owned();
@@ -108,7 +110,7 @@ impl Client {
                     problem = why.to_string();
                     self.server = self.network.server_after(self.server);
                 }
-                // The leader can do it a little later.
+                // The leader is not ready for this request yet, so ask it again.
                 Ok(Answer::Refused(why)) => problem = why.to_string(),
                 Ok(Answer::NotCaughtUp) => problem = "the new server has not caught up".to_owned(),
                 Ok(Answer::OutcomeUnknown) | Err(_) => self.server = self.network.server_after(self.server),

@@ -12,6 +12,9 @@ use crate::counters::Add;
 
 const WORD_BYTES: usize = 8;
 
+/// Precedes an optional field that has a value. It equals `u64::from(true)`.
+const PRESENT: u64 = 1;
+
 // The word that says what kind of payload an entry has.
 const NO_OP: u64 = 0;
 const COMMAND: u64 = 1;
@@ -106,10 +109,10 @@ pub(crate) fn write_to_words(write: &Write<Add>) -> Vec<u64> {
 pub(crate) fn write_from_words(mut words: Words) -> Option<Write<Add>> {
     let words = &mut words;
     let mut write = Write::default();
-    if words.next()? == 1 {
+    if words.next()? == PRESENT {
         write.hard_state = Some(take_hard_state(words)?);
     }
-    if words.next()? == 1 {
+    if words.next()? == PRESENT {
         write.suffix = Some(Suffix {
             first_index: Index(words.next()?),
             entries: take_list(words, take_entry)?.into(),
@@ -123,7 +126,7 @@ fn put_hard_state(words: &mut Vec<u64>, hard_state: HardState) {
         current_term,
         voted_for,
     } = hard_state;
-    // No server has the ID zero.
+    // Zero means "no vote", because no server in this example has that ID.
     words.extend([current_term.0, voted_for.map_or(0, |id| id.0)]);
 }
 
@@ -187,6 +190,7 @@ fn take_configuration(words: &mut Words) -> Option<Configuration> {
     let outgoing = ids()?;
     let learners = ids()?;
     let next = Configuration::new(voters).with_learners(learners);
+    // If `outgoing` is empty, the result equals `next` and is not joint.
     Some(Configuration::new(outgoing).joint_with(&next))
 }
 

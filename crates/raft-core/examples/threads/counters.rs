@@ -6,7 +6,7 @@ use raft_core::{Command, Entry, Index, Payload, Rules, Snapshot};
 use crate::client::Answer;
 use crate::codec::{from_bytes, to_bytes};
 
-/// Increments the counter of a client, once however often the client repeats it.
+/// The command that increments a client's counter. Retries have the same `serial` and are applied only once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Add {
     pub(crate) client: ClientId,
@@ -15,6 +15,7 @@ pub(crate) struct Add {
 
 impl Command for Add {
     fn size_bytes(&self) -> u64 {
+        // Two 8-byte fields.
         16
     }
 }
@@ -27,11 +28,13 @@ pub(crate) struct Counters {
 }
 
 impl Counters {
+    /// A client's counter, which is zero before its first write.
     pub(crate) fn of(&self, client: ClientId) -> u64 {
         self.sessions.latest(client).map_or(0, |(_, counter)| *counter)
     }
 
-    /// Returns the answer for the client that sent the command; `None` if that client no longer waits.
+    /// Applies a committed entry and returns the answer for its client. Returns `None` for a no-op, and for a retry
+    /// that the client's next write has overtaken.
     pub(crate) fn apply(&mut self, index: Index, entry: &Entry<Add>) -> Option<Answer> {
         self.applied = index;
         match &entry.payload {
@@ -47,7 +50,7 @@ impl Counters {
         }
     }
 
-    /// The snapshot contains the sessions, because they are part of the state machine.
+    /// Encodes the state machine as three words per client: its ID, its latest serial number and its counter.
     pub(crate) fn to_snapshot(&self) -> Vec<u8> {
         let clients = self.sessions.iter();
         to_bytes(clients.flat_map(|(client, serial, counter)| [client.0, serial.0, *counter]))

@@ -58,7 +58,8 @@ impl Disk {
         }
     }
 
-    /// Writes and syncs all of these writes, and returns the number of the last one.
+    /// Makes these writes durable and returns the last one's number. They are appended to the file, unless one holds a
+    /// snapshot; then the whole state is written to a new file.
     fn persist(&mut self, writes: impl Iterator<Item = (Seq, Write<Add>)>) -> io::Result<Seq> {
         let mut latest = Seq(0);
         let mut records = Vec::new();

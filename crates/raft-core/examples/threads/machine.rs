@@ -107,7 +107,7 @@ impl Power {
     }
 }
 
-/// The inboxes of the running servers. Messages to other servers are lost, as in any network.
+/// The inboxes of the running servers. A message to a server that is not running is lost.
 #[derive(Default)]
 pub(crate) struct Network {
     inboxes: Mutex<BTreeMap<NodeId, Sender<Event>>>,

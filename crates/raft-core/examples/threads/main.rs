@@ -70,7 +70,7 @@ fn run(clients: u64, power_cuts: usize) -> Result<u64> {
     }
 
     let is_over = Arc::new(AtomicBool::new(false));
-    let clients: Vec<_> = (1..=clients)
+    let client_threads: Vec<_> = (1..=clients)
         .map(|id| {
             let client = Client::new(ClientId(id), &network);
             let is_over = is_over.clone();
@@ -108,7 +108,7 @@ fn run(clients: u64, power_cuts: usize) -> Result<u64> {
     is_over.store(true, Ordering::Relaxed);
 
     let mut writes = 0;
-    for client in clients {
+    for client in client_threads {
         writes += client.join().expect("a client panicked")?;
     }
     machine::cut_all_power(&mut machines)?;

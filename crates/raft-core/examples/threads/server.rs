@@ -87,6 +87,7 @@ impl Server {
     /// Returns when the power is cut or the disk fails.
     pub(crate) fn run(&mut self, inbox: &Receiver<Event>) -> io::Result<()> {
         loop {
+            // Wait for an event, but no longer than until the node's next timer expires.
             let deadline = self.node.next_deadline().unwrap_or(Instant(u64::MAX));
             let event = inbox.recv_timeout(Duration::from_micros(deadline.since_us(self.now())));
 
@@ -209,7 +210,7 @@ impl Server {
         match_index.0 + ENTRIES_BEHIND_MAX < self.node.commit_index().0
     }
 
-    /// Duty 7: compact the log from time to time. Write a large state machine on another thread.
+    /// Duty 7: compact the log from time to time. A large state machine should be serialized on another thread.
     fn maybe_compact(&mut self) {
         let index = self.counters.applied;
         let is_due = index.0 >= self.node.snapshot().last.index.0 + ENTRIES_PER_SNAPSHOT;

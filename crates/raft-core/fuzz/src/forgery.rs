@@ -1,5 +1,5 @@
-//! Messages that no server has sent. Most purely random ones are rejected as invalid, so there is also a kind that is
-//! adapted to its receiver.
+//! Generates messages that no server has sent. A node rejects most purely random ones (`forged`) as invalid, so
+//! `plausible` adapts a message to its receiver, which lets it reach the handlers.
 
 use raft_core::{Body, Entry, Index, Message, Node, NodeId, Position, Term};
 
@@ -21,9 +21,12 @@ pub(super) fn plausible(node: &Node<u64>, script: &mut Script) -> Message<u64> {
     let nth = usize::from(script.byte()).checked_rem(members.len());
     let from = nth.map_or(NodeId(1), |nth| members[nth]);
 
-    // The term is the receiver's own in 14 of 16 cases, and otherwise higher by 1 or 2. Its successor is still valid.
+    // The term is the receiver's own in 14 of 16 cases, and otherwise higher by 1 or 2. Staying 3 below the maximum
+    // leaves room for that increase and for `term.next()`.
     let terms_ahead = script.below(16).saturating_sub(13);
     let term = Term(node.current_term().0.clamp(1, Term::VALID_MAX.0 - 3) + terms_ahead);
+
+    // Maps any position to one in the receiver's log.
     let in_log = |position: Position| {
         let base = node.log().base().index.0;
         let last = node.log().last_index().0;
@@ -40,11 +43,15 @@ pub(super) fn plausible(node: &Node<u64>, script: &mut Script) -> Message<u64> {
         Body::RequestVote { last, .. } => *last = in_log(*last),
         Body::AppendEntries(request) => {
             request.previous = in_log(request.previous);
-            let mut before = request.previous.term.max(Term(1));
+            // Terms must not decrease along the log, and should not exceed the message's term.
+            let mut entry_term = request.previous.term.max(Term(1));
             let entries = request.entries.iter().map(|entry| {
-                before = entry.term.clamp(before, term.max(before));
+                entry_term = entry.term.clamp(entry_term, term.max(entry_term));
                 let payload = entry.payload.clone();
-                Entry { term: before, payload }
+                Entry {
+                    term: entry_term,
+                    payload,
+                }
             });
             request.entries = entries.collect();
         }

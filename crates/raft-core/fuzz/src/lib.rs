@@ -45,7 +45,7 @@ struct Server {
 impl World {
     fn new(servers: u64, settings: &Settings, script: &mut Script) -> World {
         let voters = Configuration::new((1..=servers).map(NodeId));
-        // One more server may join later.
+        // The last server starts without a configuration, so that a membership change can add it.
         let server = |id: u64| {
             let configuration = if id > servers {
                 Configuration::default()
@@ -118,6 +118,8 @@ impl World {
         self.carry_out(position);
     }
 
+    /// Advances a server's clock and ticks it. The clock stands still, jumps by an arbitrary amount, moves to the next
+    /// deadline, or moves by one heartbeat interval.
     fn wait(&mut self, position: usize, script: &mut Script) {
         let server = &mut self.servers[position];
         server.now = match script.below(8) {

@@ -17,6 +17,7 @@ impl Script<'_> {
         *first
     }
 
+    /// Consumes one byte and returns a number in `0..end`.
     pub(super) fn below(&mut self, end: u64) -> u64 {
         u64::from(self.byte()) % end
     }
@@ -135,7 +136,7 @@ pub(super) fn settings(script: &mut Script) -> Settings {
     let check_quorum = is_bit_set(2);
 
     let mut rules = Rules::ALL;
-    // One byte chooses how many rules are off. Mostly none, because a missing rule hides other bugs.
+    // Switch off up to three rules, but only for bytes above 200, because a missing rule hides other bugs.
     for _ in 0..script.byte().saturating_sub(200) % 4 {
         let nth = usize::from(script.byte()) % Rule::ALL.len();
         rules = rules.without(Rule::ALL[nth]);

@@ -113,6 +113,7 @@ fn agrees_until_finds_the_first_difference() {
     let mut differing = 0;
     let mut agreeing = 0;
     for _ in 0..500 {
+        // Two logs start out sharing their blocks, and are then changed independently.
         let mut log = log(&[1; 100][..usize::try_from(random.between(0, 100)).unwrap()]);
         let mut other = log.clone();
         for log in [&mut log, &mut other] {
@@ -125,13 +126,13 @@ fn agrees_until_finds_the_first_difference() {
 
         let last = log.last_index().min(other.last_index());
         let from = log.base().index.max(other.base().index);
-        let mut model = from.min(last);
-        while model < last && log.get(model.next()) == other.get(model.next()) {
-            model = model.next();
+        let mut expected = from.min(last);
+        while expected < last && log.get(expected.next()) == other.get(expected.next()) {
+            expected = expected.next();
         }
-        assert_eq!(log.agrees_until(&other), model, "{log:?} {other:?}");
-        assert_eq!(other.agrees_until(&log), model);
-        if model < last {
+        assert_eq!(log.agrees_until(&other), expected, "{log:?} {other:?}");
+        assert_eq!(other.agrees_until(&log), expected);
+        if expected < last {
             differing += 1;
         } else {
             agreeing += 1;

@@ -1,8 +1,8 @@
 //! Back-pressure: the leader refuses commands while too many bytes are waiting to be committed.
 //!
-//! At first it accepts a command only if it fits under the limit. But a steady stream of small commands may never leave
-//! room for a large one. Once a small command has overtaken a refused one, the leader stops looking at sizes: it
-//! accepts any command while the waiting bytes are below the limit. It then exceeds the limit by at most one command.
+//! At first, the leader accepts a command only if it fits under the limit. But a steady stream of small commands may
+//! never leave room for a large one. So once a small command has overtaken a refused one, the leader accepts any
+//! command while the waiting bytes are below the limit, which it then exceeds by at most one command.
 
 use super::Node;
 use crate::{Command, Entry, Index, Payload, Refusal};
@@ -41,6 +41,7 @@ impl<C: Command> Node<C> {
                 if !fits {
                     *refused_bytes = bytes.max(*refused_bytes);
                 } else if bytes < *refused_bytes {
+                    // This command overtakes a larger one that was refused and could starve.
                     *admission = Admission::BelowLimit;
                 } else {
                     *refused_bytes = 0;

@@ -1,4 +1,8 @@
 //! CheckQuorum: a leader that does not hear from a majority steps down (dissertation, §6.2).
+//!
+//! The leader records when each follower last replied, and to which *round*: heartbeats are numbered in rounds, and a
+//! reply echoes the number. When the quorum timer expires, the leader restarts it from the time at which it last heard
+//! from a majority, or steps down if that was an election timeout ago.
 
 use super::Node;
 use crate::aliases::StaleMessage;
@@ -56,6 +60,7 @@ impl<C: Command> Node<C> {
         round: Round,
         effects: &mut impl Sink<C>,
     ) -> Response {
+        // A reply from before the follower joined may acknowledge entries that it no longer has.
         if self.tracking.joined.get(from).is_some_and(|&joined| round < joined) && self.is_member(from) {
             effects.because(Reason::Ignored { from, by: StaleMessage });
             return Response::Stale;
@@ -65,6 +70,7 @@ impl<C: Command> Node<C> {
         };
         let peer = match slot {
             Some(slot) if round <= leader.round => leader.progress.at_mut(slot),
+            // The sender is not one of this leader's followers, or names a round that has not begun.
             _ => return Response::Other,
         };
 

@@ -96,6 +96,7 @@ impl<C: Command> Node<C> {
                 ProgressState::Snapshot { snapshot, .. } => snapshot.last.index,
                 ProgressState::Probe { .. } | ProgressState::Replicate { .. } => peer.match_index,
             };
+            // A match index of zero means that the follower has acknowledged nothing to this leader yet.
             if matched > Index(0) && self.can_keep_entries(matched, base, previous_snapshot) {
                 lowest = lowest.min(matched);
             }
@@ -106,7 +107,8 @@ impl<C: Command> Node<C> {
     /// Whether the entries after `matched` and up to `base` are small enough to keep.
     fn can_keep_entries(&self, matched: Index, base: Index, previous_snapshot: Index) -> bool {
         // Measuring at every snapshot would take quadratic time while a follower is stuck. So the entries are measured
-        // only when the snapshot's index passes a multiple of `stride`, which grows with their number.
+        // only when the snapshot's index passes a multiple of `stride`, which grows with their number. With 4,096
+        // entries kept, for example, they are measured once every 128 entries.
         let kept = base.0.saturating_sub(self.log.base().index.max(matched).0);
         let stride = (kept / MEASURE_GROWTH_DIVISOR).next_power_of_two();
         if previous_snapshot.0 / stride == self.snapshot.last.index.0 / stride {

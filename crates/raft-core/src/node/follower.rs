@@ -141,7 +141,7 @@ impl<C: Command> Node<C> {
         self.send(to, reply, after, effects);
     }
 
-    /// Whether the leader's last message arrived about a heartbeat interval ago, as it does while the leader probes.
+    /// Whether no leader has been heard for at least half a heartbeat interval, as happens between repeated probes.
     fn comes_after_a_pause(&self, now: Instant) -> bool {
         let heard_us_ago = self.leader_heard_us_ago(now);
         heard_us_ago.is_none_or(|us| us >= self.settings.heartbeat_interval_us / 2)
@@ -278,6 +278,7 @@ impl<C: Command> Node<C> {
     ) -> Option<Index> {
         let matched = Index(previous.0 + entries.len() as u64);
         // Keep entries that the log already holds: a delayed message must not remove those that came after it.
+        // `keep` is the last index that stays in the log.
         let known = self.count_known_entries(previous, entries);
         let keep = Index(previous.0 + known as u64);
         if known > 0 {

@@ -6,7 +6,8 @@
 //!
 //! Earlier releases did take such snapshots, and hosts may still have them. A snapshot without members covers no
 //! configuration entry, so it implies the initial members. A server that installs one keeps the members that it knows,
-//! and a server that has one asks its leader, which answers with a [configuration report](super::removal).
+//! and a server that already has one has *lost* its members. It asks its leader, which answers with a [configuration
+//! report](super::removal).
 
 use alloc::sync::Arc;
 
@@ -46,11 +47,11 @@ impl<C: Command> Node<C> {
     }
 
     /// The configuration to install with a snapshot, given the one that the leader sent.
-    pub(super) fn configuration_to_install(&self, named: Configuration) -> Configuration {
-        if named.is_unknown() {
+    pub(super) fn configuration_to_install(&self, from_leader: Configuration) -> Configuration {
+        if from_leader.is_unknown() {
             self.snapshot.configuration.clone()
         } else {
-            named
+            from_leader
         }
     }
 

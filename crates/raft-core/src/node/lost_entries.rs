@@ -2,13 +2,15 @@
 //!
 //! Raft assumes that this never happens, so `match_index` only increases (figure 2). A rejection of an entry at or
 //! below it is usually just late: the follower sent it before it had the entry. To tell the two cases apart, the leader
-//! notes its current round at the first such rejection. Messages from later rounds are sent after the acknowledgement
-//! arrived, so a rejection of one of them proves the loss.
+//! uses its heartbeat *rounds*, whose numbers requests carry and replies echo. It notes its current round at the first
+//! such rejection. Requests from later rounds were sent after the acknowledgement arrived, so a rejection of one of
+//! them proves the loss.
 
 use super::Node;
 use crate::{Command, Index, Instant, NodeId, Progress, Reason, Round, Sink};
 
-/// Records that, as of this round, the leader knew that a follower had acknowledged the entries up to `matched`.
+/// A possible loss that is not yet proven: in `round`, the leader received a rejection from a follower that had already
+/// acknowledged the entries up to `matched`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Suspicion {
     matched: Index,
@@ -37,8 +39,14 @@ impl<C: Command> Node<C> {
         {
             return round > suspicion.round;
         }
-        let round = leader.round;
-        self.tracking.suspects.insert(from, Suspicion { matched, round });
+        let current_round = leader.round;
+        self.tracking.suspects.insert(
+            from,
+            Suspicion {
+                matched,
+                round: current_round,
+            },
+        );
         false
     }
 

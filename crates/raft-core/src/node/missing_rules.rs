@@ -74,7 +74,7 @@ impl<C: Command> Node<C> {
             let with = self.trial(rules, now, input);
             for effect in actual.effects.iter() {
                 match self.influence(rule, effect) {
-                    // `MissingRules::of` returns the first match, and this kind explains the most.
+                    // `MissingRules::of` returns the first match, so a rule that changes the decision goes first.
                     Some(Influence::Decides) if without.makes_decision(effect) && !with.makes_decision(effect) => {
                         found.insert(0, (effect.clone(), rule));
                     }
@@ -152,7 +152,8 @@ impl<C: Command> Node<C> {
 }
 
 impl<C: Command> Trial<C> {
-    /// Whether the trial makes the same decision, ignoring how servers are counted.
+    /// Whether the trial makes the decision in `effect`. Vote and replica counts may differ, and committing a later
+    /// index also commits the earlier one.
     fn makes_decision(&self, effect: &Effect<C>) -> bool {
         use Effect::Because;
         use Reason::{Elected, MajorityMatched};

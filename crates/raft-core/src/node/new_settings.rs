@@ -33,7 +33,7 @@ impl<C: Command> Node<C> {
         Ok(())
     }
 
-    /// Whether this leader could send any follower more than it has.
+    /// Whether this leader has entries or a commit index that it could send to some follower now.
     fn has_more_to_send(&mut self) -> bool {
         let (replicator, followers) = self.replicator();
         followers.iter().any(|(id, peer)| replicator.has_news_for(id, peer))
@@ -43,6 +43,7 @@ impl<C: Command> Node<C> {
     fn adjust_timers(&mut self, now: Instant) {
         let interval_us = self.settings.heartbeat_interval_us;
         let timeout_us_max = self.settings.election_timeout_us_max;
+        // How long a follower must wait for its leader before it votes for anyone, itself included.
         let stickiness_us = self.settings.leader_stickiness_us();
 
         let new_quorum_timer = self.start_quorum_timer(now);
@@ -79,6 +80,7 @@ impl<C: Command> Node<C> {
             Role::Leader(leader) => {
                 leader.quorum_timer = new_quorum_timer;
                 limit_to_interval(&mut leader.heartbeat_timer, now, interval_us);
+                // A leadership transfer's timer starts over if the timeout's length has changed.
                 if let Some(transfer) = &mut leader.transfer
                     && transfer.timer != Timer::start(transfer.timer.started, timeout_us_max)
                 {
@@ -88,7 +90,7 @@ impl<C: Command> Node<C> {
         }
     }
 
-    /// Draws a timer without using up a random number, so that a timer that never expires leaves no trace in a history.
+    /// Draws a random timer and then rewinds the generator, so that the timeouts drawn later stay the same.
     fn preview(&mut self, draw: impl FnOnce(&mut Self) -> Timer) -> Timer {
         let random = self.random.clone();
         let timer = draw(self);

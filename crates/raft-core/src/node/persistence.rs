@@ -97,6 +97,7 @@ impl<C: Command> Node<C> {
         // responding").
         if !self.rule(Rule::WriteTermWithEntries) && self.pending_write.suffix.is_some() {
             let late = self.pending_write.hard_state.take();
+            // With the rule off, the term gets a second write, which the reply does not wait for.
             let awaited = self.issue_write(effects);
             if late.is_some() {
                 self.pending_write.hard_state = late;

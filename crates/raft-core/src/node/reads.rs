@@ -102,7 +102,7 @@ impl<C: Command> Node<C> {
         };
 
         // Most replies confirm nothing. Checking that first is cheaper than computing the round that a majority has
-        // answered.
+        // answered. `oldest` is the earliest round that the lease or a read is waiting for.
         let for_lease = leader.open_rounds.front().map(|&(round, _)| round);
         let for_reads = leader.reads.front().map(|read| read.round);
         let Some(oldest) = for_lease.into_iter().chain(for_reads).min() else {
@@ -168,9 +168,13 @@ impl Leader {
 }
 
 /// Refuses all waiting reads after the leader has stepped down.
-pub(super) fn refuse_pending_reads<C: Command>(gone: Leader, leader: Option<NodeId>, effects: &mut impl Sink<C>) {
-    let waiting = gone.reads.into_iter().map(|read| read.id);
-    for id in waiting.chain(gone.early_reads) {
+pub(super) fn refuse_pending_reads<C: Command>(
+    former_state: Leader,
+    leader: Option<NodeId>,
+    effects: &mut impl Sink<C>,
+) {
+    let waiting = former_state.reads.into_iter().map(|read| read.id);
+    for id in waiting.chain(former_state.early_reads) {
         let why = Refusal::NotLeader { leader };
         effects.push(Effect::ReadRefused { id, why });
     }

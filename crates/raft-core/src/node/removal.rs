@@ -58,6 +58,7 @@ impl<C: Command> Node<C> {
         self.tracking.leaving.insert_if_new(id, self.commit_index);
         let needed = self.tracking.leaving.get(id).copied();
         let peer = self.expect_leader().progress.get(id);
+        // `needed` is always `Some`. For an untracked server, the left side is `None`, which compares as lower.
         if peer.map(|peer| peer.match_index) >= needed {
             self.send_commit_index(id, effects);
             self.tracking.leaving.retain(|other| other != id);
@@ -65,8 +66,8 @@ impl<C: Command> Node<C> {
         }
     }
 
-    /// A removed server with a higher term refuses whatever the leader sends until it campaigns and gets a report, so
-    /// the leader stops sending to it. Returns whether `id` is a removed server that the leader was sending to.
+    /// Stops sending to `id` if it is a removed server that the leader still tracks, and returns whether it was. Called
+    /// when `id` seems to have a higher term: it then refuses everything until it campaigns and gets a report.
     pub(super) fn maybe_give_up_on_removed_server(&mut self, id: NodeId, effects: &mut impl Sink<C>) -> bool {
         if self.progress_slot(id).is_none() || self.is_member(id) {
             return false;

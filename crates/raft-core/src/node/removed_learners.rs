@@ -1,4 +1,8 @@
-//! Removed learners. A learner never campaigns, so it cannot ask whether it is still a member: the leader must tell it.
+//! Tells removed learners about their removal.
+//!
+//! A removed voter finds out when it campaigns. A learner never campaigns, so the leader must contact it. The leader
+//! finds such learners in its old configurations. Compaction discards those, so each server also remembers the affected
+//! learners for a while, in `former_learners`.
 
 use alloc::vec::Vec;
 

@@ -100,6 +100,7 @@ impl<'a, C: Command> Replicator<'a, C> {
         (is_matched && has_entries) || self.has_commit_for(peer)
     }
 
+    /// Whether to send a follower the commit index in a message of its own.
     #[inline]
     fn has_commit_for(&self, peer: &Progress) -> bool {
         self.settings.announce_commit && peer.told_commit < self.commit_index && peer.is_idle()

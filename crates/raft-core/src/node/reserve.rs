@@ -28,7 +28,8 @@ struct ReservePart {
 }
 
 impl<C: Command> Node<C> {
-    /// Copies the entries up to `base`, which are about to be compacted, into the reserve.
+    /// Copies the entries up to `base`, which are about to be compacted, into the reserve, and limits it to
+    /// `bytes_max`.
     pub(super) fn reserve_entries(&mut self, now: Instant, base: Index, bytes_max: u64) {
         if self.leader_state().is_some() && !self.is_reserve_needed(now, base) {
             self.reserve = None;
@@ -84,6 +85,7 @@ impl<C: Command> Node<C> {
         }
     }
 
+    /// A leader frees the whole reserve once no follower needs it. Other servers free each part when it expires.
     #[cold]
     fn trim_reserve(&mut self, now: Instant) {
         if self.leader_state().is_some() {
@@ -99,25 +101,28 @@ impl<C: Command> Node<C> {
         }
     }
 
-    /// Whether any of this leader's followers may need the reserve once the log begins after `base`. That is true of a
-    /// follower that will continue from it after its snapshot. It is also true of one that is not absent, and has
-    /// either acknowledged nothing since the election or is still catching up from the reserve.
+    /// Whether any of this leader's followers may need the reserve once the log begins after `base`.
     fn is_reserve_needed(&self, now: Instant, base: Index) -> bool {
         let mut followers = self.expect_leader().progress.iter();
         followers.any(|(id, peer)| self.may_need_reserve(now, base, id, peer))
     }
 
     fn may_need_reserve(&self, now: Instant, base: Index, id: NodeId, peer: &Progress) -> bool {
+        // A follower that is receiving a snapshot will need the entries right after that snapshot.
         if let ProgressState::Snapshot { snapshot, .. } = &peer.state {
             let oldest = self.reserve.as_ref().map_or(&self.log, |reserve| &reserve.log).base();
             return (oldest.index..base).contains(&snapshot.last.index) && self.is_member(id);
         }
+
         let is_behind = match peer.match_index {
+            // Nothing has been acknowledged since the election, so the follower may be behind. A server that joined
+            // under this leader does not count.
             Index(0) => !self.tracking.joined.contains(id),
+            // The follower is still catching up from the reserve.
             matched => self.reserve.is_some() && matched < self.log.base().index,
         };
-        let is_away = self.start_reserve_timer(peer.heard).is_due(now);
-        is_behind && !is_away && self.is_member(id)
+        let is_absent = self.start_reserve_timer(peer.heard).is_due(now);
+        is_behind && !is_absent && self.is_member(id)
     }
 
     /// The timer runs for two election timeouts, because a distant follower can need more than one for a round trip and

@@ -3,6 +3,9 @@
 //! The leader sends one chunk at a time, and the follower replies with the offset that it needs next. A transfer goes
 //! on until the follower has stored the snapshot, however long that takes. Meanwhile, heartbeats name an entry that the
 //! snapshot covers, so the follower accepts them exactly if it needs no more chunks.
+//!
+//! Heartbeats are numbered in *rounds*, which replies echo. The leader notes the round in which it sent each chunk, and
+//! considers the chunk lost if the follower rejects a heartbeat from a later round.
 
 use super::Node;
 use super::replicator::Replicator;
@@ -29,6 +32,7 @@ impl<C: Command> Node<C> {
             return;
         }
 
+        // Record the new offset and send the next chunk, unless the reply is outdated.
         let (mut replicator, followers) = self.replicator();
         if let Some(peer) = followers.get_mut(from)
             && peer.record_snapshot_offset(last_index, next_offset, is_first_of_round)
@@ -43,8 +47,8 @@ impl<C: Command> Node<C> {
         }
     }
 
-    /// Records that a follower has accepted a heartbeat of this round during its transfer. It has all that it needs,
-    /// and will say so once that is durable.
+    /// Records that a follower has accepted a heartbeat from `round` during its transfer. The follower therefore needs
+    /// no more chunks, and will acknowledge the snapshot once it is durable.
     #[cold]
     pub(super) fn record_snapshot_arrival(&mut self, from: NodeId, round: Round) {
         if let Some(status) = self.tracking.chunks.get_mut(from) {

@@ -31,6 +31,7 @@ impl<C> Node<C> {
         }
     }
 
+    /// The latest committed configuration, which is used only while `Rule::ConfigurationWhenAppended` is off.
     #[cold]
     fn committed_configuration_entry(&self) -> &ConfigurationEntry {
         let committed = self
@@ -168,8 +169,8 @@ impl<C> Node<C> {
         self.log.term_at(self.commit_index) == Some(self.current_term())
     }
 
-    /// The end of the durable log, which the server names when it requests votes. Zeros while a snapshot replaces the
-    /// log.
+    /// The last durable entry, which the server names when it requests votes. Its term and index are zero while a
+    /// snapshot that replaces the whole log is still being written.
     pub(super) fn durable_position(&self) -> Position {
         self.log.position_at(self.durable_index()).unwrap_or_default()
     }

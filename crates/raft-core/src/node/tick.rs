@@ -76,6 +76,7 @@ impl<C: Command> Node<C> {
     #[inline]
     pub fn next_deadline(&self) -> Option<Instant> {
         Some(match &self.role {
+            // A server that has just started has no timer yet, so it asks for a tick immediately.
             Role::Follower(follower) => follower.election_timer.map_or(Instant(0), |timer| timer.deadline),
             Role::PreCandidate(PreCandidate {
                 election_timer,

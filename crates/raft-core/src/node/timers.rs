@@ -1,4 +1,8 @@
 //! The election timer: how long a follower waits for a leader, and how long a candidate waits for votes.
+//!
+//! In the standard election, a follower waits for one random timeout. In the *two-stage election*, it first waits for a
+//! fixed heartbeat timeout, then increments its term and waits for a random *election delay*. `waits_to_stand` is true
+//! during that delay.
 
 use super::Node;
 use crate::role::{Candidate, Follower, PreCandidate, Role};

@@ -26,14 +26,14 @@ impl<C: Command> Node<C> {
         self.maybe_send_timeout_now(now, to, effects);
     }
 
-    /// Sends TimeoutNow once the successor has all entries, and gives it an election timeout to win.
+    /// Sends TimeoutNow if `follower` is the successor and has all entries, and gives it an election timeout to win.
     #[cold]
-    pub(super) fn maybe_send_timeout_now(&mut self, now: Instant, from: NodeId, effects: &mut impl Sink<C>) {
+    pub(super) fn maybe_send_timeout_now(&mut self, now: Instant, follower: NodeId, effects: &mut impl Sink<C>) {
         let last_index = self.log.last_index();
         let election_timeout_us = self.settings.election_timeout_us_max;
         // TimeoutNow ends the lease for the rest of the term, so a leader that uses leases waits until a silent
         // successor responds.
-        let peer = self.expect_leader().progress.get(from);
+        let peer = self.expect_leader().progress.get(follower);
         if self.settings.lease_us().is_some() && peer.is_some_and(|peer| peer.is_silent(now, &self.settings)) {
             return;
         }
@@ -41,16 +41,16 @@ impl<C: Command> Node<C> {
         let leader = self.expect_leader_mut();
         let is_up_to_date = |peer: &Progress| peer.match_index == last_index;
         if let Some(transfer) = &mut leader.transfer
-            && (transfer.to == from && !transfer.told)
-            && leader.progress.get(from).is_some_and(is_up_to_date)
+            && (transfer.to == follower && !transfer.told)
+            && leader.progress.get(follower).is_some_and(is_up_to_date)
         {
             transfer.told = true;
             // Restart the timer, so that this leader accepts no proposal while the successor campaigns: the successor
             // would lack the new entry and lose the election.
             transfer.timer = Timer::start(now, election_timeout_us);
             leader.end_lease();
-            effects.because(TimeoutNowSent { to: from });
-            self.send(from, || Body::TimeoutNow, Seq::NONE, effects);
+            effects.because(TimeoutNowSent { to: follower });
+            self.send(follower, || Body::TimeoutNow, Seq::NONE, effects);
         }
     }
 

@@ -1,4 +1,6 @@
 //! The voter's side of elections (§5.2, §5.4.1): deciding whether to grant a vote or a pre-vote.
+//!
+//! `self.rule(…)` is always true in correct Raft. The other branches are the bugs that switching a rule off introduces.
 
 use core::cmp::Ordering;
 

@@ -1,4 +1,4 @@
-//! How many AppendEntries may be in flight to a follower on a network that reorders them.
+//! Adapts a follower's *window*, the number of AppendEntries that may be in flight, to a network that reorders them.
 //!
 //! A follower rejects entries that overtake earlier ones, and the leader sends them again. With a full window, this
 //! would happen to most messages. The leader therefore halves the window if a follower rejects entries again before
@@ -14,7 +14,7 @@ pub(super) struct Window {
     pub(super) size: usize,
     /// The last entry that had been sent when the window changed.
     sent: Index,
-    /// The round in which the leader last went back to earlier entries.
+    /// The heartbeat round in which the leader last lowered the follower's `next_index`.
     round: Round,
 }
 
@@ -28,8 +28,9 @@ impl<C: Command> Node<C> {
         self.tracking.narrow_windows.insert(id, Window { size, sent, round });
     }
 
-    /// Whether the leader has gone back to earlier entries since it sent this round. A server that was paused sends
-    /// many such replies at once, and they must not each trigger a new message. Round zero does not answer a heartbeat.
+    /// Whether a reply from heartbeat round `round` is outdated, because the leader has since lowered the follower's
+    /// `next_index`. A server that was paused sends many such replies at once, and they must not each trigger a new
+    /// message. A reply without a round has no known age, so it never counts as outdated.
     pub(super) fn has_gone_back_since(&self, id: NodeId, round: Round) -> bool {
         let window = self.tracking.narrow_windows.get(id);
         round > Round::NONE && window.is_some_and(|window| round < window.round)

@@ -41,6 +41,7 @@ fn probes_then_sends_without_waiting() {
 
 #[test]
 fn rejection_keeps_next_index_above_match_index() {
+    // The follower rejects the probe after entry 9, and hints that the logs may match at entry 3.
     let mut progress = probing_after(9);
     assert!(progress.record_rejected(Index(9), Index(3)));
     assert_eq!(progress.next_index, Index(4));
@@ -48,6 +49,8 @@ fn rejection_keeps_next_index_above_match_index() {
         !progress.record_rejected(Index(9), Index(1)),
         "that one was answered before"
     );
+
+    // Once entry 5 is acknowledged, no hint can lower `next_index` below 6.
     progress.record_sent(Index(5));
     progress.record_accepted(Index(5), NOTHING_COMPACTED);
     progress.record_sent(Index(9));
@@ -114,6 +117,7 @@ fn snapshot_is_sent_chunk_by_chunk() {
         "another snapshot"
     );
 
+    // A late acknowledgement of entry 3 does not end the transfer, because the log is compacted up to entry 6.
     progress.record_accepted(Index(3), Index(6));
     assert!(matches!(progress.state, ProgressState::Snapshot { offset: 10, .. }));
     assert!(
@@ -125,6 +129,7 @@ fn snapshot_is_sent_chunk_by_chunk() {
         "the follower has restarted"
     );
 
+    // Acknowledging the snapshot's last entry ends the transfer.
     progress.record_accepted(Index(7), Index(6));
     assert_eq!(progress.next_index, Index(8));
     assert!(matches!(progress.state, ProgressState::Replicate { .. }));
@@ -134,6 +139,7 @@ fn snapshot_is_sent_chunk_by_chunk() {
 fn snapshot_is_dropped_after_a_late_acknowledgement() {
     let mut progress = probing_after(9);
     progress.start_snapshot(snapshot_until(7));
+    // The follower turns out to have entry 5, and the leader's log still has everything after it.
     progress.record_accepted(Index(5), Index(5));
     assert_eq!(progress.next_index, Index(6));
     assert!(matches!(progress.state, ProgressState::Replicate { .. }));
@@ -181,7 +187,7 @@ struct Model {
 }
 
 impl Model {
-    fn of(first: u64, history: &[Event]) -> Model {
+    fn of(initial_next_index: u64, history: &[Event]) -> Model {
         let match_after = |count: usize| {
             let accepted = history[..count].iter().map(|event| match event {
                 Event::Accepted(index) => *index,
@@ -192,7 +198,7 @@ impl Model {
         // Replay all events in order.
         let mut model = Model {
             match_index: match_after(history.len()),
-            next_index: first,
+            next_index: initial_next_index,
             in_flight: None,
             probes: false,
         };

@@ -43,6 +43,7 @@ impl<C> TryFrom<StableParts<C>> for Stable<C> {
     }
 }
 
+/// The error for stored state whose log neither contains the snapshot's last entry nor begins right after it.
 pub(crate) struct SnapshotOutsideLog {
     snapshot: Position,
     base: Position,

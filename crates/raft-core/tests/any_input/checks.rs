@@ -184,8 +184,9 @@ impl World {
             Body::AppendEntriesReply { match_index, .. } => match_index <= self.node(server).durable_index(),
             _ => false,
         };
+        let must_wait = self.has_all_rules && is_promise(message) && !is_durable;
         assert!(
-            !self.has_all_rules || !is_promise(message) || is_durable || after == observed.issued,
+            !must_wait || after == observed.issued,
             "a promise does not wait for every write that it depends on"
         );
         assert!(

@@ -9,7 +9,8 @@ use super::forgery::{message, number};
 /// The size of the largest cluster in these tests.
 const SERVERS: usize = 5;
 
-/// An event. Servers and messages are chosen by an index modulo their number.
+/// One step of a test. `server` and `nth` index the servers and the messages in flight, and wrap around, so that every
+/// event applies to every cluster.
 #[derive(Clone, Debug)]
 pub(super) enum Event {
     /// The server's clock moves.

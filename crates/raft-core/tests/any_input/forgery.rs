@@ -93,6 +93,7 @@ pub(super) fn message() -> impl Strategy<Value = Message<String>> {
 /// Makes a forged message look valid to this server: counts terms from the server's own, and uses positions in its log.
 pub(super) fn make_plausible(message: Message<String>, node: &Node<String>) -> Message<String> {
     let members: Vec<NodeId> = node.configuration().members().collect();
+    // The sender is a member, if the node knows any. The term is the node's own, or up to two higher.
     let from = members.get(message.from.0 as usize % members.len().max(1));
     let from = *from.unwrap_or(&message.from);
     let term = Term(node.current_term().0.max(1) + message.term.0 % 3);
@@ -122,6 +123,7 @@ pub(super) fn make_plausible(message: Message<String>, node: &Node<String>) -> M
                 index: Index(in_log.index.0.saturating_add(chunk.last.index.0 % 3)),
                 term: in_log.term.min(term).max(Term(1)),
             };
+            // A small offset has a chance of continuing an earlier chunk.
             chunk.offset %= 7;
         }
         Body::InstallSnapshotReply { last_index, .. } => *last_index = node.snapshot().last.index,

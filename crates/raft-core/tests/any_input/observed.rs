@@ -14,8 +14,9 @@ pub(super) struct ObservedServer {
     pub(super) term: Term,
     /// The server's term if it is the leader.
     pub(super) leads: Option<Term>,
-    /// The state machine, and its state after each entry applied since the last start.
+    /// The current state machine.
     pub(super) state: State,
+    /// The state machine after each entry, since the last start or restored snapshot.
     pub(super) states: BTreeMap<Index, State>,
     /// The entries applied since the last start.
     pub(super) applied: BTreeMap<Index, Entry<String>>,
@@ -36,7 +37,7 @@ impl ObservedServer {
         }
     }
 
-    /// "Each server will vote for at most one candidate in a given term" (§5.2): itself or another.
+    /// Records a vote, and asserts that "each server will vote for at most one candidate in a given term" (§5.2).
     pub(super) fn vote(&mut self, term: Term, candidate: NodeId) {
         let first = *self.votes.entry(term).or_insert(candidate);
         assert_eq!(first, candidate, "a second vote in term {term}");
@@ -65,7 +66,7 @@ impl State {
         self.digest.to_le_bytes().to_vec()
     }
 
-    /// Forged snapshots may contain anything.
+    /// Restores the state from a snapshot. A forged snapshot whose data has the wrong length gets the hash zero.
     pub(super) fn restore(snapshot: &Snapshot) -> State {
         let digest = <[u8; 8]>::try_from(&snapshot.data[..]).unwrap_or_default();
         State {

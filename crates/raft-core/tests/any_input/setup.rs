@@ -14,7 +14,7 @@ pub(super) fn disk(voters: u64) -> impl Strategy<Value = Stable<String>> {
         terms.sort_unstable();
         terms
     });
-    (terms, 0..3u64, prop::option::of(1..=voters), 0..4u64).prop_map(move |(terms, slack, vote, compacted)| {
+    (terms, 0..3u64, prop::option::of(1..=voters), 0..4u64).prop_map(move |(terms, slack, vote, snapshot_index)| {
         let configuration = Configuration::new((1..=voters).map(NodeId));
         let mut disk = Stable::new(configuration.clone());
         for &term in &terms {
@@ -24,17 +24,19 @@ pub(super) fn disk(voters: u64) -> impl Strategy<Value = Stable<String>> {
             });
         }
 
-        // The log keeps `slack` entries before the snapshot, and the current term is as far above the last entry's.
-        if let Some(last) = disk.log.position_at(Index(compacted))
-            && compacted > 0
+        // Take a snapshot if the log has that entry, and keep up to `slack` of the entries that it covers.
+        if let Some(last) = disk.log.position_at(Index(snapshot_index))
+            && snapshot_index > 0
         {
-            disk.log.compact(Index(compacted - slack.min(compacted)));
+            disk.log.compact(Index(snapshot_index - slack.min(snapshot_index)));
             disk.snapshot = Arc::new(Snapshot {
                 last,
                 configuration,
                 data: b"before".to_vec(),
             });
         }
+
+        // `slack` also sets how far the current term is above the last entry's. Nobody votes in term zero.
         let current_term = Term(terms.last().copied().unwrap_or_default() + slack);
         disk.hard_state = HardState {
             current_term,
@@ -75,6 +77,7 @@ pub(super) fn settings() -> impl Strategy<Value = Settings> {
     })
 }
 
+/// The rule to switch off. In one case out of ten, all rules stay on.
 pub(super) fn rule() -> impl Strategy<Value = Option<Rule>> {
     prop_oneof![1 => Just(None), 9 => (0..Rule::ALL.len()).prop_map(|nth| Some(Rule::ALL[nth]))]
 }

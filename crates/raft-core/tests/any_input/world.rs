@@ -40,7 +40,7 @@ impl World {
         }
     }
 
-    /// A cluster with these members' IDs, and further servers that know no member.
+    /// A cluster of `members` with empty disks. The `others` start without a configuration and can be added later.
     pub(super) fn honest(members: RangeInclusive<u64>, others: RangeInclusive<u64>, settings: &Settings) -> World {
         let configuration = Configuration::new(members.clone().map(NodeId));
         let members = members.map(|id| Server::new(NodeId(id), settings.clone(), configuration.clone()));
@@ -98,6 +98,7 @@ impl World {
         let now = self.servers[server].now().after_us(us);
         let effects = self.servers[server].tick_at(now);
 
+        // After a tick, the next deadline is in the future, unless the clock has saturated.
         let deadline = self.node(server).next_deadline();
         assert!(
             deadline.is_some_and(|deadline| now < deadline || deadline == Instant(u64::MAX)),

@@ -18,10 +18,10 @@ use crate::server::{Persisted, Server};
 /// The error of a command that cannot be carried out.
 pub(crate) type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 
-/// Begins a line about a decision.
+/// The prefix of a transcript line that explains a server's decision.
 pub(crate) const DECISION: &str = "* ";
 
-/// Describes a server's decision.
+/// Words a server's decision for the transcript. The rule, if any, is the switched-off one that affected the decision.
 pub(crate) type Describe = fn(&raft_core::Node<String>, &Reason, Option<Rule>) -> String;
 
 #[derive(Default)]
@@ -60,7 +60,7 @@ impl Cluster {
         }
     }
 
-    /// Starts another server, which knows no member and is not one.
+    /// Starts another server, with an empty disk and no configuration, so that a script can add it to the cluster.
     pub(crate) fn join(&mut self, id: NodeId) -> Result<()> {
         if self.servers.get(&id).is_some_and(|server| server.node().is_some()) {
             return Err("the server is running".into());
