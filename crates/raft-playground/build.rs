@@ -93,7 +93,8 @@ fn main() {
     fs::write(Path::new(&folder).join("quotes.rs"), constants).expect("the folder can be written to");
 }
 
-/// The number of the first quoted line, and the lines without their common indentation.
+/// Returns the number of the first quoted line, and the lines without their common indentation. Returns `None` unless
+/// exactly one line contains `anchor` and the range `around` that line is within the file.
 fn quote(lines: &[&str], anchor: &str, around: &RangeInclusive<isize>) -> Option<(usize, String)> {
     let mut matches = (0..lines.len()).filter(|&index| lines[index].contains(anchor));
     let index = matches.next()?;

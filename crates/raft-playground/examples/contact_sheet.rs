@@ -68,11 +68,12 @@ fn moments() -> Vec<(&'static str, String, u64)> {
             format!("servers: 3\n{START}at 300 ms: replace S3 by S4"),
             306,
         ),
-        ("far behind", after_start(&behind()), 1_650),
+        ("far behind", after_start(&far_behind_script()), 1_650),
     ]
 }
 
-fn behind() -> String {
+/// Commands that leave S3 and S5 twelve writes behind the others.
+fn far_behind_script() -> String {
     let writes = (0..12).map(|nth| format!("at {} ms: write name=Ada-Lovelace-{nth} by c1 to S2\n", 320 + 100 * nth));
     format!(
         "at 300 ms: cut S2 <-> S5\nat 300 ms: crash S3\nat 301 ms: pause S5\n{}at 1600 ms: take a snapshot on S1",
@@ -94,13 +95,14 @@ fn chosen_moments(lang: Lang) -> Result<Vec<(String, Session)>, String> {
     Ok(sessions)
 }
 
-/// Twelve stops, each with its caption.
+/// Sessions at twelve random stops (captioned moments) of the built-in examples, each with its caption.
 fn random_stops(seed: u64, lang: Lang) -> Vec<(String, Session)> {
     let chapters = library(lang).chapters.into_iter().filter(|chapter| !chapter.is_course);
     let examples = chapters.flat_map(|chapter| chapter.examples);
     let mut stops: Vec<_> = examples
         .flat_map(|example| (0..example.stops.len()).map(move |stop| (example.clone(), stop)))
         .collect();
+    // Sorting by a hash of the seed is a reproducible shuffle.
     stops.sort_by_key(|(example, stop)| BuildHasherDefault::<DefaultHasher>::new().hash_one((seed, &example.id, stop)));
     let sessions = stops.into_iter().take(12).map(|(example, stop)| {
         let caption = format!("{}, step {}: {}", example.id, stop + 1, example.stops[stop].text);
@@ -183,7 +185,8 @@ fn main() -> Result<(), Box<dyn Error>> {
                 };
                 still.draw(&session.scene(), session.now_us())
             };
-            let (width, caption) = (size.0, caption.replace('<', "&lt;"));
+            let (width, _) = size;
+            let caption = caption.replace('<', "&lt;");
             write!(
                 page,
                 "<div style='width:{width}px;font:13px sans-serif'>{picture}<br>{caption}</div>"

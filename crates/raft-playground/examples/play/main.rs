@@ -1,7 +1,7 @@
 //! Plays a scenario from a file, reports its failures, and prints a link that shows it on the page.
 //! `cargo xtask play` runs this example and documents its flags.
 //!
-//! The exit code is 1 if the script has failures, and 2 if the file cannot be played.
+//! The exit code is 1 if the script has failures or `--search` finds a shortcut, and 2 if the file cannot be played.
 
 mod report;
 
@@ -85,10 +85,10 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     if let Some(note) = attempts.note() {
         let _ = writeln!(std::io::stderr(), "{}: {}", escaped(file), escaped(&note.text(locale)));
     }
-    if let Some(file) = &options.trace {
+    if let Some(trace_file) = &options.trace {
         let mut trace = String::new();
         play.recording.write_trace(play.end, |_, lines| trace += lines);
-        std::fs::write(file, trace).map_err(|error| format!("cannot write {file}: {error}"))?;
+        std::fs::write(trace_file, trace).map_err(|error| format!("cannot write {trace_file}: {error}"))?;
     }
 
     if options.search.is_some() && scenario.puzzle.is_none() {
@@ -96,7 +96,7 @@ fn play(options: &Options) -> Result<ExitCode, String> {
             "{file} has no \"goal:\" in its header, so there is nothing to search for"
         ));
     }
-    let findings = options.search.and_then(|attempts| scenario.search(attempts));
+    let findings = options.search.and_then(|count| scenario.search(count));
 
     let mut out = String::new();
     if options.events {
@@ -120,6 +120,7 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     }
     let _ = std::io::stdout().write_all(escaped(&out).as_bytes());
 
+    // A shortcut solves the puzzle in fewer moves than its author did, or without the intended idea.
     let has_shortcut = findings.is_some_and(|findings| findings.shorter.or(findings.around).is_some());
     Ok(ExitCode::from(u8::from(has_shortcut || !play.failures.is_empty())))
 }

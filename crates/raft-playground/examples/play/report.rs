@@ -1,4 +1,4 @@
-//! Describes the result of a scenario.
+//! The sections of the report that `play` prints about a scenario. Each section is appended to `out`.
 
 use std::fmt::Write as _;
 
@@ -97,7 +97,8 @@ pub(crate) fn failures(file: &str, play: &Play, locale: Locale, out: &mut String
 
 /// Adds a note if a puzzle leaves out its solution or its number of moves.
 pub(crate) fn omissions(puzzle: &Puzzle, out: &mut String) {
-    if puzzle.line.is_none() {
+    let has_solution = puzzle.line.is_some();
+    if !has_solution {
         *out += "The puzzle has no \"solution:\", so nothing shows that it can be solved. --search looks for one.\n";
     } else if puzzle.moves.is_none() {
         *out += "The puzzle has no \"moves:\", so it does not tell readers the fewest known moves.\n";
@@ -117,6 +118,8 @@ pub(crate) fn findings(findings: &Findings, puzzle: &Puzzle, puzzle_url: &str, o
             found.code()
         );
     }
+
+    // Report each kind of shortcut only if the puzzle has a number of moves or an idea to compare with.
     let has_moves = puzzle.moves.is_some() || puzzle.line.is_some();
     let has_idea = !puzzle.idea.goals.is_empty();
     let aims = [

@@ -3,6 +3,8 @@
 //! An example's clip runs through its *stops*, the moments of its captions. Without stops, a simulation's clip begins
 //! at a command and follows its consequences until the cluster has settled, that is, until no message has carried news
 //! for a while. A range that would play for too long is shortened.
+//!
+//! A clip's *steps* are its captions. `Moment::step` is unrelated: it counts the steps of the simulation.
 
 use super::motion::Motion;
 use super::{Clip, Look, Range};
@@ -29,7 +31,7 @@ pub(super) struct Script {
 }
 
 impl Script {
-    /// The actions up to a step, latest first. Each range runs from an action's first command to its last.
+    /// The actions up to a simulation step, latest first. Each range runs from an action's first command to its last.
     fn actions_until(&self, step: u64) -> impl Iterator<Item = Range> {
         let mut commands = &self.commands[..self.commands.partition_point(|command| command.step <= step)];
         std::iter::from_fn(move || {
@@ -58,10 +60,10 @@ impl Clip {
         };
 
         // The first stop has no stretch before it, so it gets the one that follows.
-        let step = reached.saturating_sub(1).max(1).min(last);
-        let ranges = [whole, times[step.saturating_sub(1)]..=times[step]];
+        let current = reached.saturating_sub(1).max(1).min(last);
+        let ranges = [whole, times[current.saturating_sub(1)]..=times[current]];
         let fitting = ranges.into_iter().find(|range| self.duration_ms(range).is_some());
-        fitting.unwrap_or(times[step]..=times[step])
+        fitting.unwrap_or(times[current]..=times[current])
     }
 
     /// The range from the first command to the consequences of the last one that a clip could reach.
@@ -106,6 +108,7 @@ impl Clip {
         let quiet_us = 5 * timeout_us / 2;
         let settled = match Motion::survey(&mut *self.player, &ahead) {
             Ok(motion) => motion.settles_at(last_us, quiet_us),
+            // If the range is too long to survey, allow enough time for one election.
             Err(_) => last_us + 3 * timeout_us,
         };
 
@@ -125,14 +128,14 @@ impl Clip {
         self.shorten_range(first_us..=end, &times)
     }
 
-    /// Drops steps from the end of a range until it is short enough.
+    /// Drops steps from the end of a range until it plays within `DURATION_MS_MAX`. `times` are the steps' times.
     fn shorten_range(&mut self, range: Range, times: &[u64]) -> Range {
         let (from, to) = range.into_inner();
         let mut fits = |end: u64| self.duration_ms(&(from..=end)).is_some_and(|ms| ms <= DURATION_MS_MAX);
         if fits(to) {
             return from..=to;
         }
-        // A longer range never plays faster.
+        // A longer range never takes less time to play, so a binary search finds the last step that fits.
         let fitting = times.partition_point(|&end| end < to && fits(end));
         from..=times[..fitting].last().copied().unwrap_or(from)
     }

@@ -1,10 +1,11 @@
 //! The frames of a clip. Playback is slow while messages carry news, speeds up while the cluster waits, and holds still
 //! for captions.
 //!
+//! A *step* is a caption, and its *pose* is the moment that the caption describes best. A step is either a *stop*,
+//! chosen in advance like an example's captions, or a *story line*, generated from an event.
+//!
 //! Each step contributes three runs of frames: moving ones up to its pose, one long frame at the pose, and moving ones
 //! up to the next step. Moving frames are equally long, so the cluster time between them sets the speed.
-//!
-//! A *step* is a caption, and its *pose* is the moment that the caption describes best.
 
 use playground_text::{Text, share as words};
 
@@ -31,6 +32,7 @@ const STRETCH_FRAMES_MAX: usize = 160;
 const HOLD_MS: u64 = 500;
 const REST_MS: u64 = 2_500;
 
+/// The plan of an animation: which moment each frame shows, and for how long. It holds no pictures.
 pub struct Film {
     pub(super) look: Look,
     pub(super) layout: FrameLayout,
@@ -126,7 +128,7 @@ fn plan_frames(steps: &[Step], end_us: u64, motion: &Motion, look: &Look) -> Vec
 
         let next = steps.get(nth + 1);
         let before: Vec<Frame> = moving(step.at_us, step.pose.us).collect();
-        // The first of these would repeat the pose.
+        // Skip the first frame, which would repeat the pose.
         let mut after: Vec<Frame> = moving(step.pose.us, next.map_or(end_us, |next| next.at_us))
             .skip(1)
             .collect();

@@ -254,7 +254,8 @@ impl Clip {
     pub fn link(&mut self, range: &Range) -> Option<LinkTarget> {
         let from = *range.start();
         if let Some(example) = self.example.as_ref().filter(|example| !example.id.is_empty()) {
-            // The link names the stop at or before the start, counting from 1, and adds the time if the start is later.
+            // Links count stops from 1, and name the stop at or before the start.
+            // For stops at 10 and 20 ms, a start at 20 ms gives step 2, and one at 15 ms gives step 1 and the time.
             let before = example.stops.iter().take_while(|stop| stop.us < from).count();
             let is_at_stop = example.stops.get(before).is_some_and(|stop| stop.us == from);
             return Some(LinkTarget::Example {
@@ -281,7 +282,8 @@ impl Clip {
         self.scene_at_stop(position, None)
     }
 
-    /// The copy of the history has no example, but the picture needs the example's seats, key, highlights and notes.
+    /// Moves the cursor to `position` and returns the scene with the example attached, opened at `stop`. The copy of
+    /// the history has no example, but the picture needs the example's seats, legend, highlights and notes.
     fn scene_at_stop(&mut self, position: Position, stop: Option<usize>) -> Rc<Scene> {
         self.player.go_to_position(position);
         let mut scene = self.player.scene();

@@ -25,6 +25,8 @@ pub(super) struct Motion {
 }
 
 impl Motion {
+    /// Collects the flights in `range`, moving the player's cursor. Fails if the range is empty, ends too far beyond
+    /// the history or has too many events.
     pub(super) fn survey(player: &mut dyn Player, range: &Range) -> Result<Motion, Text> {
         if range.is_empty() {
             return Err(words::ends_before_start());
@@ -56,7 +58,8 @@ impl Motion {
         self.flights.get(self.sent_by(us)).map(|flight| *flight.start())
     }
 
-    /// The first time from `us` on that is followed by `quiet_us` without a flight, plus time for the effects to end.
+    /// When the cluster has settled: the start of the first gap between flights, from `us` on, that is longer than
+    /// `quiet_us`. One median flight time is added so that the last arrival's effect can be seen.
     pub(super) fn settles_at(&self, us: u64, quiet_us: u64) -> u64 {
         let mut end = us;
         for flight in &self.flights {
@@ -68,6 +71,7 @@ impl Motion {
         end + self.flight_us
     }
 
+    /// The number of flights that begin at or before `us`.
     fn sent_by(&self, us: u64) -> usize {
         self.flights.partition_point(|flight| *flight.start() <= us)
     }
@@ -77,7 +81,7 @@ impl Motion {
 fn flights_with_news(player: &mut dyn Player, range: &Range) -> Result<Vec<Range>, Text> {
     let mut last_on_link = HashMap::new();
     let mut flights = Vec::new();
-    let mut newest_id = None;
+    let mut newest_id: Option<u64> = None;
     let mut next = Some(*range.start());
     for moments in 0.. {
         let Some(us) = next.filter(|us| range.contains(us)) else {
@@ -89,7 +93,9 @@ fn flights_with_news(player: &mut dyn Player, range: &Range) -> Result<Vec<Range
 
         player.go_to_position(Position::at(us));
         let scene = player.ring_scene();
-        for message in scene.in_flight().filter(|message| Some(message.id) > newest_id) {
+        // Message IDs increase, so a message is new if its ID is above all those seen at earlier moments.
+        let is_new = move |id: u64| newest_id.is_none_or(|newest| id > newest);
+        for message in scene.in_flight().filter(|message| is_new(message.id)) {
             let content = (message.kind, message.term, message.cargo.clone());
             let is_repeated = match last_on_link.insert(message.ends(), content.clone()) {
                 Some(before) => before == content,
@@ -105,6 +111,7 @@ fn flights_with_news(player: &mut dyn Player, range: &Range) -> Result<Vec<Range
     Ok(flights)
 }
 
+/// Whether a message is an acknowledgment that confirms no entries, such as the reply to a heartbeat.
 fn is_plain_reply(message: &MessageView) -> bool {
     message.kind == MessageKind::Accepted && !matches!(message.cargo, Cargo::Confirms(..))
 }

@@ -1,4 +1,5 @@
-//! Chooses the one moment and caption that stand for a figure: before it loads, in print, and in a documentation build.
+//! Chooses the moment and caption of a *poster*: the still image that replaces a live figure before it loads, in print,
+//! and in a documentation build. A *stop* is one of an example's captioned moments, given here by its index.
 
 use std::rc::Rc;
 
@@ -12,12 +13,13 @@ use crate::picture::svg::{Colors, Element};
 use crate::session::Position;
 use crate::view::{Headline, Layers, headline};
 
-/// A cluster that has not started is followed for this long, in search of its first leader.
+/// A cluster that has not started is followed for this long, in search of its first commit.
 const SEARCH_US: u64 = 30_000_000;
 const SEARCH_STEP_US: u64 = 250_000;
 
 impl Clip {
-    /// Draws the poster for an article's column only, as in print. A sequence diagram tells the whole story.
+    /// Draws the poster at the width of an article's column, as in print. A sequence diagram ignores `stop` and shows
+    /// the whole example.
     pub fn poster(&mut self, stop: Option<usize>, look: &Look) -> Element {
         if look.is_sequence {
             self.sequence(None, look)
@@ -26,8 +28,8 @@ impl Clip {
         }
     }
 
-    /// Takes a stop of the example, or else what was on screen. An example that is on its way to a caption is shown
-    /// there.
+    /// Chooses the poster for `stop`, or else for the moment on screen. If the example was playing toward a stop, the
+    /// poster shows that stop.
     pub fn choose_poster(&mut self, stop: Option<usize>, look: &Look) -> Poster {
         let stop = stop.or_else(|| self.shown_stop());
         let (mut scene, now_us) = self.poster_scene(stop);
@@ -99,7 +101,8 @@ impl Clip {
         Some(choices.len())
     }
 
-    /// A puzzle's task, the description of a scenario without captions, or else the headline.
+    /// The caption of a poster that is not at a captioned stop: a puzzle's task, the scenario's description, a trace's
+    /// latest event, or else the headline.
     fn lone_caption(&self, scene: &Scene, layers: Layers) -> Option<Vec<Span>> {
         let task = scene.current_stop().filter(|stop| !stop.is_end).map(|stop| &stop.text);
         let description = self.example.as_ref().map(|example| &example.text);
@@ -116,6 +119,7 @@ impl Clip {
         }
     }
 
+    /// The first sampled scene in which every server has committed an entry, and its time.
     fn find_first_commit(&mut self) -> Option<(Rc<Scene>, u64)> {
         let times = (0..SEARCH_US).step_by(SEARCH_STEP_US as usize);
         let mut moments = times.map(|us| (self.scene_at(Position::at(us)), us));

@@ -2,6 +2,9 @@
 //!
 //! Each kind of diagram chooses a [`Plot`], which says where the diagram begins, and a position at which it ends. The
 //! player then moves to that position and collects the sequence that led there.
+//!
+//! A *stop* is one of an example's captioned moments. A [`Look`] styles the whole image, whereas a [`StopLook`] holds
+//! one stop's own layers and lifelines.
 
 use super::{Clip, Look, Range};
 use crate::model::example::{Example, OpenExample, Stop};
@@ -15,20 +18,21 @@ use crate::picture::svg::{Colors, Element};
 use crate::picture::table_height;
 use crate::session::Position;
 
-/// A whole story does not end with arrows in midair, unless they take longer than this.
+/// At an example's end, messages that arrive within this time are drawn as delivered, so no arrow ends in midair.
 const LANDING_US: u64 = 25_000;
 
-/// What a live figure's margins and scrollbar leave of an article's column.
+/// The width of a live diagram: an article's column minus the figure's margins and scrollbar.
 const LIVE_WIDTH: f64 = WIDTH - 18.0;
 
-/// Each stop that is measured costs a replay.
+/// How many of an example's last stops are measured to find its height. Each one costs a replay.
 const MEASURED_STOPS_MAX: usize = 12;
 
 /// A number of reached stops that sets no limit.
 const NO_STOP_LIMIT: usize = usize::MAX;
 
 impl Clip {
-    /// The example up to a stop. Without one, all of the example, or else what led to the moment on screen.
+    /// Draws the example up to `stop`, or all of it if `stop` is `None`. Without an example, draws what led to the
+    /// moment on screen.
     pub fn sequence(&mut self, stop: Option<usize>, look: &Look) -> Element {
         let example = self.example.clone();
         let stops = example.as_ref().map_or(&[][..], |example| &example.stops);
@@ -57,12 +61,12 @@ impl Clip {
         heights.reduce(f64::max)
     }
 
-    /// A caption can show the ring or the logs in the diagram's place.
+    /// The height of the picture at one stop, which can show the ring or the logs instead of the diagram.
     fn height_at_stop(&mut self, example: &Example, plot: &Plot, stop: usize, look: &Look) -> f64 {
         let stop_look = example.sequence.looks.get(stop);
         match stop_look.map(|look| look.picture).unwrap_or_default() {
             StopPicture::Ring => return RingHeights::of(example.cast.servers).wide,
-            // The key takes less than a row.
+            // The extra row leaves room for the legend.
             StopPicture::Logs => return table_height(example.cast.servers + 1),
             StopPicture::Sequence => {}
         }
@@ -81,7 +85,7 @@ impl Clip {
         comfortable_height(&subject, LIVE_WIDTH)
     }
 
-    /// What led to the moment on screen.
+    /// Draws what led to the moment on screen.
     pub fn sequence_so_far(&mut self, look: &Look) -> Element {
         let stop_look = self.shown_scene.example.as_ref().and_then(OpenExample::look).cloned();
         self.draw_sequence(
@@ -93,7 +97,7 @@ impl Clip {
         )
     }
 
-    /// A figure that the reader has changed still begins where its story did.
+    /// The open example's plot. If the reader has changed the history, the diagram still begins where the example did.
     fn plot(&self) -> Option<Plot> {
         let scene = &self.shown_scene;
         let left_after = scene.sequence.as_ref().and_then(|sequence| sequence.left_after);

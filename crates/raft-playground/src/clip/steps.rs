@@ -1,5 +1,5 @@
-//! The moments of a clip that get a caption: the stops that an author has written, and the important lines of the
-//! story.
+//! Finds the moments of a clip that get a caption. They have two sources: *stops*, which are an author's captions, and
+//! the important *lines* of the story, which describes each event in a sentence.
 //!
 //! Both become a [`Step`], which is a caption and the moment to draw with it. (It is unrelated to the simulator's
 //! steps, which `Position::step` counts.) Each stop is one step, while lines that are close in time share a step.
@@ -187,15 +187,15 @@ impl Clip {
         times
     }
 
-    /// One step for each group of lines. `next_us` is the time of the step after them.
+    /// One step for each group of lines. `next_us` is the time of the step after them, or `u64::MAX` if there is none.
     fn steps_of_lines(&self, lines: &[Story], next_us: u64) -> Vec<Step> {
         let groups: Vec<&[Story]> = lines
             .chunk_by(|one, next| next.at_us - one.at_us <= SAME_MOMENT_US)
             .collect();
         let mut steps = Vec::new();
         for (nth, group) in groups.iter().enumerate() {
-            let next_us = groups.get(nth + 1).map_or(next_us, |next| next[0].at_us);
-            steps.push(self.step_of_group(group, next_us));
+            let following_us = groups.get(nth + 1).map_or(next_us, |next| next[0].at_us);
+            steps.push(self.step_of_group(group, following_us));
         }
         steps
     }
@@ -251,7 +251,8 @@ impl Clip {
                 }
                 _ => break,
             }
-            if scene.story_before == 0 && scene.story.len() == 1 {
+            let is_start_of_story = scene.story_before == 0 && scene.story.len() == 1;
+            if is_start_of_story {
                 break;
             }
         }

@@ -9,8 +9,8 @@ use raft_sim::{Event, EventKind};
 use crate::model::figure::{Act, Clause};
 use crate::model::source::{self, Source};
 
-/// The acts of an event. `before` is the preceding event. In a two-stage election, granting a vote may leave the timer
-/// running.
+/// The acts of an event. `before` is the preceding event. `is_two_stage` means that a server waits again between timing
+/// out and requesting votes; granting a vote may then leave its timer running.
 ///
 /// A clause counts as executed even if its rule is off, unless the missing rule changed the decision.
 pub(crate) fn acts(event: &Event, before: Option<&Event>, is_two_stage: bool) -> Vec<Act> {
@@ -100,7 +100,8 @@ fn add_executed_clauses(reason: &Reason, mut add: impl FnMut(Clause, Option<&'st
 /// The clause that a decision skipped because a rule is off. `None` if the rule is not in the figure.
 fn missing_act(rule: Rule, reason: &Reason) -> Option<Act> {
     use Clause::*;
-    let counting = match reason {
+    // The quorum rules apply both to counting votes and to counting replicas, so their clause depends on the decision.
+    let quorum_clause = match reason {
         Reason::Elected { .. } => Some(Win),
         Reason::MajorityMatched { .. } => Some(Commit),
         _ => None,
@@ -111,9 +112,9 @@ fn missing_act(rule: Rule, reason: &Reason) -> Option<Act> {
         Rule::RecordOwnVote => (Campaign, source::VOTE_FOR_SELF),
         Rule::MatchVoteTerm => (Win, source::READS_MATCH_VOTE_TERM),
         Rule::DistinctVotes => (Win, source::READS_DISTINCT_VOTES),
-        Rule::Majority => (counting?, source::READS_MAJORITY),
-        Rule::OnlyVotersCount => (counting?, source::READS_ONLY_VOTERS_COUNT),
-        Rule::OverlappingMajorities => (counting?, source::READS_OVERLAPPING_MAJORITIES),
+        Rule::Majority => (quorum_clause?, source::READS_MAJORITY),
+        Rule::OnlyVotersCount => (quorum_clause?, source::READS_ONLY_VOTERS_COUNT),
+        Rule::OverlappingMajorities => (quorum_clause?, source::READS_OVERLAPPING_MAJORITIES),
         Rule::HintIsNotMatch => (GoBack, source::READS_HINT_IS_NOT_MATCH),
         Rule::CommitOwnTermOnly => (OwnTermOnly, source::OWN_TERM_ONLY),
         Rule::OneVotePerTerm => (OneVote, source::ALREADY_VOTED),

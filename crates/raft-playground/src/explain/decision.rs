@@ -150,7 +150,7 @@ impl Decision {
         }
     }
 
-    /// Adjusts the reason if a disabled rule changed the decision.
+    /// Adjusts `why` to say that the decision was made without `rule`, which is switched off. `None` changes nothing.
     pub fn without(mut self, rule: Option<Rule>) -> Decision {
         if let Some(rule) = rule {
             self.why = Some(why_without(rule, self.why));

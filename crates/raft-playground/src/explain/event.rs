@@ -22,7 +22,9 @@ impl EventDetails {
     /// The details of any event on the current branch, even one after the cursor.
     pub(crate) fn of(timeline: &Timeline, narrator: &Narrator, id: u64) -> Option<EventDetails> {
         let chain = chain(timeline, narrator, EventId(id));
-        let (event, before) = chain.split_first()?;
+        let (event, earlier_events) = chain.split_first()?;
+
+        // Prefer the story's line, which was written when the event happened and so knows its circumstances.
         let story_line = narrator.line(id).map(|line| &line.story);
         let server = event.server.unwrap_or_default().0;
         let is_decision = matches!(event.kind, EventKind::Sent { .. } | EventKind::Because(_));
@@ -33,13 +35,14 @@ impl EventDetails {
             }
             None => (event.missing_rule.map(rule_is_off), None),
         };
-        let (causes, root) = causes(timeline, narrator, event, before);
+
+        let (causes, root) = causes(timeline, narrator, event, earlier_events);
         Some(EventDetails {
             event: id,
             at_us: event.at.0,
             what: match story_line {
                 Some(story) => story.what.clone(),
-                None => words::event_text(timeline, event, before.first()),
+                None => words::event_text(timeline, event, earlier_events.first()),
             },
             why,
             section,

@@ -17,7 +17,7 @@ pub fn role(server: &raft_sim::Server) -> Role {
     }
 }
 
-/// The Raft message inside a packet; `None` for a client's request or the reply to one.
+/// Pairs a packet with the Raft message inside it; `None` for a client's request or the reply to one.
 pub(crate) fn between_servers(in_flight: &InFlight) -> Option<(&InFlight, &raft_core::Message<kv::Command>)> {
     match &in_flight.packet {
         Packet::Raft(message) => Some((in_flight, message)),
@@ -25,6 +25,7 @@ pub(crate) fn between_servers(in_flight: &InFlight) -> Option<(&InFlight, &raft_
     }
 }
 
+/// The view of a Raft message, given the pair that `between_servers` returns.
 pub(crate) fn message((in_flight, message): (&InFlight, &raft_core::Message<kv::Command>)) -> MessageView {
     let envelope = Envelope {
         from: message.from.0,
@@ -42,7 +43,7 @@ pub(crate) struct Envelope {
     pub(crate) term: u64,
 }
 
-/// The view of any packet, without its cargo.
+/// The view of any packet. Its `cargo`, the contents that the picture draws on a message, is left empty.
 pub(crate) fn message_in_flight(
     in_flight: &InFlight,
     Envelope { from, to, term }: Envelope,
@@ -99,7 +100,7 @@ pub(crate) fn short_text(message: &raft_core::Message<kv::Command>) -> Text {
         Body::RequestPreVote { .. } => messages::pre_vote_request(from, to),
         Body::RequestPreVoteReply { granted: true, .. } => messages::pre_vote(from, to),
         Body::RequestPreVoteReply { granted: false, .. } => messages::denies_pre_vote(from, to),
-        Body::InstallSnapshot(piece) if piece.reports_removal() => messages::reports_removal(from, to),
+        Body::InstallSnapshot(chunk) if chunk.reports_removal() => messages::reports_removal(from, to),
         Body::InstallSnapshot(_) => messages::snapshot_piece(from, to),
         Body::InstallSnapshotReply { .. } => messages::snapshot_acknowledgement(from, to),
         Body::TimeoutNow => messages::timeout_now(from, to),
@@ -141,11 +142,11 @@ pub(crate) fn text<C>(message: &raft_core::Message<C>, name: impl Fn(&Entry<C>) 
             granted: true,
         } => messages::grants_pre_vote(from, to, next_term.0),
         Body::RequestPreVoteReply { granted: false, .. } => messages::denies_pre_vote(from, to),
-        Body::InstallSnapshot(piece) if piece.reports_removal() => messages::reports_removal(from, to),
-        Body::InstallSnapshot(piece) => {
-            let last_index = piece.last.index.0;
-            let bytes = piece.offset + piece.data.len() as u64;
-            if piece.done {
+        Body::InstallSnapshot(chunk) if chunk.reports_removal() => messages::reports_removal(from, to),
+        Body::InstallSnapshot(chunk) => {
+            let last_index = chunk.last.index.0;
+            let bytes = chunk.offset + chunk.data.len() as u64;
+            if chunk.done {
                 messages::sends_last_piece(from, to, last_index, bytes)
             } else {
                 messages::sends_snapshot(from, to, last_index, bytes)

@@ -1,4 +1,4 @@
-//! Why a recording's code cannot be decoded.
+//! Tells the user why a shared link cannot be opened. The link holds a *code*: a recorded history, encoded as text.
 
 use playground_text::{Text, problems};
 use raft_sim::{Code, CodeError, CodeProblem, CodeSection};
@@ -21,11 +21,11 @@ pub(crate) fn why_undecodable(error: &CodeError) -> Text {
         CodeError::Wrong {
             place: section,
             problem,
-        } => problems::link_wrong(section_in_link(section), wrong_in_link(problem)),
+        } => problems::link_wrong(describe_section(section), describe_problem(problem)),
     }
 }
 
-fn section_in_link(section: CodeSection) -> Text {
+fn describe_section(section: CodeSection) -> Text {
     match section {
         CodeSection::Head => problems::in_head(),
         CodeSection::Config => problems::in_config(),
@@ -36,7 +36,7 @@ fn section_in_link(section: CodeSection) -> Text {
     }
 }
 
-fn wrong_in_link(problem: CodeProblem) -> Text {
+fn describe_problem(problem: CodeProblem) -> Text {
     match problem {
         CodeProblem::EndsEarly => problems::link_cut_off(),
         CodeProblem::GoesOn => problems::too_much(),

@@ -15,7 +15,8 @@ use super::flight::between_servers;
 use super::story::Narrator;
 use crate::model::Section::{self, Dissertation, Paper};
 
-/// A sentence about the decision that led to an event, and the section that explains it.
+/// A sentence about the decision that led to an event, and the section of the paper that explains it. The event can be
+/// the decision itself or a message that `server` sent because of it.
 pub(crate) fn why(timeline: &Timeline, narrator: &Narrator, event: u64, server: u64) -> Option<(Text, Section)> {
     let decision = decision_behind(timeline, &timeline.event(EventId(event))?)?;
     let EventKind::Because(reason) = decision.kind else {
@@ -36,17 +37,18 @@ pub(crate) fn why(timeline: &Timeline, narrator: &Narrator, event: u64, server: 
         return None;
     }
 
+    let is_decision_itself = decision.id.0 == event;
     let is_joint = || {
         let known = timeline.configuration_after(&decision, NodeId(server));
         known.is_some_and(|(configuration, _)| configuration.is_joint())
     };
     Some(match reason {
-        // The numbers in these reasons cover only one of the two sides.
+        // In joint consensus, the vote counts in these reasons cover only one of the two configurations.
         Reason::VoteCounted { .. } | Reason::PreVoteCounted { .. } if is_joint() => {
             (reasons::needs_both_majorities(), Paper("6"))
         }
         // An acknowledgment does not always lead to another message.
-        Reason::FollowerMatched { .. } if decision.id.0 == event => return None,
+        Reason::FollowerMatched { .. } if is_decision_itself => return None,
         Reason::HeartbeatDue => (why_at_heartbeat(timeline, EventId(event)), Paper("5.2")),
 
         Reason::Appended { .. } => (reasons::new_entry(), Paper("5.3")),
@@ -64,7 +66,7 @@ pub(crate) fn why(timeline: &Timeline, narrator: &Narrator, event: u64, server: 
         Reason::TransferBegan { to } | TimeoutNowSent { to } => (reasons::hands_over(to.0), Dissertation("3.10")),
         ReadIndexStarted { .. } => (reasons::read_waits(), Paper("8")),
         // The reason is about the ignored message, not about this reply to it.
-        Reason::Ignored { from, .. } if decision.id.0 != event => {
+        Reason::Ignored { from, .. } if !is_decision_itself => {
             let (why, section) = explain_decision()?;
             (reasons::answers_ignored(from.0, why), section)
         }
@@ -149,7 +151,7 @@ fn why_at_heartbeat(timeline: &Timeline, event: EventId) -> Text {
 
 /// Whether an event sends a server anything other than an empty AppendEntries.
 fn is_more_than_heartbeat(timeline: &Timeline, sent: &Event) -> bool {
-    // Looking up a message that has arrived takes a replay.
+    // Try the messages in flight first, because looking up one that has arrived takes a replay.
     let in_flight = |id| timeline.world().in_flight().find(|packet| packet.id == id).cloned();
     if let EventKind::Sent { message, .. } = sent.kind
         && let Some(packet) = in_flight(message).or_else(|| timeline.message_sent(sent, message))

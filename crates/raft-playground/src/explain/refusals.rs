@@ -1,4 +1,5 @@
-//! Why servers deny votes, reject entries and requests, and ignore messages.
+//! Explains why servers deny votes, reject entries and requests, and ignore messages. An explanation is a sentence and
+//! the section of the Raft paper or dissertation that covers it.
 
 use playground_text::{Text, messages, reasons};
 use raft_core::aliases::{ChunkOutOfOrder, InvalidMessage, StaleMessage, TruncatesCommitted};
@@ -6,20 +7,24 @@ use raft_core::{EntriesRejection, IgnoreReason, Position, Refusal, VoteDenial};
 
 use crate::model::Section::{self, Dissertation, Paper};
 
-pub(crate) fn denied(server: u64, to: u64, by: VoteDenial) -> (Text, Section) {
-    match by {
-        VoteDenial::LowerTerm { mine, theirs } => {
-            (reasons::candidate_in_lower_term(to, mine.0, theirs.0), Paper("5.1"))
-        }
+/// Why `server` denied its vote to `candidate`.
+pub(crate) fn denied(server: u64, candidate: u64, denial: VoteDenial) -> (Text, Section) {
+    match denial {
+        VoteDenial::LowerTerm { mine, theirs } => (
+            reasons::candidate_in_lower_term(candidate, mine.0, theirs.0),
+            Paper("5.1"),
+        ),
         VoteDenial::AlreadyVoted { for_ } if for_.0 == server => (reasons::voted_for_itself(), Paper("5.2")),
         VoteDenial::AlreadyVoted { for_ } => (reasons::voted_for_another(for_.0), Paper("5.2")),
-        VoteDenial::LogBehind { mine, theirs } => {
-            (reasons::log_behind(to, log_end(mine), log_end(theirs)), Paper("5.4.1"))
-        }
+        VoteDenial::LogBehind { mine, theirs } => (
+            reasons::log_behind(candidate, log_end(mine), log_end(theirs)),
+            Paper("5.4.1"),
+        ),
         VoteDenial::LeaderAlive { heard_us_ago } => (leader_alive(heard_us_ago), Dissertation("9.6")),
     }
 }
 
+/// Describes a log by its last entry.
 pub(crate) fn log_end(last: Position) -> Text {
     match last.index.0 {
         0 => messages::log_is_empty(),
@@ -35,10 +40,10 @@ fn leader_alive(heard_us_ago: u64) -> Text {
 }
 
 /// Why a follower rejected AppendEntries.
-pub(crate) fn rejected(from: u64, by: EntriesRejection) -> (Text, Section) {
-    match by {
+pub(crate) fn rejected(leader: u64, rejection: EntriesRejection) -> (Text, Section) {
+    match rejection {
         EntriesRejection::LowerTerm { mine, theirs } => {
-            (reasons::leader_in_lower_term(from, mine.0, theirs.0), Paper("5.1"))
+            (reasons::leader_in_lower_term(leader, mine.0, theirs.0), Paper("5.1"))
         }
         EntriesRejection::PreviousMissing { last, previous } => {
             let why = match last.0 {
@@ -55,8 +60,8 @@ pub(crate) fn rejected(from: u64, by: EntriesRejection) -> (Text, Section) {
 }
 
 /// Why a server ignored a message.
-pub(super) fn ignored(by: IgnoreReason) -> (Text, Section) {
-    match by {
+pub(super) fn ignored(reason: IgnoreReason) -> (Text, Section) {
+    match reason {
         IgnoreReason::SecondLeader => (reasons::second_leader(), Paper("5.2")),
         TruncatesCommitted { commit_index } => (reasons::deletes_committed(commit_index.0), Paper("5.4")),
         IgnoreReason::LeaderAlive { heard_us_ago } => (leader_alive(heard_us_ago), Dissertation("4.2.3")),
@@ -70,6 +75,7 @@ pub(super) fn ignored(by: IgnoreReason) -> (Text, Section) {
     }
 }
 
+/// Why a server refused a request, such as a write or a membership change.
 pub(super) fn refusal(why: Refusal) -> (Text, Option<Section>) {
     let (why, section) = match why {
         Refusal::NotLeader { leader: Some(leader) } => (reasons::not_leader(leader.0), Paper("8")),

@@ -1,11 +1,12 @@
-//! Explanations for decisions that a disabled rule has changed.
+//! Users can switch off individual rules of Raft to see what breaks. This module explains the decisions that a disabled
+//! rule has changed.
 
 use playground_text::{Text, reasons, rule_off};
 use raft_core::{Rule, Rules};
 
 /// The reason for a decision that a disabled rule has changed. The usual reason comes first if it is still true.
 pub(crate) fn why_without(rule: Rule, usual: Option<Text>) -> Text {
-    let only_adds = matches!(
+    let usual_reason_holds = matches!(
         rule,
         Rule::AdoptHigherTerm
             | Rule::PersistVote
@@ -16,7 +17,7 @@ pub(crate) fn why_without(rule: Rule, usual: Option<Text>) -> Text {
             | Rule::AnswerStaleLeaders
     );
     match usual {
-        Some(usual) if only_adds => reasons::both(usual, rule_is_off(rule)),
+        Some(usual) if usual_reason_holds => reasons::both(usual, rule_is_off(rule)),
         _ => rule_is_off(rule),
     }
 }

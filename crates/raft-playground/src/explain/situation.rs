@@ -1,4 +1,5 @@
-//! Puts the situation into words. Each sentence covers several messages, so that it stays long enough to be read.
+//! Writes the *headline*, which sums up the cluster's current state. Each headline stays true for several message
+//! deliveries, so that there is time to read it.
 //!
 //! The headline is about the most serious thing that is true: no majority is left, nobody leads, two servers lead, or
 //! the leader cannot commit. If none of these applies, the headline says what the leader is doing. Where
@@ -15,11 +16,11 @@ use crate::model::{Layers, Scene};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Headline {
     pub main: Text,
-    /// What that means for the reader's write, or else for the cluster.
+    /// What the main sentence means for the user's write, or else for the cluster.
     pub detail: Option<Text>,
 }
 
-/// Mentions clients only if the layers show them.
+/// The headline for a scene. It mentions clients only if `layers` shows them.
 pub fn headline(scene: &Scene, layers: Layers) -> Headline {
     let situation = &*scene.situation;
     if !situation.is_raft {
@@ -167,7 +168,8 @@ fn sound_leader_headline(situation: &Situation, leader: &Leader, layers: Layers)
     Headline { main, detail }
 }
 
-/// A request reaches the leader too quickly for a sentence of its own, so one sentence also covers what follows.
+/// Describes a write that is not committed yet. A request reaches the leader too quickly for a sentence of its own, so
+/// a first attempt that is still in flight is already described as being replicated.
 fn describe_pending_write(write: &Write, leader: &Leader, layers: Layers) -> Text {
     let is_first_try = write.fate == Fate::Sent { to: leader.server } && !write.is_retry;
     if is_first_try && leader.voters > 1 && layers.has(Layers::CLIENTS) {
@@ -228,7 +230,7 @@ fn describe_kept_entries(situation: &Situation) -> Option<Text> {
     }
 }
 
-/// A committed write is news only while the logs show it.
+/// Describes a committed write, but only while the logs still show its entry.
 fn describe_recent_commit(write: &Write, leader: &Leader) -> Option<Text> {
     match write.fate {
         Fate::Committed {
@@ -243,6 +245,7 @@ fn describe_recent_commit(write: &Write, leader: &Leader) -> Option<Text> {
     }
 }
 
+/// Says how far a write has come. `doubled_on` names a server whose log holds the write twice.
 fn describe_fate(write: &Write, layers: Layers) -> Text {
     let label = &write.label;
     let hides_clients = !layers.has(Layers::CLIENTS);
@@ -264,7 +267,7 @@ fn describe_fate(write: &Write, layers: Layers) -> Text {
     }
 }
 
-/// What was unusual about a committed write's way into the logs.
+/// Says that a committed write was appended twice, or failed at another server first. `None` if neither happened.
 fn describe_detour(write: &Write, layers: Layers) -> Option<Text> {
     let Fate::Committed { failed_at, .. } = write.fate else {
         return None;

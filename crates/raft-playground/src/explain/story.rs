@@ -69,7 +69,8 @@ struct StateBefore {
 }
 
 impl StateBefore {
-    /// Runs after every step, so it reuses its memory and copies only new requests and configurations.
+    /// Captures the current state. This runs after every step, so it reuses its memory, and copies the requests and
+    /// configurations only if they have changed.
     fn update(&mut self, timeline: &Timeline) {
         let world = timeline.world();
         let notable =
@@ -231,12 +232,13 @@ impl Narrator {
     /// Whether a line repeats an earlier one, as when a candidate keeps requesting votes or a leader keeps resending
     /// entries over a cut link.
     fn is_repeated(&self, event: &Event, story: &Story, timeline: &Timeline) -> bool {
-        let mut own = self.lines.iter().rev().filter(|line| line.story.who == story.who);
+        let mut actor_lines = self.lines.iter().rev().filter(|line| line.story.who == story.who);
         let asks_again = |event: &Event| matches!(event.kind, EventKind::Because(Reason::VotesAskedAgain { .. }));
         if asks_again(event) {
-            let last = own.find(|line| asks_again(&line.event) || starts_election(&line.event));
+            let last = actor_lines.find(|line| asks_again(&line.event) || starts_election(&line.event));
             return last.is_some_and(|line| line.story.what == story.what);
         }
+
         let is_on_cut_link = match (&event.kind, event.server) {
             (EventKind::Lost { from, .. }, Some(to)) => timeline.world().network().is_cut(*from, to),
             _ => false,
@@ -249,9 +251,9 @@ impl Narrator {
                 EventKind::Because(Reason::EntriesAccepted { appended: 0, .. })
             )
         {
-            return own.next().is_some_and(is_same);
+            return actor_lines.next().is_some_and(is_same);
         }
-        is_on_cut_link && own.take(LINES_SHOWN).any(is_same)
+        is_on_cut_link && actor_lines.take(LINES_SHOWN).any(is_same)
     }
 }
 

@@ -1,7 +1,9 @@
-//! Where the network is broken: walls between adjacent groups of servers, and a barrier on every other cut link.
+//! Places the signs of a broken network on the ring of servers: *walls* between partitioned groups, and a short bar (a
+//! *barrier*) on each cut link that no wall accounts for.
 //!
 //! A *group* is a set of servers that are connected by links that work in at least one direction. Walls pass through
-//! the gaps between groups: two groups get one wall across the ring, and more get one from the hub through each gap.
+//! the gaps between groups. Two groups get one wall across the ring. More groups get a wall through each gap, starting
+//! from the ring's center, the *hub*.
 
 use super::geometry::crossing;
 use super::{Curve, Point, Rect, Ring};
@@ -33,7 +35,7 @@ impl Barriers {
             return Barriers::default();
         }
         let mut group_of = group_servers(ring.spec.servers, links);
-        // Empty seats get no walls of their own.
+        // Seats reserved for future servers join the last server's group, so they get no walls of their own.
         group_of.resize(ring.seats.len(), group_of[ring.spec.servers - 1]);
         let walls = walls_between(ring, &group_of);
         let is_walled =
@@ -86,7 +88,8 @@ fn walls_between(ring: &Ring, group_of: &[usize]) -> Vec<Curve> {
     };
     let gaps: Vec<Point> = borders.map(gap).collect();
     // Each group has one server whose index is its label. A group that is scattered around the ring adds extra gaps.
-    if gaps.len() != (0..servers).filter(|&nth| group_of[nth] == nth).count() {
+    let group_count = (0..servers).filter(|&nth| group_of[nth] == nth).count();
+    if gaps.len() != group_count {
         return Vec::new();
     }
 
@@ -108,7 +111,8 @@ fn walls_between(ring: &Ring, group_of: &[usize]) -> Vec<Curve> {
     }
 }
 
-/// Moves a point outward for a little more than a server's reach, or until a label or the frame is in the way.
+/// Moves a point outward by a little more than a server's outer radius (its reach), or until a label or the frame is in
+/// the way.
 fn extend_outward(ring: &Ring, from: Point, direction: Point) -> Point {
     /// The side of the square around the point that must be free.
     const CLEARANCE: f64 = 16.0;

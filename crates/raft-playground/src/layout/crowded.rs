@@ -1,4 +1,5 @@
-//! The ring's fallback layout, for when there are too many servers or too little room to give each server a card.
+//! The ring's fallback layout, for when there are too many servers or too little room to give each server a full
+//! *card*: the rows beside it that show its log and role.
 
 use super::seating::{ring_without_seats, seat_directions, seating_area};
 use super::{Card, Detail, Point, Rect, Ring, RingSpec, Seat};
@@ -17,7 +18,8 @@ pub(super) fn crowded_ring(spec: RingSpec) -> Ring {
     let room = seating_area(&ring);
     let directions = seat_directions(ring.spec.seats(), false);
 
-    // Seat the servers on a circle that leaves room for the names around it.
+    // Seat the servers on a circle of radius `orbit`, which leaves room for the names around it. A server's `reach` is
+    // the radius that encloses its shape and timer.
     let orbit = f64::min(room.width / 2.0 - NAME_WIDTH, room.height / 2.0 - NAME_HEIGHT) - ring.reach - 2.0;
     // Each of n servers gets 2π * orbit / n of the circle and needs twice its reach. Using 2.9 for π leaves a gap.
     let shrink = (orbit * 2.9 / directions.len() as f64 / ring.reach).clamp(0.1, 1.0);
@@ -31,25 +33,26 @@ pub(super) fn crowded_ring(spec: RingSpec) -> Ring {
 
     // Put each name just outside its server.
     for (nth, direction) in directions.into_iter().enumerate() {
-        let aside = if direction.x.abs() < 0.01 {
+        // -1 on the ring's left side, 1 on its right side, and 0 at the very top or bottom.
+        let side = if direction.x.abs() < 0.01 {
             0.0
         } else {
             direction.x.signum()
         };
         let offset =
-            direction * (ring.reach + 3.0) + Point::new(aside * NAME_WIDTH / 2.0, direction.y * NAME_HEIGHT / 2.0);
+            direction * (ring.reach + 3.0) + Point::new(side * NAME_WIDTH / 2.0, direction.y * NAME_HEIGHT / 2.0);
         let title = Rect::around(ring.seats[nth].center + offset, NAME_WIDTH, NAME_HEIGHT);
-        let nothing = Rect { height: 0.0, ..title };
+        let omitted_row = Rect { height: 0.0, ..title };
         if ring.labels().all(|label| !label.overlaps(title))
             && ring.seats.iter().all(|seat| title.distance(seat.center) >= ring.radius)
         {
             ring.seats[nth].card = Some(Card {
                 bounds: title,
-                name: nothing,
-                indexes: nothing,
-                log: nothing,
+                name: omitted_row,
+                indexes: omitted_row,
+                log: omitted_row,
                 title,
-                note: nothing,
+                note: omitted_row,
             });
         }
     }

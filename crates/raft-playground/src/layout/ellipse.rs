@@ -1,7 +1,8 @@
 //! Spreads the servers over the largest ellipse that fits into an area.
 //!
-//! Each server has a fixed *direction* from the ellipse's center, the *hub*. It takes up a circle, whose radius is its
-//! *reach*, and its card. The two radii of the ellipse are found separately, and then limited by its aspect ratio.
+//! Each server has a fixed *direction* from the ellipse's center, the *hub*. A server needs room for a circle, whose
+//! radius is its *reach*, and for its *card*, the rows of text beside it. The ellipse's two radii are found separately,
+//! and then limited by the allowed aspect ratio.
 
 use super::{Card, Point, Rect, Ring, Seat};
 
@@ -11,7 +12,8 @@ const ASPECT_MIN: f64 = 0.72;
 /// cluster.
 const SPREAD_MAX: f64 = 7.5;
 
-/// Seats the servers on the largest ellipse that keeps them and their cards inside `room`.
+/// Seats the servers on the largest ellipse that keeps them and their cards inside `room`. Each card is given relative
+/// to its server's center. `aspect_max` limits the ellipse's width relative to its height.
 pub(super) fn seat_on_ellipse(
     ring: &Ring,
     room: Rect,
@@ -94,6 +96,7 @@ fn largest_radius(extents: &[Extent], length: f64) -> f64 {
     let pairs = extents
         .iter()
         .flat_map(|first| extents.iter().map(move |last| (first, last)));
+    // Two servers that are level on this axis do not move apart as the radius grows, so they set no limit.
     let apart = pairs.filter(|(first, last)| last.direction - first.direction > 0.01);
     let radii = apart.map(|(first, last)| (length + first.before - last.after) / (last.direction - first.direction));
     radii.fold(f64::INFINITY, f64::min).max(0.0)

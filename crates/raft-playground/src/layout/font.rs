@@ -12,7 +12,7 @@
 pub const FONT_FAMILY: &str = "Helvetica, Arial, 'Liberation Sans', Arimo, 'PingFang SC', 'Microsoft YaHei', \
     'Noto Sans CJK SC', 'DejaVu Sans', sans-serif";
 
-/// CairoSVG tries only the first font, and usually runs on Linux.
+/// The monospaced fonts. A Linux font comes first, because CairoSVG tries only the first and usually runs on Linux.
 pub const CODE_FAMILY: &str = "'DejaVu Sans Mono', Menlo, 'Liberation Mono', 'Courier New', monospace";
 
 /// The widths of the printable ASCII characters, in hundredths of an em.
@@ -142,8 +142,8 @@ impl Font {
         let mut ends = (1..=2)
             .rev()
             .filter_map(|letters| text.char_indices().nth_back(letters - 1));
-        let at = ends.find(|&(at, _)| self.width(&text[at..]) <= width_max / 3.0);
-        let (start, end) = text.split_at(at.map_or(text.len(), |(at, _)| at));
+        let suffix = ends.find(|&(at, _)| self.width(&text[at..]) <= width_max / 3.0);
+        let (start, end) = text.split_at(suffix.map_or(text.len(), |(at, _)| at));
         self.shortened(&format!("{start}…"), width_max - self.width(end)) + end
     }
 
@@ -176,6 +176,7 @@ impl Font {
             NO_BREAK_SPACE | '·' | '’' => Some(28),
             '“' | '”' => Some(50),
             '–' | '−' | '§' | '×' => Some(57),
+            // The ranges are CJK characters and full-width forms.
             '…' | '→' | '←' | '\u{3000}'..='\u{9fff}' | '\u{ff01}'..='\u{ff5e}' => Some(100),
             _ => None,
         }
@@ -223,7 +224,7 @@ fn can_break(before: char, after: char) -> bool {
     const NEVER_FIRST: &str = "，。、；：？！）》”… ";
     const NEVER_LAST: &str = "（《“";
     let is_beside_cjk = before >= FIRST_CJK || after >= FIRST_CJK;
-    before == ' ' || is_beside_cjk && !NEVER_FIRST.contains(after) && !NEVER_LAST.contains(before)
+    before == ' ' || (is_beside_cjk && !NEVER_FIRST.contains(after) && !NEVER_LAST.contains(before))
 }
 
 #[cfg(test)]

@@ -1,4 +1,7 @@
-//! The page layout: how the panels are arranged in the available area.
+//! The page layout: how the panels are arranged in the available area. All sizes are in pixels.
+//!
+//! The panels are the *ring* of servers, the *guide* (tabs with explanations), the log table, and the timeline, which
+//! has one *lane* per server.
 
 /// The height of one row of the log table, on the whole page.
 const LOG_ROW: f64 = 41.0;
@@ -115,6 +118,7 @@ mod tests {
     #[test]
     fn lecture_mode_shows_the_logs_when_there_is_room() {
         for (width, height) in [(1024.0, 768.0), (1280.0, 720.0), (1280.0, 800.0), (1920.0, 1080.0)] {
+            // Enlarge 13-pixel text to 1.8% of the screen's height.
             let zoom = f64::max(height * 0.018 / 13.0, 1.0);
             assert!(
                 Frame::for_audience(width, height, 5, zoom).has_logs,
@@ -125,6 +129,8 @@ mod tests {
                 "{width} x {height}"
             );
         }
+
+        // A phone in landscape is too low, and a tablet in portrait is not wide.
         assert!(!Frame::for_audience(844.0, 390.0, 5, 1.0).has_logs);
         assert!(!Frame::for_audience(768.0, 1024.0, 5, 1.4).has_logs);
     }

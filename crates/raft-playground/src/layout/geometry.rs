@@ -3,6 +3,9 @@
 use std::f64::consts::TAU;
 use std::ops::{Add, Mul, Sub};
 
+/// A lower bound for divisors, so that two equal points cause no division by zero.
+const DIVISOR_MIN: f64 = 1e-9;
+
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {
     pub x: f64,
@@ -36,7 +39,7 @@ impl Point {
 
     /// The unit vector toward another point.
     pub fn direction(self, to: Point) -> Point {
-        (to - self) * (1.0 / self.distance(to).max(1e-9))
+        (to - self) * (1.0 / self.distance(to).max(DIVISOR_MIN))
     }
 
     /// This vector, rotated 90° clockwise.
@@ -51,7 +54,7 @@ impl Point {
 
     pub fn distance_to_segment(self, from: Point, to: Point) -> f64 {
         // Project the point onto the line: `along` is 0 at `from` and 1 at `to`.
-        let along = (self - from).dot(to - from) / (to - from).dot(to - from).max(1e-9);
+        let along = (self - from).dot(to - from) / (to - from).dot(to - from).max(DIVISOR_MIN);
         self.distance(from.toward(to, along.clamp(0.0, 1.0)))
     }
 }
@@ -195,6 +198,7 @@ impl Curve {
         Curve([from, first + right * offsets[0], second + right * offsets[1], to])
     }
 
+    /// The point at parameter `t`, which runs from 0 at the start to 1 at the end.
     pub fn at(&self, t: f64) -> Point {
         self.blossom(t, t, t)
     }

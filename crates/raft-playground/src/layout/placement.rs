@@ -5,6 +5,9 @@
 
 use super::{Card, Detail, Point, Rect, Ring};
 
+/// A direction's component counts as zero below this value, because sines and cosines are inexact.
+const NEAR_ZERO: f64 = 0.01;
+
 /// The space between two cards, and between a server and a card beside it.
 pub(super) const CARD_GAP: f64 = 4.0;
 
@@ -63,6 +66,7 @@ impl Placements {
     pub(super) fn at(&self, direction: Point) -> Placement {
         match direction {
             Point { x: -0.01..0.01, .. } => self.poles,
+            // Within about 27° of the horizontal.
             Point { y: -0.45..0.45, .. } => self.flanks,
             _ => self.diagonals,
         }
@@ -87,15 +91,14 @@ pub(super) fn lay_out_card(ring: &Ring, direction: Point, placement: Placement) 
     let width = ring.card_width;
     let height = index_height + log_height + name_height + metrics.title_height + metrics.note_height;
 
-    let is_upper = direction.y < 0.01;
-    let outward = if direction.x < -0.01 { -1.0 } else { 1.0 };
-    let upward = if is_upper { -1.0 } else { 1.0 };
+    let is_upper = direction.y < NEAR_ZERO;
+    let x_sign = if direction.x < -NEAR_ZERO { -1.0 } else { 1.0 };
+    let y_sign = if is_upper { -1.0 } else { 1.0 };
     let center = match placement {
-        Placement::Stacked(shift) => Point::new(
-            outward * shift * width / 2.0,
-            upward * (ring.reach + gap + height / 2.0),
-        ),
-        Placement::Beside => Point::new(outward * (ring.reach + CARD_GAP + width / 2.0), 0.0),
+        Placement::Stacked(shift) => {
+            Point::new(x_sign * shift * width / 2.0, y_sign * (ring.reach + gap + height / 2.0))
+        }
+        Placement::Beside => Point::new(x_sign * (ring.reach + CARD_GAP + width / 2.0), 0.0),
     };
     let bounds = Rect::around(center, width, height);
 

@@ -1,6 +1,6 @@
 //! The ring's layout for one size: where each server, card, zone name and client is.
 //!
-//! It depends on the area and the number of servers, but never on what the servers are doing, so nothing jumps.
+//! The layout depends on the area and the number of servers, but never on what the servers are doing, so nothing jumps.
 //!
 //! A ring is built in two stages. First, `seating` chooses the level of detail and the scale, and gives each server a
 //! *seat*: its center and its card. Then `surroundings` fits everything else into the remaining space.
@@ -37,7 +37,7 @@ pub struct RingSpec {
     pub has_warning: bool,
     /// The width of the longest name that an author or a trace has given, in [`NAME_FONT_MIN`].
     pub name_width: f64,
-    /// The width of the key on one line: with the signs of messages, and without them.
+    /// The width of the key (the picture's legend) on one line: with the symbols for messages, and without them.
     pub key_widths: [f64; 2],
     /// Whether there can be so many messages that they have no room for words.
     pub is_busy: bool,
@@ -53,12 +53,12 @@ impl RingSpec {
         self.servers + self.newcomers
     }
 
-    /// Whether messages have words at this level of detail. Otherwise, most are only signs.
+    /// Whether messages have text labels at this level of detail. Otherwise, most are drawn only as symbols.
     pub(super) fn has_words(&self, detail: Detail) -> bool {
         match self.seats() {
             _ if self.is_busy => false,
             ..=3 => detail >= Detail::Compact,
-            4 | 5 => detail == Detail::Full || detail == Detail::Compact && self.width >= WIDE_ENOUGH_FOR_WORDS,
+            4 | 5 => detail == Detail::Full || (detail == Detail::Compact && self.width >= WIDE_ENOUGH_FOR_WORDS),
             _ => false,
         }
     }
@@ -81,8 +81,9 @@ pub struct Ring {
     /// The whole picture.
     pub frame: Rect,
     pub detail: Detail,
-    /// As in [`Metrics`], but smaller if there are more than [`SERVERS_MAX`] servers.
+    /// The radius of a server's circle. It is smaller than in [`Metrics`] if the ring is too crowded for that size.
     pub radius: f64,
+    /// The radius that encloses a server's shape and timer. It shrinks along with `radius`.
     pub reach: f64,
     /// As in [`Metrics`], but larger if there is room to spare.
     pub card_width: f64,
@@ -156,6 +157,7 @@ impl Ring {
 
     /// The room for a name inside a server, if every name fits.
     pub fn name_room(&self) -> Option<f64> {
+        // A name may take 85% of the diameter, unless the servers have been shrunk.
         let room = 1.7 * self.radius;
         (self.spec.name_width <= room && self.radius == self.metrics().radius).then_some(room)
     }
@@ -173,7 +175,8 @@ impl Ring {
             automatic_clients,
             ..
         } = self.spec;
-        // Clients are numbered automatic, expected, others. Their places are ordered expected, automatic, others.
+        // Automatic clients have the lowest numbers, but the expected clients get the first, largest places. With two
+        // automatic clients and one expected client, clients 1, 2, 3 and 4 get places 1, 2, 0 and 3.
         let place = match usize::try_from(client.checked_sub(1)?).ok()? {
             nth if nth < automatic_clients => nth + clients,
             nth if nth < automatic_clients + clients => nth - automatic_clients,

@@ -7,13 +7,14 @@
 use super::{Curve, CurveRange, Detail, Point, Rect, Ring, Route};
 use crate::model::Actor;
 
-/// How far a lane's control points are from its link. In the middle, two signs can pass each other.
+/// A *lane* is one direction of a link. Its control points are this far from the link, so that two messages can pass
+/// each other in the middle.
 const LANE: f64 = 13.0;
 /// The same distance for a lane whose oncoming traffic runs on the link itself.
 const INNER_LANE: f64 = 1.7 * LANE;
-/// How far the control points of a client's curve can move sideways, in multiples of a server's reach.
+/// How far the control points of a client's curve can move sideways, in multiples of a server's outer radius.
 const BENDS: [f64; 7] = [0.0, 1.0, -1.0, 2.0, -2.0, 4.0, -4.0];
-/// Getting around a wall can take these too.
+/// Further bends that are tried if the curve may have to get around a wall, the line that marks a partition.
 const WIDE_BENDS: [f64; 6] = [3.0, -3.0, 6.0, -6.0, 9.0, -9.0];
 /// The share of its path that a message between servers skips, so that a broadcast does not pile up on its sender.
 const HEAD_START: f64 = 0.25;

@@ -1,4 +1,5 @@
-//! Fits the servers and their cards into an area.
+//! Fits the ring of servers into an area. Each server gets a *seat*: its position and its *card*, the rows beside it
+//! that show its log and role.
 //!
 //! The search tries each level of detail from large to small. At each size it tries a few ways of placing the cards,
 //! stretches the ring until something touches the frame, and keeps the roomiest ring in which nothing overlaps.
@@ -41,15 +42,18 @@ const SIZES: [ScaleRange; 4] = [
 const SCALE_STEP: f64 = 0.96;
 /// The ring's greatest width relative to its height.
 const ASPECT_MAX: f64 = 1.9;
-/// A flat triangle's links run through a card beside its top, so narrower ones are tried too.
+/// The aspect limits for three servers. In a flat triangle, the links would run through a card beside the top server,
+/// so narrower triangles are tried too.
 const TRIANGLE_ASPECTS: [f64; 3] = [ASPECT_MAX, 1.4, 1.0];
 /// The factors by which cards can be wider than designed.
 const WIDER_CARDS: [f64; 4] = [1.5, 1.3, 1.13, 1.06];
 /// Wider cards must leave at least this share of the distance between neighbors.
 const SPACING_KEPT_MIN: f64 = 0.9;
+/// The most footer rows for the key, the picture's legend.
 const KEY_ROWS_MAX: f64 = 2.0;
 /// An area counts as flat if its width is more than this many times its height.
 const FLAT_ASPECT: f64 = 1.35;
+
 struct ScaleRange {
     detail: Detail,
     largest: f64,
@@ -100,7 +104,7 @@ fn with_wider_cards(ring: Ring) -> Ring {
         .unwrap_or(ring)
 }
 
-/// A ring without seats.
+/// Lays out the frame and the footer at one size. The seats and everything around them are still to be placed.
 pub(super) fn ring_without_seats(spec: RingSpec, detail: Detail, scale: f64) -> Ring {
     let frame = Rect::new(0.0, 0.0, spec.width.max(1.0) / scale, spec.height.max(1.0) / scale);
     let width = frame.width - 2.0 * MARGIN;
@@ -117,6 +121,7 @@ pub(super) fn ring_without_seats(spec: RingSpec, detail: Detail, scale: f64) -> 
             (key_width / width).ceil().min(KEY_ROWS_MAX)
         }
     };
+    // A footer that was asked for has at least one row.
     let rows = (key_rows + f64::from(spec.has_status)).max(f64::from(spec.has_footer));
     let footer = Rect::new(MARGIN, frame.height - 2.0 - rows * FOOTER_ROW, width, rows * FOOTER_ROW);
     Ring {
@@ -218,7 +223,8 @@ fn link_length_min(ring: &Ring) -> f64 {
         (6, _) => 0.75,
         _ => 0.5,
     };
-    // Long links are worth more than enlarged letters.
+    // Long links matter more than large letters, so a reduced level of detail may be enlarged only if its links grow
+    // too.
     if ring.detail < Detail::Full {
         factor *= ring.scale.max(1.0).powi(2);
     }

@@ -188,6 +188,7 @@ impl Ring {
 
     /// Whether a spot is inside the picture's margin and clear of all servers and labels. It may be on a link.
     pub fn is_free(&self, spot: Rect) -> bool {
+        // The extra 0.01 allows for rounding errors in a spot that touches the margin.
         self.frame.grown(0.01 - MARGIN).overhang(spot) == 0.0
             && self
                 .seats

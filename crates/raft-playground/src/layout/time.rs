@@ -1,13 +1,17 @@
-//! Time as a length: timers, lanes and sliders.
+//! Converts between times and positions, for the servers' circular timers, the timeline and its slider. The timeline
+//! has one *lane* per server, with a *mark* for each notable event.
 
 use crate::model::{Mark, Timer};
+
+/// The server number of a mark that belongs to the whole cluster.
+const WHOLE_CLUSTER: u64 = 0;
 
 /// The time left on a timer, as a share of a full circle.
 pub fn timer_left(timer: &Timer, now_us: u64) -> f64 {
     share(timer.deadline_us.saturating_sub(now_us), 0, timer.scale_us)
 }
 
-/// Where `at` lies between `from` and `to`, from 0 to 1.
+/// Where `at` lies between `from` and `to`, from 0 to 1. An empty span counts as complete and gives 1.
 pub fn share(at: u64, from: u64, to: u64) -> f64 {
     if to <= from {
         return 1.0;
@@ -18,8 +22,10 @@ pub fn share(at: u64, from: u64, to: u64) -> f64 {
 /// The mark that the user is pointing at in a server's lane: the nearest one within `reach_us` that belongs to this
 /// server or to the whole cluster.
 pub fn mark_at(marks: &[Mark], server: u64, us: u64, reach_us: u64) -> Option<&Mark> {
-    let of_server = marks.iter().filter(|mark| mark.server == server || mark.server == 0);
-    of_server
+    let in_lane = marks
+        .iter()
+        .filter(|mark| mark.server == server || mark.server == WHOLE_CLUSTER);
+    in_lane
         .filter(|mark| mark.at_us.abs_diff(us) <= reach_us)
         .min_by_key(|mark| mark.at_us.abs_diff(us))
 }
@@ -41,12 +47,12 @@ mod tests {
             server,
             kind: MarkKind::Violated,
         };
-        let marks = [mark(2, 100), mark(0, 120)];
-        let meant = |server, us| mark_at(&marks, server, us, 30).map(|mark| mark.at_us);
-        assert_eq!(meant(1, 105), Some(120));
-        assert_eq!(meant(2, 105), Some(100));
-        assert_eq!(meant(2, 118), Some(120));
-        assert_eq!(meant(1, 200), None);
+        let marks = [mark(2, 100), mark(WHOLE_CLUSTER, 120)];
+        let hit_us = |server, us| mark_at(&marks, server, us, 30).map(|mark| mark.at_us);
+        assert_eq!(hit_us(1, 105), Some(120));
+        assert_eq!(hit_us(2, 105), Some(100));
+        assert_eq!(hit_us(2, 118), Some(120));
+        assert_eq!(hit_us(1, 200), None);
     }
 
     #[test]

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 
 /// An upper bound for the width of a text in em, in bold type of a common sans-serif font.
 pub fn ems(text: &str) -> f64 {
-    text.chars().map(em).sum()
+    text.chars().map(letter_ems).sum()
 }
 
 /// Truncates a text to a width in em, with an ellipsis.
@@ -13,17 +13,17 @@ pub fn shortened(text: &str, ems_max: f64) -> Cow<'_, str> {
     if ems(text) <= ems_max {
         return text.into();
     }
-    let mut ems = em('…');
+    let mut width = letter_ems('…');
     let fits = |letter: &char| {
-        ems += em(*letter);
-        ems <= ems_max
+        width += letter_ems(*letter);
+        width <= ems_max
     };
     let mut short: String = text.chars().take_while(fits).collect();
     short.push('…');
     short.into()
 }
 
-fn em(letter: char) -> f64 {
+fn letter_ems(letter: char) -> f64 {
     match letter {
         '0'..='9' => 0.65,
         ' ' | '.' | ',' | ':' | ';' | 'i' | 'j' | 'l' => 0.4,

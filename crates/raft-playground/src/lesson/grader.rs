@@ -164,9 +164,9 @@ impl Grader {
             };
         };
 
-        let judged = self.homework.as_ref().unwrap_or(&puzzle);
+        let judged_puzzle = self.homework.as_ref().unwrap_or(&puzzle);
         let is_trusted = self.homework.is_some() || self.library.find(id).is_some();
-        let has_other_task = task_of(judged) != task_of(&puzzle);
+        let has_other_task = task_of(judged_puzzle) != task_of(&puzzle);
         let graded = |verdict, moves| Grade {
             verdict,
             moves,
@@ -177,7 +177,7 @@ impl Grader {
             },
             ..Grade::default()
         };
-        let grade = match check_solution(judged, code) {
+        let grade = match check_solution(judged_puzzle, code) {
             AttemptResult::Solved { moves } if is_trusted => graded(GradeVerdict::Solved, Some(moves)),
             AttemptResult::Solved { moves } => graded(GradeVerdict::Unconfirmed, Some(moves)),
             _ if has_other_task => graded(GradeVerdict::Different, None),
@@ -212,10 +212,10 @@ fn build_custom_puzzle(id: &str, lang: Lang) -> Option<Rc<Example>> {
     let text = example_text(id)?;
     let mut example = ScenarioRun::new(&text).ok()?.finish(lang).ok()?.example;
     let mut hasher = DefaultHasher::new();
-    // Hash line by line, so that the mark survives an editor changing the line endings.
+    // Hash line by line, so that the hash survives an editor changing the line endings.
     text.lines().for_each(|line| line.hash(&mut hasher));
-    let mark = format!("{:08x}", hasher.finish() as u32);
-    example.title = words::own_puzzle(&example.title, &mark).text(lang).into();
+    let short_hash = format!("{:08x}", hasher.finish() as u32);
+    example.title = words::own_puzzle(&example.title, &short_hash).text(lang).into();
     Some(Rc::new(example))
 }
 
@@ -241,8 +241,8 @@ fn start_of_task(link: &str) -> Option<Instant> {
 
 /// What a link opens, without the task and the name that follow it.
 fn target_of(link: &str) -> Option<LinkTarget> {
-    let end = [super::link::FIELD, super::hand_in::FIELD]
+    let field_starts = [super::link::FIELD, super::hand_in::FIELD]
         .into_iter()
         .filter_map(|field| link.find(field));
-    LinkTarget::read(&link[..end.min().unwrap_or(link.len())])
+    LinkTarget::read(&link[..field_starts.min().unwrap_or(link.len())])
 }

@@ -48,14 +48,15 @@ impl HandIn {
         self.name.trim().is_empty() && self.answer.trim().is_empty()
     }
 
-    /// The text to append to a link.
+    /// The text to append to a link; `None` if the name and the answer are both blank.
     pub fn suffix(&self) -> Option<String> {
         let mut record = String::new();
         records::write(&mut record, &[self.name.trim(), self.answer.trim()]);
         (!self.is_empty()).then(|| format!("{FIELD}{VERSION}{}", pack(&record)))
     }
 
-    /// The name and the answer in a link, if it has any.
+    /// The name and the answer in a link. Returns `None` if the link has no `&by=` field, and an error if it is
+    /// damaged.
     pub fn in_link(link: &str) -> Option<Result<HandIn, LinkError>> {
         let packed = field_in(link, FIELD)?.strip_prefix(VERSION);
         let task = match Lesson::in_link(link) {
@@ -63,7 +64,7 @@ impl HandIn {
             None => field_in(link, "puzzle=").unwrap_or_default(),
         };
         let read = || {
-            // A character takes up to four bytes in UTF-8.
+            // The name is limited like a title and the answer like a note. A character takes up to four bytes in UTF-8.
             let text = unpack(packed?, 4 * (TITLE_MAX + NOTE_MAX + 1))?;
             let record = records::read(&text).next()?;
             let [name, answer] = record.first_chunk()?;

@@ -1,4 +1,5 @@
-//! A lesson as a text, for links and for the browser's storage. Version 1 must remain readable forever.
+//! Encodes a lesson, a teacher's list of *moments* to show, as text for links and for the browser's storage. Version 1
+//! must remain readable forever.
 //!
 //! A lesson link is a moment's link followed by `&lesson=` and the lesson. The page shows the moment as usual, with the
 //! lesson beside it, so the same lesson can be attached to a student's own work.
@@ -64,6 +65,7 @@ impl Lesson {
     /// Fails unless the text is exactly what [`Lesson::encode`] wrote.
     pub fn decode(code: &str) -> Result<Lesson, LinkError> {
         let Some(packed) = code.strip_prefix(VERSION) else {
+            // A prefix such as "l2." is a later version. Anything else is damage.
             let version = code.strip_prefix('l').and_then(|rest| rest.split_once('.'));
             return Err(match version.map(|(version, _)| version.parse::<u64>()) {
                 Some(Ok(2..)) => LinkError::Newer,
@@ -105,6 +107,7 @@ fn parse_records(text: &str) -> Option<Lesson> {
         })
     };
     let [title, lang] = head.first_chunk()?;
+    // Read one record more than the limit, to notice a lesson that has too many.
     let moments: Vec<Moment> = records.take(MOMENTS_MAX + 1).map(moment).collect::<Option<_>>()?;
     (moments.len() <= MOMENTS_MAX).then(|| Lesson {
         title: truncated(title, TITLE_MAX),

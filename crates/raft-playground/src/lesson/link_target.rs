@@ -1,4 +1,5 @@
-//! What a moment shows: anything that a link to the page can open.
+//! What a link to the page opens: a recorded history, one of an example's captions (a *step*), or a puzzle. Each moment
+//! of a lesson has such a target.
 //!
 //! A link's fragment has one of three forms, where a *code* is a recording as text:
 //!
@@ -66,7 +67,7 @@ impl LinkTarget {
         }
     }
 
-    /// The index of the target's stop, if it can be reached in the open example without reopening that example.
+    /// The zero-based index of the target's caption, if it can be reached without reopening the example that is open.
     pub(super) fn stop_in(&self, open: &OpenExample) -> Option<usize> {
         match self {
             LinkTarget::Example { id, step, us: None } if *id == open.example.id && open.kind != ExampleKind::Tour => {

@@ -1,4 +1,5 @@
-//! Lessons: lists of moments, each with a title and a note. Homework is a lesson of one moment.
+//! A lesson is a teacher's list of *moments*. Each moment points into an example, a puzzle or a recorded history, and
+//! has a title and a note. Homework is a lesson of one moment.
 //!
 //! A [`Lesson`] is prepared with [`Edit`]s and shared as a link. While it is [presented](LessonProgress), a two-key
 //! [`Remote`] steps through it. A [`Visit`] holds the state that must survive a reload. Students add a [`HandIn`] to
@@ -60,6 +61,7 @@ pub struct Moment {
 pub enum Edit {
     /// Appends all the moments, or none if they do not all fit.
     Add(Vec<Moment>),
+    /// Sets the title of the lesson as a whole.
     Name(Rc<str>),
     Title(usize, Rc<str>),
     Note(usize, Rc<str>),
@@ -112,8 +114,8 @@ impl Lesson {
             moment.target = LinkTarget::Puzzle { id, proof: None };
         }
         let source = moment.target.example().and_then(|(id, _)| example_text(id));
-        if let Some(secretless) = source.and_then(|source| without_solution(&source)) {
-            let id = example_name(&secretless).into();
+        if let Some(student_source) = source.and_then(|source| without_solution(&source)) {
+            let id = example_name(&student_source).into();
             moment.target = LinkTarget::Puzzle { id, proof: None };
         } else if let LinkTarget::Puzzle { proof, .. } = &mut moment.target {
             *proof = None;
@@ -130,6 +132,7 @@ impl Lesson {
         self.moments.iter().any(|moment| {
             let source = moment.target.example().and_then(|(id, _)| example_text(id));
             let puzzle = source.and_then(|source| Scenario::parse(&source).ok()?.puzzle);
+            // `line` is where the script's solution begins.
             puzzle.is_some_and(|puzzle| puzzle.line.is_some())
                 || moment.built_in_solution(library).is_some()
                 || matches!(moment.target, LinkTarget::Puzzle { proof: Some(_), .. })

@@ -1,5 +1,5 @@
-//! A lesson in progress: its current moment, which moments are ticked off, and whether the class has left it to explore
-//! a question.
+//! Tracks a class's way through a lesson, a teacher's list of *moments* to show: which moment is current, which are
+//! finished ("ticked"), and whether the class has left the lesson to explore a question.
 //!
 //! The progress never changes the session. `go_to` and `go_back` return a target for the page to open, and the page
 //! reports what it shows to `after_seeing`. A moment is `Opening` until the session shows it, then `Shown`, and `Left`
@@ -16,12 +16,13 @@ use crate::session::Session;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonProgress {
     lesson: Rc<Lesson>,
+    /// The index of the current moment.
     nth: usize,
     ticked: Vec<bool>,
     state: MomentState,
     /// The last caption or moment of the lesson that was shown.
     back_to: LinkTarget,
-    /// The current moment's code, if the moment is a recording.
+    /// The current moment's decoded recording; `None` if the moment is in an example or a puzzle.
     code: Option<Rc<Code>>,
 }
 
@@ -135,11 +136,12 @@ impl LessonProgress {
         let Some((id, _)) = self.moment().target.example() else {
             return false;
         };
-        // A custom example's id is its source text, but the id of its variant with the rule on is not.
+        // A custom example's ID is its packed script, which its variant's ID does not repeat. The two cannot be
+        // matched, so any variant counts.
         let is_variant = open
             .example
             .id_without_rule()
-            .is_some_and(|of| of == &**id || ExampleOrigin::of(id) == ExampleOrigin::Custom);
+            .is_some_and(|base_id| base_id == &**id || ExampleOrigin::of(id) == ExampleOrigin::Custom);
         !open.has_left && (open.example.id == *id || is_variant)
     }
 
@@ -183,7 +185,8 @@ impl LessonProgress {
     }
 }
 
-/// Ignores the commands' moments, because they change when an older link is opened.
+/// Whether two recordings have the same seed, configuration and commands. The commands' timing is ignored, because it
+/// changes when an older link is opened.
 fn is_same_history(one: &Recording, other: &Recording) -> bool {
     let [commands, others] = [one, other].map(|recording| recording.commands.iter().map(|(_, command)| command));
     one.seed == other.seed && one.config == other.config && commands.eq(others)

@@ -1,6 +1,7 @@
 //! A text format with one record per line and tabs between the fields. Within a field, `\t`, `\n` and `\\` stand for a
 //! tab, a line break and a backslash.
 
+/// Appends one record to `text`.
 pub(super) fn write(text: &mut String, fields: &[&str]) {
     for (nth, field) in fields.iter().enumerate() {
         if nth > 0 {
@@ -18,6 +19,7 @@ pub(super) fn write(text: &mut String, fields: &[&str]) {
     text.push('\n');
 }
 
+/// The fields of each record. Every record has at least one field, which may be empty.
 pub(super) fn read(text: &str) -> impl Iterator<Item = Vec<String>> {
     text.split_terminator('\n')
         .map(|record| record.split('\t').map(unescaped).collect())

@@ -163,22 +163,26 @@ impl Remote<'_> {
         })
     }
 
-    /// Navigates to the previous caption, but never to one before the step at which the moment begins.
-    fn previous_caption(&self, begin: Option<(&Rc<str>, usize)>) -> Option<Navigation> {
+    /// Navigates to the previous caption. `moment_start` is the example and step at which the lesson's current moment
+    /// begins, and the key never goes back beyond it.
+    fn previous_caption(&self, moment_start: Option<(&Rc<str>, usize)>) -> Option<Navigation> {
         let open = self.guided_example()?;
-        let begin = begin.filter(|(id, _)| **id == open.example.id).map(|(_, step)| step);
+        let first_step = moment_start
+            .filter(|(id, _)| **id == open.example.id)
+            .map(|(_, step)| step);
         // On the way to the next caption, going back returns to the caption that was just left.
         let step = if open.is_running {
             open.reached
         } else {
             open.reached.saturating_sub(1)
         };
-        if step >= begin.unwrap_or(1) {
+        if step >= first_step.unwrap_or(1) {
             return Some(Navigation::Act(Action::GoToStop(step - 1)));
         }
-        if begin.is_some() {
+        if first_step.is_some() {
             return None;
         }
+        // A variant with the rule on is preceded by the last caption of the example with the rule off.
         self.library?.without_rule(&open.example).map(Navigation::end_of)
     }
 

@@ -1,4 +1,5 @@
-//! What two students' links have in common if one was copied from the other.
+//! Helps the grader to spot copied homework. Two students' solutions are suspicious if they have the same moves at the
+//! same times, unless those times come from single-stepping, which gives everyone the same ones.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 
@@ -20,7 +21,8 @@ impl Run {
         (!recording.commands.is_empty()).then_some(Run(recording))
     }
 
-    /// Omits the code's moment, because a student who copies a link could simply let it run a little longer.
+    /// A hash of the seed and the timed moves. It leaves out the time at which the link opens, because a student who
+    /// copies a link could simply let it run a little longer.
     pub(super) fn fingerprint(&self) -> String {
         let mut hasher = DefaultHasher::new();
         (self.0.seed, &self.0.commands).hash(&mut hasher);
@@ -42,7 +44,11 @@ impl Run {
                     return false;
                 }
             }
-            if world.steps() >= STEPS_MAX || !player.step(recording, &mut ()) {
+            if world.steps() >= STEPS_MAX {
+                return false;
+            }
+            let has_advanced = player.step(recording, &mut ());
+            if !has_advanced {
                 return false;
             }
         }

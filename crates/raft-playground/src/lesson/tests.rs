@@ -69,8 +69,8 @@ impl Class {
     }
 
     /// Applies a navigation and waits for the example to reach its caption. Returns false if there is no navigation.
-    fn navigate(&mut self, step: Option<Navigation>) -> bool {
-        match step {
+    fn navigate(&mut self, navigation: Option<Navigation>) -> bool {
+        match navigation {
             None => return false,
             Some(Navigation::Act(action)) => self.session.update(action),
             Some(Navigation::Open(LinkTarget::Recording(code))) => {
@@ -86,6 +86,8 @@ impl Class {
                 }
             }
         }
+
+        // The range only limits the number of frames, so that a stuck example fails the test instead of hanging it.
         let mut ticks = 0..20_000;
         while self.open_example().is_some_and(|open| open.is_running) {
             ticks.next().expect("the example reaches its next caption");
@@ -109,11 +111,11 @@ impl Class {
             library: Some(&self.library),
             has_audience: self.has_audience,
         };
-        let step = match key {
+        let navigation = match key {
             Key::Forward => remote.forward(self.progress.as_mut()),
             Key::Back => remote.backward(self.progress.as_mut()),
         };
-        self.navigate(step)
+        self.navigate(navigation)
     }
 
     fn screen(&mut self) -> Screen {
@@ -146,6 +148,7 @@ fn lesson(targets: &[LinkTarget]) -> Lesson {
     }
 }
 
+/// A moment at one of an example's captions, counted from 1.
 fn step(id: &str, step: usize) -> LinkTarget {
     LinkTarget::step(&id.into(), step)
 }
@@ -163,6 +166,7 @@ fn example_with_rule_off() -> Rc<Example> {
     LIBRARY.with(|library| library.first_with_rule().unwrap())
 }
 
+/// A lesson with one target of each kind, and with texts that need escaping.
 fn sample_lesson() -> Lesson {
     let puzzle = LinkTarget::Puzzle {
         id: "a-tie".into(),
@@ -180,4 +184,5 @@ fn sample_lesson() -> Lesson {
     lesson
 }
 
+/// An encoded recording. The permanent link in `links.rs` contains it, so it must not change.
 const CODE: &str = "v1.0iUxpoiHiFUEKJqBAA";

@@ -10,18 +10,20 @@ use super::{HandIn, LessonProgress, LinkTarget, records};
 use crate::model::{Scene, Selection};
 use crate::session::Session;
 
-/// A visit saved by another version is ignored. That is acceptable because a visit only lasts as long as its tab.
+/// The first field, which names the format's version. A visit saved in another version is ignored. That is acceptable
+/// because a visit only lasts as long as its tab.
 const HEAD: &str = "visit 1";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Visit {
     /// What to open; `None` for a trace.
     pub target: Option<LinkTarget>,
-    /// The cluster's code, if the cluster is no longer at `target`'s caption. See [`Session::leave_example_for`].
+    /// The encoded history, if the cluster has moved on from `target`'s caption. See [`Session::leave_example_for`].
     pub experiment: Option<Rc<str>>,
     pub is_playing: bool,
+    /// Real time per cluster time, in thousandths.
     pub slowdown_milli: u64,
-    /// Which of the first steps are done.
+    /// Which of the four tasks suggested to a new user are done.
     pub first_steps: [bool; 4],
     pub shows_first_steps: bool,
     pub is_lecture: bool,
@@ -31,7 +33,8 @@ pub struct Visit {
     pub asks_questions: bool,
     pub is_paced: bool,
     pub shows_failures: bool,
-    /// The reader's own cluster, if it is set aside. See [`Session::home_code`].
+    /// The reader's own cluster, if it is set aside: its encoded history, and whether it showed the failure table. See
+    /// [`Session::home_code`].
     pub home: Option<(String, bool)>,
     pub progress: Option<LessonProgress>,
     pub hand_in: HandIn,

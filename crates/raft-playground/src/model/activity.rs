@@ -1,5 +1,6 @@
-//! The part of the ring that changes with every write: the log tails, the leaders' tallies, the clients and the
-//! effects. The page draws it on the canvas, so a change does not re-render any component.
+//! The part of the cluster's picture that changes with every write: the end of each log, each leader's count of
+//! replicas (its *tally*), the clients, and brief notices such as "elected" (*effects*). The page draws these on the
+//! canvas, so a change does not re-render any component.
 
 use std::rc::Rc;
 
@@ -187,7 +188,7 @@ pub(crate) fn calmed(effects: &[Effect]) -> Vec<Effect> {
     const COMMITS_ROUTINE: usize = 3;
     let is_alike = |one: &Effect, other: &Effect| match (&one.kind, &other.kind) {
         _ if one.server != other.server => false,
-        (EffectKind::Lost { from }, EffectKind::Lost { from: other }) => from == other,
+        (EffectKind::Lost { from }, EffectKind::Lost { from: other_from }) => from == other_from,
         (one, other) => std::mem::discriminant(one) == std::mem::discriminant(other),
     };
     let mut kept: Vec<Effect> = Vec::new();

@@ -1,4 +1,5 @@
-//! The history's branches, and the comparison between two of them.
+//! The history's branches, and the comparison between two of them. When the user rewinds and changes the past, the old
+//! future is kept as a *branch*.
 
 use std::rc::Rc;
 

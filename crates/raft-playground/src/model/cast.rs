@@ -1,5 +1,5 @@
-//! What appears in an example at one time or another. The picture makes room for all of it from the start, so that
-//! nothing moves while the example plays.
+//! An example's *cast*: every server, client and symbol that appears in it at some time. The picture makes room for all
+//! of them from the start, so that nothing moves while the example plays. A *stop* is a moment with a caption.
 
 use serde::{Deserialize, Serialize};
 
@@ -25,13 +25,15 @@ pub struct Cast {
     pub symbols_by_stop: Vec<Vec<Symbol>>,
 }
 
-/// A mark that the key can explain, in the key's order: what is at a server, and then what is on a link.
+/// A symbol that the picture's legend can explain. The variants are in the legend's order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Symbol {
     Committed,
     Uncommitted,
     NotDurable,
+    /// An entry that conflicts with the leader's.
     Differs,
+    /// An entry on a crashed server's disk.
     Kept,
     NoOp,
     Timer,
@@ -40,6 +42,7 @@ pub enum Symbol {
     Vote,
     NoVote,
     PreVote,
+    /// A follower's acknowledgment.
     Stored,
     Rejected,
     TakeOver,
@@ -48,6 +51,7 @@ pub enum Symbol {
     SlowLink,
     /// A link whose own settings make it faster, or less reliable.
     AlteredLink,
+    /// A count of votes or replicas toward a majority.
     Tally,
 }
 

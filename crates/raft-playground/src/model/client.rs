@@ -1,4 +1,4 @@
-//! A client in a corner of the ring.
+//! What the picture shows about a client: its pending request and its last answer.
 
 use std::rc::Rc;
 
@@ -22,7 +22,8 @@ pub struct ClientView {
 }
 
 impl ClientView {
-    /// The last answer, unless a reader could take it for the answer to the pending request.
+    /// The last answer, unless a reader could mistake it for the answer to the pending request. While `x=4` is pending,
+    /// "x=3 is written" is still shown, but an earlier "x=4 is written" or a read's value is not.
     pub fn shown_answer(&self) -> Option<&AnswerView> {
         self.answer.as_ref().filter(|answer| match (answer, &self.call) {
             (_, None) => true,

@@ -79,6 +79,7 @@ pub struct ClusterSettings {
     pub snapshot_every: u64,
     /// Each option, whether it is on, and the reason if it cannot be changed.
     pub switches: [(Switch, bool, Option<Text>); 5],
+    /// The rules of Raft that are switched off.
     pub off: Vec<Rule>,
     /// Whether entries show only their terms, because the servers started with given logs that name no commands.
     pub shows_only_terms: bool,

@@ -24,7 +24,8 @@ impl ServerView {
 
     /// How fast or slow the server's clock runs; `None` if it does not drift.
     pub fn clock(&self) -> Option<Text> {
-        let percent = self.drift_ppm.unsigned_abs().div_ceil(10_000);
+        const PPM_PER_PERCENT: u64 = 10_000;
+        let percent = self.drift_ppm.unsigned_abs().div_ceil(PPM_PER_PERCENT);
         match self.drift_ppm {
             0 => None,
             1.. => Some(ring::clock_fast(percent)),

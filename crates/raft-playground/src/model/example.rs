@@ -1,5 +1,8 @@
 //! Examples: recorded histories with captions. The build generates them from the scenarios in `raft-scenario`, one file
 //! per language.
+//!
+//! Playback pauses at a [`Stop`] for each caption. The page and its links call a stop a *step* and count from 1,
+//! whereas [`Stop::step`] counts the steps of the simulation.
 
 use std::rc::Rc;
 
@@ -59,7 +62,7 @@ pub struct Example {
     pub text: Rc<str>,
     /// The recording's code, positioned at the first stop.
     pub code: Rc<str>,
-    /// Playback never begins before this time, at which the election of a given leader is over.
+    /// Playback never begins before this time. If the scenario names an initial leader, this skips its election.
     pub start_us: u64,
     pub stops: Vec<Stop>,
     /// The questions that the example answers, each with its answer.
@@ -77,6 +80,7 @@ pub struct Example {
 }
 
 impl Example {
+    /// The outline of the example's sequence diagram: where it begins, where it restarts, and which moments have text.
     pub fn plot(&self) -> Plot {
         let captions = self
             .stops
@@ -256,7 +260,8 @@ impl OpenExample {
         self.example.stops.len() - usize::from(self.is_tour())
     }
 
-    /// The look of the caption that is shown, or that the example is playing toward once its diagram has begun.
+    /// The sequence diagram's settings for the current stop. While the example is playing, the next stop's settings
+    /// apply, unless the diagram has yet to restart before that stop.
     pub fn look(&self) -> Option<&StopLook> {
         let nth = if self.is_running && !self.awaits_break {
             self.reached

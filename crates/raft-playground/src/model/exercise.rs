@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 pub enum Exercise {
     /// The reader predicts what the next caption will say.
     Choices {
+        /// The text of each choice.
         words: Vec<Rc<str>>,
         /// The index of the correct choice.
         right: usize,
@@ -17,6 +18,7 @@ pub enum Exercise {
     Goals {
         /// The input for [`raft_scenario::Task::parse`].
         task: Rc<str>,
+        /// The description of each goal.
         words: Vec<Rc<str>>,
         puzzle: Option<Puzzle>,
     },
@@ -47,7 +49,8 @@ pub enum ExerciseInput {
     ShowHint,
 }
 
-/// What the reader should do next in the tour, the first steps or a puzzle. It never takes more than one click.
+/// What the reader should do next in the tour, the first steps or a puzzle. It never takes more than one click. A
+/// number in a variant is a server's ID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hint {
     Play,

@@ -1,6 +1,7 @@
 //! The figure that summarizes Raft's rules (the paper's figure 2 in our own words), and which of its clauses are lit.
 //!
 //! A [`Clause`] is one line of the figure. Some clauses correspond to a [`Rule`] in the core that can be switched off.
+//! A clause *lights up* on the page when a server has just executed it.
 
 use playground_text::{Text, figure as words};
 use raft_core::Rule;
@@ -146,8 +147,8 @@ impl Clause {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Act {
     pub clause: Clause,
-    /// The disabled rule that would have changed the decision. It may cover only a detail of the clause, in which case
-    /// its switch is only in the menu.
+    /// The disabled rule that would have changed the decision. If that rule covers only a detail of the clause, it is
+    /// not the one that [`Clause::rule`] returns, and can only be switched in the menu.
     pub missing: Option<Rule>,
     /// The lines that executed the clause, or those that check the missing rule.
     pub source: &'static Source,

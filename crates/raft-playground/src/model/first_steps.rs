@@ -1,4 +1,5 @@
-//! The first steps: four things that a new user should try, each in several stages.
+//! The *first steps* are four tasks that the page suggests to a new user, such as crashing the leader. Each step goes
+//! through several stages, which tell the user what to do or wait for next.
 
 use super::exercise::Hint;
 

@@ -1,4 +1,4 @@
-//! What an author or a caption points at.
+//! The servers, clients and log entries that an author has asked the picture to emphasize.
 
 use std::rc::Rc;
 
@@ -63,6 +63,7 @@ impl FromIterator<Target> for Highlight {
 }
 
 impl Target {
+    /// Parses one item in any letter case: `S1`, `C2`, `index 3` or `S1 index 3`. Numbers start at 1.
     fn parse(item: &str) -> Option<Target> {
         // Scenarios call an index an entry, as in `look at entry 2`.
         let item = item.to_lowercase().replace("entry", "index");
@@ -94,7 +95,12 @@ mod tests {
         let entry = Target::Entry { server: 3, index: 4 };
         let expected = [Target::Server(1), Target::Index(2), entry, Target::Client(2)];
         assert!(highlight.targets().eq(expected));
-        assert!(highlight.covers(5, 2) && highlight.covers(3, 4) && !highlight.covers(1, 4));
+
+        // "index 2" applies to every server, but "s3 Entry 4" only to S3.
+        assert!(highlight.covers(5, 2));
+        assert!(highlight.covers(3, 4));
+        assert!(!highlight.covers(1, 4));
+
         assert_eq!(Highlight::parse("none"), Ok(Highlight::default()));
     }
 

@@ -29,6 +29,7 @@ fn configuration_label(configuration: &Configuration) -> String {
     label
 }
 
+/// Formats sorted IDs as a set, with three or more consecutive ones as a range: `{1,2,4–6}`.
 fn id_set_label(members: &[NodeId]) -> String {
     // The label must be short, and the end must be visible: configurations often differ only in their last member.
     let runs = members.chunk_by(|one, next| one.0 + 1 == next.0);
@@ -88,33 +89,35 @@ pub(crate) fn request_to_leader(command: &Command) -> Option<Text> {
     }
 }
 
-/// Formats a partition as `S1 S2 | S3`, with `sign` between the groups.
-pub(crate) fn groups(groups: &[Vec<NodeId>], sign: &str) -> Text {
-    fn joined(texts: impl Iterator<Item = Text>, sign: &str) -> Text {
-        let all = texts.reduce(|first, next| story::side_by_side(first, sign, next));
+/// Formats a partition as `S1 S2 | S3`, with `separator` between the groups.
+pub(crate) fn groups(groups: &[Vec<NodeId>], separator: &str) -> Text {
+    fn joined(texts: impl Iterator<Item = Text>, separator: &str) -> Text {
+        let all = texts.reduce(|first, next| story::side_by_side(first, separator, next));
         all.unwrap_or_else(|| trace::name(""))
     }
     let group = |group: &Vec<NodeId>| joined(group.iter().map(|id| story::server(id.0)), " ");
-    joined(groups.iter().map(group), sign)
+    joined(groups.iter().map(group), separator)
 }
 
 /// The index of the original entry, if the entry at `index` is a client's retry. `get` looks up an entry in the log.
 pub(crate) fn original<'a>(index: Index, get: impl Fn(Index) -> Option<&'a Entry<kv::Command>>) -> Option<Index> {
-    let write = |index| match &get(index)?.payload {
+    let request_at = |index| match &get(index)?.payload {
         Payload::Command(command) => Some((command.client, command.serial)),
         _ => None,
     };
-    let (client, serial) = write(index)?;
+    let (client, serial) = request_at(index)?;
 
     // A client's serial numbers only increase, so the search ends at its first entry with a lower one.
     let mut original = None;
     for earlier in (1..index.0).rev().map(Index).take_while(|&index| get(index).is_some()) {
-        if let Some((earlier_client, earlier_serial)) = write(earlier)
+        if let Some((earlier_client, earlier_serial)) = request_at(earlier)
             && earlier_client == client
         {
             if earlier_serial < serial {
                 break;
             }
+            // Prefer the oldest entry with the same serial. Failing that, a higher serial also shows that this entry is
+            // a late copy.
             if earlier_serial == serial || original.is_none() {
                 original = Some(earlier);
             }

@@ -1,4 +1,5 @@
-//! What is said in place of a log that ends before the entries on screen.
+//! The picture shows only the last few log indexes. If a server's log ends before them, a short text takes the place of
+//! its entries: how far it is behind the leader, or else how long it is.
 
 use playground_text::{Text, logs, picture};
 
@@ -9,12 +10,13 @@ use super::{Membership, Scene};
 #[derive(Clone, Copy, Debug)]
 pub struct Lag {
     entries: u64,
-    /// 0 if the server has nobody to catch up with.
+    /// The number of entries by which the log trails the leader's; 0 if the server has nobody to catch up with.
     behind: u64,
 }
 
 impl Lag {
-    /// Only a member can be behind, and only behind a leader that can commit: another's entries may be overwritten.
+    /// Measures a server's lag. Only a member counts as behind, and only if the leader can commit, because otherwise
+    /// the leader's extra entries may yet be overwritten.
     pub fn of(scene: &Scene, server: u64) -> Lag {
         let length = |server: u64| {
             scene
@@ -27,7 +29,7 @@ impl Lag {
             .servers
             .iter()
             .any(|view| view.id == server && view.membership == Membership::NotAMember);
-        // A trace does not reveal its leader's standing.
+        // An imported trace does not reveal whether its leader can commit, so assume that it can.
         let can_commit = scene
             .situation
             .leaders
@@ -49,7 +51,7 @@ impl Lag {
         }
     }
 
-    /// From the longest wording to the shortest.
+    /// Alternative texts, from the longest to the shortest, so that the caller can take the first that fits.
     pub fn wordings(self) -> Vec<Text> {
         match self.behind {
             0 => vec![self.text(), logs::ends_at(self.entries)],

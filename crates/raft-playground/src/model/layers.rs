@@ -79,6 +79,7 @@ impl Layers {
     /// Everything but the values, the countdowns, the votes of past elections, members that never change, a figure's
     /// timeline, and a sequence diagram's fields, states and disks.
     pub const DEFAULT: Layers = Layers(Layers::ALL.0 & !Layers::OFF_BY_DEFAULT);
+    /// Each `A & !B` is layer A's own bit, so that the layer B that it includes stays on.
     const OFF_BY_DEFAULT: u32 = (Layers::COUNTDOWNS.0 & !Layers::TIMERS.0)
         | (Layers::PAST_VOTES.0 & !Layers::VOTES.0)
         | (Layers::MEMBERS.0 & !Layers::CHANGING_MEMBERS.0)
@@ -137,9 +138,9 @@ impl Layers {
         ("none", Layers::NONE),
     ];
 
-    /// Parses names separated by spaces or commas. A minus sign removes a layer and a plus sign adds one: to the
-    /// default layers, unless others are listed before it. An empty text selects the default layers, and `none` shows
-    /// only the servers.
+    /// Parses layer names separated by spaces or commas. If the first name has a plus or minus sign, the list changes
+    /// the default layers; otherwise, it starts from nothing. For example, `-timers` is the default without timers, and
+    /// `roles terms` is only those two. An empty text selects the default layers, and `none` shows only the servers.
     pub fn parse(text: &str) -> Result<Layers, Text> {
         Layers::DEFAULT.changed_by(text)
     }
@@ -165,6 +166,7 @@ impl Layers {
     /// A layer's bits, without those of the layers that it merely needs.
     fn own_bits(self) -> u32 {
         match self.0 & !(Layers::LEADER.0 | Layers::TIMERS.0 | Layers::CLIENTS.0 | Layers::COMMITS.0) {
+            // Nothing is left if the layer is one of those four itself.
             0 => self.0,
             own => own,
         }
@@ -195,8 +197,8 @@ impl Layers {
     /// The candidate that a follower voted for, if the ring should show it.
     pub fn shown_vote(self, server: &ServerView) -> Option<u64> {
         let is_shown = self.has(Layers::PAST_VOTES) || server.leader.is_none();
-        let counts = server.membership != Membership::NotAMember;
-        if is_shown && counts {
+        let is_member = server.membership != Membership::NotAMember;
+        if is_shown && is_member {
             server.follower_vote()
         } else {
             None

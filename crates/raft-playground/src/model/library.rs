@@ -39,6 +39,7 @@ impl Library {
         postcard::from_bytes(bytes).ok()
     }
 
+    /// Looks up an example. The ID `with-X` names the variant of example X that has its disabled rule switched back on.
     pub fn find(&self, id: &str) -> Option<Rc<Example>> {
         let named = |id: &str| self.examples().find(|example| &*example.id == id);
         let variant = || named(id.strip_prefix(WITH)?)?.with_rule.clone();

@@ -1,4 +1,7 @@
-//! Decisions about timeouts, terms and votes.
+//! Describes a server's decisions about timeouts, terms and votes.
+//!
+//! Each function words one variant of `raft_core::Reason`: what `server` did, why, and which section of the Raft paper
+//! or dissertation covers it.
 
 use playground_text::{events, messages, reasons, server as roles, story};
 use raft_core::{NodeId, Term, VoteDenial};
@@ -10,7 +13,7 @@ use crate::model::Section::{Dissertation, Paper};
 pub(super) fn timed_out(server: u64, term: Term, waited_us: u64) -> Decision {
     let what = story::started_election(server, term.0);
     match waited_us {
-        // The model checker has no clocks.
+        // The model checker has no clocks and reports a wait of zero, which is not worth mentioning.
         0 => Decision::routine(what, Paper("5.2")),
         _ => Decision::new(what, reasons::election_timed_out(waited_us / 1_000), Paper("5.2")),
     }
@@ -27,12 +30,12 @@ pub(super) fn granted_pre_vote(server: u64, to: NodeId, next_term: Term) -> Deci
     Decision::new(what, why, Dissertation("9.6"))
 }
 
-pub(super) fn denied_pre_vote(server: u64, to: NodeId, by: VoteDenial) -> Decision {
-    let (why, section) = match by {
+pub(super) fn denied_pre_vote(server: u64, to: NodeId, denial: VoteDenial) -> Decision {
+    let (why, section) = match denial {
         VoteDenial::LowerTerm { mine, theirs } => {
             (reasons::term_has_begun(to.0, mine.0, theirs.0), Dissertation("9.6"))
         }
-        _ => denied(server, to.0, by),
+        _ => denied(server, to.0, denial),
     };
     Decision::new(messages::denies_pre_vote(server, to.0), why, section)
 }
@@ -46,12 +49,14 @@ pub(super) fn counted_pre_vote(server: u64, from: NodeId, granted: bool, votes: 
     Decision::new(what, reasons::pre_votes_so_far(votes, needed), Dissertation("9.6"))
 }
 
+/// The first stage of a two-stage election: the server has timed out, and waits `delay_us` before it requests votes.
 pub(super) fn began_delay(server: u64, term: Term, waited_us: u64, delay_us: u64) -> Decision {
     let what = story::waits_to_campaign(server, term.0, delay_us / 1_000);
     let why = reasons::heartbeat_timed_out(waited_us / 1_000);
     Decision::new(what, why, Paper("5.2"))
 }
 
+/// The second stage: the server requests votes. `own_vote` is whether it has voted for itself.
 pub(super) fn ended_delay(server: u64, term: Term, own_vote: bool) -> Decision {
     let what = if own_vote {
         story::started_election(server, term.0)
@@ -81,8 +86,8 @@ pub(super) fn granted_vote(server: u64, to: NodeId, term: Term) -> Decision {
     Decision::new(story::granted_vote(server, to.0, term.0), why, Paper("5.2"))
 }
 
-pub(super) fn denied_vote(server: u64, to: NodeId, by: VoteDenial) -> Decision {
-    let (why, section) = denied(server, to.0, by);
+pub(super) fn denied_vote(server: u64, to: NodeId, denial: VoteDenial) -> Decision {
+    let (why, section) = denied(server, to.0, denial);
     Decision::new(story::denied_vote(server, to.0), why, section)
 }
 

@@ -1,4 +1,7 @@
-//! Decisions about appending, replicating and committing entries.
+//! Describes a server's decisions about appending, replicating and committing entries.
+//!
+//! Each function words one variant of `raft_core::Reason`: what `server` did, why, and which section of the Raft paper
+//! or dissertation covers it. A routine decision has no "why".
 
 use playground_text::{events, reasons, story};
 use raft_core::{EntriesRejection, Index, NodeId, Term};
@@ -20,11 +23,12 @@ pub(super) fn accepted(server: u64, from: NodeId, matched: Index, appended: u64,
     Decision::routine(what, Paper("5.3"))
 }
 
-pub(super) fn rejected(server: u64, from: NodeId, by: EntriesRejection) -> Decision {
-    let (why, section) = refusals::rejected(from.0, by);
+pub(super) fn rejected(server: u64, from: NodeId, rejection: EntriesRejection) -> Decision {
+    let (why, section) = refusals::rejected(from.0, rejection);
     Decision::new(story::rejected_entries(server, from.0), why, section)
 }
 
+/// The leader lowered a follower's next index after a rejection.
 pub(super) fn went_back(server: u64, to: NodeId, next_index: Index) -> Decision {
     let why = reasons::follower_differs(to.0);
     Decision::new(story::went_back(server, to.0, next_index.0), why, Paper("5.3"))
@@ -39,6 +43,7 @@ pub(super) fn noted_match(server: u64, from: NodeId, matched: Index) -> Decision
     Decision::routine(events::matched(server, from.0, matched.0), Paper("5.3"))
 }
 
+/// A majority stores the entry, but the leader cannot commit it by counting replicas: it is from an earlier term.
 pub(super) fn held_commit(server: u64, index: Index, entry_term: Term, current_term: Term) -> Decision {
     let why = reasons::of_earlier_term(entry_term.0, current_term.0);
     Decision::new(story::held_commit(server, index.0), why, Paper("5.4.2"))

@@ -1,4 +1,4 @@
-//! An event's causes: one line per step, plus other events that made it possible.
+//! Lists an event's causes: one line per simulation step, plus other events that made the event possible.
 //!
 //! The simulator records at most one cause for each event, so an event's causes form a chain into the past. The
 //! explanation is built in three stages:
@@ -101,6 +101,7 @@ pub(super) fn causes(
     let since = causes.last().map_or(0, |cause| cause.event);
     contributing.retain(|cause| root == RootCause::Outside || cause.by_hand || cause.event > since);
     for cause in contributing {
+        // Keep the list sorted, latest first, and skip events that it already has.
         if let Err(index) = causes.binary_search_by(|other| cause.event.cmp(&other.event)) {
             causes.insert(index, cause);
         }
@@ -125,10 +126,11 @@ fn chain_of_lines(timeline: &Timeline, narrator: &Narrator, event: &Event, befor
     let mut last_step = event.step;
     let mut rest = before;
     while causes.len() <= LINES_MAX
-        && let Some((cause, before)) = rest.split_first()
+        && let Some((cause, older)) = rest.split_first()
     {
-        let effect = std::mem::replace(&mut later, cause);
-        rest = before;
+        let effect = later;
+        later = cause;
+        rest = older;
         contributing.extend(why_leader_was_silent(timeline, narrator, effect, cause));
 
         let story_line = line_for(narrator, cause);
@@ -139,15 +141,15 @@ fn chain_of_lines(timeline: &Timeline, narrator: &Narrator, event: &Event, befor
 
         // If the story no longer has a line for this step, describe its election, which is the most informative event,
         // or else its first event.
-        let (same_step, earlier) = before.split_at(before.partition_point(|other| other.step == last_step));
+        let (same_step, earlier) = older.split_at(older.partition_point(|other| other.step == last_step));
         let is_elected = matches!(cause.kind, EventKind::Because(Reason::Elected { .. }));
-        let (cause, before) = match same_step.last() {
+        let (described, remaining) = match same_step.last() {
             Some(first) if story_line.is_none() && !is_elected => (first, earlier),
-            _ => (cause, before),
+            _ => (cause, older),
         };
-        later = cause;
-        rest = before;
-        causes.push(describe_step(timeline, cause, effect, before, story_line));
+        later = described;
+        rest = remaining;
+        causes.push(describe_step(timeline, described, effect, remaining, story_line));
     }
     ChainLines { causes, contributing }
 }
@@ -203,7 +205,7 @@ fn is_uninformative(cause: &Event, effect: &Event, story_line: Option<&StoryLine
         is_timer(cause) && is_timer(effect) && cause.server == effect.server && story_line.is_none();
     // The last message that the server heard. It was the silence afterward that led to the election.
     let is_last_heard = is_timer(effect) && matches!(cause.kind, EventKind::Delivered { .. }) && story_line.is_none();
-    is_departure && cause.cause.is_some() || is_earlier_heartbeat || is_last_heard
+    (is_departure && cause.cause.is_some()) || is_earlier_heartbeat || is_last_heard
 }
 
 /// Describes a client's first attempt at a request, including the server that it asked.

@@ -1,8 +1,10 @@
 //! Follows an event's causes into the past.
 //!
 //! The simulator records at most one cause for each event, so the causes form a chain. It runs backward in time: each
-//! event is followed by its cause. Where a heartbeat only carried the news, the recorded chain would lead to a timer,
-//! so it is rerouted to the source of the news.
+//! event is followed by its cause.
+//!
+//! The recorded chain can mislead. If a follower learns of a commit from a heartbeat, the chain leads to the leader's
+//! heartbeat timer. It is then rerouted to the *milestone*, here the commit, that the heartbeat reported.
 
 use raft_core::{Index, NodeId, Reason, Term};
 use raft_sim::{Event, EventId, EventKind, Milestone, MilestoneKind, Timeline};
@@ -31,7 +33,7 @@ pub(super) fn chain(timeline: &Timeline, narrator: &Narrator, id: EventId) -> Ve
     chain
 }
 
-/// A heartbeat's acknowledgment can overtake an entry's, and so be the one that commits the entry.
+/// An entry that was committed by a heartbeat's acknowledgment, which overtook the entry's own acknowledgment.
 struct OvertakenEntry {
     /// The heartbeat's arrival at the follower.
     heartbeat: EventId,
@@ -45,6 +47,7 @@ fn overtaken_entry(timeline: &Timeline, narrator: &Narrator, chain: &[Event]) ->
         .iter()
         .find_map(|event| Some((event, committed_index(timeline, event)?)))?;
 
+    // Walk back: the commit, the acknowledgment's arrival, its sending, and the arrival of the heartbeat.
     let cause = |effect: &Event| chain.iter().find(|event| Some(event.id) == effect.cause);
     let is_delivery = |event: &&Event| matches!(event.kind, EventKind::Delivered { .. });
     let acknowledgement = cause(commit).filter(is_delivery)?;

@@ -27,6 +27,7 @@ enum ServerFault {
 }
 
 impl Faults {
+    /// Records the fault that an event begins or ends. `members` is needed to turn a partition into cut links.
     pub(super) fn update(&mut self, event: &Event, members: &[NodeId]) {
         let server = event.server.unwrap_or_default();
         match &event.kind {
@@ -72,8 +73,11 @@ impl Faults {
         }
     }
 
-    /// Whether a leader can answer a request. Most operations need a majority, and a write needs a majority that can
-    /// store it.
+    /// Whether `server`, as the leader, can answer a request. A local read needs only the server itself, any other read
+    /// needs a majority, and a write needs a majority that can store it. No majority is needed if `operation` is
+    /// `None`.
+    ///
+    /// `is_quorum` tells whether the servers that satisfy a predicate form a majority.
     pub(super) fn can_answer(
         &self,
         server: NodeId,
@@ -81,17 +85,17 @@ impl Faults {
         is_quorum: impl Fn(&dyn Fn(NodeId) -> bool) -> bool,
     ) -> bool {
         let has_fault = |id, why| self.server_faults.contains(&(id, why));
-        let works = |id| !has_fault(id, ServerFault::Down) && !has_fault(id, ServerFault::Paused);
-        let writes = matches!(operation, Some(Operation::Write(_)));
-        let passes = |from, to| !self.cut.contains(&(from, to)) && !self.dead_links.contains(&(from, to));
-        let hears = |id| id == server || passes(server, id) && passes(id, server);
-        let answers = |id| works(id) && hears(id) && !(writes && has_fault(id, ServerFault::DiskStalled));
+        let is_running = |id| !has_fault(id, ServerFault::Down) && !has_fault(id, ServerFault::Paused);
+        let is_write = matches!(operation, Some(Operation::Write(_)));
+        let is_link_up = |from, to| !self.cut.contains(&(from, to)) && !self.dead_links.contains(&(from, to));
+        let is_connected = |id| id == server || (is_link_up(server, id) && is_link_up(id, server));
+        let answers = |id| is_running(id) && is_connected(id) && !(is_write && has_fault(id, ServerFault::DiskStalled));
 
-        let needs_nobody = match operation {
+        let can_answer_alone = match operation {
             None => true,
             Some(Operation::Read { mode, .. }) => *mode == ReadMode::Local,
             Some(Operation::Write(_)) => false,
         };
-        works(server) && !self.loses_all && (needs_nobody || is_quorum(&answers))
+        is_running(server) && !self.loses_all && (can_answer_alone || is_quorum(&answers))
     }
 }

@@ -2,7 +2,8 @@
 //! users want to know.
 //!
 //! A replay first finds how far the request got: its fate. Each fate has a few suspects, such as a dropped message or a
-//! slow disk. They are looked up in the story in a fixed order, and the first one that applies is blamed.
+//! slow disk. They are looked up in a fixed order in the story, which has a line for each notable event, and the first
+//! one that applies is blamed.
 
 use raft_core::NodeId;
 use raft_sim::{Command, Event, EventId, EventKind, Links, MessageId, Operation, Timeline};
@@ -81,8 +82,8 @@ const LONG_US: u64 = 100_000;
 /// Any loss at all can explain a lost message.
 const LOSS_PPM_MIN: u64 = 1;
 
-/// The line about the last command before an event for which `value` returns a number, provided that the number is at
-/// least `least`.
+/// Finds the last command before an event that changed a setting, and returns its line if the new value is at least
+/// `least`. `value` extracts the setting from a command, and returns `None` for unrelated commands.
 fn last_setting_at_least(
     narrator: &Narrator,
     before: EventId,
@@ -143,24 +144,24 @@ fn trace_request(
     let EventKind::Asked { client, serial, .. } = asked.kind else {
         return (fate, answer);
     };
-    timeline.replay_between(asked.at, until.at, |passed| {
-        if passed.id <= asked.id || passed.id >= until.id {
+    timeline.replay_between(asked.at, until.at, |event| {
+        if event.id <= asked.id || event.id >= until.id {
             return;
         }
-        match passed.kind {
-            EventKind::RequestLost { message, .. } if message == request => fate = RequestFate::Lost(passed.id),
+        match event.kind {
+            EventKind::RequestLost { message, .. } if message == request => fate = RequestFate::Lost(event.id),
             EventKind::RequestDelivered { message, .. } if message == request => fate = RequestFate::Arrived,
             EventKind::Answered {
                 message,
-                client: of,
-                serial: number,
+                client: answered_client,
+                serial: answered_serial,
                 ..
-            } if (of, number) == (client, serial) => {
+            } if (answered_client, answered_serial) == (client, serial) => {
                 answer = Some(message);
-                fate = RequestFate::Answered(passed.id);
+                fate = RequestFate::Answered(event.id);
             }
             EventKind::AnswerLost { message, .. } if answer == Some(message) => {
-                fate = RequestFate::AnswerLost(passed.id);
+                fate = RequestFate::AnswerLost(event.id);
             }
             _ => {}
         }

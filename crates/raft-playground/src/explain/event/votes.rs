@@ -1,4 +1,4 @@
-//! Finds the event or message that explains a vote's state.
+//! Finds the event or message to show when the user selects one of a candidate's votes, counted or still missing.
 
 use raft_core::aliases::TimeoutNowReceived;
 use raft_core::{Body, NodeId, Reason};
@@ -11,6 +11,7 @@ use crate::model::Selection;
 /// waiting for, or the event in which that message was lost.
 pub(crate) fn select_vote(timeline: &Timeline, candidate: NodeId, voter: NodeId) -> Option<Selection> {
     let has_answer = timeline.world().has_answer(candidate, voter)?;
+    // A candidate's own vote needs no message, so the start of its campaign explains the vote.
     if voter == candidate {
         return select_latest_decision(timeline, candidate, begins_campaign);
     }
@@ -22,6 +23,8 @@ pub(crate) fn select_vote(timeline: &Timeline, candidate: NodeId, voter: NodeId)
     if let Some(id) = latest_vote_message(timeline, pair) {
         return Some(Selection::Message(id));
     }
+
+    // Nothing is in flight. Take the latest loss between the two servers or message to the voter, whichever is later.
     select_latest_event(timeline, |event| match event.kind {
         EventKind::Lost { from, .. } | EventKind::Undeliverable { from, .. } => {
             pair.contains(&from) && event.server.is_some_and(|to| pair.contains(&to))

@@ -1,4 +1,5 @@
-//! Texts for events that have no line in the story.
+//! Describes routine events, such as deliveries and disk writes. The story (the page's list of notable events) has no
+//! line for them, but they still appear among an event's causes.
 
 use playground_text::{Text, events, messages, story};
 use raft_core::{NodeId, Reason, Write};
@@ -54,7 +55,7 @@ fn message_sent(timeline: &Timeline, event: &Event, message: MessageId) -> Optio
     Some(short_text(message))
 }
 
-/// What a disk write has made durable.
+/// Describes what a disk write has made durable: its entries, or else its snapshot, or else its term and vote.
 pub(crate) fn durable<C>(server: u64, write: &Write<C>) -> Option<Text> {
     let suffix = write.suffix.as_ref().filter(|suffix| !suffix.entries.is_empty());
     if let Some(suffix) = suffix {
@@ -65,8 +66,8 @@ pub(crate) fn durable<C>(server: u64, write: &Write<C>) -> Option<Text> {
             _ => events::entries_durable(server, first, first + count - 1),
         });
     }
-    if let Some(write) = &write.snapshot {
-        return Some(events::snapshot_durable(server, write.snapshot.last.index.0));
+    if let Some(saved) = &write.snapshot {
+        return Some(events::snapshot_durable(server, saved.snapshot.last.index.0));
     }
     let hard_state = write.hard_state?;
     let term = hard_state.current_term.0;

@@ -1,4 +1,6 @@
-//! Builds the lines of the story.
+//! Builder methods for a `Story`, which is one line in the page's list of events: who did what, and why.
+//!
+//! A typical line is `Story::new(event, who, what).because(why).see(Paper("5.2"))`.
 
 use playground_text::{Text, reasons};
 use raft_core::Rule;
@@ -38,7 +40,8 @@ impl Story {
         }
     }
 
-    /// Gives the disabled rule, if any, as the reason.
+    /// Records that the event happened without `rule`, which the user has switched off, and says so in the reason.
+    /// `None` changes nothing.
     pub(super) fn without(mut self, rule: Option<Rule>) -> Story {
         if let Some(rule) = rule {
             self.why = Some(why_without(rule, self.why));

@@ -1,10 +1,11 @@
-//! Lines about clients' requests and their answers.
+//! Writes the story's lines about clients' requests and their answers. The story is the page's list of events, and each
+//! `Story` value is one line.
 //!
 //! A client sends a request, a server answers or rejects it, and the client receives the result. Either message can be
 //! lost, and a client that times out tries again. The methods follow that order.
 //!
-//! The user's own clients get a line at each stage. The workload's clients would flood the story, so they get lines
-//! only for trouble: a message that the user has dropped, a retry or an outdated read.
+//! The user's own clients get a line at each stage. The automatic clients would flood the story, so they get lines only
+//! for trouble: a message that the user has dropped, a retry or an outdated read.
 
 use playground_text::{Text, reasons, story};
 use raft_core::{Index, NodeId, ReadId, ReadMode, Reason, Refusal, Rule};
@@ -151,7 +152,7 @@ impl StepContext<'_> {
             _ => None,
         });
         let is_this_read = |id: ReadId| read == Some(id);
-        let mut known = self.reasons(server).filter_map(|reason| match *reason {
+        let mut explanations = self.reasons(server).filter_map(|reason| match *reason {
             Reason::ReadConfirmed { id, .. } if is_this_read(id) && self.is_sole_voter(server) => {
                 Some((reasons::sole_voter(), Paper("8")))
             }
@@ -161,7 +162,9 @@ impl StepContext<'_> {
             }
             _ => None,
         });
-        known.next().unwrap_or_else(|| (reasons::local_read(), Paper("8")))
+        explanations
+            .next()
+            .unwrap_or_else(|| (reasons::local_read(), Paper("8")))
     }
 
     pub(super) fn lost_answer_line(
@@ -184,7 +187,8 @@ impl StepContext<'_> {
         })
     }
 
-    /// Adds to the reason for a retry whether a write can take effect twice.
+    /// Extends a retry's reason with a sentence on whether the write can take effect twice. A read needs no such
+    /// sentence.
     fn with_retry_effect(&self, story: Story, operation: &Operation) -> Story {
         let story = story.see(Paper("8"));
         match (operation, self.if_disabled(Rule::DeduplicateRetries)) {
@@ -194,7 +198,8 @@ impl StepContext<'_> {
         }
     }
 
-    /// Why a leader appends a write that it already has at `first`. The network, too, can repeat a request.
+    /// Why a leader appends a write that it already has at index `first`. The client's retry is blamed only if the
+    /// network cannot have duplicated the request.
     pub(super) fn why_repeated(&self, command: &kv::Command, first: Index) -> Text {
         let call = self.world().client(command.client).and_then(Client::call);
         let has_retried = call.is_some_and(|call| call.serial == command.serial && call.tries > 1);

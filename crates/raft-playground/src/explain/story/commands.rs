@@ -1,4 +1,4 @@
-//! Lines about the user's commands.
+//! Describes the user's commands for the story, the page's list of events.
 //!
 //! A line is a `Story`: who acted, what happened and, with `because`, why it matters. Most commands that are invalid or
 //! name a missing server get no line.
@@ -76,16 +76,15 @@ impl StepContext<'_> {
                 has_workload.then(|| cluster_line(story::workload_stopped()))
             }
             Command::SetRule { rule, on } => {
-                let [rule, _] = rule_texts(*rule);
+                let [name, _] = rule_texts(*rule);
                 Some(if *on {
-                    cluster_line(story::rule_on(rule))
+                    cluster_line(story::rule_on(name))
                 } else {
-                    cluster_line(story::rule_off(rule)).because(reasons::broken_on_purpose())
+                    cluster_line(story::rule_off(name)).because(reasons::broken_on_purpose())
                 })
             }
             Command::SetSettings(settings) => {
-                let what = self.describe_switch(settings);
-                let what = what.unwrap_or_else(story::settings_changed);
+                let what = self.describe_switch(settings).unwrap_or_else(story::settings_changed);
                 settings
                     .check()
                     .is_ok()
@@ -121,7 +120,7 @@ impl StepContext<'_> {
             // The timer for CheckQuorum or for a transfer comes first.
             Some(_) => story::timer_forced(server.0),
             None if node.configuration().is_voter(server) => story::made_to_time_out(server.0),
-            // The page shows no timer for it. If it campaigns anyway, that gets its own line.
+            // The page shows no timer for a non-voter. If one campaigns anyway, that gets its own line.
             None => return None,
         };
         Some(Story::new(event, Actor::Server(server.0), what).because(reasons::clock_set_forward()))
@@ -130,6 +129,7 @@ impl StepContext<'_> {
     fn drift_line(&self, event: &Event, server: u64) -> Option<Story> {
         let actor = Actor::Server(server);
         let what = match self.world().drift_ppm(NodeId(server)) {
+            // A drift of zero is news only if the clock was drifting before.
             0 if !self.before.drifting_clocks.contains(&NodeId(server)) => return None,
             0 => return Some(Story::new(event, actor, story::clock_right(server))),
             fast @ 1.. => story::clock_fast(server, fast.unsigned_abs()),
@@ -141,8 +141,8 @@ impl StepContext<'_> {
     /// Describes the option that the new settings switch on or off, if exactly one option changes.
     fn describe_switch(&self, settings: &Arc<Settings>) -> Option<Text> {
         let before = self.timeline.settings_before(settings);
-        let toggled = |switch: &Switch| switch.is_on(before) != switch.is_on(settings);
-        let mut toggled = Switch::ALL.into_iter().filter(toggled);
+        let is_toggled = |switch: &Switch| switch.is_on(before) != switch.is_on(settings);
+        let mut toggled = Switch::ALL.into_iter().filter(is_toggled);
         match (toggled.next(), toggled.next()) {
             (Some(switch), None) if switch.is_on(settings) => Some(story::option_on(switch.name())),
             (Some(switch), None) => Some(story::option_off(switch.name())),
@@ -156,6 +156,7 @@ impl StepContext<'_> {
         let time = duration_text(us_min, us_max);
         let story = match server {
             Some(server) => {
+                // A server that does not exist gets no line.
                 self.role(server)?;
                 Story::new(event, Actor::Server(server.0), story::disk_set(server.0, time))
             }

@@ -1,4 +1,4 @@
-//! The lines about a server that crashes or starts, which say what its disk has kept.
+//! Describes crashes and starts for the story, the page's list of events. Each line says what the server's disk kept.
 
 use playground_text::{reasons, story};
 use raft_core::{Index, NodeId, Term};
@@ -11,21 +11,23 @@ use crate::model::{Actor, Story, StoryKind};
 impl StepContext<'_> {
     /// The line about a server that has restarted, or has started for the first time because it is being added.
     pub(super) fn start_line(&self, event: &Event, server: NodeId, term: Term) -> Story {
-        let is_change = |event: &Event| {
+        let is_membership_change = |event: &Event| {
             let EventKind::Commanded(command) = &event.kind else {
                 return false;
             };
             matches!(command, Command::ChangeMembers { .. } | Command::ChangeMembersAt { .. })
         };
         let who = Actor::Server(server.0);
-        if self.events.iter().any(is_change) {
+        if self.events.iter().any(is_membership_change) {
             let story = Story::new(event, who, story::joined(server.0));
             return story.because(reasons::empty_disk()).see(Paper("6"));
         }
-        let last = self.world().last_durable(server).0;
+
+        let last_index = self.world().last_durable(server).0;
+        // A snapshot index of 0 means that there is no snapshot.
         let why = match self.world().node_of(server).map(|node| node.snapshot().last.index.0) {
-            Some(index @ 1..) => reasons::restarted_from_snapshot(term.0, index, last.saturating_sub(index)),
-            _ => reasons::restarted(term.0, last),
+            Some(index @ 1..) => reasons::restarted_from_snapshot(term.0, index, last_index.saturating_sub(index)),
+            _ => reasons::restarted(term.0, last_index),
         };
         Story::new(event, who, story::restarted(server.0))
             .of_kind(StoryKind::Restarted)
@@ -64,6 +66,9 @@ fn with_crash_losses(event: &Event, story: Story) -> Story {
     else {
         return story;
     };
+
+    // The log in memory ended at `had`, and its entries up to `kept` survive. Entries on disk after `kept` are ones
+    // that the server had deleted in memory only, so the crash brings them back.
     let log = match (kept, had) {
         _ if on_disk > kept => reasons::deletion_lost(kept, on_disk - kept),
         (_, 0) => reasons::log_was_empty(),

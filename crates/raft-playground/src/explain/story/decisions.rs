@@ -1,4 +1,4 @@
-//! Lines about servers' decisions.
+//! Describes servers' decisions for the story, the page's list of events. Each `Story` value is one line.
 //!
 //! A node reports each decision as a `Reason`. A routine decision gets no line. Any other starts as a plain line, which
 //! says what happened and why. That line is then refined with what the reason alone does not tell, such as the server's
@@ -31,6 +31,7 @@ impl StepContext<'_> {
             return None;
         }
         let mut line = self.plain_line(event, id, reason);
+        // A server that has just restarted knows no leader, but withholds its vote in case a lease still depends on it.
         if defends_leader(reason) && !self.world().server(id).is_some_and(Server::has_known_leader) {
             line = line.because(reasons::may_owe_lease()).see(Dissertation("6.4.1"));
         }

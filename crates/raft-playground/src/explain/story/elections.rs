@@ -1,6 +1,7 @@
-//! Lines about timeouts, the start of an election and changes of term.
+//! Describes timeouts, the start of an election and changes of term for the story, the page's list of events.
 //!
-//! Each method that takes a `line` gets the plain line for a decision, and adds what the rest of the step shows.
+//! A method that takes a `line` gets the generic description of a server's decision, and refines it with the other
+//! events of the same simulation step.
 
 use playground_text::{reasons, story};
 use raft_core::{NodeId, Reason, Term};
@@ -14,13 +15,13 @@ impl StepContext<'_> {
     /// Adds the reason for an election. With PreVote, the timeout already had its own line, so the reason is the
     /// majority of pre-votes.
     pub(super) fn with_election_reason(&self, server: NodeId, waited_us: u64, line: Story) -> Story {
-        let votes = self.reasons(server).filter_map(|reason| match *reason {
+        let pre_vote_counts = self.reasons(server).filter_map(|reason| match *reason {
             // The server's own pre-vote.
             Reason::PreVoteBegan { .. } => Some(1),
             Reason::PreVoteCounted { votes, .. } => Some(votes),
             _ => None,
         });
-        if let Some(votes) = votes.last() {
+        if let Some(votes) = pre_vote_counts.last() {
             return self.with_pre_vote_reason(server, votes, line);
         }
         let line = match self.why_not_elected(server) {
@@ -65,7 +66,8 @@ impl StepContext<'_> {
                 return Some(Story { what, ..line }.of_kind(Notable));
             }
             Role::Candidate => story::ended_candidacy(server, term),
-            _ => return (!self.reasons(id).any(voted)).then(|| line.of_kind(Consequence)),
+            _ if self.reasons(id).any(voted) => return None,
+            _ => return Some(line.of_kind(Consequence)),
         };
         Some(Story { what, ..line })
     }

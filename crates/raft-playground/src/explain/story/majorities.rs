@@ -1,4 +1,7 @@
-//! Reasons that count votes or copies, among the voters that the server had when it decided.
+//! Explains elections and commits by the majority behind them: how many servers voted, or which ones store an entry.
+//!
+//! The counts use the configuration that the server had when it decided, which the same simulation step may since have
+//! replaced. Each `with_*` method adds such an explanation to a line of the story, the page's list of events.
 
 use playground_text::{Text, reasons, story};
 use raft_core::{Configuration, Index, Node, NodeId, Reason, Rule};
@@ -15,7 +18,9 @@ pub(super) struct Ballot {
     candidate: NodeId,
     granted: u64,
     denied: u64,
+    /// The number of voters whose vote is still outstanding.
     missing: u64,
+    /// Whether the candidate's own vote has yet to reach its disk.
     awaits_own_vote: bool,
 }
 
@@ -24,6 +29,7 @@ impl Ballot {
         let candidacy = node.candidate_state()?;
         let members = node.configuration();
         let vote_of = |voter| match candidacy.votes.get(voter) {
+            // In a two-stage election, a server can campaign without voting for itself. That counts as a denial.
             None if voter == node.id() && !candidacy.own_vote => Some(false),
             vote => vote.copied(),
         };
@@ -135,10 +141,10 @@ impl StepContext<'_> {
         let Some(members) = self.world().configuration(server) else {
             return Vec::new();
         };
-        let learners_count = !self.world().rules().has(Rule::OnlyVotersCount);
+        let includes_learners = !self.world().rules().has(Rule::OnlyVotersCount);
         members
             .members()
-            .filter(|&id| learners_count || members.is_voter(id))
+            .filter(|&id| includes_learners || members.is_voter(id))
             .collect()
     }
 

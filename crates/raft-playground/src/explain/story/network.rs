@@ -1,4 +1,4 @@
-//! Lines about lost, duplicated and delayed messages.
+//! Describes lost, duplicated and delayed messages for the story, the page's list of events.
 
 use playground_text::{Text, reasons, story};
 use raft_core::{Body, NodeId};
@@ -9,6 +9,7 @@ use crate::model::Section::Paper;
 use crate::model::{Actor, Story};
 
 impl StepContext<'_> {
+    /// The line about a lost message between servers, if the user dropped it or it is a `notable_message`.
     pub(super) fn lost_message_line(
         &self,
         event: &Event,
@@ -19,8 +20,8 @@ impl StepContext<'_> {
         if let Some(dropped) = self.dropped_message_line(event, Actor::Server(from.0), Actor::Server(to.0)) {
             return Some(dropped.because(reasons::network_loses()).see(Paper("5.1")));
         }
-        let (_, what, was_cut) = self.before.notable_messages.iter().find(|(id, ..)| *id == message)?;
-        let what = story::lost_message(from.0, to.0, what.clone());
+        let (_, description, was_cut) = self.before.notable_messages.iter().find(|(id, ..)| *id == message)?;
+        let what = story::lost_message(from.0, to.0, description.clone());
         let why = if self.world().network().is_cut(from, to) {
             reasons::link_is_cut()
         } else if *was_cut {
@@ -42,7 +43,7 @@ impl StepContext<'_> {
     }
 
     /// A duplicate gets a line if the user created it, or if losing the message would get a line.
-    pub(super) fn duplicate_line(&self, event: &Event, message: MessageId, of: MessageId) -> Option<Story> {
+    pub(super) fn duplicate_line(&self, event: &Event, message: MessageId, original: MessageId) -> Option<Story> {
         let is_command = |event: &Event| matches!(event.kind, EventKind::Commanded(Command::Duplicate { .. }));
         let is_by_user = self.events.iter().any(is_command);
         let copy = self.world().in_flight().find(|in_flight| in_flight.id == message)?;
@@ -51,7 +52,7 @@ impl StepContext<'_> {
             Packet::Request(request) => self.timeline.is_own(request.client),
             Packet::Reply(reply) => self.timeline.is_own(reply.client),
         };
-        let (from, to) = self.ends(message).or_else(|| self.ends(of))?;
+        let (from, to) = self.ends(message).or_else(|| self.ends(original))?;
         let story = Story::new(event, from, story::duplicated_message(name(from), name(to)));
         (is_by_user || is_notable).then(|| {
             story
@@ -66,10 +67,10 @@ impl StepContext<'_> {
         Some(story.because(self.reassurance_or_warning(reasons::network_delays())))
     }
 
-    /// Returns `why` only while all rules are on, because otherwise the network can do harm.
-    fn reassurance_or_warning(&self, why: Text) -> Text {
+    /// Returns `reassurance`, which says that Raft tolerates a network fault, or a warning if any rule is switched off.
+    fn reassurance_or_warning(&self, reassurance: Text) -> Text {
         if self.world().rules().are_all_on() {
-            why
+            reassurance
         } else {
             reasons::network_can_harm()
         }

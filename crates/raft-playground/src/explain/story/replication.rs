@@ -1,6 +1,8 @@
-//! Lines about entries that are appended, replaced, committed or applied, and about the configurations among them.
+//! Describes entries that are appended, replaced, committed or applied, and changes of configuration, for the story
+//! (the page's list of events).
 //!
-//! Each method that takes a `line` gets the plain line for a decision, and adds what the rest of the step shows.
+//! A method that takes a `line` gets the generic description of a server's decision, and refines it with the other
+//! events of the same simulation step.
 
 use playground_text::{Text, reasons, story};
 use raft_core::{Index, NodeId, Payload, Reason, Rule};
@@ -30,6 +32,7 @@ impl StepContext<'_> {
                 line.because(reasons::leaves_joint(index.0)).see(Paper("6"))
             }
             Payload::Configuration(_) => line.because(reasons::members_change(index.0)).see(Paper("6")),
+            // A repeated request is in the log twice, and `original` finds its first entry.
             Payload::Command(command) => match label::original(index, |index| self.world().entry(id, index)) {
                 Some(first) => line
                     .because(self.why_repeated(command, first))
@@ -99,6 +102,7 @@ impl StepContext<'_> {
     fn deleted_entry_names(&self, server: NodeId, first: Index, count: u64) -> Option<Vec<Text>> {
         const NAMED_MAX: usize = 3;
         let mut names: Vec<Text> = Vec::new();
+        // The deletion has not reached the disk yet, so the old entries can still be read there.
         for index in first.0..first.0 + count {
             let name = story::entry(label::entry_name(self.world().entry_on_disk(server, Index(index))?));
             if !names.contains(&name) {
@@ -176,6 +180,7 @@ impl StepContext<'_> {
 
     /// Whether a server deleted entries after `index` in this step.
     fn has_deleted_after(&self, server: NodeId, index: Index) -> bool {
+        // The replaced entries begin right after `matched - appended`.
         self.reasons(server).any(|reason| match *reason {
             Reason::EntriesAccepted {
                 matched,

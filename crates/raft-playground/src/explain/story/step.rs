@@ -1,4 +1,4 @@
-//! Decides which events get a line.
+//! Decides which events get a line in the story, the page's list of events. Each `Story` value is one line.
 //!
 //! One step of the simulation produces several events, and each gets at most one line. `StepContext::story` passes an
 //! event to the method that words it; those methods are grouped by topic in the neighboring modules. They see the world
@@ -165,6 +165,7 @@ impl StepContext<'_> {
         })
     }
 
+    /// The role of a server before the step. A server that did not exist yet counts as a follower.
     pub(super) fn role_before(&self, server: NodeId) -> Role {
         let mut roles = self.before.roles.iter();
         let role = roles.find(|(id, _)| *id == server);

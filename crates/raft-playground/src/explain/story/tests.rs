@@ -29,10 +29,10 @@ fn story_line(kinds: &[EventKind]) -> Option<Story> {
         server: Some(NodeId(1)),
         kind: kind.clone(),
     });
-    let step: Vec<Event> = events.collect();
+    let step_events: Vec<Event> = events.collect();
     let step = StepContext {
         timeline: &timeline,
-        events: &step,
+        events: &step_events,
         before: &Narrator::new(&timeline).before,
     };
     step.story(step.events.last()?)
@@ -88,6 +88,7 @@ impl StoryTest {
         self.timeline.world().leader().expect("a leader within a second")
     }
 
+    /// The server after the leader, wrapping around from S3 to S1.
     fn follower(&self) -> NodeId {
         NodeId(self.leader().0 % 3 + 1)
     }
@@ -119,7 +120,8 @@ impl StoryTest {
         lines
     }
 
-    fn lines_from(&self, line: usize) -> Vec<String> {
+    /// The lines from index `first` on, each as "what happened / why".
+    fn lines_from(&self, first: usize) -> Vec<String> {
         let words = |line: &StoryLine| {
             let why = line
                 .story
@@ -128,10 +130,11 @@ impl StoryTest {
                 .map(|why| " / ".to_owned() + &why.text(Lang::En));
             line.story.what.text(Lang::En) + &why.unwrap_or_default()
         };
-        self.narrator.lines[line..].iter().map(words).collect()
+        self.narrator.lines[first..].iter().map(words).collect()
     }
 }
 
+/// A client that the user controls. Unlike an automatic client, it gets a line at each stage of a request.
 const OWN_CLIENT: ClientId = ClientId(1);
 
 fn local_read(key: &str) -> Command {

@@ -10,9 +10,13 @@ use super::*;
 fn remote_visits_every_caption_both_ways() {
     let library = LIBRARY.with(Rc::clone);
     let course = library.courses().next().unwrap();
-    let ready = Lesson::of_course(course);
-    assert_eq!(ready.name(Some(&library), Lang::En), *course.title);
-    let targets: Vec<LinkTarget> = ready.moments.iter().map(|moment| moment.target.clone()).collect();
+    let course_lesson = Lesson::of_course(course);
+    assert_eq!(course_lesson.name(Some(&library), Lang::En), *course.title);
+    let targets: Vec<LinkTarget> = course_lesson
+        .moments
+        .iter()
+        .map(|moment| moment.target.clone())
+        .collect();
     let mut class = Class::new(&targets);
     let mut captions = Vec::new();
     for (nth, example) in course.examples.iter().enumerate() {
@@ -28,14 +32,14 @@ fn remote_visits_every_caption_both_ways() {
 
 #[test]
 fn a_moment_ends_with_its_example_or_at_the_next_moment() {
-    let rule = example_with_rule_off();
-    let last = rule.stops.len();
+    let example = example_with_rule_off();
+    let last = example.stops.len();
     let targets = [
         recording(1),
         step("partition", 1),
         step("partition", 3),
         step("partition", 3),
-        step(&rule.id, last),
+        step(&example.id, last),
         recording(2),
     ];
     let mut class = Class::new(&targets);
@@ -51,7 +55,7 @@ fn a_moment_ends_with_its_example_or_at_the_next_moment() {
         let first_screen = shown.iter().find(|screen| screen.moment == Some(nth)).unwrap();
         assert_eq!(first_screen.target, *target);
     }
-    assert!(shown.contains(&at_moment(4, step(&rule.id_with_rule(), 1))));
+    assert!(shown.contains(&at_moment(4, step(&example.id_with_rule(), 1))));
     assert_eq!(class.progress().ticked(), [true; 6]);
     assert!(class.press_until_end(Key::Back).iter().rev().eq(&shown));
 }
@@ -59,6 +63,8 @@ fn a_moment_ends_with_its_example_or_at_the_next_moment() {
 #[test]
 fn one_key_leads_back_from_a_question() {
     let mut class = Class::new(&[step("partition", 2), recording(1), recording(2)]);
+
+    // After an experiment, either key returns to the lesson, in an example (0) as well as in a recording (1).
     for nth in [0, 1] {
         let target = class.progress.as_mut().unwrap().go_to(nth);
         class.navigate(target.map(Navigation::Open));
@@ -75,7 +81,7 @@ fn one_key_leads_back_from_a_question() {
         }
     }
 
-    // An extra key press loses nothing.
+    // If a key is pressed by accident, undo brings the experiment back.
     class.act(Action::Toggle { server: 4 });
     let experiment = class.session.code();
     class.press(Key::Forward);
@@ -88,6 +94,7 @@ fn one_key_leads_back_from_a_question() {
     class.act(Action::OpenExample { example, stop: 0 });
     let shown = class.press_until_end(Key::Forward);
     assert_eq!(shown[stops - 1], at_moment(1, step("split-vote", stops)));
+    // Each recording appears twice: once when it opens, and once when it starts to play.
     assert_eq!(
         shown[stops..],
         [1, 1, 2, 2].map(|nth| at_moment(nth, recording(nth as u64)))
@@ -105,7 +112,8 @@ fn the_remote_plays_a_moment_of_the_teachers_own_cluster() {
 
         class.press(Key::Forward);
         class.session.tick(LONG_FRAME_US);
-        assert!(class.session.now_us() > before_us && class.progress().nth() == 0);
+        assert!(class.session.now_us() > before_us);
+        assert_eq!(class.progress().nth(), 0);
 
         class.press(key);
         assert_eq!(class.screen(), at_moment(nth, recording(nth as u64 + 1)));
@@ -131,19 +139,19 @@ fn remote_passes_tours_puzzles_and_missing_examples() {
 
 #[test]
 fn remote_without_a_lesson_goes_through_examples() {
-    let rule = example_with_rule_off();
+    let example = example_with_rule_off();
     let mut class = Class::new(&[]);
     class.has_audience = false;
-    class.navigate(Some(Navigation::Open(step(&rule.id, rule.stops.len()))));
+    class.navigate(Some(Navigation::Open(step(&example.id, example.stops.len()))));
     let mut shown = vec![class.screen()];
-    for _ in 0..=rule.with_rule.as_ref().unwrap().stops.len() {
+    for _ in 0..=example.with_rule.as_ref().unwrap().stops.len() {
         class.press(Key::Forward);
         shown.push(class.screen());
     }
-    assert_eq!(shown[1].target, step(&rule.id_with_rule(), 1));
+    assert_eq!(shown[1].target, step(&example.id_with_rule(), 1));
     assert_eq!(
         shown.pop().unwrap().target,
-        step(&class.library.after(&rule.id).unwrap().id, 1)
+        step(&class.library.after(&example.id).unwrap().id, 1)
     );
 
     for before in shown.into_iter().rev() {
@@ -177,16 +185,20 @@ fn a_reload_keeps_the_lesson_the_experiment_and_the_way_back() {
     };
     let read = Visit::read(&visit.write()).unwrap();
     assert_eq!(read, visit);
-    assert!(read.first_steps[1] && read.first_steps[2]);
+    assert!(read.first_steps[1]);
+    assert!(read.first_steps[2]);
 
-    let mut again = Class::new(&[]);
-    again.navigate(read.target.map(Navigation::Open));
-    again.session.leave_example_for(&read.experiment.unwrap());
-    again.progress = read.progress;
-    assert_eq!(again.session.code(), class.session.code());
-    assert!(again.open_example().unwrap().has_left);
-    again.press(Key::Forward);
-    assert_eq!(again.screen(), at_moment(1, step("partition", 3)));
-    assert_eq!(again.progress.unwrap().ticked(), [true, false]);
+    // A new page restores the experiment, and the forward key returns to the lesson.
+    let mut reloaded = Class::new(&[]);
+    reloaded.navigate(read.target.map(Navigation::Open));
+    reloaded.session.leave_example_for(&read.experiment.unwrap());
+    reloaded.progress = read.progress;
+    assert_eq!(reloaded.session.code(), class.session.code());
+    assert!(reloaded.open_example().unwrap().has_left);
+    reloaded.press(Key::Forward);
+    assert_eq!(reloaded.screen(), at_moment(1, step("partition", 3)));
+    assert_eq!(reloaded.progress.unwrap().ticked(), [true, false]);
+
+    // A visit saved by another version is ignored.
     assert_eq!(Visit::read("visit 2\t\n"), None);
 }

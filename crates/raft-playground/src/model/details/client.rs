@@ -1,4 +1,4 @@
-//! The details of a client.
+//! What the details panel shows when the user selects a client.
 
 use std::rc::Rc;
 

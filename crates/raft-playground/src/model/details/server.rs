@@ -1,4 +1,4 @@
-//! The details of a server.
+//! What the details panel shows when the user selects a server.
 
 use playground_text::Text;
 
@@ -71,6 +71,7 @@ pub struct RoleDiagram {
     pub stages: Vec<RoleState>,
     /// The current state; `None` if the server is down.
     pub now: Option<RoleState>,
+    /// The server's most recent change of role.
     pub last: Option<RoleChange>,
     /// For a follower that is not a voter, this explains its title and takes the place of `last`.
     pub membership: Option<Text>,

@@ -34,8 +34,9 @@ pub struct SearchHit {
 
 /// Results that score less than this share of the best score are dropped.
 const SHARE_MIN: f32 = 0.5;
-/// A match is weak if it scores less than this, or leads the fourth-best example by less than this. Together, the two
-/// limits catch two thirds of the misses among the known questions, and a sixth of the hits.
+/// A match is weak if it scores less than `STRONG_SCORE_MIN`, or leads the fourth-best example by less than
+/// `STRONG_LEAD_MIN`. Among the known questions, this flags two thirds of the wrong results and a sixth of the right
+/// ones.
 const STRONG_SCORE_MIN: f32 = 1.3;
 const STRONG_LEAD_MIN: f32 = 0.4;
 const RESULTS_MAX: usize = 12;
@@ -91,6 +92,7 @@ impl Library {
 #[derive(Clone, Debug, Default)]
 pub(super) struct SearchIndex(OnceCell<Index>);
 
+/// The index is only a cache, so it never makes two libraries unequal.
 impl PartialEq for SearchIndex {
     fn eq(&self, _: &SearchIndex) -> bool {
         true

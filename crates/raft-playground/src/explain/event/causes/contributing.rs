@@ -1,7 +1,7 @@
 //! Finds contributing causes: events that made another event possible, although the simulator does not link them to it.
 //! A leader's crash, for example, causes no event on a follower, but it is why the follower times out.
 //!
-//! Most are found by searching the story's lines backward from the event.
+//! Most are found by searching the story, the list of notable events, backward from the event.
 
 use raft_core::{NodeId, Reason, Rule, VoteDenial};
 use raft_sim::{Command, Event, EventKind, Timeline};
@@ -36,7 +36,8 @@ pub(super) fn why_leader_was_silent(
     };
     let silenced = lines().find(crashed).or_else(cut_off)?;
 
-    let campaigns = |reason: &Reason| {
+    // The silence matters only if the timer that fired was the election timer.
+    let is_election_timeout = |reason: &Reason| {
         matches!(
             reason,
             Reason::ElectionTimedOut { .. } | Reason::PreVoteBegan { .. } | Reason::HeartbeatTimedOut { .. }
@@ -44,7 +45,7 @@ pub(super) fn why_leader_was_silent(
     };
     let mut decisions = timeline.decisions(timeout.id).into_iter();
     decisions
-        .any(|reason| campaigns(&reason))
+        .any(|reason| is_election_timeout(&reason))
         .then(|| EventCause::user_action(silenced))
 }
 
@@ -72,8 +73,8 @@ fn ends_silence(event: &Event, from: NodeId, to: NodeId) -> bool {
     }
 }
 
-/// An earlier decision that affected an event: the vote that the server had already granted, or a milestone in the same
-/// step.
+/// An earlier decision that affected an event: the vote that the server had already granted, or a commit or candidacy
+/// in the same simulation step.
 pub(super) fn earlier_decision(timeline: &Timeline, narrator: &Narrator, event: &Event) -> Option<EventCause> {
     if let Some(Reason::VoteDenied {
         by: VoteDenial::AlreadyVoted { for_ },
@@ -82,8 +83,8 @@ pub(super) fn earlier_decision(timeline: &Timeline, narrator: &Narrator, event: 
     {
         return last_vote(narrator, event, event.server?, for_);
     }
-    let own = underlying_milestone(timeline, event).filter(|origin| origin.moment.step == event.step)?;
-    narrator.line(own.event.0).map(EventCause::decision)
+    let milestone = underlying_milestone(timeline, event).filter(|origin| origin.moment.step == event.step)?;
+    narrator.line(milestone.event.0).map(EventCause::decision)
 }
 
 /// The last vote that `voter` granted to `candidate` before an event.

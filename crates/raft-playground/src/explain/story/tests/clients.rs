@@ -63,6 +63,8 @@ fn a_client_asks_for_one_thing_at_a_time() {
              for a reply."
         ]
     );
+
+    // A queued request is answered in its turn. This one fails, because x is 1 rather than 7.
     let compare_and_set = Command::Ask {
         client: OWN_CLIENT,
         to: None,
@@ -74,10 +76,8 @@ fn a_client_asks_for_one_thing_at_a_time() {
     };
     let lines = test.client_lines_after(compare_and_set, 1_000);
     let last = lines.last().unwrap();
-    assert!(
-        last.starts_with("Client 1 received S") && last.ends_with("’s reply: x=7→8 is not written"),
-        "{last}"
-    );
+    assert!(last.starts_with("Client 1 received S"), "{last}");
+    assert!(last.ends_with("’s reply: x=7→8 is not written"), "{last}");
 }
 
 #[test]
@@ -144,6 +144,8 @@ fn stopping_the_workload_gets_a_line_if_there_is_one() {
         timeline,
     };
     assert_eq!(test.run(Command::StopWorkload), ["Automatic requests were stopped"]);
+
+    // The default cluster has no workload to stop.
     assert_eq!(StoryTest::new().run(Command::StopWorkload), [""; 0]);
 }
 
@@ -159,8 +161,12 @@ fn workload_gets_lines_only_for_failures() {
         narrator: Narrator::new(&timeline),
         timeline,
     };
+
+    // While all is well, every line is about a server.
     test.advance_ms(1_000);
     assert!(test.narrator.lines.iter().all(|line| line.story.who.server().is_some()));
+
+    // The leader's crash makes a client retry, which gets a line.
     let leader = test.leader();
     let lines = test.client_lines_after(Command::Crash { server: leader }, 1_000);
     assert!(

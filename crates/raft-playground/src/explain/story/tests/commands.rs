@@ -13,6 +13,7 @@ fn server_commands_get_lines() {
         write_us_min: 1_500,
         write_us_max: 20_000,
     };
+    // The commands run in order. Each text follows the server's name, and an empty text means no line.
     let expected: [(Command, &str); 16] = [
         (
             Command::Pause { server },
@@ -57,6 +58,7 @@ fn server_commands_get_lines() {
              only if clocks are never set back.",
         ),
         (Command::FailWrite { server }, "will fail its next disk write"),
+        // S9 does not exist.
         (Command::Pause { server: NodeId(9) }, ""),
         (
             Command::SetDrift {
@@ -95,6 +97,8 @@ fn a_failed_write_and_the_crash_after_it_are_in_the_story() {
         lines[index + 1].starts_with(&format!("S{server} crashed / ")),
         "{lines:?}"
     );
+
+    // A crash during a write is worded differently.
     let server = test.leader();
     let lines = test.run(Command::CrashWhileWriting { server });
     assert!(
@@ -153,6 +157,8 @@ fn rules_settings_and_members_are_in_the_story() {
              up-to-date as its own."
         ]
     );
+
+    // If new settings toggle exactly one option, the line names it.
     let with_pre_vote = |pre_vote| {
         let settings = raft_core::Settings {
             pre_vote,
@@ -170,12 +176,16 @@ fn rules_settings_and_members_are_in_the_story() {
     );
     let settings = Command::SetSettings(raft_core::Settings::default().into());
     assert_eq!(test.run(settings), ["All servers were given new settings"]);
+
+    // An added server starts with an empty disk.
     let change = raft_core::Change::AddVoter(NodeId(4));
     let lines = test.run(Command::ChangeMembers { change });
     assert_eq!(
         lines[0],
         "S4 started for the first time / Its disk is empty, so it waits for a leader to send it the log."
     );
+
+    // A transfer fails if there is no leader.
     let server = test.leader();
     test.run(Command::Crash { server });
     assert_eq!(

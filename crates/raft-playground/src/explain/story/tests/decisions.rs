@@ -50,17 +50,21 @@ fn membership_changes_are_in_the_story() {
         "S1 entered joint consensus, moving to 4 voters / While the joint configuration in entry 19 is in force, \
          every decision needs a majority of the old voters and a majority of the new ones. / §6",
     );
-    let cut_off = Reason::EntriesAccepted {
+
+    // If later entries were deleted in the same step, the server has reverted to an earlier configuration.
+    let truncation = Reason::EntriesAccepted {
         from: OTHER,
         matched: Index(21),
         appended: 1,
         truncated: 1,
     };
     assert_last_line(
-        &[EventKind::Because(cut_off), EventKind::Because(in_force(false))],
+        &[EventKind::Because(truncation), EventKind::Because(in_force(false))],
         "S1 switched to a configuration of 4 voters / The entry that changed the configuration was deleted, so the \
          previous configuration applies again. / §6",
     );
+
+    // A leader steps down once its own removal is committed.
     assert_line(
         Reason::Removed {
             index: INDEX,
@@ -130,6 +134,7 @@ fn reads_that_have_to_wait_are_in_the_story() {
 
 #[test]
 fn last_heartbeats_explain_who_times_out_first() {
+    // Crash the leader right after it has sent its heartbeats.
     let mut timeline = Timeline::new(Config::default(), 1);
     timeline.advance_to(Instant(1_000_000));
     while !timeline
@@ -142,12 +147,16 @@ fn last_heartbeats_explain_who_times_out_first() {
     }
     let server = timeline.world().leader().unwrap();
     timeline.record(Command::Crash { server });
+
+    // Collect five lines: each of the four followers resets its timer, and then one of them starts an election.
     let mut narrator = Narrator::new(&timeline);
     while narrator.lines.len() < 5 {
         assert!(timeline.moment().at < Instant(3_000_000), "too few story lines");
         timeline.step_forward();
         narrator.update(&timeline);
     }
+
+    // The candidate is the follower with the earliest deadline. The lines round timeouts down to whole milliseconds.
     let deadline_us = |line: &&StoryLine| {
         let what = line.story.what.text(Lang::En);
         let (_, ms) = what.split_once("reset its election timer to ").expect(&what);

@@ -146,6 +146,7 @@ impl IndexedExample {
             indexed.add_text(features(&stems, lexicon), worth, question);
         };
 
+        // `also` has one line for each question's translation, and then the keywords.
         let mut also = example.also.lines();
         for (nth, (question, answer)) in example.questions.iter().enumerate() {
             add(question, 1.0, Some(nth));
@@ -165,6 +166,7 @@ impl IndexedExample {
         for feature in features {
             // An example that mentions an off-topic word in passing is not about it.
             let is_off_topic = matches!(&feature, Feature::Term(term) if &**term == OFF_TOPIC);
+            // Postings are in ascending order, so a feature that this text has already added ends with `index`.
             if is_off_topic || self.texts_with(&feature).last() == Some(&index) {
                 continue;
             }
@@ -177,6 +179,7 @@ impl IndexedExample {
             worth,
             question,
             terms,
+            // `Index::new` fills this in once every feature's weight is known.
             weight: 0.0,
         });
     }
@@ -239,6 +242,8 @@ mod tests {
         ] {
             assert_eq!(speller.stems(word), lexicon::stems(word), "{word}");
         }
+
+        // Typos are corrected, and an unfinished last word is completed.
         for (typed, meant) in [
             ("quourm", "quorum"),
             ("followwers lag", "followers lag"),
