@@ -32,7 +32,7 @@ pub struct TermColor {
     pub fill: Shade,
 }
 
-/// The colors repeat after this many terms, alternating between normal and deeper shades.
+/// The colors repeat after this many terms, alternating between normal and strong shades.
 pub const TERM_COLORS: usize = 8;
 
 const fn shade(name: &'static str, light: u32, dark: u32) -> Shade {
@@ -51,7 +51,7 @@ const fn term(line: Shade, fill: Shade) -> TermColor {
     TermColor { line, fill }
 }
 
-/// The deeper variant of a color. Its fill stays lighter than its line, because a solid entry means "committed".
+/// The darker variant of a color. Its fill stays lighter than its line, because a solid entry means "committed".
 const fn strong([line_name, fill_name]: [&'static str; 2], TermColor { line, fill }: TermColor) -> TermColor {
     TermColor {
         line: Shade {
@@ -163,6 +163,7 @@ pub const STRONG_TERMS: [TermColor; TERM_COLORS] = [
     strong(["term-8-strong", "term-8-strong-fill"], TERMS[7]),
 ];
 
+/// A term's colors. They repeat every 16 terms, so term 17 looks like term 1.
 pub fn term_color(term: u64) -> TermColor {
     let nth = (term.saturating_sub(1) % (2 * TERM_COLORS as u64)) as usize;
     match term {
@@ -221,11 +222,11 @@ impl Shade {
 
 /// Every color, in a fixed order.
 pub fn shades() -> impl Iterator<Item = Shade> {
-    let grounds = [
+    let general = [
         INK, MUTED, LINK, GOOD, BAD, PAPER, PANEL, STAGE, EDGE, WIRE, FAINT, SPOT, SPOT_EDGE,
     ];
     let terms = std::iter::once(NO_TERM).chain(TERMS).chain(STRONG_TERMS);
-    grounds
+    general
         .into_iter()
         .chain(terms.flat_map(|color| [color.line, color.fill]))
 }
@@ -233,10 +234,10 @@ pub fn shades() -> impl Iterator<Item = Shade> {
 /// The declarations that replace every color with a system color in forced-colors mode.
 pub fn forced_properties() -> String {
     let declaration = |shade: Shade| {
-        let is_ground = [PAPER, PANEL, STAGE, FAINT, SPOT].contains(&shade) || shade.name.ends_with("-fill");
+        let is_background = [PAPER, PANEL, STAGE, FAINT, SPOT].contains(&shade) || shade.name.ends_with("-fill");
         let color = match shade {
             LINK | SPOT_EDGE => "Highlight",
-            _ if is_ground => "Canvas",
+            _ if is_background => "Canvas",
             _ => "CanvasText",
         };
         format!("--{}:{color};", shade.name)
@@ -277,14 +278,14 @@ mod tests {
         (a.max(b) + 0.05) / (a.min(b) + 0.05)
     }
 
-    fn assert_contrast(text: Shade, ground: Shade, at_least: f64) {
+    fn assert_contrast(text: Shade, background: Shade, at_least: f64) {
         for theme in THEMES {
-            let found = contrast(text.of(theme), ground.of(theme));
+            let found = contrast(text.of(theme), background.of(theme));
             assert!(
                 found >= at_least,
                 "{} on {} in {theme:?}: {found:.2}",
                 text.name,
-                ground.name
+                background.name
             );
         }
     }
@@ -302,12 +303,16 @@ mod tests {
 
     #[test]
     fn text_is_readable_on_every_background() {
-        for ground in [PAPER, PANEL, STAGE] {
+        for background in [PAPER, PANEL, STAGE] {
             for text in [INK, MUTED, LINK, GOOD, BAD] {
-                assert_contrast(text, ground, TEXT_CONTRAST);
+                assert_contrast(text, background, TEXT_CONTRAST);
             }
             for color in TERMS.into_iter().chain(STRONG_TERMS).chain([NO_TERM]) {
-                assert_contrast(color.line, ground, if color == NO_TERM { 3.5 } else { TEXT_CONTRAST });
+                assert_contrast(
+                    color.line,
+                    background,
+                    if color == NO_TERM { 3.5 } else { TEXT_CONTRAST },
+                );
             }
         }
         for color in TERMS.into_iter().chain([NO_TERM]) {

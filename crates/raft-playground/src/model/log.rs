@@ -1,4 +1,5 @@
-//! The log table.
+//! The data for the log table: one row per server, with its entries, its state machine and how both differ from the
+//! leader's. The entries come from a simulated server or from a trace.
 
 use std::rc::Rc;
 
@@ -56,7 +57,7 @@ impl LogRow {
             .filter(|progress| (progress.match_index, progress.next_index) != (last, last + 1))
     }
 
-    /// A crashed server's entries look neither committed nor uncommitted.
+    /// Whether any entry is shown as committed. A crashed server's entries look neither committed nor uncommitted.
     pub fn has_committed(&self) -> bool {
         !self.crashed && self.commit_index >= self.first_index
     }

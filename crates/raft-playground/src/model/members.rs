@@ -37,6 +37,7 @@ impl MemberChange {
         if old.is_joint() && !new.is_joint() {
             return C::LeaveJoint;
         }
+        // A joint configuration is judged by the members that it leads to.
         let goal = new.leave_joint();
         let leaving = old.members().filter(|&id| !goal.contains(id)).map(|id| C::Remove(id.0));
         let change = |id: NodeId| match (old.is_voter(id), goal.is_voter(id)) {
@@ -83,6 +84,7 @@ impl KnownMembers {
             Payload::Configuration(configuration) => Some(configuration),
             _ => None,
         });
+        // Members that are only known for a later index say nothing about this one.
         in_log.or((self.index <= index).then_some(&self.configuration))
     }
 }

@@ -63,7 +63,7 @@ impl MessageView {
         matches!(self.ends(), (Actor::Server(_), Actor::Server(_)))
     }
 
-    /// Whether the message only keeps the cluster as it is.
+    /// Whether the message is a heartbeat, or a reply that tells the leader nothing new.
     pub fn is_routine(&self) -> bool {
         self.kind == MessageKind::Heartbeat || self.cargo == Cargo::NoNews
     }

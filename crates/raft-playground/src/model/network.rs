@@ -107,6 +107,7 @@ impl Preset {
         // Start at the leader and go around the ring.
         let mut ring = ids.clone();
         ring.rotate_left(((leader - 1) % servers) as usize);
+        // The size of the largest minority: 2 of 5 servers, and also 2 of 6.
         let minority = (ids.len() - 1) / 2;
 
         let groups = match self {
@@ -131,15 +132,16 @@ fn replace_cuts_with(cuts: impl Iterator<Item = Command>) -> Vec<Command> {
     std::iter::once(Command::HealAll).chain(cuts).collect()
 }
 
-/// Partitions the servers by which side of a line they are on. `None` if one side is empty.
+/// Partitions the servers by which side of a line they are on. `sides` has one flag per server, starting with S1.
+/// Returns `None` if one side is empty.
 pub fn partition_of_sides(sides: &[bool]) -> Option<Command> {
-    let side = |side: bool| -> Vec<NodeId> {
+    let servers_on = |side: bool| -> Vec<NodeId> {
         let here = (1..).zip(sides).filter(|&(_, &other)| other == side);
         here.map(|(id, _)| NodeId(id)).collect()
     };
     // The first server's side comes first.
     let first = sides.first().copied().unwrap_or(true);
-    let groups = vec![side(first), side(!first)];
+    let groups = vec![servers_on(first), servers_on(!first)];
     groups
         .iter()
         .all(|group| !group.is_empty())

@@ -17,7 +17,7 @@ impl PartSet {
     pub const RULES: PartSet = PartSet(64);
     pub const HEADLINE: PartSet = PartSet(128);
     pub const SEQUENCE: PartSet = PartSet(256);
-    /// The whole page, with its menus. It has the sequence diagram in a tab.
+    /// The whole page, with its menus. This is every bit but `SEQUENCE`, because the page has that diagram in a tab.
     pub const ALL: PartSet = PartSet(255);
     /// The default for an embed.
     pub const ARTICLE: PartSet = PartSet(PartSet::RING.0 | PartSet::HEADLINE.0 | PartSet::CONTROLS.0);
@@ -67,7 +67,7 @@ impl PartSet {
         }
         Ok(match shown {
             PartSet(0) => PartSet::ARTICLE,
-            // By itself, it would have no way to grow.
+            // A sequence diagram alone would stay empty, because the reader could not move time forward.
             PartSet::SEQUENCE => shown.with_steps(),
             shown => shown,
         })

@@ -13,7 +13,7 @@ pub struct Practice {
     pub attempt: Option<Attempt>,
     /// The reader's choice for the question that the current caption answers.
     pub guess: Option<usize>,
-    /// Whether the page asks about the running cluster.
+    /// Whether the page asks the reader to predict what the running cluster will do next.
     pub asks_questions: bool,
     pub prediction: Option<Prediction>,
     /// The offered actions that the puzzle forbids right now, each with the reason.
@@ -44,6 +44,7 @@ pub enum RowButton {
     Heal,
 }
 
+/// The reader's attempt at solving a puzzle.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Attempt {
     pub outcome: AttemptResult,

@@ -42,6 +42,7 @@ pub fn plain(text: &str, names: ServerNames) -> String {
     spans(text, names).into_iter().map(|span| span.text).collect()
 }
 
+/// Replaces each whole word from `S1` to `S9` with that server's name. `S10` and `OS1` stay as they are.
 fn with_names(text: &str, names: ServerNames) -> String {
     let is_boundary = |letter: char| !letter.is_ascii_alphanumeric() && letter != '_';
     let pieces = text.split_inclusive(is_boundary).flat_map(|piece| {
@@ -65,10 +66,10 @@ mod tests {
             plain("S1’s log, 由S2写入 `S3`; S4, S10, OS1 `", names),
             "a’s log, 由b写入 S3; S4, S10, OS1 `"
         );
-        let kinds: Vec<bool> = spans("`member add` adds S1", names)
+        let is_code: Vec<bool> = spans("`member add` adds S1", names)
             .iter()
             .map(|span| span.is_code)
             .collect();
-        assert_eq!(kinds, [true, false]);
+        assert_eq!(is_code, [true, false]);
     }
 }

@@ -138,6 +138,7 @@ impl Scene {
         self.stop_at_cursor().map_or(&[], |stop| &stop.notes)
     }
 
+    /// How far the leader has lowered each follower's nextIndex since the previous caption.
     pub fn steps_back(&self) -> &[StepBack] {
         self.stop_at_cursor().map_or(&[], |stop| &stop.steps_back)
     }
@@ -149,6 +150,7 @@ impl Scene {
         Some(open.example.cast.symbols_by_stop.get(open.reached.checked_sub(1)?)?)
     }
 
+    /// The current stop, but only while playback is paused exactly at it.
     fn stop_at_cursor(&self) -> Option<&Stop> {
         let is_at_stop = !self.playing && self.example.as_ref()?.is_at_stop;
         if is_at_stop { self.current_stop() } else { None }
@@ -160,7 +162,7 @@ impl Scene {
         self.current_stop().is_some_and(|stop| stop.is_question)
     }
 
-    /// How the open example wants to look.
+    /// The display options of the open example, or the defaults if none is open.
     pub fn presentation(&self) -> Presentation {
         self.example
             .as_ref()
@@ -196,7 +198,7 @@ impl Scene {
         self.presentation().omissions.rows_left(self.seats())
     }
 
-    /// What appears in the open example.
+    /// Every server, client and symbol that the open example ever shows.
     pub fn cast(&self) -> Option<&Cast> {
         self.example.as_ref().map(|open| &open.example.cast)
     }
@@ -228,8 +230,8 @@ impl Scene {
             .practice
             .as_ref()
             .is_some_and(|practice| practice.attempt.is_some());
-        is_puzzle && !self.playing && self.leader.is_none()
-            || self.prediction().is_some_and(|prediction| prediction.is_close)
+        let is_paused_without_leader = !self.playing && self.leader.is_none();
+        (is_puzzle && is_paused_without_leader) || self.prediction().is_some_and(|prediction| prediction.is_close)
     }
 
     /// The open question about the running cluster.

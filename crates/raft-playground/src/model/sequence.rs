@@ -52,7 +52,7 @@ impl Sequence {
         self.rounds.last().copied().unwrap_or_default()
     }
 
-    /// Gives the messages in flight the ends that they have in a later diagram of the same history.
+    /// Fills in when and how each message in flight ends, by looking it up in a later diagram of the same history.
     pub fn complete_arrivals(&mut self, later: &Sequence) {
         for item in &mut self.items {
             let Item::Sent(messages) = item else { continue };
@@ -68,11 +68,11 @@ impl Sequence {
     }
 }
 
-/// The story that a diagram tells, as opposed to whatever has happened last.
+/// The stretch of an example's history that a diagram shows. Without a plot, a diagram shows the latest events.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Plot {
     pub from_us: u64,
-    /// The last step at that time that is not part of the story.
+    /// The last step at `from_us` that is not part of the story.
     pub from_step: Option<u64>,
     /// The steps and times after which the diagram begins anew, in order.
     pub breaks: Vec<(u64, u64)>,
@@ -82,7 +82,7 @@ pub struct Plot {
 }
 
 impl Plot {
-    /// The step and time after which the diagram of a later step begins.
+    /// The step and time of the last break before `step`. The story's start counts as a break if `from_step` is set.
     pub fn last_break_before(&self, step: u64) -> Option<(u64, u64)> {
         let start = self.from_step.map(|from_step| (from_step, self.from_us));
         start
@@ -102,7 +102,7 @@ impl Plot {
         self
     }
 
-    /// The story in one piece.
+    /// The same plot without its breaks.
     #[must_use]
     pub fn unbroken(self) -> Plot {
         Plot {
@@ -133,7 +133,7 @@ pub struct Standing {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Stamp {
     pub step: u64,
-    /// Counts the stamps, because one event of a trace can hold several things.
+    /// A serial number. It orders the stamps within one event of a trace, which can report several things.
     pub nth: u64,
     pub event: u64,
     pub us: u64,
@@ -214,7 +214,7 @@ pub struct Message {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Content {
     pub kind: MessageKind,
-    /// What matters of it: the entries, the reason for a refusal, or a client's request or answer.
+    /// The gist of the message: the entries, the reason for a refusal, or a client's request or answer.
     pub subject: Option<Text>,
     pub term: Option<u64>,
     /// The index and the term that it refers to: the previous entry, the end of a log, or a snapshot's last entry.
@@ -223,7 +223,7 @@ pub struct Content {
     /// The last index of the entries that it carries, or else `index`.
     pub last_index: Option<u64>,
     pub commit: Option<u64>,
-    /// The paper's name for it, if a trace does not tell its outcome or its entries. `kind` is then only a guess.
+    /// The message's name in the paper, if a trace omits its outcome or entries. `kind` is then only a guess.
     pub bare_name: Option<&'static str>,
     /// Whether a client has sent this request before.
     pub is_retry: bool,
@@ -266,7 +266,7 @@ pub struct Change {
     pub actor: Actor,
     /// The server's role and term from here on, if they change.
     pub standing: Option<Standing>,
-    /// Without words, only the lifeline changes.
+    /// If `None`, the change takes no row and only alters how the lifeline looks.
     pub badge: Option<Badge>,
 }
 

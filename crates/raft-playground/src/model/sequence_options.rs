@@ -24,7 +24,7 @@ pub struct SequenceOptions {
     pub omissions: Omissions,
     /// Whether the operator acts in the story, and so has a lifeline from the start.
     pub has_operator: bool,
-    /// Other names for lifelines and kinds of messages, each after the word that a script uses, in lower case.
+    /// The author's names for lifelines and kinds of messages. If one is renamed twice, the last label wins.
     pub labels: Vec<Label>,
     /// The notes that belong to no caption, in order.
     pub notes: Vec<Note>,
@@ -32,7 +32,7 @@ pub struct SequenceOptions {
     pub looks: Vec<StopLook>,
 }
 
-/// How the picture at one caption, and on the way to it, differs from what the header says.
+/// One caption's overrides of the options in the scenario's header. They also apply while playing up to the caption.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StopLook {
     /// The other fields describe this picture.
@@ -117,7 +117,7 @@ impl SequenceOptions {
         text.split_terminator(ends_label).map(parse_label).collect()
     }
 
-    /// Parses a list of lifelines. The servers can go by these names.
+    /// Parses a list such as `c1, S2, operator`. A server can also be given by its name in `names`.
     pub fn parse_lifelines(text: &str, names: &[impl AsRef<str>], servers_max: u64) -> Result<Vec<Actor>, Text> {
         let mut lifelines = Vec::new();
         for given in text.split_terminator([',', '，', '、']).map(str::trim) {
@@ -207,6 +207,7 @@ pub fn is_exact(label: &str) -> bool {
     unquoted(label) != label || fields_in(label).next().is_some()
 }
 
+/// Whether an arrow with this label still shows if the reply is a success or a refusal.
 fn tells_outcome(label: &str) -> bool {
     !is_exact(label) || fields_in(label).any(|name| ["success", "voteGranted", "content"].contains(&name))
 }

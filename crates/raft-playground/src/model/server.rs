@@ -23,7 +23,8 @@ pub struct ServerView {
     pub votes: Rc<[VoteMark]>,
     /// The servers whose votes count toward `votes`.
     pub electorate: Electorate,
-    /// Whether a leader goes without its tally, because it would answer a question or describe the past wrongly.
+    /// Whether to hide a leader's count of copies, because it would give away the answer to a question or misrepresent
+    /// the past.
     pub hides_tally: bool,
     pub voted_for: Option<u64>,
     /// Whether a crash would lose the current term, because the disk still has an older one.

@@ -1,4 +1,5 @@
-//! Finds the signs that are on screen, plus recently delivered messages, so that the legend lists only those.
+//! Decides what the legend lists. A *sign* is a symbol that the legend can explain, such as a role's shape. Only the
+//! signs on screen and those of recently delivered messages are listed.
 
 use playground_text::{Text, logs, ring};
 
@@ -160,6 +161,7 @@ impl Scene {
             .copied()
             .chain(self.in_flight().map(|message| message.kind));
         signs.extend(kinds.map(|kind| match kind {
+            // All counts share one line of the legend.
             MessageKind::Entries(_) => Sign::Message(MessageKind::Entries(1)),
             kind => Sign::Message(kind),
         }));
@@ -253,10 +255,11 @@ mod tests {
     fn legend_lists_only_visible_signs() {
         let mut session = Session::new(7);
         let signs = |session: &mut Session| (session.scene().ring_signs(&[]), session.scene().log_signs());
-        assert_eq!(
-            signs(&mut session),
-            (vec![Sign::Role(Role::Follower), Sign::Term, Sign::Timer], vec![])
-        );
+
+        // At the start
+        let (ring, logs) = signs(&mut session);
+        assert_eq!(ring, [Sign::Role(Role::Follower), Sign::Term, Sign::Timer]);
+        assert!(logs.is_empty(), "{logs:?}");
 
         // During the first election
         let mut rounds = 0..20_000;
@@ -269,7 +272,8 @@ mod tests {
         });
         let (ring, logs) = signs(&mut session);
         let candidate = [Role::Candidate, Role::Follower].map(Sign::Role);
-        assert!(ring.starts_with(&candidate) && logs.is_empty(), "{ring:?}");
+        assert!(ring.starts_with(&candidate), "{ring:?}");
+        assert!(logs.is_empty(), "{logs:?}");
         assert!(ring.contains(&Sign::Message(MessageKind::VoteRequest)));
         assert!(ring.contains(&Sign::Vote(VoteState::Pending)));
 
@@ -279,12 +283,16 @@ mod tests {
         session.update(Action::SeekTo { us: 2_000_000 });
         session.update(Action::Isolate { server: 1 });
         let (ring, logs) = signs(&mut session);
-        assert!(ring.contains(&Sign::Wall) && !ring.contains(&Sign::Role(Role::Candidate)));
-        assert!(ring.contains(&Sign::Majority) && ring.contains(&Sign::LinkCut) && ring.contains(&Sign::Client));
+        assert!(ring.contains(&Sign::Wall));
+        assert!(!ring.contains(&Sign::Role(Role::Candidate)));
+        assert!(ring.contains(&Sign::Majority));
+        assert!(ring.contains(&Sign::LinkCut));
+        assert!(ring.contains(&Sign::Client));
         assert!(!ring.contains(&Sign::LinkSetAlone));
         let usual = [Sign::Committed, Sign::CommitIndex, Sign::NoOp];
         assert!(usual.iter().all(|sign| logs.contains(sign)), "{logs:?}");
-        assert!(!logs.contains(&Sign::Copy) && !logs.contains(&Sign::InSnapshot));
+        assert!(!logs.contains(&Sign::Copy));
+        assert!(!logs.contains(&Sign::InSnapshot));
         for sign in ring.into_iter().chain(logs).chain([Sign::Copy]) {
             assert!(!sign.text().text(Lang::Zh).is_empty());
         }

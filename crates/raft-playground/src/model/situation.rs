@@ -1,5 +1,5 @@
-//! One account of what is going on, as plain data. The headline, the first steps, the cards and the warning only put it
-//! into words.
+//! What is true of the cluster right now: who leads, who can reach a majority, and what has happened to the reader's
+//! writes. The headline, the first steps, the servers' cards and the warning all describe this data, so they agree.
 
 use std::rc::Rc;
 
@@ -41,6 +41,7 @@ pub enum Campaign {
     Refused,
 }
 
+/// A request by the reader other than a write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Errand {
     Read {
@@ -65,6 +66,7 @@ pub enum Duty {
     Snapshot { to: u64 },
 }
 
+/// Why the cluster has no majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shortage {
     AllDown,
@@ -98,6 +100,7 @@ pub struct Leader {
     pub has_pending_write: bool,
 }
 
+/// Whether a leader can do its job, and if not, why.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
     /// It reaches a majority.
@@ -124,6 +127,7 @@ pub struct Write {
     pub doubled_on: Option<u64>,
 }
 
+/// How far a write has got.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
     /// It is on its way to this server.
@@ -161,6 +165,7 @@ impl Situation {
 
     /// The write that matters most: the latest one that is not committed, or else the one that was committed last.
     pub fn main_write(&self) -> Option<&Write> {
+        // The key is (is uncommitted, entry). `None` ranks below every entry, and the last write wins a tie.
         self.writes.iter().max_by_key(|write| match write.fate {
             Fate::Committed { entry, .. } => (false, entry),
             _ => (true, None),

@@ -1,4 +1,4 @@
-//! What each lifeline holds at one moment. A sequence diagram shows this above and below its events.
+//! The state of the servers and clients at one moment. A sequence diagram shows it above and below its events.
 
 use std::rc::Rc;
 
@@ -11,8 +11,9 @@ use super::{LogTail, Tally};
 pub struct States {
     /// The first is S1.
     pub servers: Vec<ServerState>,
-    /// The clients that have no answer yet. Only the states at the cursor have these, and the counts.
+    /// The clients that have no answer yet. Empty above the events.
     pub waiting_clients: Vec<u64>,
+    /// The votes and copies that are being counted. Empty above the events.
     pub counts: Vec<Count>,
 }
 
@@ -25,11 +26,11 @@ pub struct Count {
     pub tally: Tally,
 }
 
-/// For a crashed server, this is what its disk holds.
+/// One server's state or, if the server has crashed, what its disk holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerState {
     pub standing: Standing,
-    /// Its role, unless it is paused or has no vote.
+    /// The word that describes the server: its role, unless it is paused or is not a voter.
     pub title: Text,
     pub is_paused: bool,
     pub voted_for: Option<u64>,

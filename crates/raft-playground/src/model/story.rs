@@ -1,4 +1,4 @@
-//! The lines of the story.
+//! The *story* is the list of events that the page shows, with one line for what happened in each and why.
 
 use playground_text::{Text, reasons, story};
 use serde::{Deserialize, Serialize};

@@ -45,7 +45,7 @@ pub fn committed_columns(logs: &[LogRow], indexes: &[u64]) -> usize {
 pub struct Pointer {
     pub kind: PointerKind,
     pub index: u64,
-    /// The higher index from which it has stepped back.
+    /// For a nextIndex that the leader has lowered, its earlier value.
     pub from: Option<u64>,
 }
 
@@ -88,7 +88,7 @@ impl Pointer {
 pub struct Value {
     /// Such as `x=1`, or `no x` if only the leader has the key.
     pub text: Text,
-    /// Whether the leader's value is another.
+    /// Whether the value differs from the leader's.
     pub differs: bool,
 }
 
@@ -107,8 +107,10 @@ impl LogRow {
         own.chain(lacking)
     }
 
-    /// A leader's commit index, or what the leader knows about a follower that is not up to date. A repair is over
-    /// in a moment, so the next caption still shows its steps back.
+    /// The pointers below this row: a leader's commit index, or a lagging follower's matchIndex and nextIndex.
+    ///
+    /// Repairing a log takes only a moment, so a follower that has caught up since the previous caption still shows how
+    /// far its nextIndex was lowered, according to `steps_back`.
     pub fn pointers(
         &self,
         is_leader: bool,
@@ -136,6 +138,7 @@ impl LogRow {
                 ..at(PointerKind::LowestNext, step.to)
             });
         }
+        // Index 0 means "no entry" and has no column.
         pointers.retain(|pointer| pointer.index > 0 && layers.has(Layers::PROGRESS));
         pointers.retain(|pointer| !omissions.hides_pointer(pointer.kind));
         pointers

@@ -65,6 +65,7 @@ impl ZoneEdit {
             Some(pair) => Zones::read_round_trip(text)
                 .map(|us| ZoneEdit::RoundTrip { pair, us })
                 .ok_or_else(|| words::bad_round_trip(text)),
+            // An at sign introduces the round trips.
             None if text.contains(['@', '＠']) => parse_zones(text).map(ZoneEdit::Zones),
             None => parse_zones(text).map(ZoneEdit::Layout),
         }
@@ -76,8 +77,10 @@ impl ZoneEdit {
             ZoneEdit::Layout(mut new) => {
                 let longest_us = old.round_trips_us.iter().copied().max();
                 for (pair, us) in new.pairs().zip(&mut new.round_trips_us) {
-                    let kept = old.pairs().position(|other| other == pair);
-                    *us = kept.map_or(longest_us.unwrap_or(*us), |at| old.round_trips_us[at]);
+                    *us = match old.pairs().position(|other| other == pair) {
+                        Some(old_index) => old.round_trips_us[old_index],
+                        None => longest_us.unwrap_or(*us),
+                    };
                 }
                 new
             }

@@ -78,8 +78,8 @@ impl Picture {
         is_counting && self.ring.detail > Detail::Mini && !self.is_title_replaced(server)
     }
 
-    /// The row for a title and its tally. Without a tray to be centered on, it is the end that is nearest to the
-    /// server.
+    /// The part of `row` that a title and its tally share: all of it if the card has a tray, and otherwise the part
+    /// nearest to the server.
     fn title_and_tally_row(&self, server: &ServerView, row: Rect) -> Rect {
         if self.tray(server.id).is_some() {
             return row;
@@ -140,7 +140,8 @@ impl Picture {
         lines
     }
 
-    /// A long note needs the title's row too. A note on a server that is down says why, in place of "crashed".
+    /// Whether the author's note takes the title's row. A two-line note does, and so does any note on a crashed server,
+    /// where it replaces the word "crashed".
     fn is_title_replaced(&self, server: &ServerView) -> bool {
         let lines_beside_title = if server.role == Role::Crashed { 0 } else { 1 };
         self.note_lines(server).len() > lines_beside_title
@@ -251,7 +252,7 @@ impl Picture {
             // If both parts don't fit, drop the role, which the shape shows anyway.
             [whole, vote.or(role), self.short_title(server).or(role_alone)]
         } else {
-            // Similar names usually differ at the end.
+            // Abridging keeps the end of the name, where similar names usually differ.
             let name = self.localize(&server.name);
             let font = self.ring.metrics().title.with_weight(true);
             let width_max = self.ring.seat(server.id).card.map_or(0.0, |card| card.title.width);

@@ -1,4 +1,6 @@
 //! The clients, along the edge of the picture, each with its pending request and its last answer.
+//!
+//! The boxes are small, so each text comes in several *wordings*, longest first. The first that fits is drawn.
 
 use playground_text::picture as words;
 
@@ -90,7 +92,7 @@ impl Picture {
             AnswerView::NotWritten(_) => BAD,
             AnswerView::Value { .. } => INK,
         };
-        // Shorten the keys and values more and more, and at last use the short wording.
+        // Each form is (is_roomy, width_max). Keys and values get less and less width; the short wording comes last.
         let forms = [
             (true, f64::INFINITY),
             (true, 60.0),

@@ -16,7 +16,7 @@ use crate::model::{EntryView, LogTail, Scene, TAIL_ENTRIES};
 pub(super) const GAP: f64 = 2.0;
 /// The width of a tray's outline.
 const BORDER: f64 = 1.0;
-/// The space on both sides of a snapshot's label together.
+/// The total padding to the left and right of a snapshot's label.
 const SNAPSHOT_PADDING: f64 = 6.0;
 /// The room for the dots that stand for earlier entries.
 pub(super) const DOTS_WIDTH: f64 = 7.0;
@@ -130,6 +130,7 @@ impl Picture {
             let mut width = self.width_at_index(scene, index, style);
             // A snapshot's last column makes room for its label, unless the label can span the column before it too.
             if has_labels && scene.activity.tails.iter().any(|tail| tail.compacted_index == index) {
+                // The part of the label that lies in the previous column, if that column will be shown.
                 let mut borrowed_width = 0.0;
                 if index > 1 {
                     let previous_width = self.width_at_index(scene, index - 1, style) + GAP;
@@ -164,6 +165,7 @@ impl Picture {
 
     /// The width of a column that holds only this entry.
     pub(super) fn column_width(&self, entry: &EntryView, columns: &Columns) -> f64 {
+        // A configuration entry has a long label and may fill the tray.
         let share = if entry.change.is_some() { 1.0 } else { COLUMN_SHARE_MAX };
         self.column_chip(entry, self.ring.detail, columns, share * self.tray_room())
             .width()
@@ -185,7 +187,9 @@ impl Picture {
     }
 
     pub(super) fn entry_glyph(&self, slot: Rect, entry: &EntryView, columns: &Columns) -> Glyph {
-        let chip = self.column_chip(entry, self.ring.detail, columns, slot.width + 0.1);
+        /// Keeps rounding from abridging a label that fits exactly.
+        const SLACK: f64 = 0.1;
+        let chip = self.column_chip(entry, self.ring.detail, columns, slot.width + SLACK);
         Glyph::Entry(chip.widened(slot.width))
     }
 }

@@ -103,8 +103,8 @@ impl Picture {
         })
     }
 
-    /// Names the write that the headline calls stuck. An older entry may have been committed elsewhere since, after a
-    /// retry.
+    /// The note for a stranded leader. Like the headline, it names the newest stuck write, because an older one may
+    /// since have been retried and committed elsewhere.
     fn stranded_note(&self, scene: &Scene, server: &ServerView) -> Note {
         let is_stuck = |write: &&Write| matches!(write.fate, Fate::Stuck { leader, .. } if leader == server.id);
         let long = match scene.situation.writes.iter().rfind(is_stuck) {
@@ -179,8 +179,9 @@ fn counter_with_late_votes(scene: &Scene, leader: &ServerView, mut tally: Tally)
         voter.term == leader.term && voter.voted_for == Some(leader.id)
     };
     for group in &mut tally.groups {
-        let cast = group.marks.iter().filter(|mark| has_voted(mark.from)).count();
-        group.marks[..cast]
+        let votes_cast = group.marks.iter().filter(|mark| has_voted(mark.from)).count();
+        // A tally fills from the left, so only the number of votes matters here, not who cast them.
+        group.marks[..votes_cast]
             .iter_mut()
             .for_each(|mark| mark.state = VoteState::Granted);
     }

@@ -82,6 +82,7 @@ impl Picture {
 
     /// The free spot that is nearest to an outer end of a wall.
     fn spot_beyond_wall(&self, walls: &[Curve], width: f64, height: f64) -> Option<Rect> {
+        // The nearest spot so far, with its distance from the wall's end.
         let mut best: Option<(f64, Rect)> = None;
         for wall in walls {
             for (end, outward) in [

@@ -13,7 +13,7 @@ use crate::palette::{BAD, GOOD, Shade};
 use crate::view::Layers;
 
 /// With reduced motion, an effect is frozen at this progress.
-const CALM_PROGRESS: f64 = 0.3;
+const FROZEN_PROGRESS: f64 = 0.3;
 /// An effect fades out during this final share of its duration.
 const FADE_SHARE: f64 = 0.18;
 /// The space between overwritten entries.
@@ -32,7 +32,7 @@ impl Picture {
             scene.playing && !clock.is_calm && layers.has(Layers::ENTRIES) && !has_heavy_workload(scene);
         let is_shown = move |(effect, _): &(&Effect, f64)| is_visible(effect, scene, layers, entries_slide);
         let effects = scene.activity.effects_at(clock.now_us).filter(is_shown);
-        effects.map(move |(effect, progress)| (effect, if clock.is_calm { CALM_PROGRESS } else { progress }))
+        effects.map(move |(effect, progress)| (effect, if clock.is_calm { FROZEN_PROGRESS } else { progress }))
     }
 
     /// Draws what effects add besides their notes: a frame around a committed entry, overwritten entries and lost
@@ -43,13 +43,14 @@ impl Picture {
         for (effect, progress) in self.visible_effects(scene, clock) {
             let mut drawn = Vec::new();
             match effect.kind {
-                // One emphasis at a time: the author's comes first.
+                // Leave the frame out while anything is highlighted, so that the two don't compete.
                 EffectKind::Committed { index } if self.pointed_at(scene).targets().next().is_none() => {
                     drawn.extend(self.entry_frame(effect.server, columns, index, GOOD));
                 }
                 EffectKind::Overwritten { first, count, ref old } => {
                     // `old` holds only the last few of the overwritten entries.
-                    let shown = (first + count - old.len() as u64..).zip(old);
+                    let first_kept = first + count - old.len() as u64;
+                    let shown = (first_kept..).zip(old);
                     self.draw_overwritten(effect.server, shown, columns, &mut taken, &mut drawn);
                     // A trace does not say what the old entries were, so mark their places instead.
                     if old.is_empty() {
@@ -154,7 +155,7 @@ fn is_visible(effect: &Effect, scene: &Scene, layers: Layers, entries_slide: boo
         EffectKind::Refused | EffectKind::InstalledSnapshot | EffectKind::TookSnapshot => role != Role::Crashed,
         EffectKind::Overwritten { .. } => true,
         EffectKind::Received { .. } => entries_slide,
-        // The cross would seem to belong to the next message on the link.
+        // Hide a lost message's cross while another message is on the link, or it would seem to mark that one.
         EffectKind::Lost { from } => {
             let follows =
                 |message: &MessageView| (message.from, message.to) == (from, effect.server) && !message.is_routine();

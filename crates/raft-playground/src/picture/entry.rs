@@ -131,7 +131,7 @@ impl Picture {
     /// An entry's name within a phrase.
     pub(super) fn entry_name(&self, entry: Option<&EntryView>, index: u64) -> String {
         match entry.map_or((None, ""), |entry| (entry.change, &*entry.label)) {
-            // The change is only half done when this entry is committed.
+            // Don't call a joint entry "the change": committing it completes only the first of two phases.
             (Some(MemberChange::Replace { .. } | MemberChange::EnterJoint), _) => {
                 self.localize(&words::the_joint_entry())
             }
@@ -159,7 +159,7 @@ fn split_in_two(label: &str) -> impl Iterator<Item = &str> {
 }
 
 impl Chip {
-    /// An entry for a key. It has the first term's color, because gray stands for a crashed server.
+    /// A sample entry without text, for legends. It has the first term's color, because gray means a crashed server.
     pub(super) fn blank(state: EntryState, width: f64, height: f64) -> Chip {
         Chip {
             lines: Vec::new(),

@@ -106,8 +106,8 @@ impl Flight<'_> {
         [self.glyph.bounds(curve.at(t)), Rect::around(middle, size, size)]
     }
 
-    /// The line back to the sender. A client has no link to show where its message is going, so the line continues
-    /// there.
+    /// The line from the sender to the message, and the arrow's shaft. Clients have no links that would show where a
+    /// message is going, so messages to and from them also get a dotted line ahead.
     pub(super) fn trail(&self, now_us: u64) -> impl Iterator<Item = Mark> {
         let curve = self.route.curve;
         let CurveRange { start, end } = self.route.line;
@@ -159,7 +159,7 @@ impl Flight<'_> {
         // The back of a stack sticks out at the top right.
         let is_stack = matches!(&self.glyph, Glyph::Entry(chip) if chip.is_stack);
         let gap = if self.message.is_routine() {
-            // It has no shaft, so its arrowhead touches it.
+            // A routine message has no shaft, so the arrowhead touches the icon.
             -ICON_CLEARANCE
         } else if is_stack && direction.x > direction.y {
             SHAFT_LENGTH + STACK_CLEARANCE

@@ -35,7 +35,7 @@ pub(super) fn key_area(ring: &Ring) -> Rect {
 
 pub(super) fn shows_voters(scene: &Scene, layers: Layers) -> bool {
     let members_change = scene.activity.has_new_members || scene.cast().is_some_and(|cast| cast.members_change);
-    layers.has(Layers::MEMBERS) || layers.has(Layers::CHANGING_MEMBERS) && members_change
+    layers.has(Layers::MEMBERS) || (layers.has(Layers::CHANGING_MEMBERS) && members_change)
 }
 
 impl Picture {
@@ -55,7 +55,7 @@ impl Picture {
         {
             self.draw_warning_plate(place, quorum, marks);
         } else if let Some(warning) = warning {
-            // It has no place of its own, and matters more than the key.
+            // The layout has no place for the warning, so it replaces the key.
             marks.push(Mark::stamp(warning, footer.center()));
             return;
         }
@@ -74,7 +74,7 @@ impl Picture {
         let line = |text: Text, font| Glyph::plain_text(self.localize(&text), font, PANEL);
         let heading = line(words::majority_lost(), font.with_weight(true));
         marks.push(Mark::plate(place, RADIUS, Some(BAD), None));
-        // There is no room to say whose count it is.
+        // Omit a count that is only one server's view, because there is no room to name that server.
         if quorum.counted_by.is_some() {
             marks.push(Mark::stamp(heading, place.center()));
             return;

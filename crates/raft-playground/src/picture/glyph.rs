@@ -57,6 +57,7 @@ pub struct Pill {
 }
 
 impl Glyph {
+    /// Text with a halo: an outline in the background's color that keeps it readable on top of lines.
     pub(super) fn text(text: String, font: Font, color: Shade) -> Glyph {
         Glyph::Text {
             text,
@@ -105,6 +106,7 @@ impl Glyph {
         }
     }
 
+    /// How far a glyph can draw outside its bounds.
     pub const BLEED: f64 = 4.0;
 
     pub fn bounds(&self, center: Point) -> Rect {

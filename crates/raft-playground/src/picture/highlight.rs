@@ -1,4 +1,5 @@
-//! Highlights: a soft yellow background, a look that no other mark has.
+//! Highlights the servers, clients and entries that an author or a caption points at. A highlight is a soft yellow
+//! background, which nothing else in the picture uses.
 
 use super::shape::{self, Pen, Shape};
 use super::{Mark, Picture};
@@ -36,8 +37,8 @@ impl Picture {
             Target::Client(client) => Some(shape::rounded(self.ring.client(client)?.grown(MARGIN), 10.0)),
             Target::Index(_) | Target::Entry { .. } => None,
         };
-        let ground = |outline| Shape::path(outline, Some(SPOT), Some(EDGE));
-        highlight.targets().filter_map(outline).map(ground).collect()
+        let background = |outline| Shape::path(outline, Some(SPOT), Some(EDGE));
+        highlight.targets().filter_map(outline).map(background).collect()
     }
 }
 

@@ -1,5 +1,5 @@
-//! The key, which explains the marks that have no label. Its room depends on the example and the layout. At a caption,
-//! it lists only the marks that are in the picture.
+//! The *key* is the small legend below the ring, which explains the marks that have no label. Room is reserved for
+//! every symbol that the example uses, but at a caption, only those in the picture are listed.
 //!
 //! Each [`Symbol`] becomes an *item*: small samples of the mark, called *signs*, followed by their meaning. Items flow
 //! into centered rows, like words in a paragraph. Either all of them use their long wording, or all their short one.
@@ -71,7 +71,7 @@ impl Key {
         }
     }
 
-    /// The key for a ring whose messages have words.
+    /// The key for a ring whose messages are labeled with words. Only heartbeats, which never are, still need an item.
     pub(super) fn without_message_signs(&self) -> Key {
         let mut key = self.clone();
         key.symbols
@@ -87,8 +87,7 @@ impl Key {
             .sum()
     }
 
-    /// Uses the long wordings if they all fit, in rows of about equal width. Otherwise, draws as many short ones as it
-    /// can.
+    /// Draws the key in centered rows. If even the short wordings don't all fit, the last items are left out.
     pub(super) fn marks(&self, area: Rect, font: Font) -> Vec<Mark> {
         let rows = self.balanced_rows(area, font);
         let height = area.height / rows.len() as f64;
@@ -293,7 +292,7 @@ fn message_kinds(symbol: Symbol) -> &'static [MessageKind] {
 /// A symbol's signs, followed by its meaning.
 #[derive(Clone)]
 struct Item {
-    /// A timer is an arc, not a glyph.
+    /// Whether the item begins with a sample timer. That is an arc, so it cannot be one of the `glyphs`.
     has_timer: bool,
     glyphs: Vec<Glyph>,
 }

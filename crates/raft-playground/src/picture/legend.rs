@@ -48,7 +48,7 @@ impl Sample {
 /// Draws the mark that a line of the legend explains. Coordinates are pixels from the center of a square of `SIZE`.
 pub fn sample(sign: Sign, lang: Lang) -> Sample {
     let origin = Point::ORIGIN;
-    let across = polyline(&[(-10.0, 0.0), (10.0, 0.0)]);
+    let horizontal_line = polyline(&[(-10.0, 0.0), (10.0, 0.0)]);
     match sign {
         Sign::Role(Role::Crashed) => Sample::square([
             server_shape(Role::Crashed, Membership::Voter),
@@ -59,6 +59,7 @@ pub fn sample(sign: Sign, lang: Lang) -> Sample {
         Sign::NotAMember => Sample::square([server_shape(Role::Follower, Membership::NotAMember)]),
         Sign::Accused => Sample::square([Shape::stroked(shape::circle(origin, 9.0), Pen::new(BAD, 3.0))]),
         Sign::Term => {
+            // The colors of terms 1 to 3, as three stripes of 7 pixels with the second one centered.
             let patch = |term: u8| {
                 let place = Rect::new(7.0 * f64::from(term) - 17.5, -8.0, 7.0, 16.0);
                 Shape::filled(shape::rounded(place, 1.0), term_color(term.into()).line)
@@ -90,10 +91,10 @@ pub fn sample(sign: Sign, lang: Lang) -> Sample {
             5.0,
         )),
         Sign::LinkCut => {
-            let link = Shape::stroked(across, Pen::new(BAD, 1.3).with(Dash::Dotted));
+            let link = Shape::stroked(horizontal_line, Pen::new(BAD, 1.3).with(Dash::Dotted));
             Sample::square(barrier_shapes(origin, Point::new(1.0, 0.0), false, 24.0)).with_shape(link)
         }
-        Sign::LinkSetAlone => Sample::square([Shape::stroked(across, Pen::new(WIRE, 2.8))]),
+        Sign::LinkSetAlone => Sample::square([Shape::stroked(horizontal_line, Pen::new(WIRE, 2.8))]),
         Sign::Paused => badge_sample(Icon::Pause, INK),
         Sign::Transferring => badge_sample(Icon::Handoff, INK),
         Sign::RoutineReply => Sample::of(&routine_reply()),

@@ -41,10 +41,10 @@ impl Picture {
                 Some(PANEL),
                 Some(Pen::new(EDGE, 1.0)),
             ));
-            let words = self.localize(&words::empty_log());
+            let empty_text = self.localize(&words::empty_log());
             let font = self.ring.metrics().note;
-            if columns.is_empty() && font.width(&words) + 2.0 * GAP <= tray.width {
-                marks.push(Mark::stamp(Glyph::plain_text(words, font, MUTED), tray.center()));
+            if columns.is_empty() && font.width(&empty_text) + 2.0 * GAP <= tray.width {
+                marks.push(Mark::stamp(Glyph::plain_text(empty_text, font, MUTED), tray.center()));
             }
 
             // Adjacent highlighted entries share one highlight.
@@ -140,8 +140,8 @@ impl Picture {
         }
     }
 
-    /// Where a new entry starts to slide into its slot: at the server's edge, unless it would cross the earlier
-    /// entries.
+    /// The point from which a new entry slides into its slot, normally the server's edge. If the server is left of the
+    /// slot, that path would cross the earlier entries, so the entry comes from above or below instead.
     fn slide_start(&self, server: u64, slot: Rect) -> Point {
         let Seat { center, card } = *self.ring.seat(server);
         match card {

@@ -1,4 +1,7 @@
-//! The things that move. Apart from glyphs, there are only three kinds, so a canvas can draw them from a few numbers.
+//! A [`Mark`] is a part of the ring's picture that can change on every frame, such as a message or a timer.
+//!
+//! The page draws marks on a canvas. To keep that cheap, a mark is either a copy of a [`Glyph`], which is a small
+//! reusable picture, or one of three shapes that a few numbers describe.
 
 use super::glyph::{Glyph, Plate};
 use super::shape::{self, Pen, Shape};
@@ -7,6 +10,7 @@ use crate::palette::Shade;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Mark {
+    /// A glyph centered on `at`.
     Stamp {
         glyph: Glyph,
         at: Point,
@@ -44,6 +48,7 @@ impl Mark {
         }
     }
 
+    /// A rectangle with rounded corners.
     pub(super) fn plate(rect: Rect, radius: f64, fill: Option<Shade>, pen: Option<Pen>) -> Mark {
         let plate = Plate {
             size: [rect.width, rect.height].map(tenths),
@@ -72,12 +77,12 @@ impl Mark {
         }
     }
 
-    pub(super) fn faded(mut self, to: f64) -> Mark {
+    pub(super) fn faded(mut self, factor: f64) -> Mark {
         let (Mark::Stamp { opacity, .. }
         | Mark::Arc { opacity, .. }
         | Mark::Curve { opacity, .. }
         | Mark::Triangle { opacity, .. }) = &mut self;
-        *opacity *= to;
+        *opacity *= factor;
         self
     }
 

@@ -61,7 +61,7 @@ impl Picture {
                 .iter()
                 .map(|&nth| &flights[nth])
                 .filter(|flight| flight.glyph.has_text());
-            // Entries say the most, so they keep their words longest.
+            // Prefer a message without entries (`false` sorts first), because an entry's words say the most.
             match worded.min_by_key(|flight| matches!(flight.glyph, Glyph::Entry(_))) {
                 Some(flight) => sign_kinds.push(discriminant(&flight.message.kind)),
                 None => return flights,
@@ -92,7 +92,7 @@ impl Picture {
         use MessageKind as M;
         let is_small = self.ring.detail < Detail::Compact;
         match kind {
-            _ if has_heavy_workload(scene) || is_small && is_dense(self.ring.seats.len()) => true,
+            _ if has_heavy_workload(scene) || (is_small && is_dense(self.ring.seats.len())) => true,
             M::Entries(_) | M::Request => false,
             // The client spells the answer out when it arrives.
             M::Answer | M::RequestRejected => is_small,

@@ -79,7 +79,7 @@ pub struct Picture {
     /// What the author points at. Captions can add more targets.
     pub highlight: Highlight,
     is_trace: bool,
-    /// The author's notes on empty seats.
+    /// The author's notes on servers that have not been added yet.
     seat_notes: Vec<(u64, Rc<str>)>,
     key: Rc<DrawnKey>,
 }

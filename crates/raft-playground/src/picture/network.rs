@@ -28,8 +28,8 @@ pub struct BarrierTarget {
 }
 
 impl Picture {
-    /// A working link is a plain line, and one with its own settings stands out. A cut one is faint, because it has its
-    /// wall or barrier, and a crashed server has none.
+    /// The line between two servers. It is thick if the link has its own settings, and invisible if a server is down. A
+    /// link that is cut both ways is faint at most, because a wall or barrier already shows the cut.
     pub fn link(&self, link: &LinkView) -> Shape {
         let line = shape::polyline(self.ring.link(link.a, link.b));
         let is_dense = is_dense(self.ring.seats.len());

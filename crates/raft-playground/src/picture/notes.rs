@@ -15,7 +15,7 @@ use crate::view::Layers;
 const COUNTDOWN_STEP_MS: u64 = 10;
 
 impl Picture {
-    /// The time left on a server's timer, in words.
+    /// The time left on a server's timer, in words, rounded down to a multiple of `step_ms`.
     pub fn countdown(server: &ServerView, now_us: u64, step_ms: u64) -> Option<Text> {
         let timer = server.timer?;
         let ms = timer.deadline_us.saturating_sub(now_us) / 1_000 / step_ms * step_ms;
@@ -53,15 +53,15 @@ impl Picture {
         }
 
         let is_counting = counter.as_ref().is_some_and(|counter| !counter.is_settled);
-        let tally = counter.map(|counter| counter.note);
+        let tally_note = counter.map(|counter| counter.note);
         if is_counting {
-            return tally;
+            return tally_note;
         }
         if let Some(note) = trouble_note(server) {
             return Some(note);
         }
         if let Some(status) = &server.status
-            && tally.is_none()
+            && tally_note.is_none()
         {
             return Some(Note::new(MUTED, [status.clone()]));
         }
@@ -69,7 +69,7 @@ impl Picture {
             return Some(Note::new(MUTED, [words::does_not_vote()]));
         }
         let countdown = self.shown_countdown(scene, server, clock);
-        countdown.map(|text| Note::new(MUTED, [text])).or(tally)
+        countdown.map(|text| Note::new(MUTED, [text])).or(tally_note)
     }
 
     /// The words for what has just happened to a server, unless its counter has newer things to say.
@@ -129,7 +129,7 @@ fn trouble_note(server: &ServerView) -> Option<Note> {
         let wordings = [ring::kept(log.kept, log.had), ring::kept_in_short(log.kept, log.had)];
         return Some(Note::new(MUTED, wordings));
     }
-    // The title would usually say this, but "crashed" has taken its place.
+    // The title usually says "not a member", but now it says "crashed".
     if server.role == Role::Crashed && server.membership == Membership::NotAMember {
         return Some(Note::new(MUTED, [ring::not_a_member()]));
     }

@@ -1,7 +1,7 @@
 //! A caption in a saved picture, broken into lines.
 //!
-//! Some programs, such as rsvg-convert, cannot squeeze a fallback font. Each line is therefore one text that flows by
-//! itself, and is short enough for any font.
+//! A viewer may substitute a wider font, and some, such as rsvg-convert, cannot squeeze text to a given width. So each
+//! line is a single SVG text element, and is short enough to fit in any font.
 
 use super::svg::{Colors, Element};
 use crate::layout::{Font, Point, break_lines};

@@ -1,4 +1,5 @@
-//! A tally as a row of pips, one per voter. Votes and copies look the same.
+//! Draws a tally of votes or copies as a row of dots, or *pips*, one per voter. A bar marks the majority, so two votes
+//! out of five look like `●●○|○○`.
 
 use super::Mark;
 use super::glyph::Glyph;
@@ -15,6 +16,7 @@ const BETWEEN_GROUPS: f64 = 0.7;
 pub(super) struct Pips {
     pub(super) marks: Vec<(VoteMark, Point)>,
     bars: Vec<Point>,
+    /// The distance between the centers of adjacent pips.
     pub(super) pitch: f64,
 }
 
@@ -25,16 +27,19 @@ impl Pips {
         let mut marks = Vec::new();
         let mut bars = Vec::new();
         let mut x = row.left;
-        let mut next = |pips: f64| {
+        // Takes the next stretch of the row, measured in pips, and returns its center.
+        let mut advance = |pips: f64| {
             x += pips * pitch;
             Point::new(x - pips * pitch / 2.0, row.center().y)
         };
         for group in &tally.groups {
             for (count, &mark) in (1..).zip(&group.marks) {
-                marks.push((mark, next(1.0)));
-                bars.extend((count == group.needed).then(|| next(BAR)));
+                marks.push((mark, advance(1.0)));
+                if count == group.needed {
+                    bars.push(advance(BAR));
+                }
             }
-            next(BETWEEN_GROUPS);
+            advance(BETWEEN_GROUPS);
         }
         Pips { marks, bars, pitch }
     }

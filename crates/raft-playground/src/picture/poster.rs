@@ -41,7 +41,7 @@ pub struct RingHeights {
     /// Long captions take room from the ring, down to these heights, before the poster grows.
     pub wide_min: f64,
     pub narrow_min: f64,
-    /// The least that a question's choices leave of the ring in a live figure with a poster.
+    /// The ring's minimum height while the live figure shows a question's choices.
     pub squeezed: f64,
 }
 
@@ -206,7 +206,7 @@ impl Poster {
     }
 
     fn draw_title(&self, width: f64, y: f64) -> Element {
-        // The rest of the width is for a wider font.
+        // Leave a fifth of the width spare, in case the viewer substitutes a wider font.
         let title = SMALL_FONT.shortened(&self.title, 0.8 * width);
         let fill = self.still.colors.of(MUTED);
         Element::line_of_text(vec![(title, SMALL_FONT)], Point::new(MARGIN, y), SMALL_FONT, fill)

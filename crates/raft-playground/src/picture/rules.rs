@@ -11,8 +11,8 @@ use crate::palette::{INK, MUTED, STAGE, Shade};
 
 /// Draws the figure of Raft's rules in two columns.
 pub fn rules_still(colors: Colors, locale: Locale) -> Element {
-    const COLUMN: f64 = 480.0;
-    const LINE: f64 = 28.0;
+    const COLUMN_WIDTH: f64 = 480.0;
+    const LINE_HEIGHT: f64 = 28.0;
     const MARGIN: f64 = 20.0;
     const GROUPS_ON_LEFT: usize = 4;
     let mut labels = Vec::new();
@@ -25,13 +25,16 @@ pub fn rules_still(colors: Colors, locale: Locale) -> Element {
         left + width
     };
 
-    for (groups, left) in [(&FIGURE[..GROUPS_ON_LEFT], MARGIN), (&FIGURE[GROUPS_ON_LEFT..], COLUMN)] {
+    for (groups, left) in [
+        (&FIGURE[..GROUPS_ON_LEFT], MARGIN),
+        (&FIGURE[GROUPS_ON_LEFT..], COLUMN_WIDTH),
+    ] {
         let mut y = 0.0;
         for (heading, clauses) in groups {
-            y += LINE + 8.0;
+            y += LINE_HEIGHT + 8.0;
             write(heading(), left, y, Font::bold(18.0), INK);
             for clause in *clauses {
-                y += LINE;
+                y += LINE_HEIGHT;
                 let end = write(clause.text(), left, y, Font::regular(18.0), INK);
                 write(clause.section(), end + 8.0, y, Font::regular(15.0), MUTED);
             }
@@ -39,7 +42,7 @@ pub fn rules_still(colors: Colors, locale: Locale) -> Element {
         bottom = bottom.max(y);
     }
 
-    let frame = Rect::new(0.0, 0.0, 2.0 * COLUMN, bottom + LINE);
+    let frame = Rect::new(0.0, 0.0, 2.0 * COLUMN_WIDTH, bottom + LINE_HEIGHT);
     let labels = labels.iter().map(|label| Element::of(label, colors));
     svg_root(frame, 1.0, colors, locale)
         .containing([background(frame, STAGE, colors)])

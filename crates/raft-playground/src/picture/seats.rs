@@ -1,4 +1,5 @@
-//! The empty seats of servers that have not been added yet.
+//! Draws placeholders for the servers that an example adds later. A *seat* is a server's place on the ring, and its
+//! *card* is the rows of text beside it. An empty seat is a dotted circle.
 
 use std::rc::Rc;
 
@@ -32,7 +33,7 @@ impl Picture {
         shapes
     }
 
-    /// The author's note takes the place of "not added yet".
+    /// The text beside an empty seat: the server's name, and the author's note or else "not added yet".
     fn empty_card(&self, server: u64, name: &str, card: Card) -> Vec<Shape> {
         let mut shapes = Vec::new();
         let mut write = |row: Rect, text: &str, font: Font, color| {
@@ -46,6 +47,7 @@ impl Picture {
         write(card.name, name, font, MUTED);
         if let Some((_, note)) = self.seat_notes.iter().rfind(|(id, _)| *id == server) {
             let lines = self.wrapped_note(note);
+            // One line goes in the title's row. Two must read downward, whichever of the rows is on top.
             let mut rows = [card.title, card.note];
             rows[..lines.len()].sort_by(|one, other| one.top.total_cmp(&other.top));
             for (row, line) in rows.into_iter().zip(lines) {
@@ -59,6 +61,7 @@ impl Picture {
     }
 }
 
+/// The current caption's notes on servers that have not been added yet.
 pub(super) fn notes(scene: &Scene) -> Vec<(u64, Rc<str>)> {
     let servers = scene.servers.len() as u64;
     scene.notes().iter().filter(|(id, _)| *id > servers).cloned().collect()

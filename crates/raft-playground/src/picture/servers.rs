@@ -166,8 +166,9 @@ impl Picture {
 
     fn term_or_value(&self, server: &ServerView) -> Option<(String, Font)> {
         let metrics = self.ring.metrics();
-        // A trace may not report the server's term.
-        if server.role == Role::Crashed || server.term == 0 && server.status.is_some() {
+        // Only a trace sets `status`, and there, term 0 means that no term was reported.
+        let is_term_unknown = server.term == 0 && server.status.is_some();
+        if server.role == Role::Crashed || is_term_unknown {
             return None;
         }
 
@@ -213,6 +214,7 @@ pub(super) fn body_shape(role: Role, membership: Membership, color: TermColor, r
         (Role::Crashed, _) => (circle, STAGE, Pen::new(BAD, 1.6).with(Dash::Dashed)),
         (Role::Leader, _) => {
             let hexagon = shape::rounded_polygon(&regular_polygon(6, reach * 0.93), reach * 0.14);
+            // A paused leader, whose fill is `PANEL`, stays hollow.
             (hexagon, if color.fill == PANEL { PANEL } else { color.line }, pen)
         }
         (Role::Candidate, _) => (diamond(), color.fill, Pen::new(color.line, 2.4)),
@@ -248,7 +250,7 @@ fn badges(server: &ServerView) -> impl Iterator<Item = Badge> {
         Some(_) => Some(badge(ACTIVITY_BADGE, Icon::Handoff, INK)),
         None => None,
     };
-    let hands = if server.drift_ppm > 0 {
+    let clock_icon = if server.drift_ppm > 0 {
         Icon::FastClock
     } else {
         Icon::SlowClock
@@ -260,7 +262,7 @@ fn badges(server: &ServerView) -> impl Iterator<Item = Badge> {
     };
     let all = [
         activity,
-        (server.drift_ppm != 0).then_some(badge(CLOCK_BADGE, hands, INK)),
+        (server.drift_ppm != 0).then_some(badge(CLOCK_BADGE, clock_icon, INK)),
         disk,
     ];
     let shown = if server.role == Role::Crashed { [None; 3] } else { all };

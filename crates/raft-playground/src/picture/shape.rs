@@ -123,9 +123,9 @@ impl Shape {
     }
 
     /// Makes a path translucent. Text is never faded, so that it keeps its contrast.
-    pub(super) fn faded(mut self, to: f64) -> Shape {
+    pub(super) fn faded(mut self, factor: f64) -> Shape {
         if let Shape::Path { opacity, .. } = &mut self {
-            *opacity *= to;
+            *opacity *= factor;
         }
         self
     }
@@ -152,6 +152,7 @@ pub(super) fn polygon(points: impl IntoIterator<Item = Point>) -> String {
 pub(super) fn rounded_polygon(corners: &[Point], rounding: f64) -> String {
     let mut d = String::new();
     for (nth, &corner) in corners.iter().enumerate() {
+        // The curve's ends lie toward the previous and the next corner. Adding `len - 1` steps back by one.
         let [before, after] = [corners.len() - 1, 1]
             .map(|step| corner + corner.direction(corners[(nth + step) % corners.len()]) * rounding);
         let verb = if nth == 0 { 'M' } else { 'L' };

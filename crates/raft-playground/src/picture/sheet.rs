@@ -1,4 +1,7 @@
-//! A frame of a clip, and what it shares with posters and strips: placing a still, and the key of a table.
+//! Draws one frame of a *clip*, which is an animated GIF of a history. A frame is a [`Still`], the picture of one
+//! moment, above a caption and a clock.
+//!
+//! The other saved images, posters and strips, share the helpers that place a still and draw a log table's key.
 
 use std::rc::Rc;
 
@@ -51,19 +54,20 @@ impl FrameLayout {
         servers: usize,
         captions: impl Iterator<Item = &'a [Span]>,
     ) -> FrameLayout {
-        let units = width.min(WIDTH_MAX);
-        let area = (units, (units * HEIGHT_SHARE).round());
+        let layout_width = width.min(WIDTH_MAX);
+        let area = (layout_width, (layout_width * HEIGHT_SHARE).round());
         let caption_top = match arrangement {
             Arrangement::LogsOnly => table::height(servers) + key_height(arrangement, layers),
             Arrangement::LogsBelow => area.1 + table::height(servers),
             Arrangement::RingOnly | Arrangement::Slide => area.1,
         };
-        let heights = captions.map(|spans| Paragraph::new(spans, FONT, caption_width(units)).height() + 2.0 * MARGIN);
+        let heights =
+            captions.map(|spans| Paragraph::new(spans, FONT, caption_width(layout_width)).height() + 2.0 * MARGIN);
         FrameLayout {
             area,
             caption_top,
             height: caption_top + heights.fold(0.0, f64::max),
-            scale: width / units,
+            scale: width / layout_width,
         }
     }
 
@@ -125,7 +129,7 @@ pub(super) fn table_key_elements(still: &Still, scenes: &[&Scene], row: Rect) ->
         return Vec::new();
     }
     let marks = Picture::new(scenes[0], Still::SIZE, still.layers, still.locale).table_key(scenes, row);
-    marks.iter().map(|item| mark_element(item, still.colors)).collect()
+    marks.iter().map(|mark| mark_element(mark, still.colors)).collect()
 }
 
 /// Returns a still as a group whose top left corner is at `corner`, together with its height.

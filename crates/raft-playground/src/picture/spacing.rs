@@ -12,7 +12,7 @@ use crate::layout::{Barriers, Curve, CurveRange, Rect, Ring};
 
 /// The number of places along a route that are tried.
 const PLACES: u32 = 32;
-/// If a route has no free place, it bends to the right by each of these distances in turn.
+/// If a route has no free place, it bends by each of these distances in turn. Positive ones bend it to the right.
 const BENDS: [f64; 5] = [0.0, 12.0, -12.0, 26.0, -26.0];
 /// A message that was placed early can be in the way of a later one, so all are placed again up to this many times.
 const ROUNDS_MAX: usize = 4;

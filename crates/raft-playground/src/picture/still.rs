@@ -73,7 +73,7 @@ impl Still {
         let table = table.map(|place| {
             let marks = picture.table(scene, place.width, self.arrangement == Arrangement::LogsOnly);
             Element::group_at(Point::new(place.left, place.top))
-                .containing(marks.iter().map(|item| mark_element(item, colors)))
+                .containing(marks.iter().map(|mark| mark_element(mark, colors)))
         });
         let title = Element::new("title").with_text(picture.summary(&scene.servers).text(picture.locale));
         let mut content = vec![title, background(frame, PANEL, colors)];
@@ -186,7 +186,7 @@ impl Picture {
             .containing(
                 self.marks(scene, Clock::at(now_us))
                     .iter()
-                    .map(|item| mark_element(item, colors)),
+                    .map(|mark| mark_element(mark, colors)),
             )
             .containing(each_server(Picture::server_face))
             .containing([group(Point::ORIGIN, above)])

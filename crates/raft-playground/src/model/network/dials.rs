@@ -111,7 +111,7 @@ impl Dial {
         if rest == 0 {
             return whole;
         }
-        // Adding the unit keeps the leading zeros of the fraction.
+        // Adding the unit keeps the fraction's leading zeros: 50 microseconds give "1050", and then ".05".
         let digits = (unit + rest).to_string();
         whole + "." + digits[1..].trim_end_matches('0')
     }

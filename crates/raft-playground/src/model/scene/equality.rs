@@ -7,7 +7,7 @@ use super::Scene;
 impl PartialEq for Scene {
     fn eq(&self, other: &Scene) -> bool {
         /// The builder reuses these parts while they are equal, so comparing pointers is enough.
-        fn is_same<T>(one: &Option<Rc<T>>, other: &Option<Rc<T>>) -> bool {
+        fn is_same_rc<T>(one: &Option<Rc<T>>, other: &Option<Rc<T>>) -> bool {
             one.as_ref().map(Rc::as_ptr) == other.as_ref().map(Rc::as_ptr)
         }
         // Every field is listed, so that a new one cannot be left out of the comparison.
@@ -61,7 +61,7 @@ impl PartialEq for Scene {
             && *selection == other.selection
             && *can_go_back == other.can_go_back
             && *marked == other.marked
-            && is_same(menu, &other.menu)
+            && is_same_rc(menu, &other.menu)
             && *details == other.details
             && *undo == other.undo
             && *first_steps == other.first_steps
@@ -75,8 +75,8 @@ impl PartialEq for Scene {
             && *span_us == other.span_us
             && *future_us == other.future_us
             && *branches == other.branches
-            && is_same(branch_list, &other.branch_list)
-            && is_same(sequence, &other.sequence)
+            && is_same_rc(branch_list, &other.branch_list)
+            && is_same_rc(sequence, &other.sequence)
             && are_equal(servers, &other.servers)
             && are_equal(links, &other.links)
             && are_equal(zones, &other.zones)

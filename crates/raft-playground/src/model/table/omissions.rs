@@ -63,25 +63,26 @@ impl Omissions {
     }
 
     pub fn hides_row(self, server: u64) -> bool {
-        server < u64::from(u16::BITS) && self.rows & 1 << server != 0
+        server < u64::from(u16::BITS) && self.rows & (1 << server) != 0
     }
 
-    /// How many of this many servers have a row.
+    /// The number of rows that remain in a cluster of this size.
     pub fn rows_left(self, servers: usize) -> usize {
         (1..=servers as u64).filter(|&server| !self.hides_row(server)).count()
     }
 
-    /// If no-ops are hidden, so is a column that has nothing else, unless a follower's nextIndex points at it.
+    /// Whether the column at `index` is left out: it holds only hidden no-ops, and no follower's nextIndex points at
+    /// it.
     pub fn hides_column(self, logs: &[LogRow], index: u64) -> bool {
         let rows = || logs.iter().filter(|row| !self.hides_row(row.server));
         let needs_column = |row: &LogRow| {
             let is_pointed_at = row.lag().is_some_and(|lag| lag.next_index == index);
-            is_pointed_at || index <= row.last_index() && !row.is_no_op(index)
+            is_pointed_at || (index <= row.last_index() && !row.is_no_op(index))
         };
         self.no_ops && rows().any(|row| row.is_no_op(index)) && !rows().any(needs_column)
     }
 
-    /// In the remaining columns, only the no-ops at the end of a log are hidden, because a log has no holes.
+    /// Whether an entry in a visible column is left out. Only trailing no-ops are, so that no log seems to have a hole.
     pub fn hides_entry(self, row: &LogRow, index: u64) -> bool {
         self.no_ops && (index..=row.last_index()).all(|index| row.is_no_op(index))
     }

@@ -34,6 +34,7 @@ pub struct FailureTable {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FailureRow {
+    /// `None` in the row for the healthy cluster.
     pub outage: Option<Outage>,
     /// The largest number of running voters that can reach each other.
     pub voters: u64,
@@ -98,8 +99,11 @@ impl FailureTable {
     pub fn notes(&self) -> Vec<Text> {
         let zones = &self.config.zones;
         let has_learners = zones.list.iter().any(|zone| zone.learners > 0);
-        let is_fragile = zones.list.iter().any(|zone| 2 * zone.voters >= self.rows[0].voters);
-        let even = self.rows[0].voters.next_multiple_of(2);
+        let voters = self.rows[0].voters;
+        // Losing a zone that has at least half of the voters leaves no majority.
+        let is_fragile = zones.list.iter().any(|zone| 2 * zone.voters >= voters);
+        // An even count gains nothing: 4 voters survive no more failures than 3, because they need 3 for a majority.
+        let even = voters.next_multiple_of(2);
         let notes = [
             Some(words::even_voters(even, even - 1, even / 2 + 1, even + 1)),
             has_learners.then(words::learners),

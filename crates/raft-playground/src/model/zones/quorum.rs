@@ -13,7 +13,7 @@ pub struct Quorum {
     pub needed: u64,
     /// Which voters these numbers cover.
     pub among: VoterGroup,
-    /// The server whose voters were counted, if the numbers are not simply those of the voters that the page shows.
+    /// The server whose configuration was used for counting, if the numbers differ from what the page shows.
     pub counted_by: Option<u64>,
     pub has_learners: bool,
     /// A server that still acts as the leader even though it cannot reach a majority.
@@ -58,6 +58,7 @@ impl Quorum {
         quorums.min_by_key(Quorum::surplus)
     }
 
+    /// How many more voters are connected than needed. Negative without a majority.
     fn surplus(&self) -> i64 {
         self.connected as i64 - self.needed as i64
     }

@@ -60,7 +60,7 @@ impl Canvas<'_> {
 
         let mut part = match level {
             [] => self.blank_row(from),
-            // The label also stands for the late ones, which may well arrive.
+            // Don't say "lost": the label is shared with the late messages, which may still arrive.
             _ if !late.is_empty() => self.arrows_part(level, from, None),
             _ => self.arrows_part(level, from, fate_remark(level)),
         };
@@ -91,8 +91,10 @@ impl Canvas<'_> {
                 self.draw_ended_without_lane(&messages);
                 continue;
             }
-            let is_theirs = |lane: &mut Lane| messages.iter().any(|message| message.sent == lane.sent);
-            let Some(Lane { corner, .. }) = self.lanes.extract_if(.., is_theirs).last() else {
+            // Free the lanes of these messages. They all have the same corner.
+            let is_ending = |lane: &mut Lane| messages.iter().any(|message| message.sent == lane.sent);
+            let freed = self.lanes.extract_if(.., is_ending).last();
+            let Some(Lane { corner, .. }) = freed else {
                 continue;
             };
 
@@ -105,16 +107,16 @@ impl Canvas<'_> {
         }
     }
 
-    /// The end of messages that left before the diagram began. A dotted line stands for the way that they had come.
+    /// Draws messages that were sent before the diagram began. Their arrow starts with a dotted stretch.
     fn draw_ended_without_lane(&mut self, messages: &[&Message]) {
         /// The dotted line's length, as a share of the distance between lifelines.
         const DOTTED_SHARE: f64 = 0.2;
         let sender = self.lifeline_x(messages[0].from);
         let from = sender + self.direction_of(messages[0]) * DOTTED_SHARE * self.pitch;
         let mut part = self.arrows_part(messages, from, Some(words::sent_earlier()));
-        let way = shape::polyline([sender, from].map(|x| Point::new(x, part.y)));
+        let earlier_path = shape::polyline([sender, from].map(|x| Point::new(x, part.y)));
         part.shapes
-            .push(Shape::stroked(way, self.arrow_pen(messages[0]).with(Dash::Dotted)).faded(DOTTED_OPACITY));
+            .push(Shape::stroked(earlier_path, self.arrow_pen(messages[0]).with(Dash::Dotted)).faded(DOTTED_OPACITY));
         self.add(part);
     }
 
@@ -126,7 +128,7 @@ impl Canvas<'_> {
     /// Gives late messages that leave at `start` one lane for each side that they go to.
     fn reserve_lanes(&mut self, late: &[&Message], start: Point) {
         for side in [LEFT, RIGHT] {
-            let corner = self.free_lane(start, side);
+            let corner = self.nearest_unused_lane(start, side);
             for message in late {
                 if self.direction_of(message) == side {
                     let sent = message.sent;
@@ -137,13 +139,13 @@ impl Canvas<'_> {
     }
 
     /// The corner of the nearest lane beside a lifeline. Lanes are shared if none is free.
-    fn free_lane(&self, start: Point, side: f64) -> Point {
+    fn nearest_unused_lane(&self, start: Point, side: f64) -> Point {
         let corner = |lane: u8| Point::new(start.x + side * (LANE_OFFSET + LANE_PITCH * f64::from(lane)), start.y);
         let is_free = |corner: &Point| self.lanes.iter().all(|lane| (lane.corner.x - corner.x).abs() > 1.0);
         (0..LANES_MAX).map(corner).find(is_free).unwrap_or(corner(0))
     }
 
-    /// The row of a sending whose messages are all late. It has no arrow yet.
+    /// The row in which messages leave if all of them are late. It has no arrow.
     fn blank_row(&self, x: f64) -> Part {
         let area = self.find_place(x - LANE_OFFSET, x + LANE_OFFSET, ARROW_HEIGHT);
         Part {

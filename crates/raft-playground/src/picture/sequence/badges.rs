@@ -63,7 +63,7 @@ impl Canvas<'_> {
         let y = match &change.badge {
             Some(badge) => {
                 self.keep_apart_from_earlier(change);
-                let Some((text, style)) = self.badge_look(badge, standing) else {
+                let Some((text, style)) = self.badge_text_and_style(badge, standing) else {
                     return self.draw_note(&[change]);
                 };
                 self.draw_badge(actor, &text, style, Some(change.at))
@@ -82,7 +82,7 @@ impl Canvas<'_> {
     }
 
     /// A badge's text and colors. `None` for a note, which has a layout of its own.
-    fn badge_look<'b>(&self, badge: &'b Badge, standing: Standing) -> Option<(Cow<'b, Text>, Style)> {
+    fn badge_text_and_style<'b>(&self, badge: &'b Badge, standing: Standing) -> Option<(Cow<'b, Text>, Style)> {
         let role = self.role_style(standing);
         let fact = Style::of_fact(self.term_color(standing.term).line, INK);
         let routine = Style::of_fact(WIRE, INK);
@@ -117,7 +117,7 @@ impl Canvas<'_> {
         }
     }
 
-    /// Neighbors often enter a term together, so the badge has its verb only if that fits in one column.
+    /// The badge for a new term. Neighbors often enter a term together, so the long wording must fit in one column.
     fn term_label(&self, term: u64) -> Text {
         let long = words::enters_term(term);
         let fits = FONT.width(&self.subject.localize(&long)) + 3.0 * PADDING <= self.pitch;
@@ -176,7 +176,7 @@ impl Canvas<'_> {
         wrap_lines(&words, FONT, width, LINES_MAX)
     }
 
-    /// A badge stays inside the diagram and clear of the neighboring lifelines.
+    /// The widest that a badge's text can be while staying inside the diagram and clear of the neighboring lifelines.
     fn badge_text_width_max(&self, actor: Actor, words: &str) -> f64 {
         const CLEARANCE: f64 = 8.0;
         let to_neighbor = self.pitch - CLEARANCE;
@@ -226,8 +226,9 @@ impl Canvas<'_> {
         }
     }
 
-    /// The center for a badge on this lifeline. It moves aside for a late message, which would otherwise seem to come
-    /// out of it, unless it would then leave the diagram or reach the next lifeline.
+    /// The x of a badge's center. A delayed message runs down a *lane* beside the lifeline and would seem to come out
+    /// of a badge that covers it. So the badge moves aside, unless it would leave the diagram or reach the next
+    /// lifeline.
     fn clear_of_lanes(&self, lifeline: f64, width: f64) -> f64 {
         let mut lanes = self.lanes.iter().map(|lane| lane.corner.x);
         let Some(lane) = lanes.find(|lane| (lane - lifeline).abs() < width / 2.0) else {
@@ -241,7 +242,7 @@ impl Canvas<'_> {
         }
     }
 
-    /// What shares a row seems to happen at once, so a badge goes below whatever was clearly earlier.
+    /// Moves a badge below anything that happened clearly earlier, because things in one row look simultaneous.
     fn keep_apart_from_earlier(&mut self, change: &Change) {
         // In a story, the order of faults and campaigns is often the point.
         let needs_exact_order =

@@ -1,4 +1,5 @@
-//! The words on a sequence diagram's bands: which links are cut or healed, and how much time passes.
+//! The words on a sequence diagram's *bands*, the rows that span its whole width: which links are cut or healed, and
+//! how much time passes.
 
 use playground_text::{Text, sequence as words, story, trace};
 
@@ -74,7 +75,8 @@ impl LinkGroup {
     }
 }
 
-/// Gathers links, each given as its sender and its receiver, into groups.
+/// Groups links, each given as (sender, receiver), so that senders with the same receivers share a group. For example,
+/// `[(1, 3), (3, 1), (2, 3), (3, 2)]` becomes the single group `S1, S2 ↔ S3`.
 fn link_groups(links: &[(u64, u64)]) -> Vec<LinkGroup> {
     let mut rest = links.to_vec();
     let mut groups: Vec<LinkGroup> = Vec::new();

@@ -55,6 +55,7 @@ impl Canvas<'_> {
             self.move_walls(&band.kind, center.y);
         }
         self.add(Part {
+            // Event 0 marks a band without an event behind it, so there is nothing to select.
             target: (band.at.event > 0).then_some(Target::Event(band.at.event)),
             area,
             branches: Vec::new(),
@@ -69,7 +70,7 @@ impl Canvas<'_> {
         self.draw_stripe(&wait_label(from, to), Vec::new());
     }
 
-    /// A gray bar in the place of what is left out.
+    /// Draws a gray bar that stands for a wait or for omitted items.
     fn draw_stripe(&mut self, text: &Text, points: Vec<(Actor, Stamp)>) {
         let text = self.subject.localize(text);
         let width = self.right - self.left;

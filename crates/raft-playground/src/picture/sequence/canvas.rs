@@ -43,7 +43,7 @@ pub(super) struct Phase {
     pub(super) standing: Standing,
 }
 
-/// The vertical track beside a lifeline on which a message runs if it ends in a later row than it has left in.
+/// A vertical track beside a lifeline, for a message that is sent in one row and ends in a later one.
 pub(super) struct Lane {
     /// Identifies the message.
     pub(super) sent: Stamp,
@@ -163,12 +163,12 @@ impl<'a> Canvas<'a> {
         self.find_full_row(0.0).top
     }
 
-    /// Nothing that is added from now on is above this height.
+    /// Keeps all later parts at or below `y`.
     pub(super) fn continue_below(&mut self, y: f64) {
         self.top_min = self.top_min.max(y);
     }
 
-    /// Whatever is added from now on is below all that is there.
+    /// Makes all later parts go below everything drawn so far.
     pub(super) fn begin_row(&mut self) {
         self.top_min = self.next_row_top();
     }
@@ -178,7 +178,7 @@ impl<'a> Canvas<'a> {
         center.min(self.right - width / 2.0).max(self.left + width / 2.0)
     }
 
-    /// Adds a part, highlighted if it is selected or has led to what is.
+    /// Adds a part, and highlights it if it shows the selected event or one of that event's causes.
     pub(super) fn add(&mut self, mut part: Part) {
         if !part.text.is_empty() && part.points.iter().any(|(_, at)| self.is_marked(*at)) {
             let spot = Shape::filled(shape::rounded(part.area.grown(2.0), 7.0), SPOT);
@@ -273,7 +273,8 @@ impl<'a> Canvas<'a> {
         };
         let rows_bottom = self.next_row_top() + gap;
 
-        // Lengthen the diagram until it fills the window, and the window, scrolled to the end, cuts through no part.
+        // When scrolled to the end, the window begins at `window_top`, which is negative for a short diagram. Add just
+        // enough space to move that edge into a gap between parts, or to the diagram's top.
         let window_top = rows_bottom + table_height + footer_height - window_height;
         let bottom = (rows_bottom + self.next_gap(window_top) - window_top).floor();
 
@@ -306,9 +307,10 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    /// The first height from this one on that is in no part. Above the diagram, that is its top.
+    /// The first y at or below `from` where a horizontal line cuts through no part, or `from` itself if there is none
+    /// nearby. The result is never above the diagram's top.
     fn next_gap(&self, from: f64) -> f64 {
-        /// Rows that are side by side can overlap for a long stretch.
+        /// How far to search. Parts that are side by side can leave no gap for a long stretch.
         const DISTANCE_MAX: f64 = 48.0;
         const TOLERANCE: f64 = 0.5;
         let areas = || self.parts.iter().map(|part| part.area);

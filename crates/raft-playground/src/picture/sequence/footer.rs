@@ -1,4 +1,5 @@
-//! The sentences below a sequence diagram.
+//! The sentences below a sequence diagram. Among other things, they explain its *walls*, which are red bars that show a
+//! partition, and its *crosses*, which mark messages that were not delivered.
 
 use playground_text::{Text, sequence as words};
 
@@ -35,11 +36,11 @@ pub(super) fn sentences(subject: &Subject, selection: &Selection, has_walls: boo
 fn rules_remark(subject: &Subject) -> Option<Text> {
     match &subject.sequence.rules_off[..] {
         [] => None,
-        // The rule would answer the question.
+        // While the caption asks the reader a question, naming the rule would give away the answer.
         _ if subject.current_stop().is_some_and(|stop| stop.is_question) => None,
         [only] => {
-            let [says, _] = rule_texts(*only);
-            Some(words::without_rule(says))
+            let [wording, _] = rule_texts(*only);
+            Some(words::without_rule(wording))
         }
         several => {
             let ids: Vec<&str> = several.iter().map(|rule| rule.id()).collect();

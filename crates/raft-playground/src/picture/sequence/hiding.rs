@@ -1,5 +1,5 @@
-//! Which messages and badges an author's `layers:` and `hide:` remove, and which of them stay because a change needs
-//! its cause.
+//! Decides which of a sequence diagram's messages and badges an author's `layers:` and `hide:` options remove. A
+//! *layer* is a category such as heartbeats, and a *badge* is a box that describes a change on one server.
 //!
 //! A message is hidden if its layer is off, or if the author hides its link, no-ops or retries. It stays nevertheless
 //! if it visibly changes its receiver. Unless its link is hidden, it also stays if it is part of a log's repair.
@@ -56,7 +56,7 @@ impl Hidden {
         true
     }
 
-    /// Names what has been removed. If some of a kind are among the `shown` items, the rest are the "other" ones.
+    /// Names what has been removed, for the footer: "heartbeats", or "other heartbeats" if some are still `shown`.
     pub(super) fn names(&self, shown: &[Item]) -> Vec<Text> {
         let name = |text: Text, is_of_kind: &dyn Fn(&Message) -> bool| {
             if shown.iter().flat_map(Item::messages).any(is_of_kind) {
@@ -145,7 +145,7 @@ fn is_visible_change_of(actor: Actor, item: &Item, subject: &Subject) -> bool {
 fn is_part_of_repair(message: &Message, item_nth: u64, subject: &Subject) -> bool {
     let is_rejection = |reply: &Message| reply.content.kind == MessageKind::Rejected && !reply.is_routine;
     let sequence = subject.sequence;
-    // A rejection because of a term has another term than its request.
+    // A rejection in the request's own term is about the log. One in a different term is about a stale leader.
     let is_in_same_term = |other: &Message| other.content.term == message.content.term;
     if !subject.layers.has(Layers::ENTRIES) {
         false

@@ -23,7 +23,7 @@ const NUMBER_LEFT: f64 = MARGIN - 4.0;
 const NUMBER_WIDTH: f64 = 2.0 * NUMBER_RADIUS + 8.0;
 /// The room for the title, where the live figure has its buttons.
 const TITLE_HEIGHT: f64 = 46.0;
-/// The live figure has the image's height, and needs this much.
+/// The interactive figure that replaces an image keeps its height, and needs at least this much.
 const HEIGHT_MIN: f64 = 300.0;
 const DIAGRAM_HEIGHT_MIN: f64 = 180.0;
 
@@ -37,6 +37,7 @@ pub struct Words<'a> {
 }
 
 pub fn draw_image(subject: &Subject, texts: &Words, width: f64, colors: Colors) -> Element {
+    // A window height of 0 gives the tightest diagram. If that is too short, draw it again, stretched.
     let mut drawing = draw(subject, width - 2.0 * INSET, 0.0);
     if HEADS_HEIGHT + drawing.height < DIAGRAM_HEIGHT_MIN {
         drawing = draw(subject, width - 2.0 * INSET, DIAGRAM_HEIGHT_MIN);
@@ -53,22 +54,22 @@ pub fn draw_image(subject: &Subject, texts: &Words, width: f64, colors: Colors) 
     } else {
         MARGIN
     };
-    let mut words = Vec::new();
+    let mut text_elements = Vec::new();
     let mut bottom = captions_top;
     for (number, caption) in texts.captions {
         if is_numbered {
             let center = Point::new(NUMBER_LEFT + NUMBER_RADIUS, bottom + HALF_LINE);
-            words.extend(number_shapes(*number, center).map(|shape| Element::of(&shape, colors)));
+            text_elements.extend(number_shapes(*number, center).map(|shape| Element::of(&shape, colors)));
         }
         let paragraph = Paragraph::new(caption, FONT, width - 2.0 * MARGIN - indent);
-        words.extend(paragraph.elements(Point::new(text_left, bottom), INK, colors));
+        text_elements.extend(paragraph.elements(Point::new(text_left, bottom), INK, colors));
         bottom += paragraph.height() + CAPTION_GAP;
     }
 
     // The title goes at the bottom, and a frame around everything.
     let whole = Rect::new(0.0, 0.0, width, (bottom + TITLE_HEIGHT).max(HEIGHT_MIN).round());
     let title = vec![(TITLE_FONT.shortened(texts.title, 0.8 * width), TITLE_FONT)];
-    words.push(Element::line_of_text(
+    text_elements.push(Element::line_of_text(
         title,
         Point::new(MARGIN, whole.height - TITLE_HEIGHT / 2.0),
         TITLE_FONT,
@@ -85,7 +86,7 @@ pub fn draw_image(subject: &Subject, texts: &Words, width: f64, colors: Colors) 
             Element::of(&frame, colors),
             diagram,
         ])
-        .containing(words)
+        .containing(text_elements)
 }
 
 /// The diagram as one scaled group, with the lifelines' heads above its body.

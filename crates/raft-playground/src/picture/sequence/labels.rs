@@ -10,7 +10,7 @@ use crate::model::sequence::{Content, Message, Standing};
 use crate::model::sequence_options::{fields_in, is_exact, unquoted};
 use crate::model::{Actor, Layers, MessageKind, Role};
 
-/// A message's name and what matters of its content. A narrow place breaks the line between the two.
+/// An arrow's label, both `whole` and split into the two lines that are used where space is tight.
 pub(super) struct ArrowLabel {
     pub(super) whole: String,
     pub(super) name: String,
@@ -22,6 +22,7 @@ impl Subject<'_> {
         text.text(self.locale)
     }
 
+    /// A lifeline's name. A client gets a number only if it could be confused with another.
     pub(super) fn name_of(&self, actor: Actor, lifelines: &[Actor]) -> String {
         if let Some(label) = self.example.and_then(|example| example.sequence.lifeline_label(actor)) {
             return label.to_owned();
@@ -38,7 +39,7 @@ impl Subject<'_> {
         name.map(|name| self.localize(&name)).unwrap_or_default()
     }
 
-    /// For a narrow column.
+    /// A lifeline's name for a narrow column, where a numbered client becomes `C1`.
     pub(super) fn short_name_of(&self, actor: Actor, lifelines: &[Actor]) -> String {
         let name = self.name_of(actor, lifelines);
         match actor {
@@ -173,11 +174,11 @@ impl Subject<'_> {
 /// The paper's fields, as a line of text.
 pub(super) fn fields_line(content: &Content) -> Option<String> {
     let values = field_values(content);
-    let all: Vec<String> = values
+    let fields: Vec<String> = values
         .iter()
         .map(|(name, value)| format!("{name}\u{a0}{value}"))
         .collect();
-    (!all.is_empty()).then(|| all.join(", "))
+    (!fields.is_empty()).then(|| fields.join(", "))
 }
 
 /// The paper's fields, by their names in its figure 2, which are not translated.

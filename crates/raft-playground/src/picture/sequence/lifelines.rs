@@ -20,7 +20,8 @@ const PADDING: f64 = 28.0;
 const PADDING_MIN: f64 = 10.0;
 
 impl Canvas<'_> {
-    /// A name that is too wide gives way to its short form, then gets a smaller font, and then loses its middle.
+    /// The box with a lifeline's name. If the name is too wide, tries its short form, then a smaller font, and finally
+    /// cuts out its middle.
     pub(super) fn lifeline_head(&self, actor: Actor) -> Head {
         let name = self.subject.name_of(actor, &self.lifelines);
         let room = (self.pitch - BOX_GAP)
@@ -60,7 +61,8 @@ impl Canvas<'_> {
         }
     }
 
-    /// A server's line has one stretch for each of its phases, so it has none before the server is added.
+    /// The vertical line. A server's line has one segment for each *phase*, a period in which its role, term and pause
+    /// state stay the same. There is no line before the server is added.
     pub(super) fn lifeline_shapes(&self, actor: Actor, bottom: f64) -> Vec<Shape> {
         let line = |from: f64, to: f64| shape::polyline([from, to].map(|y| Point::new(self.lifeline_x(actor), y)));
         if actor.server().is_none() {

@@ -75,11 +75,11 @@ pub struct Subject<'a> {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Drawing {
-    /// More than was asked for if the lifelines need that.
+    /// Can exceed the requested width if the lifelines need more room.
     pub width: f64,
     /// The height below the heads.
     pub height: f64,
-    /// These have coordinates of their own, so that the page can keep them in view.
+    /// The boxes with the lifelines' names. They have their own origin, so that the page can pin them while scrolling.
     pub heads: Vec<Head>,
     /// The lifelines, and the paths of late messages along them.
     pub behind: Vec<Shape>,
@@ -102,17 +102,18 @@ pub struct Head {
 pub struct Part {
     pub target: Option<Target>,
     pub area: Rect,
-    /// In a broadcast, the stretch of the arrow before each receiver, with the sending of its message.
+    /// For each message of a broadcast, the area to click and the event that sent the message.
     pub branches: Vec<(Rect, u64)>,
     pub shapes: Vec<Shape>,
-    /// What it says, for screen readers. Empty for a mere mark.
+    /// The description for screen readers. Empty if the part has no words.
     pub text: String,
-    /// What happens in it on which lifeline. All of that is at the height `y`.
+    /// The events that the part shows, each with its lifeline, such as a message's departure and its arrival.
     pub points: Vec<(Actor, Stamp)>,
+    /// The vertical position at which those events are drawn.
     pub y: f64,
 }
 
-/// What a click on a part is about. Each holds an event.
+/// What a click on a part selects. Each variant holds an event's id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
     /// The sending of a message.
@@ -139,6 +140,7 @@ impl<'a> Subject<'a> {
     /// Whether the diagram has begun anew since the story's start.
     fn is_after_break(&self) -> bool {
         let from_step = self.example.and_then(|example| example.sequence.from_step);
+        // `None` is less than any step, so every break counts if the story has no explicit start.
         self.sequence.break_step > from_step
     }
 
@@ -167,12 +169,12 @@ impl<'a> Subject<'a> {
 
     /// Whether a message was already on its way when the diagram began.
     fn was_sent_earlier(&self, message: &Message) -> bool {
-        Some(message.sent.step) <= self.sequence.break_step
+        self.sequence.break_step.is_some_and(|step| message.sent.step <= step)
     }
 }
 
-/// An image lists all its captions, but a live figure shows one at a time. If a table of states marks that caption's
-/// moment, numbers would only refer to captions that are gone.
+/// Whether an interactive figure numbers its captions in the margin. Unlike an image, it shows one caption at a time.
+/// If a table of states already marks that caption's moment, the numbers would only refer to captions that are gone.
 pub fn is_numbered_live(layers: Layers) -> bool {
     !layers.has(Layers::STATES)
 }
@@ -244,6 +246,7 @@ fn draw_rows(subject: &Subject, mut canvas: Canvas, selection: &Selection, windo
         numbers.add_before(&row, &mut canvas);
         match row {
             Row::Change(change) if change.is_note() => {
+                // The same note on adjacent lifelines becomes one box.
                 let mut copies = vec![change];
                 while let Some(Row::Change(next)) = rows.next_if(|next| canvas.extends_note(&copies, next)) {
                     copies.push(next);

@@ -9,17 +9,19 @@ use crate::model::Actor;
 use crate::model::sequence::{Badge, Change, Item, Sequence, Stamp};
 use crate::model::sequence_options::Note;
 
-/// Beyond the [`Stamp::nth`] of anything that has happened.
-const AFTER_ALL: u64 = u64::MAX / 2;
+/// A [`Stamp::nth`] that sorts after those of all real events, with room to add a note's own number.
+const NTH_AFTER_EVENTS: u64 = u64::MAX / 2;
 
 /// The notes that have been reached, in order. A caption's note is not repeated if the previous caption also has it.
 pub(super) fn note_items(subject: &Subject) -> Vec<Item> {
     let sequence = subject.sequence;
     let stops = subject.stops();
+    // The author's notes stop applying at the step where the reader has changed the history.
     let steps = subject.first_step()..=sequence.step.min(sequence.left_after.unwrap_or(u64::MAX));
-    let own = subject.example.iter().flat_map(|example| &example.sequence.notes);
-    let mut notes: Vec<Note> = own.filter(|note| steps.contains(&note.step)).cloned().collect();
+    let standalone = subject.example.iter().flat_map(|example| &example.sequence.notes);
+    let mut notes: Vec<Note> = standalone.filter(|note| steps.contains(&note.step)).cloned().collect();
 
+    // Add the notes that belong to captions. A stop is a caption with its moment.
     for &(nth, stop) in &stops {
         let previous = stops.iter().find(|(other, _)| other + 1 == nth);
         let previous = previous.map_or(&[][..], |(_, stop)| &stop.notes);
@@ -39,7 +41,8 @@ pub(super) fn note_items(subject: &Subject) -> Vec<Item> {
         .collect()
 }
 
-/// A note comes after what its owner has learned in that step, but before what a server sends then.
+/// The item for the `nth` note. Within its step, the note sorts just before the first message that a server sends, or
+/// last if there is none.
 fn note_item(note: &Note, nth: u64, sequence: &Sequence) -> Item {
     // The stamp's counts of routine messages are those of the last round before the note.
     let rounds = &sequence.rounds[..sequence.rounds.partition_point(|round| round.step <= note.step)];
@@ -59,7 +62,8 @@ fn note_item(note: &Note, nth: u64, sequence: &Sequence) -> Item {
     Item::Change(Change {
         at: Stamp {
             step,
-            nth: sent.map_or(AFTER_ALL + nth, |message| message.sent.nth),
+            nth: sent.map_or(NTH_AFTER_EVENTS + nth, |message| message.sent.nth),
+            // No event is behind a note, so it cannot be selected.
             event: 0,
             us: note.us,
             ..counts.unwrap_or_default()

@@ -1,4 +1,5 @@
-//! The notes of an author or a trace. One note on adjacent lifelines is drawn as one box across them.
+//! Draws the notes of an author or a trace in a sequence diagram. A note that concerns several lifelines comes as one
+//! *copy* for each, and the copies on adjacent lifelines are drawn as one box across them.
 
 use super::badges::{SAME_ROW_US, Style};
 use super::canvas::Canvas;
@@ -19,7 +20,7 @@ impl Canvas<'_> {
         is_adjacent && next.badge == last.badge && next.at.us.abs_diff(last.at.us) <= SAME_ROW_US
     }
 
-    /// Draws one note, which `copies` has for each of its lifelines.
+    /// Draws one box across the lifelines of all `copies`.
     pub(super) fn draw_note(&mut self, copies: &[&Change]) {
         let first = copies[0];
         let (text, style) = match &first.badge {
@@ -45,14 +46,15 @@ impl Canvas<'_> {
         let lines = self.badge_lines(actors[actors.len() / 2], text, false);
         let part = self.badge_part(&actors, text, &lines, style);
         self.add(Part {
+            // An author's note has no event to select, which event 0 stands for.
             target: (first.at.event > 0).then_some(Target::Event(first.at.event)),
             points: copies.iter().map(|copy| (copy.actor, copy.at)).collect(),
             ..part
         });
     }
 
-    /// The notes of one moment are side by side, until one lifeline has a second. From then on they are a list of
-    /// steps.
+    /// Whether a note may go beside the preceding parts: they must be from the same moment and all be in one row. Once
+    /// a moment has taken two rows, its notes read as a list of steps, so each further one gets its own row.
     fn can_share_row(&self, note: &Change) -> bool {
         let is_simultaneous = |part: &&Part| {
             part.points

@@ -17,7 +17,8 @@ impl Canvas<'_> {
         self.draw_zones();
         self.draw_earlier_cuts(first);
         self.begin_lifelines();
-        if !self.draw_states_before() {
+        let has_table = self.draw_states_before();
+        if !has_table {
             self.draw_first_roles();
         }
         self.draw_first_logs();
@@ -25,10 +26,10 @@ impl Canvas<'_> {
 
     /// A named bracket across each run of lifelines that are in one zone.
     fn draw_zones(&mut self) {
-        let all = &self.subject.sequence.zones;
+        let named_zones = &self.subject.sequence.zones;
         let zone_of = |actor: &Actor| {
             let server = actor.server()?;
-            all.iter().find(|(_, servers)| servers.contains(&server))
+            named_zones.iter().find(|(_, servers)| servers.contains(&server))
         };
         let lifelines = self.lifelines.clone();
         for run in lifelines.chunk_by(|one, next| zone_of(one) == zone_of(next)) {
@@ -41,6 +42,7 @@ impl Canvas<'_> {
         self.begin_row();
     }
 
+    /// Shows the links that were cut before the diagram began, unless the `first` item heals or replaces those cuts.
     fn draw_earlier_cuts(&mut self, first: Option<&Item>) {
         let cuts = links_between(&self.subject.sequence.cuts, &self.lifelines);
         if cuts.is_empty() || !self.subject.layers.has(Layers::LINKS) {
@@ -93,9 +95,9 @@ impl Canvas<'_> {
         true
     }
 
-    /// A server without a badge is a follower.
+    /// Draws a badge with the initial role of each server that is not a follower.
     fn draw_first_roles(&mut self) {
-        // A diagram that begins with a victory does not show the campaign.
+        // Don't label a server as a candidate if the very first item makes it the leader.
         let winner = first_winner(&self.subject.sequence.items);
         for Phase { actor, standing, .. } in self.phases.clone() {
             if standing.role != Role::Follower

@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, VecDeque};
 use crate::model::Actor;
 use crate::model::sequence::{Band, BandKind, Change, Fate, Item, Message, Stamp};
 
-/// A pause is shown if it is at least this long, and no message is simply on its way.
+/// A pause is shown if it is at least this long and no message is in flight at the usual speed.
 const WAIT_US_MIN: u64 = 80_000;
 /// A message is slow if it takes longer than this, and this many times the usual time.
 const SLOW_US_MIN: u64 = 40_000;
@@ -72,7 +72,7 @@ pub(super) fn order_into_rows(items: &[Item], last_routine: Stamp, shows_waits: 
         faults,
         ..Orderer::default()
     };
-    // Until then, some message is on its way at the usual speed.
+    // The latest end of any message so far that travels at the usual speed. No wait is shown before it.
     let mut busy_until = Stamp::default();
     let mut previous: Option<Stamp> = None;
     let is_wait = |from: Stamp, to: Stamp| shows_waits && from.us + WAIT_US_MIN <= to.us;
@@ -86,7 +86,8 @@ pub(super) fn order_into_rows(items: &[Item], last_routine: Stamp, shows_waits: 
         {
             orderer.add_across(Row::Wait(previous, at));
         }
-        previous = previous.max(Some(fold_end.unwrap_or(at)));
+        let end = fold_end.unwrap_or(at);
+        previous = Some(previous.map_or(end, |previous| previous.max(end)));
 
         match occurrence {
             Occurrence::Band(band) => orderer.add_across(Row::Band(band)),
@@ -164,8 +165,8 @@ fn fault_stamps(items: &[Item]) -> Vec<Stamp> {
     items.iter().filter_map(fault).collect()
 }
 
-/// A loss happens on no lifeline, so it can be drawn with the sending. It must not come before a fault that may have
-/// caused it.
+/// Whether a lost message can end in the row in which it is sent. A loss is on no lifeline, so it can move up, unless
+/// the message was slow or the loss would then appear above a fault that may have caused it.
 fn is_lost_at_once(message: &Message, faults: &[Stamp], slow_us: u64) -> bool {
     let Some((end, Fate::Lost)) = message.end else {
         return false;
@@ -183,7 +184,7 @@ struct Orderer<'a> {
     /// While a stretch is being finished, each lifeline's occurrences that have no row yet.
     queues: BTreeMap<Actor, VecDeque<(Stamp, Occurrence<'a>)>>,
     faults: Vec<Stamp>,
-    /// The late messages by their sending. Those that have left know the index of that row.
+    /// Maps each late message's `sent` stamp to the index of the row in which it leaves, or `None` until that is added.
     late: BTreeMap<Stamp, Option<usize>>,
 }
 
@@ -314,7 +315,7 @@ impl<'a> Orderer<'a> {
         }
     }
 
-    /// What a message has changed comes right below it, so that a broadcast's effects can share a row.
+    /// Adds the changes that a message causes right below its arrow, so that a broadcast's effects can share a row.
     fn add_effects(&mut self, message: &Message) {
         while let Some(Occurrence::Change(change)) = self.front(message.to)
             && message.end.is_some_and(|(end, _)| end.step == change.at.step)
@@ -351,6 +352,7 @@ impl<'a> Orderer<'a> {
             if let Some(Occurrence::Sent(messages)) = self.front(lifeline) {
                 let is_alone = messages.len() == 1;
                 let end = message.end.map(|(end, _)| end);
+                // Any candidate beats the initial `None`.
                 best = best.max(Some((is_alone, end, message.sent)));
             }
         }

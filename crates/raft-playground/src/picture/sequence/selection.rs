@@ -165,7 +165,7 @@ pub(super) fn links_between(links: &[(u64, u64)], lifelines: &[Actor]) -> Vec<(u
         .collect()
 }
 
-/// In a story, the later violations follow from the first.
+/// Removes all violations but the first. In an example, the later ones are only its consequences.
 fn keep_first_violation(items: &mut Vec<Item>) {
     let mut has_seen_violation = false;
     items.retain(|item| {
@@ -180,14 +180,15 @@ fn left_out_actors(subject: &Subject, everybody: &[Actor], lifelines: &[Actor]) 
     let is_absent = |actor: &Actor| !lifelines.contains(actor);
     let is_client = |actor: &Actor| matches!(actor, Actor::Client(_));
     let sequence = subject.sequence;
-    let count = sequence
+    // An example also lists the servers that it adds later. Without the final states, assume that all servers exist.
+    let last_existing_server = sequence
         .after
         .as_ref()
         .map_or(u64::MAX, |states| states.servers.len() as u64);
     let servers = everybody
         .iter()
         .copied()
-        .filter(|actor| actor.server().is_some_and(|server| server <= count));
+        .filter(|actor| actor.server().is_some_and(|server| server <= last_existing_server));
     let mut names: Vec<Text> = servers.filter(is_absent).filter_map(Actor::name).collect();
 
     let mut ends = sequence.messages().flat_map(|message| [message.from, message.to]);
@@ -201,7 +202,7 @@ fn left_out_actors(subject: &Subject, everybody: &[Actor], lifelines: &[Actor]) 
     names
 }
 
-/// A refusal of the operator's request, in a diagram without its arrow.
+/// Shows a server's refusal of the operator's request as a badge, for when its arrow lacks a lifeline.
 fn refusal_as_badge(refusal: &Message) -> Item {
     Item::Change(Change {
         at: refusal.sent,
@@ -211,7 +212,7 @@ fn refusal_as_badge(refusal: &Message) -> Item {
     })
 }
 
-/// The operator's request, in a diagram without its arrow.
+/// Shows the operator's request as a band across the diagram, for when its arrow lacks a lifeline.
 fn request_as_band(request: &Message) -> Option<Item> {
     Some(Item::Band(Band {
         at: request.sent,

@@ -14,7 +14,7 @@ use crate::model::{Actor, EntryState, EntryView, Layers, LogTail, NO_OP_LABEL, R
 /// A table shows at most this many indexes, from the end of the logs.
 const INDEXES_MAX: u64 = 6;
 
-/// More tallies of one kind than this are left out.
+/// If there are more tallies of one kind than this, none of them is shown.
 const TALLIES_MAX: usize = 2;
 
 #[derive(PartialEq)]
@@ -95,7 +95,8 @@ pub(super) fn state_rows(subject: &Subject, states: &States, lifelines: &[Actor]
     if layers.has(Layers::LOGS) {
         add_log_rows(subject, &servers, &mut rows);
     }
-    if layers.has(Layers::VALUES) && (rows.len() > 1 || has_any(|state| !state.values.is_empty())) {
+    let has_more_than_roles = rows.len() > 1;
+    if layers.has(Layers::VALUES) && (has_more_than_roles || has_any(|state| !state.values.is_empty())) {
         rows.push(server_row(&servers, vec![logs::state(), words::values()], values_cell));
     }
 
@@ -237,7 +238,7 @@ fn values_cell(state: &ServerState) -> Cell {
     }
 }
 
-/// The logs begin at the first entry that the next caption looks at.
+/// The first log index to show: the lowest that the current or next caption points at, or else 1.
 fn first_index(subject: &Subject) -> u64 {
     let mut stops = subject.example.iter().flat_map(|example| &example.stops);
     let next = stops.find(|stop| stop.step >= subject.sequence.step);
@@ -247,17 +248,17 @@ fn first_index(subject: &Subject) -> u64 {
 /// The last few indexes, as far as it is known what every log has there.
 fn shown_indexes(logs: &[&LogTail], hides_no_ops: bool) -> Vec<u64> {
     let last = logs.iter().map(|log| log.last_index).max().unwrap_or(0);
-    // A longer log without a lifeline can leave these tails without their first entries.
+    // The tails cover only the last indexes of the longest log. If that log is hidden, earlier entries can be unknown.
     let is_known = |&index: &u64| {
         let is_outside = |log: &LogTail| index <= log.compacted_index || log.last_index < index;
         logs.iter().all(|log| is_outside(log) || log.get(index).is_some())
     };
+    // Hiding no-ops only affects index 1, because a later no-op may have replaced a write.
     let is_wanted = |&index: &u64| {
         let mut entries = logs.iter().filter_map(|log| log.get(index));
         index > 1 || !hides_no_ops || entries.any(|entry| &*entry.label != NO_OP_LABEL)
     };
     let known = (last.saturating_sub(INDEXES_MAX) + 1..=last).filter(is_known);
-    // Only the first no-op goes, because a later one may have replaced a write.
     known.filter(is_wanted).collect()
 }
 
@@ -280,8 +281,8 @@ fn log_cell(server: &ServerState, index: u64, subject: &Subject) -> Cell {
     }
 }
 
-/// An entry usually looks as its server knows it. A violation is judged by what has really been committed, so its
-/// diagram shows that wherever the entry's look would otherwise say nothing about commits.
+/// How to draw an entry, which normally reflects what its own server knows. To understand a violation, the reader must
+/// see what was really committed. So in a diagram with one, `is_committed` overrides the states that don't tell.
 fn entry_state(entry: &EntryView, is_committed: bool, subject: &Subject) -> EntryState {
     let usual = if subject.layers.has(Layers::COMMITS) {
         subject.layers.shown_state(entry.state)

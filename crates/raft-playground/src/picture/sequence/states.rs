@@ -27,11 +27,11 @@ const CELL_GAP: f64 = 3.0;
 /// The room for the rows' headings, left of the first server's cells.
 pub(super) const HEADINGS_WIDTH: f64 = 48.0;
 /// The size of a sample entry in the key.
-const SIGN_WIDTH: f64 = 15.0;
-const SIGN_HEIGHT: f64 = 11.0;
+const SAMPLE_WIDTH: f64 = 15.0;
+const SAMPLE_HEIGHT: f64 = 11.0;
 /// The spaces in the first line: after the title, between samples and their meaning, and after a meaning.
 const TITLE_GAP: f64 = 16.0;
-const SIGN_GAP: f64 = 4.0;
+const SAMPLE_GAP: f64 = 4.0;
 const MEANING_GAP: f64 = 10.0;
 /// Cells that are narrower than this use the small font.
 const NARROW_CELL_WIDTH: f64 = 100.0;
@@ -73,7 +73,7 @@ impl Canvas<'_> {
         }
     }
 
-    /// The key explains the looks of this table's entries. Moves `y` down past its lines.
+    /// Draws the title, followed by a key to the entry states that occur in `rows`. Moves `y` down past them.
     fn draw_title_and_key(&self, title: &Text, rows: &[StateRow], y: &mut f64) -> Vec<Shape> {
         let start = self.left + PADDING + 1.0;
         let mut cursor = Point::new(start, *y + LINE_HEIGHT / 2.0);
@@ -101,19 +101,19 @@ impl Canvas<'_> {
             }
             let meaning = self.subject.localize(&meaning);
             let text_width = SMALL_FONT.width(&meaning);
-            let width = terms.len() as f64 * SIGN_WIDTH + SIGN_GAP + text_width;
+            let width = terms.len() as f64 * SAMPLE_WIDTH + SAMPLE_GAP + text_width;
             if cursor.x + width > self.right - PADDING {
                 cursor = Point::new(start, cursor.y + line_height(SMALL_FONT) + 2.0);
             }
 
             for (nth, term) in terms.into_iter().enumerate() {
-                let sign = Rect::new(
-                    cursor.x + nth as f64 * SIGN_WIDTH,
-                    cursor.y - SIGN_HEIGHT / 2.0,
-                    SIGN_WIDTH,
-                    SIGN_HEIGHT,
+                let sample = Rect::new(
+                    cursor.x + nth as f64 * SAMPLE_WIDTH,
+                    cursor.y - SAMPLE_HEIGHT / 2.0,
+                    SAMPLE_WIDTH,
+                    SAMPLE_HEIGHT,
                 );
-                shapes.extend(entry_box(sign, state, self.entry_colors(term, state)).0);
+                shapes.extend(entry_box(sample, state, self.entry_colors(term, state)).0);
             }
             shapes.push(Shape::text(
                 meaning,
@@ -127,7 +127,7 @@ impl Canvas<'_> {
         shapes
     }
 
-    /// One term for each color that entries in this state have. With a single sign, the key would seem to explain the
+    /// One term for each color that entries in this state have. With a single sample, the key would seem to explain the
     /// color instead of the outline.
     fn sample_terms(&self, wanted: EntryState, rows: &[StateRow]) -> Vec<u64> {
         let term_of = |(_, cell): &(Actor, Cell)| match cell.kind {
@@ -228,7 +228,7 @@ impl Canvas<'_> {
             .min(2.0 * (self.right - last - PADDING))
     }
 
-    /// An entry takes a shorter wording before it wraps.
+    /// A cell's lines and font. An entry is wrapped only if even its shortest wording does not fit.
     fn cell_lines(&self, cell: &Cell, width: f64) -> (Vec<String>, Font) {
         let wordings: Vec<String> = cell.wordings.iter().map(|text| self.subject.localize(text)).collect();
         let is_leader = matches!(cell.kind, CellKind::Role(standing) if standing.role == Role::Leader);

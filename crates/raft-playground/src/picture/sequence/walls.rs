@@ -1,4 +1,5 @@
-//! A wall runs between two lifelines for as long as no server on its left can exchange messages with one on its right.
+//! Shows partitions in a sequence diagram. A *wall* is a vertical red bar between two servers' lifelines. It lasts for
+//! as long as no server on its left can exchange messages with one on its right.
 
 use super::canvas::Canvas;
 use crate::layout::Rect;
@@ -13,9 +14,11 @@ pub(super) const WALL_WIDTH: f64 = 7.0;
 pub(super) struct Walls {
     /// The directions of links that are cut, as sender and receiver.
     cuts: Vec<(u64, u64)>,
-    /// Where the current walls are, and the height at which they began.
+    /// The x of each current wall.
     pub(super) positions: Vec<f64>,
+    /// The y at which the current walls began.
     top: f64,
+    /// The shapes of earlier walls. A wall can only be drawn once its end is known.
     ended: Vec<Shape>,
 }
 
@@ -40,7 +43,7 @@ impl Walls {
 }
 
 impl Canvas<'_> {
-    /// Call this for each band, with its height.
+    /// If a band changes which links are cut, ends the current walls at the band's `y` and begins the new ones there.
     pub(super) fn move_walls(&mut self, band: &BandKind, y: f64) {
         match band {
             BandKind::Cut(links) => self.walls.cuts.extend(links),
@@ -78,7 +81,8 @@ impl Canvas<'_> {
             .filter(move |x| (from.min(to)..from.max(to)).contains(x))
     }
 
-    /// The wall that a message between servers has not passed, if any.
+    /// The x of the wall at which a lost or in-flight message stops: the one nearest to its sender. Walls only stop
+    /// messages between servers.
     pub(super) fn wall_against(&self, message: &Message) -> Option<f64> {
         if message.from.server().is_none() || message.to.server().is_none() {
             return None;

@@ -3,12 +3,13 @@
 use std::collections::HashMap;
 use std::rc::Rc;
 
-/// The prefix of a line of stop words.
-const IGNORED: &str = "ignored:";
-/// The prefix of a line of off-topic words.
+// The prefixes of the special lines in the table of synonyms.
+/// Stop words, which yield no term.
+const IGNORED_LINE: &str = "ignored:";
+/// Words about subjects other than Raft.
 const OFF_TOPIC_LINE: &str = "elsewhere:";
-/// The prefix of a line of words that must not be corrected.
-const VALID: &str = "valid:";
+/// Words that the speller must not correct.
+const VALID_LINE: &str = "valid:";
 /// The term for all off-topic words.
 pub(super) const OFF_TOPIC: &str = "elsewhere";
 
@@ -18,6 +19,7 @@ pub(super) struct Lexicon {
     meanings: HashMap<Rc<str>, Vec<Meaning>>,
 }
 
+/// A phrase, as stemmed words, and the terms that it stands for.
 #[derive(Clone, Debug)]
 struct Meaning {
     words: Vec<Rc<str>>,
@@ -30,10 +32,10 @@ impl Lexicon {
     pub(super) fn new(synonyms: &str) -> Lexicon {
         let mut lexicon = Lexicon::default();
         for line in synonyms.lines() {
-            if line.starts_with('#') || line.starts_with(VALID) {
+            if line.starts_with('#') || line.starts_with(VALID_LINE) {
                 continue;
             }
-            let (entries, term) = if let Some(entries) = line.strip_prefix(IGNORED) {
+            let (entries, term) = if let Some(entries) = line.strip_prefix(IGNORED_LINE) {
                 (entries, None)
             } else if let Some(entries) = line.strip_prefix(OFF_TOPIC_LINE) {
                 (entries, Some(Rc::from(OFF_TOPIC)))
@@ -94,7 +96,7 @@ impl Lexicon {
 /// The lines of a table of synonyms that are about Raft.
 pub(super) fn topical_lines(synonyms: &str) -> impl Iterator<Item = &str> {
     let is_topical = |line: &&str| {
-        !["#", IGNORED, OFF_TOPIC_LINE, VALID]
+        !["#", IGNORED_LINE, OFF_TOPIC_LINE, VALID_LINE]
             .iter()
             .any(|prefix| line.starts_with(prefix))
     };

@@ -1,28 +1,30 @@
 //! Scores each example against a query.
 //!
-//! An example is listed with the question that fits best, so that question and its answer count most.
+//! An example can answer several questions. A search result shows only the question that fits the query best, so that
+//! question and its answer count most.
 //!
 //! A query consists of *features*: search terms, pairs of adjacent terms, and literal words. Rarer features have more
 //! *weight*. Each of an example's texts has a *worth* from 0 to 1, so that a title counts for more than a caption.
 
 use super::index::{Feature, Index, IndexedExample, IndexedText, Query};
 
-// The parts of a score, relative to the share of the query's terms that the texts contain.
+// A score is a sum of four parts. The share of the query's terms that the texts contain has the factor 1, and these are
+// the factors of the other three.
 /// The share of the query's pairs of adjacent terms that the texts contain.
-const PAIRS: f32 = 0.4;
+const PAIRS_FACTOR: f32 = 0.4;
 /// The share of the query's words that the texts contain literally, rather than as synonyms.
-const WORDS: f32 = 0.6;
+const WORDS_FACTOR: f32 = 0.6;
 /// The query's similarity to the most similar single text.
-const BEST_TEXT: f32 = 0.8;
+const BEST_TEXT_FACTOR: f32 = 0.8;
 
 /// The factor for a text that belongs to another of the example's questions.
-const OTHER_QUESTION: f32 = 0.6;
-/// The score of the question and its answer alone, without the example's other texts.
-const OWN_QUESTION: f32 = 0.15;
+const OTHER_QUESTION_FACTOR: f32 = 0.6;
+/// The factor for the score of the best question and its answer alone, which is added to the example's score.
+const OWN_QUESTION_FACTOR: f32 = 0.15;
 /// The first question is what an example is mainly about, so another one has to fit better by this much.
-const FIRST_QUESTION: f32 = 0.1;
+const FIRST_QUESTION_BONUS: f32 = 0.1;
 /// The factor for an example without questions, such as a puzzle, because it has no answer to show.
-const UNANSWERED: f32 = 0.7;
+const UNANSWERED_FACTOR: f32 = 0.7;
 
 /// An example fits if it contains this share of the query's terms...
 const COVERAGE_MIN: f32 = 0.35;
@@ -50,13 +52,15 @@ pub(super) fn rank<'a>(index: &'a Index, query: &Query) -> Vec<Match<'a>> {
 fn best_match<'a>(indexed: &'a IndexedExample, query: &Query) -> Match<'a> {
     let (question, own_score) = best_question(indexed, query).unzip();
     let example_score = score(indexed, query, &|text| match text.question {
-        Some(_) if text.question != question => text.worth * OTHER_QUESTION,
+        Some(_) if text.question != question => text.worth * OTHER_QUESTION_FACTOR,
         _ => text.worth,
     });
     Match {
         indexed,
         question,
-        score: own_score.map_or(UNANSWERED * example_score, |own| example_score + OWN_QUESTION * own),
+        score: own_score.map_or(UNANSWERED_FACTOR * example_score, |own| {
+            example_score + OWN_QUESTION_FACTOR * own
+        }),
         fits: fits(indexed, query),
     }
 }
@@ -75,7 +79,7 @@ fn best_question(indexed: &IndexedExample, query: &Query) -> Option<(usize, f32)
             if text.question == Some(nth) { text.worth } else { 0.0 }
         })
     };
-    let preference = |&(nth, score): &(usize, f32)| if nth == 0 { score + FIRST_QUESTION } else { score };
+    let preference = |&(nth, score): &(usize, f32)| if nth == 0 { score + FIRST_QUESTION_BONUS } else { score };
     // Reversed, because `max_by` returns the last of equal elements.
     (0..indexed.example.questions.len())
         .rev()
@@ -86,9 +90,9 @@ fn best_question(indexed: &IndexedExample, query: &Query) -> Option<(usize, f32)
 /// An example's score, given how much a match in each text is worth.
 fn score(indexed: &IndexedExample, query: &Query, worth: &dyn Fn(&IndexedText) -> f32) -> f32 {
     coverage(indexed, &query.terms, worth)
-        + PAIRS * coverage(indexed, &query.pairs, worth)
-        + WORDS * coverage(indexed, &query.words, worth)
-        + BEST_TEXT * best_similarity(indexed, &query.terms, worth)
+        + PAIRS_FACTOR * coverage(indexed, &query.pairs, worth)
+        + WORDS_FACTOR * coverage(indexed, &query.words, worth)
+        + BEST_TEXT_FACTOR * best_similarity(indexed, &query.terms, worth)
 }
 
 /// The weighted share of the features that the example has. Each feature is worth as much as the best text that

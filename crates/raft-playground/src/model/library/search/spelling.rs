@@ -51,6 +51,7 @@ impl Speller {
         stems
     }
 
+    /// The completion of an unknown word, or else its correction. `None` leaves the word as it was typed.
     fn replacement(&self, word: &str, is_unfinished: bool) -> Option<&Rc<str>> {
         let typed = stem(word);
         if !word.is_ascii() || self.valid.contains(&typed) {
@@ -74,12 +75,15 @@ impl Speller {
 fn is_one_edit(one: &str, other: &str) -> bool {
     let one = one.as_bytes();
     let other = other.as_bytes();
-    let same = one.iter().zip(other).take_while(|(a, b)| a == b).count();
-    let one = &one[same..];
-    let other = &other[same..];
+    let common_prefix_len = one.iter().zip(other).take_while(|(a, b)| a == b).count();
+    let one = &one[common_prefix_len..];
+    let other = &other[common_prefix_len..];
     match (one, other) {
+        // One letter is replaced.
         ([_, a @ ..], [_, b @ ..]) if a == b => true,
+        // One word has an extra letter.
         ([_, a @ ..], b) | (b, [_, a @ ..]) if a == b => true,
+        // Two adjacent letters are swapped.
         ([a, b, rest @ ..], [c, d, tail @ ..]) => (a, b, rest) == (d, c, tail),
         _ => false,
     }

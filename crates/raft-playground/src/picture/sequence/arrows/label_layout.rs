@@ -1,7 +1,7 @@
 //! Fits a label above its arrow, by choosing its font, its line breaks and its position.
 //!
 //! A label reads best in the gap between the sender's lifeline and the next one, where it covers no line. If it is too
-//! wide for that, it can use the arrow's whole length, take two lines, and at last be wrapped in the smallest font.
+//! wide for that, it can use the arrow's whole length, take two lines, and finally be wrapped in the smallest font.
 
 use super::{LEFT, RIGHT};
 use crate::layout::{Font, Point};
@@ -145,7 +145,7 @@ impl ArrowSpan {
         }
     }
 
-    /// Wide enough that a message's name is not broken, even if it has to cover a lifeline.
+    /// The width at which labels wrap. It fits the longest message name, even if the label then covers a lifeline.
     fn wrapping_width(&self) -> f64 {
         self.whole_length().width.max(SMALL_FONT.width("InstallSnapshot") + 2.0)
     }

@@ -32,8 +32,9 @@ impl Canvas<'_> {
     pub(super) fn lines_and_tips(&self, messages: &[&Message], start: Point) -> Vec<Shape> {
         let mut shapes = Vec::new();
         for message in messages {
-            let drop = self.drop_in_fan(message, messages);
-            let y = start.y + drop;
+            let offset = self.offset_in_fan(message, messages);
+            let y = start.y + offset;
+            // A wall shows a partition. A message that no wall stops gets an opening in each wall that it crosses.
             if self.wall_against(message).is_none() {
                 for x in self.walls_across(message) {
                     let opening = Rect::around(Point::new(x, y), OPENING_WIDTH, OPENING_HEIGHT);
@@ -43,14 +44,14 @@ impl Canvas<'_> {
 
             let bend = Point::new(start.x, y);
             let end = self.before_receiver(message, self.shortfall(message), y);
-            if drop > 0.0 && start.x == self.lifeline_x(message.from) {
+            if offset > 0.0 && start.x == self.lifeline_x(message.from) {
                 shapes.push(Shape::filled(
                     shape::circle(bend, DOT_RADIUS),
                     self.arrow_color(message),
                 ));
             }
             // A shared line is drawn only once, for the message that goes farthest.
-            if drop > 0.0 || self.count_farther(message, messages) == 0 {
+            if offset > 0.0 || self.count_farther(message, messages) == 0 {
                 shapes.push(Shape::stroked(
                     shape::polyline([start, bend, end]),
                     self.arrow_pen(message),
@@ -111,13 +112,13 @@ impl Canvas<'_> {
 
     /// The distance between a broadcast's highest and lowest line.
     pub(super) fn fan_height(&self, broadcast: &[&Message]) -> f64 {
-        let drops = broadcast.iter().map(|message| self.drop_in_fan(message, broadcast));
-        drops.fold(0.0, f64::max)
+        let offsets = broadcast.iter().map(|message| self.offset_in_fan(message, broadcast));
+        offsets.fold(0.0, f64::max)
     }
 
     /// How far a message's line is below its broadcast's highest. An example always has a fan, because one line with
     /// several heads can be read as a relay. Elsewhere, the messages to one side share a line unless one of them fails.
-    fn drop_in_fan(&self, message: &Message, broadcast: &[&Message]) -> f64 {
+    fn offset_in_fan(&self, message: &Message, broadcast: &[&Message]) -> f64 {
         let side = self.direction_of(message);
         let mut on_side = broadcast.iter().filter(|other| self.direction_of(other) == side);
         let has_failed = |other: &&Message| other.end.is_some_and(|(_, fate)| fate != Fate::Arrived);

@@ -68,21 +68,24 @@ impl Canvas<'_> {
         }
     }
 
-    /// Names the term of a leader's message if a receiver is in another, or is a candidate, because the term then
-    /// decides.
+    /// Names the term of a leader's message if a receiver is in a different term or is a candidate. In those cases, the
+    /// term determines how the receiver reacts.
     fn term_remark(&self, messages: &[&Message]) -> Option<Text> {
         let content = &messages[0].content;
         let layers = self.subject.layers;
         let term = content.term?;
-        let decides = |message: &&Message| {
+        let term_matters = |message: &&Message| {
             let receiver = self.standing(message.to);
-            let is_at_odds =
-                receiver.is_some_and(|own| own.term > 0 && own.term != term || own.role == Role::Candidate);
+            let is_at_odds = receiver.is_some_and(|receiver| {
+                // Term 0 means that the term is unknown.
+                let has_other_term = receiver.term > 0 && receiver.term != term;
+                has_other_term || receiver.role == Role::Candidate
+            });
             is_at_odds && message.end.is_none_or(|(_, fate)| fate == Fate::Arrived)
         };
         let is_from_leader = matches!(content.kind, MessageKind::Heartbeat | MessageKind::Entries(_));
         let is_wanted = layers.has(Layers::STATES) && layers.has(Layers::TERMS) && !layers.has(Layers::FIELDS);
-        (is_from_leader && is_wanted && messages.iter().any(decides)).then(|| words::term(term))
+        (is_from_leader && is_wanted && messages.iter().any(term_matters)).then(|| words::term(term))
     }
 }
 
