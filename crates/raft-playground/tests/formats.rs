@@ -1,5 +1,7 @@
-//! The Rust side of the links that one language writes and the other reads. `e2e/tests/formats.spec.mjs` runs the same
-//! table, `formats.json`, on the JavaScript side. Never change the links in it: people keep their links.
+//! Tests the link formats that Rust and JavaScript share: one side writes a link and the other reads it.
+//!
+//! The cases are in `formats.json`, which `e2e/tests/formats.spec.mjs` runs on the JavaScript side. Never change the
+//! links in that file: they stand for links that people have saved.
 
 use std::rc::Rc;
 
@@ -95,9 +97,11 @@ fn a_puzzle_that_a_browser_packed_is_graded() {
     grader.set_homework(&format!("puzzle={}", text(&puzzle["name"])));
     let mut grade = |name: &str| grader.grade(&format!("puzzle={name}&{}", text(&puzzle["proof"])));
     let graded = grade(text(&puzzle["name"]));
-    assert_eq!((graded.verdict, graded.moves), (GradeVerdict::Solved, Some(1)));
+    assert_eq!(graded.verdict, GradeVerdict::Solved);
+    assert_eq!(graded.moves, Some(1));
     assert!(graded.puzzle.starts_with("Let S2 lead"), "{}", graded.puzzle);
 
+    // Windows line endings do not make it a different puzzle.
     let with_crlf = example_text(text(&puzzle["name"]))
         .expect("a text")
         .replace('\n', "\r\n");

@@ -97,13 +97,16 @@ fn a_compacted_log_says_what_its_snapshot_holds() {
     assert_eq!((compacted.first_index, compacted.last_index()), (6, 21));
     assert_eq!(compacted.snapshot_index, 21, "includes the kept entries");
     let other = row(&scene, leader % 5 + 1);
-    assert_eq!((other.first_index, other.snapshot_index), (1, 0));
+    assert_eq!(other.first_index, 1);
+    assert_eq!(other.snapshot_index, 0);
     assert_eq!(compacted.snapshot_term, other.entries.get(4).map(|entry| entry.term));
     assert!(
         scene.logs.iter().all(|row| row.differing.is_empty()),
         "nothing contradicts a snapshot"
     );
     assert_eq!(compacted.state, other.state);
+
+    // Select an entry that the leader has compacted, in the other server's log.
     let server = other.server;
     session.update(Action::Select(Selection::Entry {
         server,
@@ -136,11 +139,10 @@ fn entry_details_list_the_replicas() {
     let Some(Details::Entry(details)) = scene.details.as_deref() else {
         panic!("{:?}", scene.details)
     };
-    assert_eq!(
-        (&*details.label, details.verdict.clone()),
-        ("x=1", logs::stored_on_majority(5, 5))
-    );
+    assert_eq!(&*details.label, "x=1");
+    assert_eq!(details.verdict, logs::stored_on_majority(5, 5));
     assert!(details.replicas.iter().all(|(_, status)| *status == logs::durable()));
+    // The entry has a predecessor but no successor.
     assert_eq!(details.neighbours.map(|entry| entry.is_some()), [true, false]);
 }
 
@@ -158,6 +160,7 @@ fn an_overwritten_entry_names_the_leader_that_replaced_it() {
         index,
         term: 1,
     };
+    // Returns whether the selected entry is still in the log, and the text about its fate.
     let verdict = |session: &mut Session| {
         let details = session.scene().details.clone();
         let Some(Details::Entry(details)) = details.as_deref() else {
@@ -177,7 +180,7 @@ fn an_overwritten_entry_names_the_leader_that_replaced_it() {
     session.advance_us(SECOND_US);
     let scene = session.scene();
     let leader = scene.leader.unwrap();
-    let term = scene.servers[scene.leader.unwrap() as usize - 1].term;
+    let term = scene.servers[leader as usize - 1].term;
     assert_eq!(scene.selection, entry(3));
     let overwritten = [
         logs::overwritten(leader, term, old_leader),

@@ -6,7 +6,7 @@ use playground_text::Lang;
 use raft_playground::view::library;
 
 const PAGE: &str = "../../docs/examples.md";
-/// The beginning of a caption must be longer than this to be recognizable.
+/// A caption is cut at the first comma, colon or period after this many bytes, so that it stays recognizable.
 const TOO_SHORT_BYTES: usize = 24;
 const HEAD: &str = "\
 # Examples and their steps

@@ -37,8 +37,8 @@ pub(super) fn mark_differences(rows: &mut [LogRow], leader: u64, last: Option<&[
     }
 }
 
-/// Records in each row which of its values differ from those of the leader, or else of the server that has applied the
-/// most.
+/// Records in each running server's row the keys whose values differ from the leader's. Without a leader, the reference
+/// is the server with the highest commit index. `last` holds the previous scene's rows.
 pub(super) fn mark_states(rows: &mut [LogRow], leader: Option<u64>, last: &[LogRow]) {
     let reference = rows
         .iter()
@@ -56,7 +56,8 @@ pub(super) fn mark_states(rows: &mut [LogRow], leader: Option<u64>, last: &[LogR
     }
 }
 
-/// How far the logs of two rows are known to agree.
+/// The index up to which a row's log is known to match the leader's: just before the first recorded difference, or else
+/// the end of the shorter log.
 fn agreed_until(row: &LogRow, leader: &LogRow) -> Index {
     let last = row.entries.log().last_index().min(leader.entries.log().last_index());
     row.differing.first().map_or(last, |&first| Index(first - 1))
@@ -98,7 +99,7 @@ mod tests {
         }
     }
 
-    /// The reference compares every entry each time.
+    /// Randomly truncates, compacts and extends three logs, with S2 as the leader.
     #[test]
     fn incremental_comparison_matches_a_full_comparison() {
         let mut random = Random::new(5);
@@ -112,6 +113,7 @@ mod tests {
                 1 => log.compact(Index(random.between(0, log.last_index().0 / 3))),
                 _ => {
                     log.append(Entry {
+                        // One entry in ten is from term 2, which makes the logs differ.
                         term: Term(1 + u64::from(random.between(0, 9) == 0)),
                         payload: Payload::NoOp,
                     });

@@ -60,6 +60,7 @@ impl DrawScheduler {
             return latest.clone();
         }
         let is_ring_changed = !with_latest_ring(latest, drawn).differs_in_motion_only(drawn);
+        // A changed ring gets a frame to itself, but never two in a row, or the other parts would starve.
         self.was_ring_only = !self.was_ring_only && is_ring_changed;
         if self.was_ring_only {
             update_ring_only(drawn, latest)
@@ -73,15 +74,15 @@ impl DrawScheduler {
         let Some(ring) = partial_scene(drawn, latest) else {
             return latest.clone();
         };
-        let is_due = |&index: &usize| with_part(&ring, latest, ScenePart::ALL[index]) != ring;
+        let is_outdated = |&index: &usize| with_part(&ring, latest, ScenePart::ALL[index]) != ring;
         let indexes = (0..ScenePart::ALL.len()).map(|index| (self.next + index) % ScenePart::ALL.len());
-        let due: Vec<usize> = indexes.filter(is_due).collect();
+        let outdated: Vec<usize> = indexes.filter(is_outdated).collect();
         // Updating the only outdated part brings the whole scene up to date.
-        if due.len() <= 1 {
+        if outdated.len() <= 1 {
             return latest.clone();
         }
 
-        let first = due[0];
+        let first = outdated[0];
         self.next = (first + 1) % ScenePart::ALL.len();
         Rc::new(with_part(&ring, latest, ScenePart::ALL[first]))
     }
@@ -97,8 +98,8 @@ fn update_ring_only(drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Rc<Scene> {
 /// The latest ring, with all other parts as they were last drawn. Returns `None` if nothing is outdated, or if the
 /// selection has changed and everything must be drawn at once.
 fn partial_scene(drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Option<Scene> {
-    let is_steady = !Rc::ptr_eq(drawn, latest) && latest.selection == drawn.selection;
-    is_steady.then(|| with_latest_ring(latest, drawn))
+    let can_hold_back = !Rc::ptr_eq(drawn, latest) && latest.selection == drawn.selection;
+    can_hold_back.then(|| with_latest_ring(latest, drawn))
 }
 
 /// The latest ring and messages, with all other parts as they were last drawn.

@@ -10,9 +10,9 @@ use crate::model::Action;
 /// A mistake in a script, or something that did not happen as the script says.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Remark {
-    /// From 1. It is 0 if the remark is about the whole script.
+    /// The 1-based line number, or 0 if the remark is about the whole script.
     pub line: usize,
-    /// In characters, from 1. It is 0 if the remark is about the whole line.
+    /// The 1-based column in characters, or 0 if the remark is about the whole line.
     pub column: usize,
     pub message: String,
 }
@@ -53,8 +53,10 @@ impl ScriptLines {
         }
     }
 
-    /// Goes to the moment after a line has run. Comments and continued captions belong to the line above them, and the
-    /// head to the first caption.
+    /// The action that seeks to the moment just after `line` ran.
+    ///
+    /// A line that does not run, such as a comment, counts as the nearest line above it that does. The script's header
+    /// has no such line, so it leads to the first caption, or to the first line that ran if there are no captions.
     pub fn action_for(&self, line: usize) -> Action {
         let above = self.lines.iter().filter(|(other, _)| *other <= line);
         let mut found = above.max_by_key(|(other, _)| *other);
@@ -67,14 +69,14 @@ impl ScriptLines {
     /// The last line that has run at a timeline's cursor. `None` if that history is not the script's.
     pub fn line_at(&self, timeline: &Timeline) -> Option<usize> {
         let shown = timeline.recording();
-        let now = timeline.moment();
+        let cursor = timeline.moment();
         let is_same_history = shown.seed == self.recording.seed
             && shown.config == self.recording.config
-            && commands_before(shown, now) == commands_before(&self.recording, now);
+            && commands_before(shown, cursor) == commands_before(&self.recording, cursor);
         if !is_same_history {
             return None;
         }
-        let (line, _) = self.lines.iter().rfind(|(_, moment)| *moment <= now)?;
+        let (line, _) = self.lines.iter().rfind(|(_, moment)| *moment <= cursor)?;
         Some(*line)
     }
 }

@@ -22,7 +22,7 @@ const STEPS_MAX: u64 = 1_000;
 /// steady stream of them.
 const LOOK_BACK_US: u64 = (ROUTINE_EFFECTS + 1) * EFFECT_US;
 
-/// `known` holds the effects from an earlier scene of the same history.
+/// The effects to show at the cursor. `known` holds the effects from an earlier scene of the same history.
 pub(super) fn effects(timeline: &Timeline, known: &[Effect]) -> Vec<Effect> {
     let events = timeline.events();
     // Measure ages from the last event rather than the cursor, so that the scene does not change as time passes.
@@ -36,13 +36,14 @@ pub(super) fn effects(timeline: &Timeline, known: &[Effect]) -> Vec<Effect> {
         .filter_map(|event| effect_begun_by(timeline, event, known))
         .collect();
     let mut effects = calmed(&all);
-    effects.retain(|effect| effect.at_us + effect.lasts_us > latest.at.0 && !is_overtaken(effect, recent));
+    effects.retain(|effect| effect.at_us + effect.lasts_us > latest.at.0 && !is_superseded(effect, recent));
     effects
 }
 
-/// An election or a commit stops being the news once the leader appends another entry. A change of members ends an
-/// election's news at once, because its tally was counted among other voters.
-fn is_overtaken(effect: &Effect, events: &[Event]) -> bool {
+/// Whether a later event on the same server ends an effect early. An election or a commit is no longer shown once the
+/// leader appends another entry. A membership change also ends an election's effect, because the votes were counted
+/// among the old voters.
+fn is_superseded(effect: &Effect, events: &[Event]) -> bool {
     let since = events.iter().rev().take_while(|event| event.at.0 >= effect.at_us);
     let mut own = since.filter(|event| event.server == Some(NodeId(effect.server)));
     own.any(|event| match (&effect.kind, &event.kind) {
@@ -59,6 +60,7 @@ fn effect_begun_by(timeline: &Timeline, event: &Event, known: &[Effect]) -> Opti
     let kind = match event.kind {
         EventKind::Refused { .. } | EventKind::ReadRefused { .. } => EffectKind::Refused,
         EventKind::Because(Reason::SnapshotInstalled { .. }) => EffectKind::InstalledSnapshot,
+        // Only a snapshot that the user asked for gets an effect.
         EventKind::Because(Reason::Compacted { .. }) => match timeline.event(event.cause?)?.kind {
             EventKind::Commanded(_) => EffectKind::TookSnapshot,
             _ => return None,
@@ -114,7 +116,8 @@ fn known_overwrite(known: &[Effect], event: &Event, server: NodeId) -> Option<Ef
     Some(effect.kind.clone())
 }
 
-/// Replays the history up to the event, because the deleted entries are gone from the world.
+/// Finds the `count` entries that `event` deleted from a server's log. They are gone from the current world, so this
+/// replays the history up to the event.
 fn find_overwritten_entries(timeline: &Timeline, event: &Event, server: NodeId, count: u64) -> Option<EffectKind> {
     let mut cursor = timeline.cursor_before(event.at);
     let mut before: Log<kv::Command> = cursor.world().server(server)?.log().clone();

@@ -59,6 +59,7 @@ impl FailureTable {
             rows.push(row(&config, Some(Outage::Servers(1))));
             for zone in 0..config.zones.list.len() {
                 for fault in [ZoneFault::Down, ZoneFault::CutOff] {
+                    // Each fault gets two rows: one by itself, and one with a further server down.
                     for server in [None, Some(one_more_server(&config.zones, zone, fault).0)] {
                         rows.push(row(&config, Some(Outage::Zone { zone, fault, server })));
                     }
@@ -154,10 +155,12 @@ fn worst_run(config: &Config, outage: Option<Outage>) -> Run {
 /// The zones on the side that has the best chance of a majority after a fault.
 fn larger_side(zones: &Zones, zone: usize, fault: ZoneFault) -> Vec<usize> {
     let all: u64 = zones.list.iter().map(|zone| zone.voters).sum();
-    let stays_alone = fault == ZoneFault::CutOff && 2 * zones.list[zone].voters > all;
-    (0..zones.list.len())
-        .filter(|&other| (other == zone) == stays_alone)
-        .collect()
+    let zone_keeps_majority = fault == ZoneFault::CutOff && 2 * zones.list[zone].voters > all;
+    if zone_keeps_majority {
+        vec![zone]
+    } else {
+        (0..zones.list.len()).filter(|&other| other != zone).collect()
+    }
 }
 
 /// The server whose crash hurts most: a voter on the larger side. It comes from that side's largest zone, so that the

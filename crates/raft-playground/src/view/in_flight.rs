@@ -11,8 +11,10 @@ use super::clients::{answer_to, operation};
 use crate::explain::flight::{Envelope, between_servers, message, message_in_flight};
 use crate::model::{Cargo, MessageKind, MessageView, Scene, label};
 
-/// Returns the messages between servers and those between clients and servers, each by ascending id. The message that
-/// the user is dragging is shown with its delay. Unchanged messages are copied from `known`.
+/// Returns the messages between servers and those between clients and servers, each by ascending id.
+///
+/// `dragged` is the id of the message that the user is dragging, and the delay in microseconds that the drag adds.
+/// Unchanged messages are copied from `known`, the previous scene.
 pub(crate) fn in_flight(
     timeline: &Timeline,
     dragged: Option<(u64, u64)>,
@@ -79,14 +81,18 @@ pub(crate) fn latest_kinds(timeline: &Timeline) -> Vec<MessageKind> {
     let mut kinds = Vec::new();
     timeline.advance_cursor(&mut timeline.cursor_before(from), until, |world, event| {
         if event.at >= from {
-            for packet in world.in_flight().filter(|packet| seen.insert(packet.id.0)) {
-                kinds.push(packet_view(timeline, packet).kind);
+            for packet in world.in_flight() {
+                let is_new = seen.insert(packet.id.0);
+                if is_new {
+                    kinds.push(packet_view(timeline, packet).kind);
+                }
             }
         }
     });
     kinds
 }
 
+/// Builds a packet's view from scratch. Messages to and from clients have no term, so their envelopes get term 0.
 fn packet_view(timeline: &Timeline, in_flight: &InFlight) -> MessageView {
     match &in_flight.packet {
         Packet::Raft(raft_message) => message((in_flight, raft_message)),

@@ -87,6 +87,7 @@ impl Layers {
     fn shows_tally(self, leader: &ServerView, scene: &Scene) -> bool {
         let activity = &scene.activity;
         if self.has(Layers::COPIES) {
+            // The tally of an entry that cannot reach a majority would give away the answer to an open question.
             let mut copies = activity.copies.iter();
             let is_stranded = copies.any(|copies| copies.leader == leader.id && copies.is_stranded);
             return !(is_stranded && scene.is_asking());
@@ -115,7 +116,7 @@ pub(crate) fn layer_of(kind: MessageKind) -> Layers {
     }
 }
 
-/// The first key of a server's state machine, as in `x=7`.
+/// The first key and value in a server's state machine, as in `x=7`.
 fn value(server: &ServerView, scene: &Scene) -> Option<Rc<str>> {
     let row = scene.logs.iter().find(|row| row.server == server.id && !row.crashed)?;
     let (key, value) = row.state.first()?;
@@ -157,7 +158,8 @@ mod tests {
             assert_eq!(Layers::parse(layers), Ok(Layers::ALL), "{layers}");
         }
         assert_eq!(Layers::parse(""), Ok(Layers::DEFAULT));
-        assert!(!Layers::DEFAULT.has(Layers::COUNTDOWNS) && Layers::DEFAULT.has(Layers::TIMERS));
+        assert!(!Layers::DEFAULT.has(Layers::COUNTDOWNS));
+        assert!(Layers::DEFAULT.has(Layers::TIMERS));
         assert!(scenes().iter().all(|scene| Rc::ptr_eq(&ring("", scene), scene)));
     }
 
@@ -169,7 +171,9 @@ mod tests {
             for (server, whole) in bare.servers.iter().zip(scene.servers.iter()) {
                 assert_eq!(server.role == Role::Crashed, whole.role == Role::Crashed);
                 assert!(matches!(server.role, Role::Follower | Role::Crashed));
-                assert!(server.timer.is_none() && server.votes.is_empty() && server.voted_for.is_none());
+                assert!(server.timer.is_none());
+                assert!(server.votes.is_empty());
+                assert!(server.voted_for.is_none());
                 assert!(server.value.is_none());
             }
         }
@@ -181,7 +185,8 @@ mod tests {
         let count = |layers| -> usize { scenes.iter().map(|scene| ring(layers, scene).in_flight().count()).sum() };
         let kinds = ["heartbeats", "entries", "replies", "elections", "requests"].map(count);
         assert!(kinds.iter().all(|&messages| messages > 0), "{kinds:?}");
-        assert_eq!([kinds.iter().sum(), count("messages")], [count("all"); 2]);
+        assert_eq!(kinds.iter().sum::<usize>(), count("all"));
+        assert_eq!(count("messages"), count("all"));
     }
 
     #[test]

@@ -31,15 +31,16 @@ mod included;
 
 /// Converts a played scenario into an example. `code` is its recording, positioned at the first stop.
 pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc<str>, lang: Lang) -> Example {
-    let local = |text: &LocalizedText| in_lang(text, lang);
+    let localized = |text: &LocalizedText| in_lang(text, lang);
     let mut stops = to_stops(scenario, play, end, lang);
     let search_terms = search_terms(scenario, lang);
 
+    // The sequence diagram starts where the author says, or else at a time chosen from the recording.
     let DiagramStarts { start, breaks } = diagram_starts(scenario, play);
     let chosen_start = start.map(|start| start.at).or(play.story_start);
     let from_us = chosen_start.map_or_else(|| story_start_us(&play.recording, stops[0].moment()), |at| at.0);
     add_steps_back(&play.recording, &mut stops);
-    let is_operator =
+    let is_operator_request =
         |(moment, command): &(Moment, Command)| moment.at.0 >= from_us && label::request_to_leader(command).is_some();
 
     let mut cast = cast(play, &stops);
@@ -48,14 +49,14 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
 
     Example {
         id: Rc::default(),
-        title: local(&scenario.title),
-        text: local(&scenario.text),
+        title: localized(&scenario.title),
+        text: localized(&scenario.text),
         code,
         start_us: play.story_start.unwrap_or_default().0,
         questions: scenario
             .questions
             .iter()
-            .map(|pair| (local(&pair.question), local(&pair.answer)))
+            .map(|pair| (localized(&pair.question), localized(&pair.answer)))
             .collect(),
         also: search_terms.join("\n").into(),
         with_rule: None,
@@ -66,7 +67,7 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
             from_us,
             from_step: start.map(|start| start.step),
             breaks: breaks.iter().map(|moment| (moment.step, moment.at.0)).collect(),
-            has_operator: play.recording.commands.iter().any(is_operator),
+            has_operator: play.recording.commands.iter().any(is_operator_request),
             notes: play.notes.iter().map(|note| to_note(note, lang)).collect(),
             ..sequence_options(scenario).expect("it was checked when the scenario was parsed")
         },
@@ -87,6 +88,7 @@ fn to_stops(scenario: &Scenario, play: &Play, end: Moment, lang: Lang) -> Vec<St
         });
     }
 
+    // If the servers' initial terms were chosen for the author, the first caption lists them.
     if scenario.has_chosen_terms {
         let disks = scenario.config.initial_disks.iter();
         let terms = words::chosen_terms(disks.map(|disk| words::term_of(disk.server.0, disk.term.0)).collect());
@@ -102,12 +104,14 @@ fn to_stops(scenario: &Scenario, play: &Play, end: Moment, lang: Lang) -> Vec<St
 }
 
 fn to_stop(scenario: &Scenario, stop: &raft_scenario::Stop, lang: Lang) -> Stop {
-    let local = |text: &LocalizedText| in_lang(text, lang);
+    let localized = |text: &LocalizedText| in_lang(text, lang);
     Stop {
         exercise: to_exercise(scenario, stop, lang),
         text: match stop.missed_line {
-            Some(line) => words::missed_caption(line as u64, &local(&stop.text)).text(lang).into(),
-            None => local(&stop.text),
+            Some(line) => words::missed_caption(line as u64, &localized(&stop.text))
+                .text(lang)
+                .into(),
+            None => localized(&stop.text),
         },
         is_question: stop.is_question,
         servers: stop.servers.iter().map(|server| server.0).collect(),
@@ -116,7 +120,7 @@ fn to_stop(scenario: &Scenario, stop: &raft_scenario::Stop, lang: Lang) -> Stop 
         notes: stop
             .notes
             .iter()
-            .map(|(server, note)| (server.0, local(note)))
+            .map(|(server, note)| (server.0, localized(note)))
             .collect(),
         ..blank_stop(stop.moment)
     }
@@ -124,20 +128,20 @@ fn to_stop(scenario: &Scenario, stop: &raft_scenario::Stop, lang: Lang) -> Stop 
 
 /// What a stop asks of the user: to meet goals, or else to choose an answer.
 fn to_exercise(scenario: &Scenario, stop: &raft_scenario::Stop, lang: Lang) -> Option<Exercise> {
-    let local = |text: &LocalizedText| in_lang(text, lang);
+    let localized = |text: &LocalizedText| in_lang(text, lang);
     if stop.task.goals.is_empty() {
         return stop.right_choice.map(|right| Exercise::Choices {
-            words: stop.choices.iter().map(local).collect(),
+            words: stop.choices.iter().map(localized).collect(),
             right,
         });
     }
     Some(Exercise::Goals {
         task: stop.task.source.as_str().into(),
-        words: stop.task.goals.iter().map(|goal| local(&goal.words)).collect(),
+        words: stop.task.goals.iter().map(|goal| localized(&goal.words)).collect(),
         puzzle: scenario.puzzle.as_ref().map(|puzzle| Puzzle {
             moves: puzzle.moves,
             has_solution: puzzle.line.is_some(),
-            hint: local(&puzzle.hint),
+            hint: localized(&puzzle.hint),
         }),
     })
 }
@@ -155,7 +159,8 @@ fn to_note((moment, lifeline, text): &(Moment, Lifeline, LocalizedText), lang: L
     }
 }
 
-/// What else finds the example in a search: its questions and title in the other language, and all its keywords.
+/// Extra terms under which a search finds the example: its questions and title in the other language, and its keywords
+/// in both.
 fn search_terms(scenario: &Scenario, lang: Lang) -> Vec<Rc<str>> {
     let other_lang = if lang == Lang::En { Lang::Zh } else { Lang::En };
     let questions = scenario.questions.iter().map(|pair| &pair.question);
@@ -195,7 +200,7 @@ fn diagram_starts(scenario: &Scenario, play: &Play) -> DiagramStarts {
             match action {
                 ScriptAction::Say(_) => has_caption = true,
                 ScriptAction::BeginDiagram if has_caption => breaks.extend(moment(*line)),
-                // The step's other instructions belong to the story.
+                // Start at the step's first line, so that the diagram includes the step's other instructions.
                 ScriptAction::BeginDiagram => start = moment(step.line),
                 _ => {}
             }

@@ -16,7 +16,7 @@ use crate::model::figure::{Act, Clause, Light, Lights};
 /// between heartbeats.
 const LIT_US: u64 = 40_000;
 /// A skipped clause stays lit longer, because the harm comes a few messages later.
-const MISSING_US: u64 = 120_000;
+const SKIPPED_LIT_US: u64 = 120_000;
 /// How long a clause's source lines stay visible if no other clause lights up.
 const QUOTED_US: u64 = 500_000;
 /// In a busy cluster, only this many recent steps are considered.
@@ -41,8 +41,9 @@ pub fn lights(timeline: &Timeline) -> Lights {
 
     for (index, event) in events.iter().enumerate().rev() {
         let age_us = world.now().since_us(event.at);
-        let has_any = !lit.is_empty() || last_lit.is_some();
-        let age_us_max = if has_any { MISSING_US } else { QUOTED_US };
+        // No act older than `SKIPPED_LIT_US` is lit, so look further back only to find a light to quote.
+        let has_light_to_quote = !lit.is_empty() || last_lit.is_some();
+        let age_us_max = if has_light_to_quote { SKIPPED_LIT_US } else { QUOTED_US };
         if age_us >= age_us_max || event.step + STEPS_MAX < world.steps() {
             break;
         }
@@ -59,7 +60,7 @@ pub fn lights(timeline: &Timeline) -> Lights {
                 act,
                 servers: vec![server.0],
             };
-            let lit_us = if act.missing.is_some() { MISSING_US } else { LIT_US };
+            let lit_us = if act.missing.is_some() { SKIPPED_LIT_US } else { LIT_US };
             if age_us < lit_us {
                 add_earlier(
                     &mut lit,
@@ -82,7 +83,8 @@ pub fn lights(timeline: &Timeline) -> Lights {
     }
 }
 
-/// Whether an act's rule has not been switched since. An executed clause also needs its rule to be on.
+/// Whether an act is still shown under the current rules. Its rule must not have been switched since the act, and must
+/// be on if the clause was executed. `act.missing` is the disabled rule that made a server skip the clause.
 fn reflects_current_rules(act: Act, enabled: Rules, unchanged: Rules) -> bool {
     match act.missing {
         Some(missing) => unchanged.has(missing),

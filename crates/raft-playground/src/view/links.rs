@@ -1,4 +1,4 @@
-//! The links between servers.
+//! The links between servers, and the values of the sliders (`Dial`s) for the network and the disks.
 
 use raft_core::NodeId;
 use raft_sim::{Config, DiskConfig, World};
@@ -16,8 +16,10 @@ pub(super) fn links(world: &World) -> Vec<LinkView> {
 
 pub(super) fn link(world: &World, a: NodeId, b: NodeId) -> LinkView {
     let network = world.network();
+
+    // A link has settings of its own if it matches neither the network-wide settings, nor those settings with the
+    // latency between the two servers' zones.
     let mut usual = network.all().clone();
-    // A slider for all links overrides the zones' latency.
     if *network.link(a, b) != usual
         && let Some(us) = world.config().zones.latency_us(a, b)
     {
@@ -55,14 +57,14 @@ pub(crate) fn slowest_disk(world: &World) -> DiskConfig {
     slowest.unwrap_or_else(|| Config::default().disk)
 }
 
-/// The settings of one link.
+/// The settings of the link from `a` to `b`, each with the opposite direction's value if that differs.
 pub(crate) fn settings_of(world: &World, a: NodeId, b: NodeId) -> Vec<Setting> {
-    let there = world.network().link(a, b);
-    let back = world.network().link(b, a);
+    let forward = world.network().link(a, b);
+    let backward = world.network().link(b, a);
     let disk = slowest_disk(world);
     let setting = |dial: Dial| {
-        let value = dial.of(there, &disk);
-        let back = dial.of(back, &disk);
+        let value = dial.of(forward, &disk);
+        let back = dial.of(backward, &disk);
         Setting {
             dial,
             value,

@@ -21,7 +21,8 @@ pub fn presentation(scenario: &Scenario) -> Result<Presentation, ParseError> {
         .as_ref()
         .map(|show| show.parse(PartSet::parse))
         .transpose()?;
-    // What an author hides from a diagram is still in the table that a reader opens beside it.
+    // In a sequence diagram without a log table, `hide` applies only to the diagram. If the reader opens the table, it
+    // is complete.
     let is_diagram = show.is_some_and(|show| show.has(PartSet::SEQUENCE) && !show.has(PartSet::LOGS));
     let omissions = parse_hide(scenario, header)?.unwrap_or_default();
     Ok(Presentation {
@@ -56,6 +57,7 @@ pub(super) fn sequence_options(scenario: &Scenario) -> Result<SequenceOptions, P
     })
 }
 
+/// Parses the lines below one caption. Its `layers` line is read relative to the header's layers.
 fn parse_stop_look(scenario: &Scenario, lines: &Lines) -> Result<StopLook, ParseError> {
     let header_layers = presentation(scenario)?.layers.unwrap_or(Layers::DEFAULT);
     let layers = lines

@@ -69,8 +69,8 @@ pub(super) fn current_members(world: &World) -> Configuration {
     witness(world).map(Server::configuration).unwrap_or_default()
 }
 
-/// The configuration that decides what a server is called. A removal or demotion counts only once the server has it or
-/// it is committed.
+/// The configuration that decides whether a server is labeled a voter, a learner or a non-member. A removal or demotion
+/// shows only once it is in the server's own log or is committed.
 pub(super) fn members_for(world: &World, server: &Server) -> Configuration {
     // A voter ranks above a learner, and a learner above a server that is not a member.
     let rank = |members: &Configuration| (members.contains(server.id()), members.is_voter(server.id()));
@@ -118,7 +118,8 @@ fn members_before_pending_change(world: &World) -> Option<Configuration> {
     }
 }
 
-/// The server that [`current_members`] come from, if one of its voters, a candidate or a leader has other voters.
+/// The witness's id, if a server that matters disagrees with the witness about who votes. A server matters if it is one
+/// of the witness's voters, or if it is campaigning or leading.
 pub(super) fn disputed_witness(world: &World) -> Option<u64> {
     let witness = witness(world)?;
     let shown = witness.configuration();
@@ -171,5 +172,5 @@ pub(super) fn can_answer(world: &World, asker: NodeId, asked: NodeId) -> bool {
 /// Whether the link from `from` to `to` lets any message through.
 pub(super) fn delivers(world: &World, from: NodeId, to: NodeId) -> bool {
     let network = world.network();
-    from == to || !network.is_cut(from, to) && network.link(from, to).loss_ppm < Config::PPM_MAX
+    from == to || (!network.is_cut(from, to) && network.link(from, to).loss_ppm < Config::PPM_MAX)
 }

@@ -1,4 +1,6 @@
 //! The marks on the time slider.
+//!
+//! The slider covers `span_us` of cluster time. To fit at most N marks of a kind, they are kept `span_us / N` apart.
 
 use raft_sim::{Milestone, MilestoneKind};
 
@@ -44,6 +46,7 @@ pub(super) fn marks(milestones: &[Milestone], span_us: u64) -> Vec<Mark> {
             }
         };
 
+        // Server ids start at 1, so 0 means that the mark belongs to no server.
         let server = milestone.server.unwrap_or_default().0;
         let mark = Mark { at_us, server, kind };
         if !repeats_nearby_mark(&mark, &marks, span_us) {

@@ -55,11 +55,11 @@ impl ServerMenu {
     /// Removes the items that a puzzle forbids.
     pub(super) fn limit(&mut self, practice: &Practice) {
         // A removed row passes its separator on to the next one.
-        let mut begins_group = false;
+        let mut inherits_separator = false;
         self.rows.retain_mut(|row| {
             row.items.retain(|item| practice.why_not(&item.action).is_none());
-            row.begins_group |= begins_group;
-            begins_group = row.begins_group && row.items.is_empty();
+            row.begins_group |= inherits_separator;
+            inherits_separator = row.begins_group && row.items.is_empty();
             !row.items.is_empty()
         });
         if let Some(first) = self.rows.first_mut() {
@@ -236,11 +236,11 @@ fn disk_row(world: &World, server: NodeId) -> MenuRow {
 
 /// The commands that cut all of a server's links, or heal them if they are all cut already.
 pub(crate) fn isolate(world: &World, id: NodeId) -> Vec<Command> {
-    let heals = is_isolated(world, id);
+    let should_heal = is_isolated(world, id);
     let directions = other_servers(world, id).flat_map(|other| [(id, other), (other, id)]);
-    let directions = directions.filter(|&(from, to)| heals || !world.network().is_cut(from, to));
+    let directions = directions.filter(|&(from, to)| should_heal || !world.network().is_cut(from, to));
     let command = |(from, to)| {
-        if heals {
+        if should_heal {
             Command::Heal { from, to }
         } else {
             Command::Cut { from, to }

@@ -1,4 +1,7 @@
 //! Describes what a puzzle allows, and why an attempt does not count.
+//!
+//! A `Tool` is a kind of move, such as crashing a server. A `Permit` allows one tool, possibly only a few times or not
+//! on certain servers. An `Objection` identifies a move that the puzzle does not allow.
 
 use playground_text::{Text, practice as words, story};
 use raft_scenario::{Allowed, Limit, Objection, Permit, Tool, Verdict};

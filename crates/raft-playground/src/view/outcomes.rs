@@ -56,11 +56,12 @@ pub(super) fn outcomes(ends: &Endings, lang: Lang) -> Outcomes {
         });
     }
 
-    // Compare the finer details only as long as the table has nothing but the guarantees.
+    // Try ever finer details, and stop as soon as the table shows some difference besides the guarantees.
     for detail in [Detail::Writes, Detail::Log, Detail::CommitIndex] {
         let servers = ends.off.world().servers().iter().map(Server::id);
         rows.extend(servers.filter_map(|id| server_row(ends, id, detail, lang)));
-        if rows.len() > 1 {
+        let shows_difference = rows.len() > 1;
+        if shows_difference {
             break;
         }
     }
@@ -309,6 +310,8 @@ mod tests {
         for example in rules {
             assert!(example.outcomes.len() > 1, "{}: {:?}", example.id, example.outcomes);
         }
+
+        // Row 0 is about the guarantees, so row 1 is the first concrete difference.
         let rows = |id: &str| library.find(id).unwrap().outcomes.clone();
         let check = |id: &str, row: [&str; 3]| assert_eq!(rows(id)[1], row.map(Rc::from), "{id}");
         check("commit-own-term-only", ["C2 was told", "x = 1", "x does not exist"]);

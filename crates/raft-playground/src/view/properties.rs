@@ -52,7 +52,7 @@ fn violation_named<'a>(properties: &'a [Property], name: &Text) -> Option<&'a Vi
 /// The rules that were off when an event happened. Some may have been switched back on since.
 fn rules_off(timeline: &Timeline, event: EventId) -> Rc<[Rule]> {
     let Recording { config, commands, .. } = timeline.recording();
-    // The violation is reported in the same step as the event that caused it.
+    // Find the event's step through the violation's milestone, which is recorded in the same step.
     let mut milestones = timeline.milestones().iter();
     let step = milestones
         .find(|milestone| milestone.event >= event)
@@ -71,6 +71,7 @@ fn rules_off(timeline: &Timeline, event: EventId) -> Rc<[Rule]> {
 
 /// The answers to clients that contradict each other in a violation.
 fn contradicting_answers(timeline: &Timeline, violation: &raft_sim::Violation) -> Rc<[EventLine]> {
+    // A violation consists of two contradicting facts, each of which may be about a client's request.
     let calls = violation.facts.map(|fact| fact.call());
     if calls == [None; 2] {
         return Rc::default();
@@ -86,7 +87,8 @@ fn contradicting_answers(timeline: &Timeline, violation: &raft_sim::Violation) -
     lines.collect()
 }
 
-/// The things that should happen in some runs, each with the event in which it happened in this one, if any.
+/// The properties that should hold in some runs rather than always. Each comes with the event that satisfied it in this
+/// run, if there is one.
 pub(super) fn sometimes_properties(world: &World) -> Vec<SometimesProperty> {
     let event = |property| world.properties().and_then(|properties| properties.seen(property));
     let sometimes = SimProperty::ALL

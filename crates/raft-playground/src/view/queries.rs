@@ -15,7 +15,7 @@ pub(crate) fn workload_clients(world: &World) -> u64 {
     world.config().workload.as_ref().map_or(0, |workload| workload.clients)
 }
 
-/// Whether the servers started with given logs that name no commands, as in most of the paper's figures.
+/// Whether the servers' initial logs were given as terms without commands, as in most of the paper's figures.
 pub(super) fn shows_only_terms(world: &World) -> bool {
     let config = world.config();
     config.initial_disks.iter().any(|disk| !disk.log.is_empty()) && !config.has_initial_commands()
@@ -40,7 +40,8 @@ pub(crate) fn running_nodes(world: &World) -> impl Iterator<Item = &Node<kv::Com
     world.servers().iter().filter_map(Server::node)
 }
 
-/// The earliest members that apply to what is left of a server's log.
+/// The configuration from which to follow the membership changes in a server's log: the initial one if the log is
+/// complete, or the snapshot's if the log has been compacted.
 pub(crate) fn known_members(world: &World, server: &Server) -> KnownMembers {
     let snapshot = server.node().map_or(&*server.disk().stable().snapshot, Node::snapshot);
     match server.log().base().index {
@@ -55,7 +56,7 @@ pub(crate) fn known_members(world: &World, server: &Server) -> KnownMembers {
     }
 }
 
-/// False for a server that does not exist.
+/// Whether a server exists and has crashed.
 pub(crate) fn is_down(world: &World, server: NodeId) -> bool {
     world.server(server).is_some_and(|server| server.node().is_none())
 }

@@ -17,7 +17,7 @@ const TIMEOUTS_AHEAD: u64 = 5;
 const STEPS_AHEAD_MAX: u64 = 20_000;
 
 /// Two timers can be told apart if they differ by the longest timeout divided by this number.
-const VISIBLE_SHARE: u64 = 20;
+const TIMER_RESOLUTION: u64 = 20;
 
 /// The positions of the choices in a question with two answers.
 const YES: usize = 0;
@@ -58,7 +58,7 @@ pub(crate) fn after(timeline: &Timeline, commands: &[Command], had_leader: Optio
             {
                 return Some(question);
             }
-            ahead.ask_who_asks_first(had_leader?, commands)
+            ahead.ask_who_campaigns_first(had_leader?, commands)
         }
     }
 }
@@ -91,7 +91,7 @@ enum NotFound {
 
 impl Lookahead<'_> {
     /// Asks which server will request votes first, after the leader has crashed, been paused or lost a link.
-    fn ask_who_asks_first(self, leader: NodeId, commands: &[Command]) -> Option<Question> {
+    fn ask_who_campaigns_first(self, leader: NodeId, commands: &[Command]) -> Option<Question> {
         let world = self.timeline.world();
         let servers = out_of_reach(world, leader)?;
         let was_silenced = commands.iter().any(|command| can_silence(command, leader));
@@ -106,16 +106,18 @@ impl Lookahead<'_> {
         // Each heartbeat that is still in flight will reset a timer to a new random timeout, so the question waits
         // until none is left.
         let is_quiet = |world: &World| !self.has_earlier_message_in_flight(world, leader, &servers);
-        let lead_us = |world: &World| timer_lead_us(world, first, &servers).unwrap_or(u64::MAX);
+        // If there is no other timer to compare with, the lead is unlimited and the race is never close.
+        let lead_us_in = |world: &World| timer_lead_us(world, first, &servers).unwrap_or(u64::MAX);
         let (lead_us, asked_at) = if is_quiet(world) {
-            (lead_us(world), self.timeline.moment())
+            (lead_us_in(world), self.timeline.moment())
         } else {
-            self.search(|world, _| is_quiet(world).then(|| lead_us(world))).ok()?
+            self.search(|world, _| is_quiet(world).then(|| lead_us_in(world)))
+                .ok()?
         };
 
         let answer = (right, words::asked_first(first.0));
         (asked_at < at).then(|| Question {
-            is_close: lead_us < world.settings().election_timeout_us_max / VISIBLE_SHARE,
+            is_close: lead_us < world.settings().election_timeout_us_max / TIMER_RESOLUTION,
             asked_at,
             ..self.question(words::who_asks_first(leader.0), choices, answer, at)
         })
@@ -203,7 +205,7 @@ impl Lookahead<'_> {
         let fate = |world: &World, _: &[Event]| {
             let node = world.server(server)?.node()?;
             let stays = node.log().term_at(index) == Some(term);
-            // A snapshot does not show whether the entry stayed.
+            // A snapshot does not reveal whether the entry stayed.
             if index < node.log().first_index() {
                 return None;
             }

@@ -14,8 +14,8 @@ use crate::model::zones::{Quorum, VoterGroup};
 
 type KvNode = Node<kv::Command>;
 
-/// The count to show. A missing majority is always shown. One that exists is shown only in a cluster with zones, and
-/// only if it can be relied on.
+/// The count of connected voters to show, if any. A missing majority is always shown. An intact majority is shown only
+/// in a cluster with zones, and only if all rules are on, no disk is stalled and no link works in just one direction.
 pub(super) fn quorum(world: &World, leaders: &[Leader]) -> Option<Quorum> {
     let rules = world.settings().rules;
     let running: Vec<_> = running_nodes(world)
@@ -36,6 +36,7 @@ pub(super) fn quorum(world: &World, leaders: &[Leader]) -> Option<Quorum> {
         return None;
     }
 
+    // Name the server that the count comes from, unless the reader would arrive at the same count.
     let best = contenders
         .iter()
         .zip(&reaches)
@@ -58,8 +59,8 @@ fn contenders<'a>(world: &World, running: &[&'a KvNode]) -> Vec<&'a KvNode> {
     let mut contenders = running.to_vec();
     contenders.retain(|node| node.may_campaign() || node.leader_state().is_some());
 
-    // A reach leaves out connected voters that have moved on to another configuration. A shortage of that kind looks
-    // wrong beside the links on the page, so prefer the other servers.
+    // A reach leaves out connected voters that have moved on to another configuration. A count that falls short and
+    // omits such voters would seem to contradict the links on the page, so prefer the other servers' counts.
     let agrees_with_links = |node: &&KvNode| {
         let reach = reach(world, node);
         reach.is_met() || reach == connected_voters(world, node)

@@ -15,7 +15,7 @@ use crate::model::details::{EventDetails, EventLine};
 
 /// This many of the latest events are listed in full, preceded by up to as many earlier commands, crashes, elections
 /// and decisions that a disabled rule changed.
-const LATEST: usize = 40;
+const LATEST_EVENTS_MAX: usize = 40;
 
 /// The list of events up to a moment, and each violated guarantee with what led to it.
 pub fn history(recording: &Recording, moment: Moment) -> Vec<String> {
@@ -32,13 +32,13 @@ pub fn history(recording: &Recording, moment: Moment) -> Vec<String> {
 
 fn event_lines(narrator: &Narrator) -> Vec<String> {
     let all = narrator.lines_between(0, u64::MAX);
-    let (earlier, latest) = all.split_at(all.len().saturating_sub(LATEST));
-    let earlier = earlier.iter().rev().filter(|line| {
+    let (earlier, latest) = all.split_at(all.len().saturating_sub(LATEST_EVENTS_MAX));
+    let notable = earlier.iter().rev().filter(|line| {
         line.story.missing_rule.is_some()
             || matches!(line.event.kind, EventKind::Commanded(_))
             || matches!(line.story.kind, Crashed | Elected | Restarted)
     });
-    let shown: Vec<_> = latest.iter().rev().chain(earlier.take(LATEST)).collect();
+    let shown: Vec<_> = latest.iter().rev().chain(notable.take(LATEST_EVENTS_MAX)).collect();
 
     let mut lines = vec![format!("Events ({} of the last {}):", shown.len(), all.len())];
     for story in shown.iter().rev().map(|line| &line.story) {
@@ -57,13 +57,17 @@ fn violation_lines(timeline: &Timeline, narrator: &Narrator) -> Vec<String> {
         let Some(violation) = property.violation else { continue };
         let name = property.name.sentence(Lang::En);
         let facts = violation.facts.sentence(Lang::En);
-        let line = |line: &EventLine| with_timestamp(line.at_us, &line.what.text(Lang::En));
+        let format_line = |line: &EventLine| with_timestamp(line.at_us, &line.what.text(Lang::En));
         lines.extend([format!("{name} is violated:"), with_timestamp(violation.at_us, &facts)]);
-        lines.extend(violation.answers.iter().map(line));
+        lines.extend(violation.answers.iter().map(format_line));
 
         lines.push("What led to it, latest first:".to_owned());
         let details = EventDetails::of(timeline, narrator, violation.event);
-        lines.extend(details.iter().flat_map(|details| details.causes.iter().map(line)));
+        lines.extend(
+            details
+                .iter()
+                .flat_map(|details| details.causes.iter().map(format_line)),
+        );
     }
     lines
 }
@@ -76,6 +80,7 @@ fn with_timestamp(at_us: u64, text: &str) -> String {
 pub fn message<C>(message: &Message<C>) -> String {
     let first = match &message.body {
         Body::AppendEntries(request) => request.previous.index.next().0,
+        // No other message carries entries, so this index is never used.
         _ => 0,
     };
     flight::text(message, |_| messages::entry(first).into()).text(Lang::En)

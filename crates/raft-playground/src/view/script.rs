@@ -25,12 +25,12 @@ const STEPS_MAX_TO_REPLAY: u64 = 20_000;
 pub struct ScenarioRun {
     attempts: Attempts,
     phase: ScriptPhase,
-    /// The best run so far, while the script is being played again.
-    best_run: Option<Box<ScriptReplay>>,
+    /// The best attempt so far, while the script is being played again.
+    best_attempt: Option<Box<ScriptReplay>>,
 }
 
 enum ScriptPhase {
-    /// `None` only while the next phase begins.
+    /// The script is being played. Holds `None` only briefly, when `advance` has taken out a finished attempt.
     Playing(Option<Box<Playing>>),
     /// The history is replayed as far as the page needs it.
     Replaying(Box<ScriptReplay>),
@@ -41,7 +41,7 @@ struct ScriptReplay {
     timeline: Timeline,
     /// Where the example begins.
     first: Moment,
-    /// Where it ends.
+    /// Where the example ends.
     last: Moment,
     /// The code of the history at `first`. `None` until the replay has got there.
     code: Option<String>,
@@ -81,12 +81,13 @@ impl ScenarioRun {
     /// Like [`ScenarioRun::with_names`], but the error is not worded yet.
     pub fn parse(text: &str, names: ServerNames) -> Result<ScenarioRun, ParseError> {
         let scenario = Scenario::parse_with_names(text, names)?;
+        // Validate the lines about the scenario's looks now, so that `to_example` cannot fail on them later.
         presentation(&scenario)?;
         sequence_options(&scenario)?;
         Ok(ScenarioRun {
             phase: ScriptPhase::Playing(Some(Box::new(scenario.begin()))),
             attempts: Attempts::new(scenario),
-            best_run: None,
+            best_attempt: None,
         })
     }
 
@@ -94,8 +95,9 @@ impl ScenarioRun {
     pub fn advance(&mut self) -> bool {
         match &mut self.phase {
             ScriptPhase::Playing(playing) => {
-                let goes_on = |playing: &mut Box<Playing>| (0..STEPS_PER_PIECE).all(|_| playing.advance());
-                if !playing.as_mut().is_some_and(goes_on) {
+                let play_piece = |playing: &mut Box<Playing>| (0..STEPS_PER_PIECE).all(|_| playing.advance());
+                let has_more = playing.as_mut().is_some_and(play_piece);
+                if !has_more {
                     let playing = playing.take().expect("it was playing");
                     self.phase = self.phase_after(Box::new(ScriptReplay::new(*playing)));
                 }
@@ -105,17 +107,17 @@ impl ScenarioRun {
         }
     }
 
-    /// Begins the next attempt after a run, or else replays the best one.
+    /// Judges a finished attempt. Begins the next attempt if there is one, or else the replay of the best.
     fn phase_after(&mut self, run: Box<ScriptReplay>) -> ScriptPhase {
         let Judged { is_best, is_last } = self.attempts.judge(&run.play);
-        let best = match self.best_run.take() {
+        let best = match self.best_attempt.take() {
             Some(earlier) if !is_best => earlier,
             _ => run,
         };
         if is_last {
             return ScriptPhase::Replaying(best);
         }
-        self.best_run = Some(best);
+        self.best_attempt = Some(best);
         ScriptPhase::Playing(Some(Box::new(self.attempts.scenario().begin())))
     }
 
@@ -135,7 +137,9 @@ impl ScenarioRun {
 
     /// Fails if the page cannot show the resulting history.
     pub fn finish(mut self, lang: Lang) -> Result<PlayedExample, Text> {
+        // Do whatever work remains.
         while self.advance() {}
+
         let ScriptPhase::Replaying(replay) = self.phase else {
             unreachable!("the last stage has been reached");
         };
@@ -235,6 +239,8 @@ impl ScriptReplay {
         if self.code.is_some() {
             return false;
         }
+
+        // The replay has reached `first`. Encode that moment, and go on to `last` only if the history is long.
         let trace_hash = self.timeline.world().trace_hash();
         self.code = Some(Code::new(self.play.recording.clone(), target, trace_hash).encode());
         is_long(self.last)

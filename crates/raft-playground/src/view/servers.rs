@@ -1,4 +1,6 @@
 //! The servers in the ring: role, term, timer, disk, and what is unusual about each.
+//!
+//! `last` always means the previous scene's value, whose unchanged parts are reused.
 
 use std::rc::Rc;
 
@@ -58,7 +60,7 @@ fn running_view(
         None => Electorate::default(),
     };
 
-    let (lost_term, lost_vote) = server.volatile_state();
+    let (unsaved_term, unsaved_vote) = server.volatile_state();
     ServerView {
         id: node.id().0,
         role: role(server),
@@ -68,8 +70,8 @@ fn running_view(
         votes: shared_or_new(last.map(|last| &last.votes), votes),
         electorate,
         voted_for: node.voted_for().map(|id| id.0),
-        term_is_volatile: lost_term.is_some(),
-        vote_is_volatile: lost_vote.is_some(),
+        term_is_volatile: unsaved_term.is_some(),
+        vote_is_volatile: unsaved_vote.is_some(),
         log_len: node.log().last_index().0,
         commit_index: node.commit_index().0,
         log_after_crash: None,
@@ -99,7 +101,7 @@ fn shown_timer(world: &World, server: &raft_sim::Server, node: &Node<kv::Command
     })
 }
 
-/// A view with only the fields that do not depend on the node filled in.
+/// The fields that running and crashed servers have in common. Those that need a running node are left blank.
 fn common_fields(world: &World, server: &raft_sim::Server) -> ServerView {
     let id = server.id();
     let configuration = members_for(world, server);

@@ -1,4 +1,4 @@
-//! Derives the [`Situation`] from the world.
+//! Derives the [`Situation`]: who leads, who can reach a majority and what has happened to the user's requests.
 //!
 //! The situation is what an observer of the whole cluster knows: it is read from the links and from every server's
 //! state. A leader therefore counts as cut off as soon as its links are cut, before it could notice that itself.
@@ -78,6 +78,7 @@ fn shortage(world: &World) -> Shortage {
     }
 }
 
+/// The milestone at which the leader of `term` was elected.
 fn election(timeline: &Timeline, term: Term) -> Option<&Milestone> {
     timeline
         .milestones()
@@ -106,6 +107,7 @@ fn campaign(node: &Node<kv::Command>) -> Option<Campaign> {
     Some(if !wins_if_rest_votes(true) {
         Campaign::Refused
     } else if wins_if_rest_votes(false) {
+        // The candidate needs no further votes, but its own counts only once it is on disk.
         Campaign::SavesOwnVote
     } else {
         asking
@@ -126,6 +128,7 @@ fn is_being_read(timeline: &Timeline, key: &str) -> bool {
 /// The latest request before the cursor, if it is the user's read, a snapshot or a membership change.
 fn latest_errand(timeline: &Timeline) -> Option<Errand> {
     let world = timeline.world();
+    // Skip commands that are not requests. The first request found decides, even if its result is `None`.
     for (_, command) in past_commands(timeline).iter().rev() {
         return match command {
             Command::Ask {

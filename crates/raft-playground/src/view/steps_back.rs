@@ -13,6 +13,8 @@ use super::cast::STEPS_MAX;
 use crate::model::example::Stop;
 use crate::model::table::StepBack;
 
+/// Replays the recording and fills in `steps_back` for each stop within the first `STEPS_MAX` simulation steps. For
+/// example, decreases from 11 to 8 and then to 5 become one `StepBack` from 11 to 5.
 pub(super) fn add_steps_back(recording: &Recording, stops: &mut [Stop]) {
     let Some(last) = stops.iter().rfind(|stop| stop.step <= STEPS_MAX).map(Stop::moment) else {
         return;
@@ -20,8 +22,8 @@ pub(super) fn add_steps_back(recording: &Recording, stops: &mut [Stop]) {
     let mut timeline = Timeline::replay(recording.clone());
     timeline.seek(last);
 
-    // By leader and follower: the nextIndex that the follower has refused last.
-    let mut refused = HashMap::new();
+    // The nextIndex of the latest rejected request, keyed by leader and follower.
+    let mut last_rejected = HashMap::new();
     let mut cursor = timeline.cursor_before(Instant(0));
     timeline.advance_cursor(&mut cursor, last.at, |_, event| {
         let (EventKind::Because(reason), Some(server)) = (&event.kind, event.server) else {
@@ -33,21 +35,23 @@ pub(super) fn add_steps_back(recording: &Recording, stops: &mut [Stop]) {
         match *reason {
             Reason::Elected { .. } => stop.steps_back.clear(),
             Reason::EntriesRejected { from, by } => {
-                refused.extend(refused_index(by).map(|index| ((from, server), index)));
+                if let Some(index) = rejected_index(by) {
+                    last_rejected.insert((from, server), index);
+                }
             }
             NextIndexDecreased { to, next_index } => {
-                let refused_index = refused.get(&(server, to)).copied();
-                record_decrease(stop, to.0, refused_index, next_index.0);
+                let rejected = last_rejected.get(&(server, to)).copied();
+                record_decrease(stop, to.0, rejected, next_index.0);
             }
             _ => {}
         }
     });
 }
 
-fn record_decrease(stop: &mut Stop, follower: u64, refused_index: Option<u64>, next_index: u64) {
+fn record_decrease(stop: &mut Stop, follower: u64, rejected_index: Option<u64>, next_index: u64) {
     if let Some(known) = stop.steps_back.iter_mut().find(|known| known.server == follower) {
         known.to = known.to.min(next_index);
-    } else if let Some(from) = refused_index
+    } else if let Some(from) = rejected_index
         && from > next_index
     {
         stop.steps_back.push(StepBack {
@@ -59,7 +63,7 @@ fn record_decrease(stop: &mut Stop, follower: u64, refused_index: Option<u64>, n
 }
 
 /// The nextIndex of a request that failed the consistency check, which is one past its previous entry.
-fn refused_index(rejection: EntriesRejection) -> Option<u64> {
+fn rejected_index(rejection: EntriesRejection) -> Option<u64> {
     match rejection {
         EntriesRejection::PreviousMissing { previous, .. } | EntriesRejection::PreviousDiffers { previous, .. } => {
             Some(previous.index.0 + 1)

@@ -17,7 +17,8 @@ pub(super) fn tails(world: &World) -> Vec<LogTail> {
         .collect()
 }
 
-/// `longest` is the last index of the longest log. Entries that differ from the leader's are marked.
+/// One server's tail, in which entries that differ from the leader's are marked. `longest` is the last index of the
+/// cluster's longest log.
 fn tail(world: &World, server: &Server, longest: u64, leader: Option<&Node<kv::Command>>) -> LogTail {
     let log = server.log();
     LogTail::new(log.base().index.0, log.last_index().0, longest, |index| {
@@ -39,7 +40,7 @@ fn entry_state(node: Option<&Node<kv::Command>>, index: Index) -> EntryState {
     }
 }
 
-/// In a cluster that starts from given logs, entries show only their terms, as in the paper's figures.
+/// The view of one entry. It has no label if the initial logs were given as bare terms, as in the paper's figures.
 pub(super) fn entry_view(world: &World, index: Index, entry: &Entry<kv::Command>, state: EntryState) -> EntryView {
     EntryView {
         term: entry.term.0,

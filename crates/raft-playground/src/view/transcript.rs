@@ -38,7 +38,8 @@ pub fn transcribe(recording: &Recording, end: Moment, mut report: impl FnMut(&Ev
     }
 }
 
-/// The messages between servers that have not been received yet. The world forgets a message when it arrives.
+/// A short description of each message in flight between servers. It is kept here because the world has already
+/// forgotten a message when its arrival or loss is reported.
 #[derive(Default)]
 struct Messages(HashMap<MessageId, Text>);
 

@@ -6,19 +6,21 @@ use raft_sim::{World, kv};
 use crate::explain::flight::between_servers;
 use crate::model::{VoteMark, VoteState};
 
-pub(super) fn votes(world: &World, node: &Node<kv::Command>, known: &ByNode<bool>) -> Vec<VoteMark> {
+/// The state of each voter's vote for the candidate or pre-candidate `node`. `received` holds the votes that it has
+/// counted, with `true` for a granted one. A candidate's own vote is pending until it is on disk.
+pub(super) fn votes(world: &World, node: &Node<kv::Command>, received: &ByNode<bool>) -> Vec<VoteMark> {
     let voters = world.servers().iter().map(raft_sim::Server::id);
     let voters = voters.filter(|&id| node.configuration().is_voter(id));
-    let gave_own_away = node.candidate_state().is_some_and(|candidacy| !candidacy.own_vote);
+    let voted_for_another = node.candidate_state().is_some_and(|candidacy| !candidacy.own_vote);
     let is_saving = world
         .server(node.id())
         .is_some_and(|server| server.disk().pending() > 0);
     let mark = |voter: NodeId| VoteMark {
         from: voter.0,
-        state: match known.get(voter) {
+        state: match received.get(voter) {
             Some(true) => VoteState::Granted,
             Some(false) => VoteState::Denied,
-            None if voter == node.id() && gave_own_away => VoteState::Denied,
+            None if voter == node.id() && voted_for_another => VoteState::Denied,
             None if voter == node.id() && is_saving => VoteState::Pending,
             None if is_pending(world, node, voter) => VoteState::Pending,
             None => VoteState::Missing,
@@ -36,6 +38,7 @@ fn is_pending(world: &World, node: &Node<kv::Command>, voter: NodeId) -> bool {
     in_flight.chain(world.held(voter)).any(|message| {
         let asks = message.from == node.id() && message.to == voter;
         let answers = message.from == voter && message.to == node.id();
+        // A node without a candidate's state is a pre-candidate here, so only pre-votes concern it.
         match (&message.body, node.candidate_state()) {
             (Body::RequestVote { .. }, Some(_)) => asks && message.term == node.current_term(),
             (Body::RequestVoteReply { .. }, Some(_)) => answers && message.term >= node.current_term(),

@@ -17,8 +17,10 @@ fn each_link_gets_its_verdict() {
     use GradeVerdict::{Invalid, Solved, Unconfirmed, Ungraded, Unsolved};
     let [unfinished, code] = attempt(&mut open(&played(next_in_line())));
     let easier = example_name(&next_in_line().replace("goal: S3 leads", "goal: S1 is down"));
-    let cut = &code[..code.len() - 3];
+    let truncated = &code[..code.len() - 3];
     let mut grader = Grader::new(library(Lang::En), Lang::En);
+
+    // Each case has a link, whether it is intact, its verdict, the start of the puzzle's title and part of the reason.
     for (link, is_whole, verdict, puzzle, reason) in [
         (format!("puzzle=next-in-line&{code}"), true, Solved, "Next in line", ""),
         (
@@ -28,7 +30,13 @@ fn each_link_gets_its_verdict() {
             "Next in line",
             "",
         ),
-        (format!("puzzle=next-in-line&{cut}"), false, Invalid, "Next in line", ""),
+        (
+            format!("puzzle=next-in-line&{truncated}"),
+            false,
+            Invalid,
+            "Next in line",
+            "",
+        ),
         (
             format!("puzzle=next-in-line&{code}&by=b1.x"),
             false,
@@ -62,7 +70,8 @@ fn each_link_gets_its_verdict() {
         (code.clone(), true, Ungraded, "", ""),
     ] {
         let grade = grader.grade(&link);
-        assert_eq!((grader.is_whole(&link), grade.verdict), (is_whole, verdict), "{link}");
+        assert_eq!(grader.is_whole(&link), is_whole, "{link}");
+        assert_eq!(grade.verdict, verdict, "{link}");
         assert!(
             grade.puzzle.starts_with(puzzle) && grade.reason.contains(reason),
             "{grade:?}"
@@ -70,6 +79,7 @@ fn each_link_gets_its_verdict() {
     }
 }
 
+/// A run is obvious if two students could well produce it independently. Moves on a running clock make that unlikely.
 #[test]
 fn a_run_is_obvious_unless_a_move_was_made_on_a_running_clock() {
     let puzzle = played(&next_in_line().replace("moves: 1\n", ""));
@@ -98,11 +108,9 @@ fn a_run_is_obvious_unless_a_move_was_made_on_a_running_clock() {
         let code = session.proof().unwrap();
         let mut grader = Grader::new(library(Lang::En), Lang::En);
         let solution = grader.grade(&format!("puzzle={}&{code}", puzzle.example.id));
-        assert_eq!(
-            (solution.moves, solution.is_obvious),
-            (Some(2), is_obvious),
-            "{waits:?}"
-        );
+        assert_eq!(solution.moves, Some(2), "{waits:?}");
+        assert_eq!(solution.is_obvious, is_obvious, "{waits:?}");
+
         let open_ended = grader.grade(&format!("{code}&lesson={}", task.encode()));
         assert_eq!(open_ended.is_obvious, is_obvious, "{waits:?}");
     }
@@ -123,6 +131,7 @@ fn links_are_judged_against_the_homework() {
         (&easier, &code, GradeVerdict::Solved, true),
     ] {
         let grade = grader.grade(&format!("puzzle={id}&{code}"));
-        assert_eq!((grade.verdict, grade.reason.contains("differ")), (verdict, differs));
+        assert_eq!(grade.verdict, verdict);
+        assert_eq!(grade.reason.contains("differ"), differs);
     }
 }

@@ -1,4 +1,7 @@
 //! Turning a puzzle into homework removes its solution, and a student's name stays with the puzzle.
+//!
+//! `next_in_line` is the script of a puzzle, including its solution. `attempt` solves the puzzle and returns the
+//! encoded recordings from before and after the goal is met.
 
 use playground_text::Lang;
 use raft_playground::lesson::{GradeVerdict, Grader, HandIn, Lesson, LinkTarget, Moment};
@@ -36,8 +39,10 @@ fn homework_has_nothing_to_show_but_can_be_solved() {
     // The teacher's own link still has the solution.
     grader.set_homework(&lesson.link().unwrap()).unwrap();
     let grade = grader.grade(&format!("puzzle={id}&{code}"));
-    assert!(grade.reason.is_empty() && grade.is_obvious);
-    assert_eq!((grade.verdict, grade.moves), (GradeVerdict::Solved, Some(1)));
+    assert!(grade.reason.is_empty());
+    assert!(grade.is_obvious);
+    assert_eq!(grade.verdict, GradeVerdict::Solved);
+    assert_eq!(grade.moves, Some(1));
 }
 
 #[test]
@@ -77,8 +82,9 @@ fn homework_leaves_out_a_step_of_a_built_in_solution() {
 
 #[test]
 fn a_name_stays_with_its_puzzle() {
-    let [mine, other] = [next_in_line().to_owned(), format!("{}\n", next_in_line())];
-    let [mine, other] = [mine, other].map(|text| open(&played(&text)).scene().example.clone().unwrap());
+    // An extra newline is enough to make a different puzzle.
+    let scripts = [next_in_line().to_owned(), format!("{}\n", next_in_line())];
+    let [mine, other] = scripts.map(|text| open(&played(&text)).scene().example.clone().unwrap());
     let mut hand_in = HandIn::for_task(&HandIn::default(), None, Some(&mine)).unwrap();
     assert_eq!(hand_in.suffix(), None);
     hand_in.name = "李芳".into();

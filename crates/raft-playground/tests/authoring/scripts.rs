@@ -36,11 +36,8 @@ fn a_line_leads_to_its_moment_and_back() {
         session.update(played.lines.action_for(line));
         let scene = session.scene();
         assert_eq!(played.lines.line_at(session.timeline()), Some(marked), "line {line}");
-        assert_eq!(
-            (scene.servers[0].role, scene.example.as_ref().unwrap().reached),
-            (role, captions),
-            "line {line}"
-        );
+        assert_eq!(scene.servers[0].role, role, "line {line}");
+        assert_eq!(scene.example.as_ref().unwrap().reached, captions, "line {line}");
 
         session.update(Action::Crash { server: 2 });
         assert_eq!(
@@ -62,6 +59,7 @@ fn remarks_name_their_line_in_the_readers_language() {
         "{mistake:?}"
     );
 
+    // A script that parses but fails an expectation gets a remark too. “不成立” means “does not hold”.
     let failing = format!("{EXAMPLE}    expect S1 leads");
     let remarks = ScenarioRun::of_draft(&failing, Lang::Zh)
         .unwrap()
@@ -88,7 +86,8 @@ fn the_head_of_a_puzzle_opens_an_attempt_and_its_last_line_the_solution() {
 #[test]
 fn given_logs_open_without_any_step() {
     let played = played("title: t\nservers: 3\nlog of S1: 1 1 2\nlog of S2: 1 1");
-    assert_eq!((played.example.stops.len(), played.failure.is_some()), (1, false));
+    assert_eq!(played.example.stops.len(), 1);
+    assert!(played.failure.is_none());
 }
 
 #[test]
@@ -101,6 +100,7 @@ fn captions_say_what_did_not_happen_and_which_terms_were_chosen() {
     );
     assert_eq!(&*missed[1], "Replaced.");
 
+    // The leader of term 5 needed a second vote, so S1 must start in a later term than its log shows.
     let exam = played("title: t\nservers: 3\nlog of S1: 3\nlog of S2: 3 3 4\nlog of S3: 3 3 5\n+1 s");
     let first = &exam.example.stops[0];
     assert!(

@@ -1,4 +1,7 @@
-//! Moments at which the usual sentence would be false.
+//! Edge cases in which the page's usual sentence would be false.
+//!
+//! `check(script, wrong, right)` plays a script and asserts two things: the page says `right`, and the oracle, an
+//! independent replay of the history, would have rejected `wrong`.
 
 use playground_text::{Text, headline, logs, picture, reasons, ring, server, story};
 use raft_playground::model::{Role, Selection};
@@ -60,7 +63,7 @@ fn check(script: &str, wrong: &Text, right: &Text) {
             .iter()
             .any(|claim| claim.kind == right.kind() && claim.args == right.args())
     };
-    // Several servers can have the same title, and the cases are about S4.
+    // Several servers can have the same title. The cases are about S4, so sort its texts first.
     said.sort_by_key(|(_, subject)| subject.server.0 != 4);
     let Some((_, subject)) = said.iter().find(|(text, _)| says_right(text)) else {
         panic!(

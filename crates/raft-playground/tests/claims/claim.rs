@@ -1,4 +1,4 @@
-//! A text as the oracle reads it: its kind, its arguments and what it is shown next to.
+//! A claim is a text from the page in a form that tests can check: its kind, its arguments and its subject.
 
 use playground_text::{Arg, Text};
 use raft_core::{Index, NodeId, Position, Term};
@@ -9,7 +9,7 @@ use super::cluster::Count;
 /// A text's topic and name.
 pub(super) type Kind = (&'static str, &'static str);
 
-/// What “it” refers to. Fields that do not apply are 0.
+/// The server, client or entry that a text is shown next to, and may refer to as “it”. Fields that do not apply are 0.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Subject {
     pub(super) server: NodeId,
@@ -44,7 +44,7 @@ impl Claim {
             subject,
         };
         match outer.kind {
-            // These quote what was said at an earlier moment.
+            // These quote a text from an earlier moment, which need not be true any more.
             ("headline", "news") | ("server", "in_earlier_term") => return vec![outer],
             ("picture", "according_to") => subject.server = server_in(outer.text("server")),
             _ => {}

@@ -57,7 +57,7 @@ impl Cluster {
         !self.is_down(id) && !self.world.is_paused(id)
     }
 
-    /// Term 0 for a server that is down.
+    /// A server's current term, or 0 if it is down.
     pub(super) fn term(&self, id: NodeId) -> Term {
         self.node(id).map_or(Term(0), Node::current_term)
     }
@@ -83,7 +83,7 @@ impl Cluster {
         self.leadership(id).is_some()
     }
 
-    /// Server 0 if there is no leader.
+    /// The leader's id. Without a leader it is 0, which no server has.
     pub(super) fn leader(&self) -> NodeId {
         self.world.leader().unwrap_or_default()
     }

@@ -22,7 +22,7 @@ pub(super) struct Judge {
 struct TrackedCheck {
     check: Check,
     last_claim: Option<Claim>,
-    /// The positions of the conditions that no fault has tripped yet.
+    /// The positions of the conditions that have not yet been the only one to reject a fault.
     idle: BTreeSet<usize>,
 }
 
@@ -69,8 +69,8 @@ impl Judge {
             let claim = tracked.last_claim.as_ref().expect("conditions are known from a claim");
             for _ in 0..FAULTS {
                 let conditions = (tracked.check)(oracle, &garble(claim, &mut self.random));
-                let mut tripped = (0..conditions.len()).filter(|&nth| !conditions[nth]);
-                if let (Some(only), None) = (tripped.next(), tripped.next()) {
+                let tripped: Vec<usize> = (0..conditions.len()).filter(|&nth| !conditions[nth]).collect();
+                if let [only] = tripped[..] {
                     tracked.idle.remove(&only);
                 }
             }

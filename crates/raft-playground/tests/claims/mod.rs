@@ -1,5 +1,5 @@
-//! What the page says is held against the world after every event, while a random reader breaks, mends and rewinds a
-//! cluster.
+//! Checks that what the page says is true after every event, while a *random reader*, a simulated user, breaks,
+//! repairs and rewinds a cluster.
 //!
 //! Each text on the page is a *claim*. The *oracle* replays the same history and knows what really happened. A *check*
 //! lists the conditions that make one kind of claim true, and the *judge* runs the checks.
@@ -38,10 +38,10 @@ const ACTIONS: usize = 24;
 fn every_claim_is_true_and_every_check_catches_a_planted_fault() {
     let seeds = std::env::var("CLAIM_SEEDS").map_or(SEEDS, |seeds| seeds.parse().expect("a number of seeds"));
     let mut judge = Judge::new();
-    let mut faults = Vec::new();
+    let mut failures = Vec::new();
     for example in included::all() {
-        if let Err(fault) = read_example(example, &mut judge) {
-            faults.push(format!("{}: {fault}", example.name));
+        if let Err(failure) = read_example(example, &mut judge) {
+            failures.push(format!("{}: {failure}", example.name));
         }
     }
 
@@ -50,21 +50,21 @@ fn every_claim_is_true_and_every_check_catches_a_planted_fault() {
         .replace("\r\n", "\n");
     for history in rare.split("\n\n") {
         let (title, script) = history.split_once('\n').expect("a title and a script");
-        if let Err(fault) = cases::watch(script, &mut judge) {
-            faults.push(format!("{title}: {fault}"));
+        if let Err(failure) = cases::watch(script, &mut judge) {
+            failures.push(format!("{title}: {failure}"));
         }
     }
 
     for seed in 0..seeds {
-        if let Err(fault) = explore(seed, &mut judge) {
-            faults.push(format!("seed {seed}: {fault}"));
+        if let Err(failure) = explore(seed, &mut judge) {
+            failures.push(format!("seed {seed}: {failure}"));
         }
     }
 
     if seeds >= SEEDS {
-        faults.extend(judge.idle_checks());
+        failures.extend(judge.idle_checks());
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 /// Judges an example's story. The example of a rule must also name that rule as a reason.
@@ -136,7 +136,8 @@ impl Habit {
     ];
 }
 
-/// Takes turns among the opening's result, a new cluster, and a small one that keeps no entries behind a snapshot.
+/// Picks one of three clusters by seed: the one that the page's opening leaves behind, a new one, or a small one that
+/// keeps no entries behind a snapshot.
 fn starting_session(seed: u64) -> Session {
     match seed % 3 {
         0 => Session::opening_result(),
@@ -180,5 +181,6 @@ fn hidden_clients_are_not_mentioned() {
             mentions += usize::from(has_client(Layers::DEFAULT));
         }
     }
+    // With clients shown, the same scenes must mention them often, or this test would prove nothing.
     assert!(mentions > 100, "{mentions}");
 }

@@ -1,4 +1,5 @@
-//! What really happened. The oracle replays a recording in its own simulator, and knows nothing of scenes.
+//! The oracle is the ground truth for the page's texts. It replays a recording in its own simulator, independently of
+//! the code that builds the page.
 //!
 //! This file steps through the recording and keeps what the world forgets, such as old messages, votes and attempts.
 //! The submodules answer the checks' questions from those records.
@@ -114,6 +115,7 @@ impl Oracle {
         assert!(self.replayer.step(recording, &mut events), "the history has ended");
         self.before = std::mem::replace(&mut self.now, Cluster::of(&self.replayer.world));
 
+        // Remember the messages sent in this step. Ids are sequential, so theirs exceed the previous message count.
         for flight in self.now.world.in_flight() {
             if flight.id.0 > self.before.world.messages()
                 && let Packet::Raft(message) = &flight.packet

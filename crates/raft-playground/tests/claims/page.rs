@@ -93,8 +93,9 @@ fn client_texts(scene: &Scene) -> Vec<(Text, Subject)> {
     said
 }
 
-/// The details of a server, an entry, a message or an event. A reason counts if its decision is in `step`, or if a
-/// reader could take it for the present.
+/// The texts in the details of the selected server, entry, message or event. `step` holds the last step's events.
+///
+/// A reason can only be checked right after its decision, so older ones are left out, except for `LASTING_REASONS`.
 pub(super) fn inspector(scene: &Scene, step: &[Event]) -> Vec<(Text, Subject)> {
     match scene.details.as_deref() {
         Some(Details::Server(details)) => {
@@ -131,7 +132,7 @@ pub(super) fn inspector(scene: &Scene, step: &[Event]) -> Vec<(Text, Subject)> {
         Some(Details::Message(details)) => {
             let is_fresh = step
                 .iter()
-                .any(|event| event.id.0 == details.sent && event.reason >= Some(step[0].id));
+                .any(|event| event.id.0 == details.sent && event.reason.is_some_and(|reason| reason >= step[0].id));
             match &details.why {
                 Some((why, _)) if is_fresh => vec![(why.clone(), Subject::server(details.message.from))],
                 _ => Vec::new(),
@@ -141,7 +142,7 @@ pub(super) fn inspector(scene: &Scene, step: &[Event]) -> Vec<(Text, Subject)> {
     }
 }
 
-/// Whom the line about an event is about.
+/// The server and the client that an event is about. Either is 0 if there is none.
 pub(super) fn subject_of(event: &Event) -> Subject {
     let client = match event.kind {
         EventKind::Called { client, .. }

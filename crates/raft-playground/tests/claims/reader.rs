@@ -1,4 +1,4 @@
-//! What a random reader does.
+//! Generates the actions and selections of a *random reader*, a simulated user of the page.
 //!
 //! An action is chosen by matching on a random number, so the width of an arm's range is that action's weight.
 
@@ -10,7 +10,7 @@ use raft_playground::model::network::Preset;
 use raft_playground::session::{Action, Command, Session};
 use raft_sim::{Event, EventKind, Links, MessageId};
 
-/// Something that the first screen offers.
+/// A random action that needs no menu.
 pub(crate) fn random_action(random: &mut Random, session: &Session) -> Action {
     let servers = session.world().servers().len() as u64;
     let server = random.between(1, servers);
@@ -32,6 +32,7 @@ pub(crate) fn random_action(random: &mut Random, session: &Session) -> Action {
         16 => Action::SeekTo {
             us: random.between(session.now_us() / 2, session.now_us()),
         },
+        // The random `server` doubles as a second die, which makes these two actions rarer.
         17 if server == 1 => Action::DoAll(everybody.map(|server| Command::Crash { server }).collect()),
         17 if server == 2 => Action::Do(Command::Pause { server: NodeId(leader) }),
         17 | 18 => Action::DoAll(
@@ -43,11 +44,12 @@ pub(crate) fn random_action(random: &mut Random, session: &Session) -> Action {
     }
 }
 
-/// Something from the menus.
+/// A random action from the menus.
 pub(super) fn advanced_action(random: &mut Random, session: &Session) -> Action {
     let world = session.world();
     let servers = world.servers().len() as u64;
     let server = NodeId(random.between(1, servers));
+    // The cluster grows to at most seven servers.
     let newcomer = NodeId((servers + 1).min(7));
     let change = |change| Command::ChangeMembers { change };
     Action::Do(match random.between(0, 21) {
@@ -100,6 +102,7 @@ pub(super) fn random_option(random: &mut Random) -> Action {
     Action::ToggleSwitch(pick(random, &Switch::ALL))
 }
 
+/// Switches a random rule on or off. About one time in three, it is the majority rule.
 pub(super) fn toggle_rule(random: &mut Random, session: &Session) -> Action {
     let any = pick(random, Rule::ALL);
     let rule = pick(random, &[any, any, Rule::Majority]);

@@ -1,4 +1,5 @@
-//! One reader's visit to the page. After each action, everything that the page says is judged.
+//! A simulated user's visit to the page. After each action, the `Judge` checks the page's texts against the `Oracle`,
+//! an independent replay of the same history. The *story* is the page's list of events.
 
 use playground_text::{Lang, Text};
 use raft_core::{NodeId, Random, Rule};
@@ -43,7 +44,7 @@ impl Visit {
         let selection = reader::random_selection(&mut self.random, &self.session);
         self.session.update(Action::Select(selection));
         self.check(judge)
-            .map_err(|fault| format!("{fault} at #{}", self.session.code()))
+            .map_err(|failure| format!("{failure} at #{}", self.session.code()))
     }
 
     fn check(&mut self, judge: &mut Judge) -> Result<(), String> {
@@ -51,7 +52,7 @@ impl Visit {
         self.catch_up_and_check_story(&scene, judge)?;
         self.check_panels(&scene, judge)?;
         judge.plant_faults(&self.oracle);
-        self.check_tasks(&scene)
+        self.check_suggested_steps(&scene)
     }
 
     /// Advances the oracle to the session's step, and judges each line of the story right after its own step.
@@ -88,7 +89,7 @@ impl Visit {
     }
 
     /// The first steps that the page suggests must be possible in the real cluster.
-    fn check_tasks(&self, scene: &Scene) -> Result<(), String> {
+    fn check_suggested_steps(&self, scene: &Scene) -> Result<(), String> {
         let oracle = &self.oracle;
 
         let leads = |server| oracle.now.leads(NodeId(server));
@@ -102,7 +103,8 @@ impl Visit {
     }
 }
 
-/// Judges a part of the line about an event in the oracle's last step.
+/// Checks one text from the story's line about `event`: what happened, or why. The event must be in the oracle's last
+/// step.
 pub(super) fn check_line(judge: &mut Judge, oracle: &Oracle, event: &Event, text: &Text) -> Result<(), String> {
     if rules_blamed(text).any(|rule| oracle.now.has_rule(rule)) {
         return Err(format!("“{text:?}” blames a rule that is on"));
@@ -110,6 +112,7 @@ pub(super) fn check_line(judge: &mut Judge, oracle: &Oracle, event: &Event, text
     judge.judge(oracle, text, page::subject_of(event))
 }
 
+/// The rules that a text claims are off.
 pub(super) fn rules_blamed(text: &Text) -> impl Iterator<Item = Rule> {
     let claims = Claim::all_in(text, Subject::default())
         .into_iter()

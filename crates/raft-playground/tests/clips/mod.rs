@@ -24,7 +24,7 @@ fn with_example(id: &str, lang: Lang) -> Session {
     session
 }
 
-/// S1 leads from the first election on. The actions are done at these times in milliseconds.
+/// A session in which each action has been performed at its time in milliseconds. With this seed, S1 is elected first.
 fn session_after(actions: impl IntoIterator<Item = (u64, Action)>) -> Session {
     let mut session = Session::new(19);
     for (ms, action) in actions {

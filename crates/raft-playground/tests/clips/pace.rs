@@ -25,11 +25,12 @@ fn waiting_is_shortened_and_the_loop_rests_at_its_end() {
         "two seconds of heartbeats take {} frames",
         delays.len()
     );
-    assert!(delays.last() >= Some(&2_500));
+    assert!(delays.last().is_some_and(|&ms| ms >= 2_500));
 }
 
 /// Each caption of a clip, with how long it stays. A caption is known by its first line.
 fn captions(clip: &mut Clip, film: &Film) -> Vec<(String, u64)> {
+    // A frame is an SVG image, in which the caption's text follows the last group.
     let first_line = |frame: &str| {
         let (_, caption) = frame.rsplit_once("</g>").expect("a picture");
         let (line, _) = caption.split_once("</text>").expect("a caption");
@@ -46,7 +47,7 @@ fn captions(clip: &mut Clip, film: &Film) -> Vec<(String, u64)> {
 }
 
 #[test]
-fn a_stop_stays_long_enough_to_read_its_caption() {
+fn a_caption_stays_long_enough_to_be_read() {
     let mut session = with_example("split-vote", Lang::En);
     let example = session.scene().example.clone().expect("an open example").example;
     let mut clip = Clip::of_session(&mut session, Lang::En);
@@ -61,7 +62,7 @@ fn a_stop_stays_long_enough_to_read_its_caption() {
 }
 
 #[test]
-fn a_stops_caption_gives_way_to_the_next_event() {
+fn an_examples_caption_is_replaced_at_the_next_event() {
     let mut clip = Clip::of_session(&mut with_example("split-vote", Lang::En), Lang::En);
     let film = default_film(&mut clip);
     let lines: Vec<String> = captions(&mut clip, &film).into_iter().map(|(line, _)| line).collect();

@@ -65,7 +65,7 @@ fn automatic_writes_do_not_bury_the_readers_write() {
 }
 
 #[test]
-fn an_action_without_any_effect_gives_way_to_the_one_before() {
+fn the_default_skips_an_action_without_any_effect() {
     let switch = Action::Do(Command::SetRule {
         rule: Rule::OneVotePerTerm,
         on: false,
@@ -99,7 +99,7 @@ fn a_long_description_keeps_its_ending() {
 }
 
 #[test]
-fn an_end_that_is_not_given_gives_way_to_the_other() {
+fn an_omitted_bound_adapts_to_the_given_one() {
     let clip = Clip::of_session(
         &mut session_after([(500, write("x", "1")), (3_000, Action::Pause)]),
         Lang::En,
@@ -113,11 +113,11 @@ fn a_range_that_is_too_long_is_refused_with_the_limit() {
     let mut session = session_after((1..=80).map(|nth| (400 + nth * 100, write("x", &nth.to_string()))));
     let mut clip = Clip::of_session(&mut session, Lang::En);
     let range = 0..=8_500_000;
-    let of_film = clip.film(&range, &Look::default()).err().expect("a refusal");
-    let of_strip = clip.strip(&range, &Look::default()).expect_err("a refusal");
+    let film_error = clip.film(&range, &Look::default()).err().expect("a refusal");
+    let strip_error = clip.strip(&range, &Look::default()).expect_err("a refusal");
     for lang in [Lang::En, Lang::Zh] {
-        assert!(of_film.text(lang).contains(&SECONDS_MAX.to_string()));
-        assert!(of_strip.text(lang).contains(&STILLS_MAX.to_string()));
+        assert!(film_error.text(lang).contains(&SECONDS_MAX.to_string()));
+        assert!(strip_error.text(lang).contains(&STILLS_MAX.to_string()));
     }
     assert!(clip.film(&(0..=u64::MAX), &Look::default()).is_err());
 }
@@ -127,6 +127,8 @@ fn the_link_opens_the_start_of_the_clip() {
     let mut clip = Clip::of_session(&mut with_example("split-vote", Lang::En), Lang::En);
     let link = clip.link(&clip.default_range()).expect("a link");
     assert_eq!(link.to_string(), "example=split-vote&step=1");
+
+    // A clip that starts at the second caption links to that caption.
     let choices = clip.choices();
     let &(second_us, _) = choices
         .iter()
@@ -135,6 +137,7 @@ fn the_link_opens_the_start_of_the_clip() {
     let link = clip.link(&(second_us..=second_us)).expect("a link");
     assert_eq!(link.to_string(), "example=split-vote&step=2");
 
+    // Outside an example, the link carries the recording.
     let mut clip = Clip::of_session(&mut session_after([(800, Action::Crash { server: 1 })]), Lang::En);
     assert!(matches!(
         clip.link(&clip.default_range()),

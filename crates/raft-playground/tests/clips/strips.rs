@@ -39,10 +39,12 @@ fn a_strip_of_the_logs_alone_has_no_ring() {
     };
     let ring = strip(Arrangement::RingOnly);
     let logs = strip(Arrangement::LogsOnly);
-    assert!(logs.len() < ring.len() && logs.contains(">S5</text>"));
+    assert!(logs.len() < ring.len());
+    assert!(logs.contains(">S5</text>"));
     assert_eq!(logs.matches(">committed</text>").count(), 1, "one key for all stills");
 }
 
+/// If a caption begins with a label such as “(d)”, the label moves out of the caption and numbers the still.
 #[test]
 fn a_strip_uses_the_labels_of_its_captions() {
     for lang in [Lang::En, Lang::Zh] {
@@ -60,5 +62,6 @@ fn what_a_user_has_typed_stays_text() {
     let film = default_film(&mut clip);
     let strip = clip.strip(&clip.default_range(), &Look::default());
     let pictures = frames(&mut clip, &film).concat() + &strip.expect("a strip").to_string();
-    assert!(pictures.contains("&lt;b&gt;&amp;") && !pictures.contains("<b>"));
+    assert!(pictures.contains("&lt;b&gt;&amp;"));
+    assert!(!pictures.contains("<b>"));
 }

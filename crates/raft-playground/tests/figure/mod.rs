@@ -19,12 +19,13 @@ fn clauses() -> impl Iterator<Item = Clause> {
     FIGURE.into_iter().flat_map(|(_, clauses)| clauses).copied()
 }
 
+/// Asserts that the quoted code really is at the stated line of `raft-core`.
 #[track_caller]
 fn assert_is_quoted(source: &Source) {
     let file = fs::read_to_string(format!("../raft-core/src/{}", source.file)).unwrap();
-    let there = file.lines().skip(source.line - 1).take(source.code.lines().count());
+    let in_file = file.lines().skip(source.line - 1).take(source.code.lines().count());
     assert!(
-        there.map(str::trim).eq(source.code.lines().map(str::trim)),
+        in_file.map(str::trim).eq(source.code.lines().map(str::trim)),
         "{source:?}"
     );
 }
@@ -173,12 +174,12 @@ fn a_switch_puts_the_light_out_and_is_recorded_once() {
     assert_eq!(session.recorded().0.commands.len(), commands + 1);
     assert_eq!(session.lights().of(Clause::Campaign), None);
 
+    // With the rule off, the next campaign lights the clause as missed.
     session.update(Action::Do(Command::TimeOut { server: NodeId(2) }));
     let Light { act, servers } = session.lights().quoted.unwrap();
-    assert_eq!(
-        (act.clause, act.missing, servers),
-        (Clause::Campaign, Some(rule), vec![2])
-    );
+    assert_eq!(act.clause, Clause::Campaign);
+    assert_eq!(act.missing, Some(rule));
+    assert_eq!(servers, [2]);
 }
 
 #[test]

@@ -27,9 +27,12 @@ fn requests_and_answers_are_shown_in_flight() {
         scene.requests[0].text.text(Lang::En),
         format!("Client 1 asked S{leader} to write x=1")
     );
-    let the_client = &scene.clients[0];
-    assert!(the_client.is_own && the_client.call.is_some() && the_client.answer.is_none());
+    let client = &scene.clients[0];
+    assert!(client.is_own);
+    assert!(client.call.is_some());
+    assert!(client.answer.is_none());
 
+    // The leader sends its answer.
     step_until(&mut session, |scene| {
         scene.requests.iter().any(|message| message.kind == MessageKind::Answer)
     });
@@ -39,6 +42,7 @@ fn requests_and_answers_are_shown_in_flight() {
     session.update(Action::Select(Selection::Message(scene.requests[0].id)));
     assert_eq!(selected_message(&mut session).title, words::client_answer());
 
+    // The answer arrives.
     step_until(&mut session, |scene| scene.clients[0].answer.is_some());
     let scene = session.scene();
     assert!(scene.requests.is_empty() && scene.clients[0].call.is_none());
@@ -47,6 +51,7 @@ fn requests_and_answers_are_shown_in_flight() {
     session.update(Action::Select(Selection::Client(1)));
     let details = selected_client(&mut session);
     assert_eq!(details.known_leader, Some(leader));
+    // The client's history lists the newest event first.
     let history: Vec<String> = details.history.iter().map(|line| line.what.text(Lang::En)).collect();
     assert_eq!(history.len(), 2, "{history:?}");
     assert!(

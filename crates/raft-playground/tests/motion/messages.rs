@@ -55,6 +55,8 @@ fn a_retried_request_is_not_a_duplicate() {
     let first = session.scene().requests[0].id;
     let message_id = MessageId(first);
     session.issue(Command::Duplicate { message: message_id });
+
+    // The network is so slow that the client retries. The original, its duplicate and the retry are then in flight.
     step_until(&mut session, |scene| scene.requests.len() > 2);
     let ids: Vec<u64> = session.scene().requests.iter().map(|request| request.id).collect();
     let copies = ids.iter().map(|&id| {
@@ -160,6 +162,7 @@ fn a_dragged_message_is_delayed_on_release() {
         "no command is recorded until the release"
     );
 
+    // Dragging the message back restores its arrival time.
     session.update(Action::DragMessage { message: id, by_us: 0 });
     assert_eq!(session.scene().messages[0], before);
 
@@ -167,6 +170,7 @@ fn a_dragged_message_is_delayed_on_release() {
         message: id,
         by_us: 5_000,
     });
+    // Releasing the message issues the command, whose delay replaces the drag's.
     let message = MessageId(id);
     let by_us = 5_000;
     session.issue(Command::Delay { message, by_us });

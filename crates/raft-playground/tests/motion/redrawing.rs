@@ -49,7 +49,7 @@ struct Machine {
 }
 
 impl Machine {
-    /// Plays a busy cluster for 12 seconds of real time, and counts the frames in which the story changes.
+    /// Plays a busy cluster for 12 seconds of real time, and counts the frames in which the list of events changes.
     fn count_panel_updates(mut self) -> u64 {
         let mut session = Session::new(7);
         session.update(Action::SetWritesPerSecond { writes: 500 });
@@ -115,8 +115,8 @@ fn the_lower_rate_of_panel_updates_survives_a_stall() {
     }
 }
 
-/// The parts beside the ring in which two scenes differ.
-fn parts_that_differ(one: &Scene, other: &Scene) -> usize {
+/// How many of the four panels differ between two scenes: the logs, the list of events, the timeline and the rest.
+fn count_changed_panels(one: &Scene, other: &Scene) -> usize {
     let differ = [
         one.logs != other.logs,
         one.story != other.story,
@@ -150,7 +150,7 @@ fn at_most_one_panel_is_redrawn_per_frame() {
             session.world().in_flight().count(),
             "the messages in flight are up to date"
         );
-        let parts = parts_that_differ(&next, &shown);
+        let parts = count_changed_panels(&next, &shown);
         assert!(parts <= 1, "{parts} parts in one frame");
         parts_drawn += parts;
         frames_behind = if next == latest { 0 } else { frames_behind + 1 };

@@ -19,7 +19,8 @@ const ATTEMPTS_SHOWN: u64 = 2;
 /// A shared link can set the heartbeat interval to one microsecond. This limit keeps such a run from freezing the page.
 const STEPS_MAX: u64 = 50_000;
 
-/// Which voters a server outage takes down. Those nearest to the leader fail first, which is the worst case.
+/// Whether a server outage takes down the leader or spares it. Either way, the followers nearest to the leader fail
+/// first, which is the worst case.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Victims {
     LeaderFirst,
@@ -88,6 +89,7 @@ impl Run {
     pub(super) fn try_to_write(&mut self) -> (Option<NodeId>, Moment) {
         self.command(Command::put(CLIENT, "x", "2"));
         self.run_until(self.attempts_us(ATTEMPTS_SHOWN), &is_answered);
+        // If the write never succeeds, the page shows this moment rather than the end of the much longer wait.
         let stuck = self.world.moment();
         match self.run_until(self.attempts_us(ATTEMPTS), &is_answered) {
             Some(()) => (
@@ -141,7 +143,7 @@ impl Run {
         self.recording.commands.push((moment, command));
     }
 
-    /// Runs until the goal is reached. Returns `None` if that takes longer than `us`.
+    /// Runs until `is_reached` holds. Returns `None` if that takes longer than `us`, or if the run is out of steps.
     fn run_until(&mut self, us: u64, is_reached: &dyn Fn(&World) -> bool) -> Option<()> {
         let deadline = self.world.now().after_us(us);
         while !is_reached(&self.world) {
@@ -169,6 +171,7 @@ fn node_in_term(world: &World, id: NodeId, term: Term) -> Option<&Node<kv::Comma
     world.node_of(id).filter(|node| node.current_term() == term)
 }
 
+/// Whether no request is waiting for an answer.
 fn is_answered(world: &World) -> bool {
     world.calls().next().is_none()
 }

@@ -45,7 +45,7 @@ fn libraries() -> [Library; Lang::ALL.len()] {
         let [_texts, mut translation] = lang.translations();
         let chapters = CHAPTERS.iter().zip(&played).map(|(chapter, played)| {
             let title = if lang == Lang::Zh { chapter.zh } else { chapter.en };
-            let examples = played.iter().map(|all| all[lang.index()].clone());
+            let examples = played.iter().map(|per_language| per_language[lang.index()].clone());
             Chapter {
                 title: translation.get(chapter.en).unwrap_or(title).into(),
                 is_course: chapter.is_course,
@@ -109,7 +109,7 @@ fn example_per_language(included: &Included) -> [Example; Lang::ALL.len()] {
     let rules = scenario.config.raft.rules;
     let disabled_rule = Rule::ALL.iter().find(|rule| !rules.has(**rule));
     let with_rule = match disabled_rule {
-        Some(rule) if scenario.puzzle.is_none() => Some(WithRule::of(*rule, &scenario, &history)),
+        Some(rule) if scenario.puzzle.is_none() => Some(Twin::of(*rule, &scenario, &history)),
         _ => None,
     };
     Lang::ALL.map(|lang| {
@@ -152,7 +152,7 @@ fn code_at(play: &Play, moment: Moment) -> Rc<str> {
 }
 
 /// The same script played for the same time with all rules on, to show that the rule prevents the failure.
-struct WithRule {
+struct Twin {
     rule: Rule,
     stop: Stop,
     cast: Cast,
@@ -160,8 +160,8 @@ struct WithRule {
     ends: Endings,
 }
 
-impl WithRule {
-    fn of(rule: Rule, scenario: &Scenario, history: &PlayedScenario) -> WithRule {
+impl Twin {
+    fn of(rule: Rule, scenario: &Scenario, history: &PlayedScenario) -> Twin {
         let last_stop = history.play.stops.last();
         let end = last_stop.map_or(history.play.end, |stop| stop.moment).at;
         let play = scenario.clone().with_all_rules().play();
@@ -171,7 +171,7 @@ impl WithRule {
         };
 
         let stop = blank_stop(ends.on.moment());
-        WithRule {
+        Twin {
             rule,
             code: code_at(&play, ends.on.moment()),
             cast: cast(&play, std::slice::from_ref(&stop)),

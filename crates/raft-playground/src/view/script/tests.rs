@@ -123,6 +123,7 @@ fn a_script_that_fails_either_way_keeps_the_default() {
 fn a_script_stops_at_its_limits() {
     let played = play(FLOOD, Lang::En);
 
+    // The example ends at 5 ms, where the aborted line began.
     let end = &played.example.stops[0];
     assert_eq!(end.us, 5_000);
     assert!(played.timeline.is_none());

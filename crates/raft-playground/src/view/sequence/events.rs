@@ -24,7 +24,7 @@ use crate::explain::flight;
 use crate::model::sequence::{Badge, BandKind, Fate, Standing};
 use crate::model::{Actor, Layers, Role, property};
 
-/// A longer log is shown by its end.
+/// A log is shown by the terms of at most this many of its last entries.
 const LOG_TERMS_MAX: u64 = 12;
 
 #[derive(Debug)]
@@ -43,7 +43,8 @@ pub(super) struct Listener {
     writes: Vec<PendingWrite>,
     /// The last request that each client has sent.
     last_requests: HashMap<ClientId, Serial>,
-    /// A client ignores an outdated answer without an event, so only its time tells that it has arrived.
+    /// The answers on their way to clients. Their arrival is detected by time, because a client ignores an outdated
+    /// answer without emitting an event.
     answers: Vec<AnswerInFlight>,
     /// The last entry that each leader could not commit.
     held_commits: HashMap<u64, Index>,
@@ -88,7 +89,7 @@ impl Listener {
         }
     }
 
-    /// `world` is the cluster after the event's whole step.
+    /// Records one event. `world` is the cluster after the event's whole step.
     pub(super) fn observe(&mut self, timeline: &Timeline, world: &World, event: &Event) {
         self.recorder.begin_event(event.step, event.id.0, event.at.0);
         self.observe_clients(timeline, world, event);

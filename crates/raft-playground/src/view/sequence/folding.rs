@@ -1,4 +1,5 @@
-//! Folds a run of elections that nobody wins into one line. The first and the last of them stay.
+//! Folds repeated failed elections into one line of a sequence diagram. The first and the last election stay visible:
+//! of the elections for terms 2 to 6, those for terms 3 to 5 are folded.
 //!
 //! A *run* is a series of consecutive items that all belong to campaigns or to a client's search for a leader. Any
 //! other item ends the run, and so does a leader that steps down.
@@ -18,7 +19,7 @@ struct Election {
     term: u64,
 }
 
-/// `servers` are as they were before the first item.
+/// Folds every run in `items`. `servers` holds each server's role and term before the first item.
 pub(super) fn fold_elections(items: Vec<Item>, servers: &[Option<Standing>]) -> Vec<Item> {
     let is_leader = |standing: Option<Standing>| standing.is_some_and(|standing| standing.role == Role::Leader);
     let mut leads: BTreeMap<u64, bool> = (1..).zip(servers.iter().copied().map(is_leader)).collect();
@@ -30,7 +31,8 @@ pub(super) fn fold_elections(items: Vec<Item>, servers: &[Option<Standing>]) -> 
         if let Item::Change(change) = &item
             && let Some((server, standing)) = change.new_standing()
         {
-            steps_down = leads.insert(server, standing.role == Role::Leader) == Some(true);
+            let was_leader = leads.insert(server, standing.role == Role::Leader);
+            steps_down = was_leader == Some(true);
             won_term = (standing.role == Role::Leader).then_some(standing.term);
         }
         if can_be_folded(&item) && !steps_down {
@@ -66,12 +68,13 @@ pub(super) fn can_be_folded(item: &Item) -> bool {
     }
 }
 
-/// `won_term` is the term of the election that ends the run, which need not be the latest one.
+/// Replaces the middle elections of one run with a single line. If a victory ends the run, `won_term` is its term,
+/// which need not be the highest in the run.
 fn fold(mut run: Vec<Item>, won_term: Option<u64>) -> Vec<Item> {
     let mut elections = elections(&run);
     elections.retain(|election| won_term.is_none_or(|won| election.term <= won));
 
-    // The fold does not begin while a message that stays is still on its way.
+    // Keep the first election, and each following one that begins while an earlier message is still in flight.
     let later = elections.into_iter().skip(1);
     let rest: Vec<Election> = later
         .skip_while(|election| has_message_in_flight(&run, election.start))

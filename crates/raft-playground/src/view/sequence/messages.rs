@@ -118,7 +118,7 @@ pub(super) fn request(operation: &Operation, is_retry: bool) -> Content {
     }
 }
 
-/// `operation` is unknown if the client has stopped waiting for this answer.
+/// Describes a server's answer to a client. `operation` is `None` if the client has stopped waiting for it.
 pub(super) fn answer(operation: Option<&Operation>, result: &Result<kv::Answer, RetryReason>) -> Content {
     let label = operation.map(label::operation);
     let subject = match (result, label.as_deref()) {
@@ -162,6 +162,7 @@ pub(super) fn refusal(why: raft_core::Refusal) -> Content {
     }
 }
 
+/// Why a server denied a vote.
 pub(super) fn denial(by: VoteDenial) -> Text {
     match by {
         VoteDenial::LowerTerm { mine, .. } => words::term_is(mine.0),
@@ -172,6 +173,7 @@ pub(super) fn denial(by: VoteDenial) -> Text {
     }
 }
 
+/// Why a follower rejected entries.
 pub(super) fn rejection(by: EntriesRejection) -> Text {
     match by {
         EntriesRejection::LowerTerm { mine, .. } => words::term_is(mine.0),
@@ -200,7 +202,7 @@ pub(super) fn is_no_op(entry: &Entry<kv::Command>) -> bool {
     matches!(entry.payload, Payload::NoOp)
 }
 
-/// Names the entries that begin at an index.
+/// Names consecutive entries, the first of which is at index `first`. Returns `None` if there are none.
 pub(super) fn entries(world: &World, first: u64, entries: &[&Entry<kv::Command>]) -> Option<Text> {
     let name = |(index, entry): (u64, &&Entry<kv::Command>)| match &entry.payload {
         Payload::NoOp => words::no_op(),

@@ -31,6 +31,7 @@ const STORY_MILESTONES_MAX: usize = 1_000;
 const WARM_UP_US: u64 = 400_000;
 /// If the diagram begins this far beyond what has been replayed, a new replay starts from a checkpoint.
 const SKIP_US: u64 = 2_000_000;
+/// The most causes that are looked up for a selected event.
 const CAUSES_MAX: usize = 200;
 
 #[derive(Debug, Default)]
@@ -44,7 +45,7 @@ pub(crate) struct SequenceView {
 /// The events that have led to the selected one. They are kept until the selection or the history changes.
 #[derive(Debug, Default)]
 struct Causes {
-    /// 0 if nothing is selected.
+    /// The selected event's id, or 0 if nothing is selected.
     of_event: u64,
     events: Vec<u64>,
 }
@@ -63,8 +64,9 @@ struct Window {
 struct Replay {
     cursor: Cursor,
     listener: Listener,
-    /// The time from which it is complete, and the step of the break at that time, if there is one.
+    /// The time at which the warm-up ends. The recorded items are complete from here on.
     since_us: u64,
+    /// The step of the break at `since_us`, if there is one.
     break_step: Option<u64>,
     opening: Opening,
 }
@@ -239,7 +241,7 @@ impl Replay {
 impl Opening {
     fn of(world: &World) -> Opening {
         let mut logs: Vec<_> = world.servers().iter().map(|server| Some(log_of(server))).collect();
-        // Logs that agree tell nothing.
+        // The logs are shown only if they differ.
         if logs.iter().all(|log| *log == logs[0]) {
             logs.clear();
         }
@@ -258,8 +260,10 @@ fn zones(world: &World) -> Vec<(String, Vec<u64>)> {
     all.map(|(nth, zone)| (zone.name.to_string(), servers(nth))).collect()
 }
 
-/// Where an example's diagram begins unless its author says so: after an election that only sets the stage, or else at
-/// the start.
+/// The default start of an example's diagram, which skips an election that only sets the stage.
+///
+/// This is the time of the first command other than a forced timeout, provided that exactly one leader has been elected
+/// by then and no caption comes earlier. Otherwise it is 0.
 pub(crate) fn story_start_us(recording: &Recording, first_stop: Moment) -> u64 {
     let is_setup = |command: &Command| matches!(command, Command::TimeOut { .. });
     let mut commands = recording.commands.iter();

@@ -27,7 +27,7 @@ use crate::model::{Actor, MessageKind, Role};
 
 /// In a trace, the messages of one broadcast, or a message and its effects, are logged up to this far apart.
 const BROADCAST_US: u64 = 2_000;
-/// Routine is forgotten once this many items have followed it. Until then, its reply can still make it matter.
+/// A routine message may be dropped once this many items have followed it. Until then, its reply can make it matter.
 const RECENT_ITEMS: usize = 200;
 /// The oldest items are forgotten beyond this number.
 const KEPT_ITEMS_MAX: usize = 4_000;
@@ -38,14 +38,14 @@ pub(super) const READ_ITEMS_MAX: usize = 1_500;
 const ROUNDS_MAX: usize = 1_000;
 
 /// The ID for [`Recorder::hand_over`], which no message in the network has.
-const HANDED_OVER: u64 = u64::MAX;
+const HANDED_OVER_ID: u64 = u64::MAX;
 
 /// A sender and a receiver.
 type Link = (Actor, Actor);
 
 /// Where a message is stored.
 #[derive(Clone, Copy, Debug)]
-struct Place {
+struct MessageLocation {
     /// The key in [`Recorder::items`].
     item: u64,
     /// The message's position in that item, which holds several if it is a broadcast.
@@ -69,12 +69,12 @@ pub(crate) struct Recorder {
     /// The stamp after each round of routine messages.
     rounds: Vec<Stamp>,
     /// The messages in flight, by ID.
-    in_flight: HashMap<u64, Place>,
+    in_flight: HashMap<u64, MessageLocation>,
     links: HashMap<Link, LinkState>,
     /// The item that each sender's next message could join as part of a broadcast.
     open_broadcasts: HashMap<Actor, u64>,
     /// The last message that each receiver has got, and when.
-    arrivals: HashMap<Actor, (Stamp, Place)>,
+    arrivals: HashMap<Actor, (Stamp, MessageLocation)>,
     /// The step and time of each of the author's captions and notes.
     pub(super) captioned_moments: Vec<(u64, u64)>,
     /// The keys of the requests whose exchanges have a caption or a note. All replies to them are shown.
@@ -89,7 +89,7 @@ struct LinkState {
     /// The latest message of each kind.
     latest_by_kind: Vec<Content>,
     /// The last request that has arrived.
-    last_request: Option<Place>,
+    last_request: Option<MessageLocation>,
     /// Whether the last message to end its flight was lost.
     was_lost: bool,
 }
@@ -145,11 +145,11 @@ impl Recorder {
             Some(back) if is_reply(content.kind) => back.last_request,
             _ => None,
         };
-        if let Some(request) = request.and_then(|place| self.message(place)) {
+        if let Some(request) = request.and_then(|location| self.message(location)) {
             content.is_no_op &= request.content.is_no_op || request.content.kind == MessageKind::Heartbeat;
         }
         if !is_routine {
-            self.make_matter(request);
+            self.show_from_now(request);
         }
 
         let sent = self.stamp();
@@ -165,12 +165,13 @@ impl Recorder {
             request: request.map(|request| request.item),
             matters_since: None,
         };
-        let place = self.add_message(message);
-        self.in_flight.insert(id, place);
-        self.keep_if_captioned(place);
+        let location = self.add_message(message);
+        self.in_flight.insert(id, location);
+        self.keep_if_captioned(location);
     }
 
     fn is_routine(&self, (from, to): Link, content: &Content) -> bool {
+        // Only a message between two servers can be routine.
         let Some(receiver) = from.server().and(to.server()) else {
             return false;
         };
@@ -195,11 +196,11 @@ impl Recorder {
 
     /// If a caption or a note is at this moment, shows this message's whole exchange: the request and all replies to
     /// it.
-    fn keep_if_captioned(&mut self, place: Place) {
+    fn keep_if_captioned(&mut self, location: MessageLocation) {
         let request = self
-            .message(place)
+            .message(location)
             .and_then(|message| message.request)
-            .unwrap_or(place.item);
+            .unwrap_or(location.item);
         if self.captioned_moments.contains(&(self.now.step, self.now.us)) {
             self.captioned_requests.insert(request);
         }
@@ -219,8 +220,8 @@ impl Recorder {
 
     /// A request that does not travel through the network arrives at once.
     pub(crate) fn hand_over(&mut self, link: Link, content: Content) {
-        self.send(HANDED_OVER, link, content);
-        self.end(HANDED_OVER, Fate::Arrived);
+        self.send(HANDED_OVER_ID, link, content);
+        self.end(HANDED_OVER_ID, Fate::Arrived);
     }
 
     /// The network has copied a message.
@@ -235,7 +236,7 @@ impl Recorder {
         };
         self.in_flight.insert(
             id,
-            Place {
+            MessageLocation {
                 item: copy.sent.nth,
                 nth: 0,
             },
@@ -253,10 +254,10 @@ impl Recorder {
     /// Records that a message has arrived, has been lost or has found its receiver down. An unknown ID is ignored.
     pub(crate) fn end(&mut self, id: u64, fate: Fate) {
         let at = self.stamp();
-        let Some(place) = self.in_flight.remove(&id) else {
+        let Some(location) = self.in_flight.remove(&id) else {
             return;
         };
-        let Some(message) = self.message(place) else { return };
+        let Some(message) = self.message(location) else { return };
         message.end = Some((at, fate));
         let Message { from, to, .. } = *message;
         let kind = message.content.kind;
@@ -266,31 +267,31 @@ impl Recorder {
         let has_other_fate = is_lost != link.was_lost;
         link.was_lost = is_lost;
         if fate == Fate::Arrived {
-            self.arrivals.insert(to, (at, place));
+            self.arrivals.insert(to, (at, location));
             self.open_broadcasts.remove(&to);
             if !is_reply(kind) {
-                link.last_request = Some(place);
+                link.last_request = Some(location);
             }
         }
 
         // Show the first loss on a link, and the first message that gets through again.
         if has_other_fate && fate != Fate::ReceiverDown {
-            self.make_matter(Some(place));
+            self.show_from_now(Some(location));
         }
-        self.keep_if_captioned(place);
+        self.keep_if_captioned(location);
     }
 
     /// Shows a message even if it is routine.
     pub(crate) fn keep(&mut self, id: u64) {
-        self.make_matter(self.in_flight.get(&id).copied());
+        self.show_from_now(self.in_flight.get(&id).copied());
     }
 
-    /// The message that this server has just received has had an effect.
+    /// Shows the message that this server has just received, even if it is routine, because it has had an effect.
     pub(crate) fn arrival_matters(&mut self, server: u64) {
-        if let Some(&(at, place)) = self.arrivals.get(&Actor::Server(server))
+        if let Some(&(at, location)) = self.arrivals.get(&Actor::Server(server))
             && (at.step == self.now.step || self.is_trace && self.now.us <= at.us.saturating_add(BROADCAST_US))
         {
-            self.make_matter(Some(place));
+            self.show_from_now(Some(location));
         }
     }
 
@@ -388,7 +389,7 @@ impl Recorder {
         // Read backward from the step. Items that may be folded into one line do not count toward the limit yet.
         let passed = self.items.values().rev().skip_while(|item| item.at().step > step);
         let mut shown = passed
-            .take_while(|item| item.at().us >= from_us && Some(item.at().step) > break_step)
+            .take_while(|item| item.at().us >= from_us && break_step.is_none_or(|cutoff| item.at().step > cutoff))
             .filter_map(|item| as_known_at(item, step));
         let mut items = Vec::new();
         let mut unfoldable = 0;
@@ -453,7 +454,7 @@ impl Recorder {
                 let is_between_servers = message.to.server().is_some();
                 !(is_between_servers && is_reply(message.content.kind))
                     || message.is_delayed
-                    || message.matters_since > Some(break_step)
+                    || message.matters_since.is_some_and(|since| since > break_step)
             });
             (!messages.is_empty()).then_some(Item::Sent(messages))
         })
@@ -466,7 +467,7 @@ impl Recorder {
     }
 
     /// Adds a message to its sender's open broadcast if it belongs there, and otherwise begins a new item.
-    fn add_message(&mut self, message: Message) -> Place {
+    fn add_message(&mut self, message: Message) -> MessageLocation {
         let open = self.open_broadcasts.get(&message.from).copied();
         if let Some(key) = open
             && let Some(Item::Sent(others)) = self.items.get_mut(&key)
@@ -475,7 +476,7 @@ impl Recorder {
             && others.iter().all(|other| other.to != message.to)
         {
             others.push(message);
-            return Place {
+            return MessageLocation {
                 item: key,
                 nth: others.len() - 1,
             };
@@ -485,7 +486,7 @@ impl Recorder {
         let key = message.sent.nth;
         self.open_broadcasts.insert(message.from, key);
         self.items.insert(key, Item::Sent(vec![message]));
-        Place { item: key, nth: 0 }
+        MessageLocation { item: key, nth: 0 }
     }
 
     /// Counts a round of heartbeats or of repeated requests, if this message begins one.
@@ -503,22 +504,22 @@ impl Recorder {
         }
     }
 
-    fn message(&mut self, place: Place) -> Option<&mut Message> {
-        match self.items.get_mut(&place.item)? {
-            Item::Sent(messages) => messages.get_mut(place.nth),
+    fn message(&mut self, location: MessageLocation) -> Option<&mut Message> {
+        match self.items.get_mut(&location.item)? {
+            Item::Sent(messages) => messages.get_mut(location.nth),
             Item::Change(_) | Item::Band(_) => None,
         }
     }
 
     fn message_in_flight(&mut self, id: u64) -> Option<&mut Message> {
-        let place = *self.in_flight.get(&id)?;
-        self.message(place)
+        let location = *self.in_flight.get(&id)?;
+        self.message(location)
     }
 
     /// Shows a message from the current step on, even if it is routine.
-    fn make_matter(&mut self, place: Option<Place>) {
+    fn show_from_now(&mut self, location: Option<MessageLocation>) {
         let step = self.now.step;
-        if let Some(message) = place.and_then(|place| self.message(place)) {
+        if let Some(message) = location.and_then(|location| self.message(location)) {
             message.matters_since.get_or_insert(step);
         }
     }
@@ -531,8 +532,9 @@ impl Recorder {
         let recent = self.items.keys().nth_back(RECENT_ITEMS).copied().unwrap_or(0);
         let is_in_flight =
             |item: &Item| matches!(item, Item::Sent(messages) if messages.iter().any(|message| message.end.is_none()));
+        let is_ever_shown = |item: &Item| is_shown(item, u64::MAX);
         self.items
-            .retain(|&key, item| key >= recent || is_in_flight(item) || is_shown(item, u64::MAX));
+            .retain(|&key, item| key >= recent || is_in_flight(item) || is_ever_shown(item));
         while self.items.len() > KEPT_ITEMS_MAX
             && let Some((_, item)) = self.items.pop_first()
         {

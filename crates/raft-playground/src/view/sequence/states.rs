@@ -15,7 +15,7 @@ use crate::view::queries::leader_node;
 use crate::view::servers;
 use crate::view::tails::tails;
 
-/// More pairs than a lifeline's column has room for.
+/// The most key-value pairs collected per server, which is more than its column has room for.
 const VALUES_MAX: usize = 12;
 
 pub(super) fn states(world: &World) -> States {
@@ -27,7 +27,7 @@ pub(super) fn states(world: &World) -> States {
     }
 }
 
-/// The states at the cursor, with what is still open then.
+/// The states at the cursor, along with the waiting clients and the tallies.
 pub(super) fn current_states(timeline: &Timeline) -> States {
     States {
         waiting_clients: timeline.world().calls().map(|(client, ..)| client.0).collect(),
@@ -36,12 +36,12 @@ pub(super) fn current_states(timeline: &Timeline) -> States {
     }
 }
 
-/// The leaders' copies, and then the candidates' votes.
+/// The tallies toward a majority: first the copies of each leader's entry, then each candidate's votes.
 fn counts(timeline: &Timeline) -> Vec<Count> {
     let world = timeline.world();
     let copies = copies(world, &Situation::of(timeline).leaders)
         .into_iter()
-        // The ring leaves crashed servers out of the tally, which would contradict the commit.
+        // A tally omits crashed servers, so it can fall short for a committed entry. Skip such a tally.
         .filter(|copies| copies.outlook != Outlook::Committed || copies.tally.is_met())
         .map(|copies| Count {
             server: copies.leader,
@@ -67,7 +67,8 @@ fn counts(timeline: &Timeline) -> Vec<Count> {
     copies.chain(votes).filter(has_begun).collect()
 }
 
-/// A retry goes by its index, because its write may have been committed long ago.
+/// Names the entry whose copies are counted. A retried write is named by its index, because the same write may have
+/// been committed long ago.
 fn counted_entry(world: &World, leader: u64, index: u64) -> Text {
     if world
         .server(NodeId(leader))

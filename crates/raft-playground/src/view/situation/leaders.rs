@@ -18,6 +18,7 @@ pub(super) fn describe_leader(timeline: &Timeline, node: &Node<kv::Command>) -> 
     let id = node.id();
     let answers = |other| can_answer(world, id, other);
     let reach = electorate(node.configuration(), node.settings().rules).count(|voter| answers(NodeId(voter)));
+    // In joint consensus, these numbers are those of the weaker of the two groups.
     let (reached, voters) = Quorum::best_of([&reach]).map_or((0, 0), |weakest| (weakest.connected, weakest.voters));
 
     let follows = |other| node.configuration().contains(other) && answers(other);
@@ -47,7 +48,8 @@ fn is_newly_elected(timeline: &Timeline, node: &Node<kv::Command>) -> bool {
     let last = node.log().get(node.log().last_index());
     let last_command = past_commands(timeline).last().map(|(moment, _)| *moment);
     let elected = election(timeline, node.current_term()).map(|election| election.moment);
-    last.is_some_and(|entry| matches!(entry.payload, Payload::NoOp)) && last_command < elected
+    let is_undisturbed = elected.is_some_and(|won_at| last_command.is_none_or(|given_at| given_at < won_at));
+    last.is_some_and(|entry| matches!(entry.payload, Payload::NoOp)) && is_undisturbed
 }
 
 /// Whether the leader has an uncommitted write from the user. The workload's clients have the lowest ids.
@@ -59,8 +61,12 @@ fn has_pending_write(world: &World, node: &Node<kv::Command>) -> bool {
     })
 }
 
-/// How a leader stands with its voters. If a majority can answer it, it is sound, unless it can also reach a member
-/// with a higher term. If a majority only hears it, it is deaf. Otherwise it is cut off.
+/// Classifies a leader that is not paused by its contact with the voters:
+///
+/// - `Sound`: a majority can answer it.
+/// - `Outdated`: a majority can answer it, but so can a member with a higher term.
+/// - `Deaf`: a majority hears it, but too few replies get back.
+/// - `CutOff`: no majority even hears it.
 fn standing(world: &World, leader: &Node<kv::Command>) -> Standing {
     let id = leader.id();
     let members = leader.configuration();

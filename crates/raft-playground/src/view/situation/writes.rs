@@ -1,4 +1,4 @@
-//! What has become of the reader's writes.
+//! Works out what has happened to the user's writes.
 //!
 //! The writes are found among the recorded commands. Each is identified by its client and serial number, and its `Fate`
 //! is worked out by looking for it in the logs, the state machines and the network.
@@ -16,7 +16,7 @@ use crate::view::queries::{past_commands, workload_clients};
 /// A write is looked for in the uncommitted end of each log, and in this many entries before it.
 const COMMITTED_ENTRIES_SEARCHED: u64 = 32;
 
-/// The writes that are under way and each client's last finished one, oldest first. The workload's don't count.
+/// The writes in progress and each client's last finished write, oldest first. Automatic clients are left out.
 pub(super) fn writes(timeline: &Timeline, leaders: &[Leader]) -> Vec<Write> {
     let world = timeline.world();
     let mut request_counts = BTreeMap::new();
@@ -78,7 +78,7 @@ impl WriteRequest<'_> {
         }
     }
 
-    /// `None` once the client has its answer.
+    /// The client's outstanding call for this write, or `None` once the client has its answer.
     fn call(&self) -> Option<&raft_sim::Call> {
         self.client.call().filter(|call| call.serial == self.serial)
     }
@@ -134,7 +134,8 @@ impl WriteRequest<'_> {
         })
     }
 
-    /// The server that was asked first, unless it is the leader of the term in which the write was appended.
+    /// The server at which the first attempt failed: the one that was asked first, unless it led `term`, the term of
+    /// the committed entry.
     fn failed_at(&self, term: Term) -> Option<u64> {
         let election = election(self.timeline, term)?;
         self.to.filter(|&to| election.server != Some(to)).map(|to| to.0)

@@ -1,4 +1,4 @@
-//! The headline.
+//! Checks for the headline, the sentences that sum up the cluster's current state.
 //!
 //! Each row names a text in `playground_text` and lists the conditions that must all hold when the page shows it.
 //! `oracle.now` is the real cluster. `claim` has the text's arguments.
@@ -310,7 +310,7 @@ pub(super) const HEADLINE: Table = &[
     }),
 ];
 
-/// Quotes a line of the story, which is judged there.
+/// The headline texts that have no check. `news` only quotes a line from the list of events, which is checked there.
 pub(super) const UNCHECKED: &str = "news";
 
 fn reaches_claimed_voters(oracle: &Oracle, claim: &Claim) -> bool {

@@ -1,4 +1,4 @@
-//! The details of a server and of an entry.
+//! Checks for the inspector, the panel with the details of a selected server or log entry.
 //!
 //! Each row names a text in `playground_text` and lists the conditions that must all hold when the page shows it.
 //! `oracle.now` is the real cluster. `claim` has the text's arguments and the server that it is about.
@@ -199,7 +199,8 @@ pub(super) const ENTRY: Table = &[
         let entry = claim.subject.entry;
         vec![
             oracle.now.is_entry_committed(rival),
-            rival.index == entry.index && rival != entry || rival.index < entry.index && rival.term > entry.term,
+            // The rival has taken the entry's index, or precedes the entry with a higher term.
+            (rival.index == entry.index && rival != entry) || (rival.index < entry.index && rival.term > entry.term),
         ]
     }),
     ("copy_of", |oracle, claim| {

@@ -1,4 +1,7 @@
-//! For each kind of text, the conditions that make it true.
+//! For each kind of text on the page, the conditions that make it true.
+//!
+//! A `Claim` is a text with its arguments, and its `Kind` is its topic and name in `playground_text`. The `Oracle`
+//! knows what really happened in the cluster.
 
 mod headline;
 mod inspector;
@@ -11,6 +14,8 @@ mod tallies;
 use super::claim::{Claim, Kind};
 use super::oracle::Oracle;
 
+/// Evaluates a claim's conditions, all of which must hold. They are returned separately, so that the tests can verify
+/// that each one catches a false claim that the others miss.
 pub(super) type Check = fn(&Oracle, &Claim) -> Vec<bool>;
 /// The checks of one topic, by the names of its texts.
 type Table = &'static [(&'static str, Check)];
@@ -36,10 +41,10 @@ pub(super) fn all() -> impl Iterator<Item = (Kind, Check)> {
 #[test]
 fn every_headline_and_reason_is_checked_or_listed_as_unchecked() {
     for (topic, unchecked) in [("headline", headline::UNCHECKED), ("reasons", reasons::UNCHECKED)] {
-        let others =
+        let without_check =
             playground_text::names().filter(|&kind| kind.0 == topic && all().all(|(checked, _)| checked != kind));
         assert_eq!(
-            Vec::from_iter(others.map(|(_, name)| name)),
+            Vec::from_iter(without_check.map(|(_, name)| name)),
             Vec::from_iter(unchecked.split_whitespace())
         );
     }

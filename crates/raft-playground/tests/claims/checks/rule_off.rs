@@ -53,7 +53,8 @@ pub(super) const RULE_OFF: Table = &[
     }),
     ("commit_own_term_only", |oracle, claim| {
         let server = claim.server();
-        vec![oracle.now.term_at(server, oracle.now.commit_index(server)) < Some(oracle.now.term(server))]
+        let committed_term = oracle.now.term_at(server, oracle.now.commit_index(server));
+        vec![committed_term.is_none_or(|term| term < oracle.now.term(server))]
     }),
     ("check_previous_entry", |oracle, claim| {
         vec![
@@ -62,6 +63,8 @@ pub(super) const RULE_OFF: Table = &[
                 .is_some_and(|entry| !oracle.before.has_entry(claim.server(), entry)),
         ]
     }),
+    // There was no conflict: nothing has replaced the deleted entries, or the entry after the request's previous entry
+    // has kept its term.
     ("truncate_only_on_conflict", |oracle, claim| {
         let server = claim.server();
         vec![

@@ -1,4 +1,4 @@
-//! The words beside the tallies, and the line below the ring.
+//! Checks for the tallies, which count votes or copies toward a majority, and for the line about the voters.
 //!
 //! Each row names a text in `playground_text` and lists the conditions that must all hold when the page shows it.
 //! `oracle.now` is the real cluster. `claim` has the text's arguments and the server that it is about.
@@ -156,7 +156,8 @@ pub(super) const JOINT_WARNINGS: Table = &[
     }),
 ];
 
-/// Whether the numbers are too few of one group in joint consensus, for the named server or else the foremost one.
+/// Whether one `group` of a joint configuration has the claimed size, and the claimed number of connected voters is no
+/// majority of it. If the text names no server, the reference server's configuration is used.
 fn lacks_voters(oracle: &Oracle, claim: &Claim, group: fn(&Configuration) -> &[NodeId]) -> bool {
     let members = oracle.now.members(match claim.server() {
         NO_SERVER => oracle.now.reference_server(),
@@ -166,7 +167,8 @@ fn lacks_voters(oracle: &Oracle, claim: &Claim, group: fn(&Configuration) -> &[N
     members.is_joint() && group(&members).len() as u64 == voters && 2 * claim.number("connected") <= voters
 }
 
-/// A line that names no server speaks for every voter that is up, and for every server with a tally.
+/// Whether the named server's voter groups have the sizes and quorums in `groups`. A text that names no server must be
+/// true for every voter that is up, and for every server that leads or campaigns.
 fn has_groups(oracle: &Oracle, claim: &Claim, groups: &[Count]) -> bool {
     let agrees = |id| oracle.now.tally(id, |_| true) == groups;
     let members = oracle.now.members(oracle.now.reference_server());

@@ -1,4 +1,7 @@
 //! Facts about the servers' logs and what is committed.
+//!
+//! A `Position` identifies an entry by its index and term. A crashed server's log is the one on its disk, and its
+//! commit index and snapshot index count as 0.
 
 use raft_core::{Index, Log, Node, NodeId, Payload, Position, Term};
 use raft_sim::{Server, kv};
@@ -59,6 +62,7 @@ impl Cluster {
             let is_saved = disk.is_some_and(|disk| {
                 entry.index <= disk.snapshot.last.index || disk.log.term_at(entry.index) == Some(entry.term)
             });
+            // A snapshot keeps no terms of single entries, but holds only committed ones.
             is_saved && self.committed().term_at(entry.index) == Some(entry.term)
         } else {
             self.has_entry(id, entry) && self.node(id).is_none_or(|node| entry.index <= node.durable_index())

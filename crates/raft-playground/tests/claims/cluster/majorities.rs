@@ -82,7 +82,9 @@ impl Cluster {
     /// What a leader knows about the copies of its oldest uncommitted entry.
     pub(crate) fn copy_tally(&self, id: NodeId) -> Vec<Count> {
         let matched = |voter| self.match_index(id, voter);
-        self.tally(id, |voter| matched(voter) > Some(self.commit_index(id)))
+        self.tally(id, |voter| {
+            matched(voter).is_some_and(|index| index > self.commit_index(id))
+        })
     }
 
     pub(crate) fn is_quorum(&self, id: NodeId, agrees: impl Fn(NodeId) -> bool) -> bool {
@@ -155,6 +157,7 @@ impl Cluster {
         self.world.server(id).is_some_and(|server| server.disk().is_stalled())
     }
 
+    /// Whether a majority of the voters is neither down nor paused, regardless of the links.
     pub(crate) fn are_enough_running(&self) -> bool {
         self.is_quorum(self.reference_server(), |voter| self.is_running(voter))
     }

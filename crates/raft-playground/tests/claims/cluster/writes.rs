@@ -51,6 +51,7 @@ impl Cluster {
         None
     }
 
+    /// Whether a request with this write is in flight to the server `to`.
     pub(crate) fn is_sent(&self, write: &str, to: NodeId) -> bool {
         self.world.in_flight().any(|flight| match &flight.packet {
             Packet::Request(request) => request.to == to && is_write_of(&request.operation, write),

@@ -1,4 +1,4 @@
-//! What the oracle knows about votes, elections and members.
+//! Queries about votes, elections and members, answered from the oracle's independent replay of the history.
 
 use raft_core::{Configuration, NodeId, Payload, Reason, Term};
 use raft_sim::{Event, EventKind};
@@ -10,7 +10,7 @@ impl Oracle {
         self.elections.contains_key(&(server, term))
     }
 
-    /// The election that a server won in its current term.
+    /// The election that a server won in its current term, or an election with no votes if it won none.
     pub(crate) fn election(&self, server: NodeId) -> Election {
         self.elections
             .get(&(server, self.now.term(server)))
@@ -22,7 +22,8 @@ impl Oracle {
         self.votes.contains(&Vote { voter, candidate, term })
     }
 
-    /// Whether a candidate or pre-candidate had a vote before the last step, or gained it in that step.
+    /// Whether the candidate or pre-candidate `server` had `voter`'s vote before the last step, or gained it in that
+    /// step.
     pub(crate) fn had_vote(&self, server: NodeId, voter: NodeId) -> bool {
         let is_counted = |event: &Event| match event.kind {
             EventKind::Because(
@@ -38,6 +39,7 @@ impl Oracle {
                 .any(|event| event.server == Some(server) && is_counted(event))
     }
 
+    /// The latest committed configuration, or the initial one if no change has been committed.
     pub(crate) fn committed_members(&self) -> Configuration {
         let log = self.now.committed();
         let changes = log

@@ -20,7 +20,8 @@ impl Oracle {
         }
     }
 
-    /// Whether a server sent such a message in the last step, or holds one back for its disk.
+    /// Whether a server sent a message that matches `is_wanted` in the last step, or is holding one back until a disk
+    /// write finishes.
     pub(crate) fn has_sent(&self, id: NodeId, is_wanted: impl Fn(&Body<kv::Command>) -> bool) -> bool {
         let sent = self.step.iter().filter_map(|event| match event.kind {
             EventKind::Sent { message, .. } => Some(&self.messages[&message].message),
@@ -50,7 +51,7 @@ impl Oracle {
         self.received().map(|message| &message.body)
     }
 
-    /// The end of the log, according to the request for a vote that has just arrived.
+    /// The candidate's last entry, if a vote or pre-vote request arrived in the last step.
     pub(crate) fn candidate_log_end(&self) -> Option<Position> {
         match self.received_body()? {
             Body::RequestVote { last, .. } | Body::RequestPreVote { last, .. } => Some(*last),
@@ -58,7 +59,7 @@ impl Oracle {
         }
     }
 
-    /// The entry before those that have just arrived.
+    /// The `prevLogIndex` and `prevLogTerm` of the `AppendEntries` request that arrived in the last step.
     pub(crate) fn received_previous(&self) -> Option<Position> {
         match self.received_body()? {
             Body::AppendEntries(request) => Some(request.previous),

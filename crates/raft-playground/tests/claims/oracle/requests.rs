@@ -1,4 +1,6 @@
 //! What the oracle knows about the clients' requests. A write is identified by its label, such as `x=1`.
+//!
+//! An attempt is one sending of a request to a server. Each retry adds another.
 
 use raft_core::{NodeId, Reason};
 use raft_sim::{ClientId, EventKind, Operation, RetryReason};
@@ -87,7 +89,8 @@ impl Oracle {
             .iter()
             .rfind(|start| start.leader == leader && Some(start.id) == confirmed);
         start.is_some_and(|start| {
-            let has_replied = |voter| voter == leader || self.arrivals.get(&(leader, voter)) >= Some(&start.at);
+            let has_replied =
+                |voter| voter == leader || self.arrivals.get(&(leader, voter)).is_some_and(|&at| at >= start.at);
             self.now.is_quorum(leader, has_replied)
         })
     }

@@ -47,6 +47,7 @@ fn effects_stand_still_under_reduced_motion() {
             },
         )
     };
+    // The effect lasts 60 ms. Within that time it moves, unless `is_calm` asks for reduced motion.
     assert_ne!(marks(40_000, false), marks(55_000, false));
     assert_eq!(marks(40_000, true), marks(55_000, true));
     assert_ne!(marks(40_000, true), marks(70_000, true), "the effect ends");

@@ -20,6 +20,7 @@ fn members_that_never_change_are_stated_only_on_request() {
     assert!(texts_with(&mut session, "members").contains(&line));
 }
 
+/// The key is the legend below the picture, and a stop is the moment of one of an example's captions.
 #[test]
 fn the_key_lists_only_the_marks_at_a_stop() {
     let example = library(Lang::En).find("split-vote").unwrap();
@@ -71,14 +72,12 @@ fn solid_entries(session: &mut Session, layers: &str) -> usize {
 fn countdowns_and_past_votes_appear_only_on_request() {
     let mut session = after_start("at 210 ms: add learner S6", 400);
     let count = |texts: Vec<String>, part: &str| texts.iter().filter(|text| text.contains(part)).count();
-    assert_eq!(
-        count(texts(&mut session), " ms") + count(texts(&mut session), "voted for"),
-        0
-    );
+    assert_eq!(count(texts(&mut session), " ms"), 0);
+    assert_eq!(count(texts(&mut session), "voted for"), 0);
     assert_eq!(count(texts_with(&mut session, "all"), "voted for"), 4);
     assert_eq!(count(texts_with(&mut session, "all"), " ms"), 5);
 
-    // The learner has none.
+    // Only the four followers count down to an election. The leader and the learner do not.
     assert_eq!(count(texts_with(&mut session, "countdowns"), "timeout in"), 4);
 }
 

@@ -1,4 +1,4 @@
-//! How the logs are laid out and highlighted, both in the table and in the trays beside the servers.
+//! How the logs are laid out and highlighted, both in the table and in each server's tray: the entries drawn beside it.
 //!
 //! `after_start(script, ms)` elects S2, commits x=3, plays the script and pauses at `ms`.
 
@@ -14,7 +14,7 @@ use crate::picture::{draw, session_at, still, words};
 #[test]
 fn trays_are_numbered_when_an_index_is_highlighted() {
     let mut session = after_start("", 300);
-    let numbers = ["S1", "S1 index 2"].map(|targets| {
+    let [without_index, with_index] = ["S1", "S1 index 2"].map(|targets| {
         let still = Still {
             highlight: Highlight::parse(targets).unwrap(),
             ..still(Still::SIZE, Lang::En)
@@ -24,13 +24,14 @@ fn trays_are_numbered_when_an_index_is_highlighted() {
             .filter(|word| word.text == "2")
             .count()
     });
-    assert_eq!(numbers, [0, 5]);
+    assert_eq!(without_index, 0);
+    assert_eq!(with_index, 5, "each of the five trays shows the index");
 }
 
 #[test]
 fn a_table_that_is_too_long_shows_its_highlight_instead_of_its_end() {
     let mut session = session_at(&format!("servers: 3\nlog of S1: {}", "1 ".repeat(30)), 1);
-    let shown = ["", "index 5"].map(|targets| {
+    let [plain, highlighted] = ["", "index 5"].map(|targets| {
         let still = Still {
             highlight: Highlight::parse(targets).unwrap(),
             arrangement: Arrangement::LogsOnly,
@@ -39,7 +40,8 @@ fn a_table_that_is_too_long_shows_its_highlight_instead_of_its_end() {
         let words = words(&draw(&mut session, &still));
         ["5", "30"].map(|index| words.iter().any(|word| word.text == index))
     });
-    assert_eq!(shown, [[false, true], [true, false]]);
+    assert_eq!(plain, [false, true], "index 30 is shown, but not index 5");
+    assert_eq!(highlighted, [true, false], "index 5 is shown, but not index 30");
 }
 
 #[test]
@@ -65,9 +67,9 @@ fn a_log_that_is_far_behind_says_how_far() {
 }
 
 #[test]
-fn each_highlighted_thing_gets_a_ground_in_the_ring_and_in_the_table() {
+fn each_highlighted_thing_gets_a_background_in_the_ring_and_in_the_table() {
     let mut session = after_start("", 300);
-    let mut grounds = |targets: &str, arrangement| {
+    let mut count_backgrounds = |targets: &str, arrangement| {
         let still = Still {
             highlight: Highlight::parse(targets).unwrap(),
             arrangement,
@@ -84,7 +86,8 @@ fn each_highlighted_thing_gets_a_ground_in_the_ring_and_in_the_table() {
         ("S1 index 1, S1 index 2", 1, 2),
         ("S9, index 99, S9 index 1", 0, 0),
     ] {
-        let found = [Arrangement::RingOnly, Arrangement::LogsOnly].map(|arrangement| grounds(targets, arrangement));
+        let found =
+            [Arrangement::RingOnly, Arrangement::LogsOnly].map(|arrangement| count_backgrounds(targets, arrangement));
         assert_eq!(found, [in_ring, in_table], "{targets}");
     }
 }

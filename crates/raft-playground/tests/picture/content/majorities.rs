@@ -18,21 +18,20 @@ fn a_question_about_a_majority_gets_no_verdict_before_its_answer() {
         let question = example.stops.iter().position(|stop| stop.is_question).unwrap();
         let mut session = Session::new(0);
         session.update(Action::OpenExample { example, stop: 0 });
-        let verdicts = [question, question + 1].map(|stop| {
+        for (stop, is_answered) in [(question, false), (question + 1, true)] {
             session.update(Action::GoToStop(stop));
             let scene = Layers::DEFAULT.ring_of(&session.scene());
             let marks = picture(&mut session).marks(&scene, Clock::at(session.now_us()));
             let leader = scene.servers.iter().find(|server| Some(server.id) == scene.leader);
             let title = picture(&mut session).ring.seat(leader.unwrap().id).card.unwrap().title;
+            // A tally is drawn as pips, one per voter, in the leader's title row.
             let has_tally = marks.iter().any(
                 |mark| matches!(mark, Mark::Stamp { glyph: Glyph::Pip { .. }, at, .. } if title.distance(*at) == 0.0),
             );
-            (
-                has_tally,
-                texts(&mut session).iter().any(|text| text.contains("majority")),
-            )
-        });
-        assert_eq!(verdicts, [(false, false), (true, true)], "{id}");
+            let mentions_majority = texts(&mut session).iter().any(|text| text.contains("majority"));
+            assert_eq!(has_tally, is_answered, "{id}");
+            assert_eq!(mentions_majority, is_answered, "{id}");
+        }
     }
 }
 
@@ -67,6 +66,8 @@ at 610 ms: restart S1, S3";
         &mut after_start(removed, 620),
         &["No majority: 1 of 3 voters connected, 2 needed"],
     );
+
+    // The three voters can each reach the learner, but not one another.
     let cuts = ["S1 <-> S2", "S1 <-> S3", "S2 <-> S3"].map(|link| format!("at 400 ms: cut {link}\n"));
     let mut star = session_at(
         &format!("servers: 3\n{START}at 210 ms: add learner S4\n{}", cuts.concat()),
@@ -89,6 +90,8 @@ fn a_write_that_was_retried_elsewhere_is_no_longer_called_stuck() {
     assert_says(&mut session, &["z=9 is committed", "no majority can reply"]);
 }
 
+/// A partition is drawn with walls if each group's servers are neighbors in the ring. Otherwise each cut link is
+/// marked.
 #[test]
 fn only_adjacent_groups_get_a_wall() {
     let walls_and_cut_marks = |fault: &str| {

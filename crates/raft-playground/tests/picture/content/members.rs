@@ -9,14 +9,14 @@ use crate::picture::session_at;
 #[test]
 fn a_newcomer_has_its_seat_from_the_start_and_its_entries_say_what_they_do() {
     let script = format!("servers: 3\n{START}at 300 ms: add learner S4\nat 600 ms: add S4");
-    let [mut before, mut learning, mut voting] = [200, 500, 800].map(|ms| session_at(&script, ms));
+    let [mut before, mut as_learner, mut as_voter] = [200, 500, 800].map(|ms| session_at(&script, ms));
     assert_says(&mut before, &["S4", "not added yet", "3 voters · a majority is 2"]);
     assert_says(
-        &mut learning,
+        &mut as_learner,
         &["add", "learner", "does not vote", "3 voters · a majority is 2"],
     );
-    assert_says(&mut voting, &["promote", "4 voters · a majority is 3"]);
-    assert_eq!(picture(&mut before).ring.seats, picture(&mut voting).ring.seats);
+    assert_says(&mut as_voter, &["promote", "4 voters · a majority is 3"]);
+    assert_eq!(picture(&mut before).ring.seats, picture(&mut as_voter).ring.seats);
 }
 
 #[test]
@@ -62,7 +62,8 @@ fn joint_consensus_has_two_tallies() {
     );
     step_until(&mut session, "old+new is committed");
     let tally = &session.scene().activity.commits[0].tally;
-    assert!(tally.groups.len() == 2 && tally.is_met(), "{tally:?}");
+    assert_eq!(tally.groups.len(), 2, "{tally:?}");
+    assert!(tally.is_met(), "{tally:?}");
 }
 
 #[test]

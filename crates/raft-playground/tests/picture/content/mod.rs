@@ -31,6 +31,7 @@ fn picture(session: &mut Session) -> Picture {
     Picture::new(&session.scene(), Still::SIZE, Layers::DEFAULT, Lang::En)
 }
 
+/// The texts in the picture when `layers` lists the kinds of marks to draw, as in `"roles votes"`.
 fn texts_with(session: &mut Session, layers: &str) -> Vec<String> {
     let layers = Layers::parse(layers).unwrap();
     let svg = draw(
@@ -43,6 +44,7 @@ fn texts_with(session: &mut Session, layers: &str) -> Vec<String> {
     words(&svg).into_iter().map(|word| word.text).collect()
 }
 
+/// The texts in the picture with the default layers.
 fn texts(session: &mut Session) -> Vec<String> {
     texts_with(session, "")
 }

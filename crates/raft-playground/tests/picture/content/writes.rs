@@ -36,17 +36,19 @@ fn a_write_can_be_followed_from_the_client_and_back() {
 #[test]
 fn a_heartbeats_reply_never_looks_like_the_acknowledgment_of_a_write() {
     for sent_ms in (280..355).step_by(5) {
-        let (worded, plain) = acknowledgments_of_a_write(sent_ms);
-        assert!(worded == 4 && plain >= 12, "{worded} and {plain} at {sent_ms} ms");
+        let (labeled, plain) = acknowledgments_of_a_write(sent_ms);
+        // Each of the four followers acknowledges the write once, and answers at least three heartbeats.
+        assert!(labeled == 4 && plain >= 12, "{labeled} and {plain} at {sent_ms} ms");
     }
 }
 
-/// Counts the replies that have words, and those that are only hearts.
+/// Counts the followers' replies around a write sent at `sent_ms`: those with a label, and those drawn as a plain
+/// heart.
 fn acknowledgments_of_a_write(sent_ms: u64) -> (usize, usize) {
     let script = format!("latency: 10 ms\n{START}at {sent_ms} ms: write z=9 by c1 to S2");
     let mut session = session_at(&script, 200);
     let picture = picture(&mut session);
-    let mut worded = BTreeSet::new();
+    let mut labeled = BTreeSet::new();
     let mut plain = BTreeSet::new();
     for us in (200_000..500_000).step_by(2_000) {
         session.seek_to_us(us);
@@ -58,12 +60,12 @@ fn acknowledgments_of_a_write(sent_ms: u64) -> (usize, usize) {
         {
             match picture.flight(&scene, message).glyph {
                 Glyph::Icon { .. } => plain.insert(message.id),
-                _ => worded.insert(message.id),
+                _ => labeled.insert(message.id),
             };
         }
     }
-    assert!(worded.is_disjoint(&plain), "a reply changed its form");
-    (worded.len(), plain.len())
+    assert!(labeled.is_disjoint(&plain), "a reply changed its form");
+    (labeled.len(), plain.len())
 }
 
 #[test]

@@ -10,9 +10,10 @@ use crate::model::{Actor, Layers, Role};
 use crate::view::sequence::messages;
 
 impl Listener {
-    /// Call this for every event, because any of them can be the first after an answer's arrival.
+    /// Records what an event means for the clients. Call this for every event: an answer can arrive without an event of
+    /// its own, and is then noticed at the next one.
     pub(super) fn observe_clients(&mut self, timeline: &Timeline, world: &World, event: &Event) {
-        // A loss comes first, or the answer would be taken to have arrived.
+        // Record a loss first. A lost answer is no longer in flight, so it would otherwise count as having arrived.
         if let EventKind::AnswerLost { message, .. } = event.kind {
             self.recorder.end(message.0, Fate::Lost);
         }

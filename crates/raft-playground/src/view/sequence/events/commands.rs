@@ -59,7 +59,8 @@ impl Listener {
         }
     }
 
-    /// The operator's request is an arrow, unless no server is there to take it.
+    /// Records the operator's request as an arrow to the server that the command names, or else to the leader. If that
+    /// server is missing, down or paused, the request becomes a band instead.
     fn observe_request(&mut self, world: &World, command: &Command, request: Text) {
         let receiver = command.server().or(world.leader()).and_then(|id| world.server(id));
         match receiver.filter(|server| server.is_active()) {

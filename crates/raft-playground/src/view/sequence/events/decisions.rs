@@ -26,7 +26,7 @@ impl Listener {
                 self.update_standing(server, None);
             }
             Reason::LeaderHeard { .. } => self.update_standing(server, None),
-            // In joint consensus, these are only one group's votes.
+            // In joint consensus, `votes` counts only one of the two groups, so it is not shown.
             Reason::Elected { votes, .. } => {
                 self.update_standing(
                     server,
@@ -72,7 +72,8 @@ impl Listener {
                 }
                 self.in_repair.remove(&id);
             }
-            Reason::EntriesAccepted { appended: 1.., .. } if self.in_repair.remove(&id) => {
+            Reason::EntriesAccepted { appended: 1.., .. } if self.in_repair.contains(&id) => {
+                self.in_repair.remove(&id);
                 self.add_badge(id, Badge::Log(log_of(server)));
             }
             Reason::EntriesAccepted { appended: 1.., .. } | Reason::FollowerLostEntries { .. } => {
@@ -85,7 +86,8 @@ impl Listener {
             // Commits
             Reason::MajorityMatched { index, servers, .. } => self.observe_commit(world, server, index, servers),
             Reason::CommitLearned { index, .. } => self.observe_learned_commit(world, server, index),
-            Reason::CommitHeld { index, entry_term, .. } if self.held_commits.insert(id, index) != Some(index) => {
+            Reason::CommitHeld { index, entry_term, .. } if self.held_commits.get(&id) != Some(&index) => {
+                self.held_commits.insert(id, index);
                 self.add_fact(
                     id,
                     words::holds(entries_of(world, id, index.0, index.0), entry_term.0),
@@ -114,7 +116,7 @@ impl Listener {
     fn observe_commit(&mut self, world: &World, server: &Server, index: Index, copies: u64) {
         let id = server.id().0;
         let first = self.advance_commit(id, index);
-        // The no-ops before a write are incidental.
+        // The badge leaves out leading no-ops, unless nothing else is committed.
         let first_named = (first..=index.0).find(|&index| !are_no_ops(server, index, index));
         let entries = entries_of(world, id, first_named.unwrap_or(first), index.0);
 
@@ -183,7 +185,7 @@ impl Listener {
         messages::entries(world, first.0, &entries)
     }
 
-    /// Returns the first index that is newly committed.
+    /// Remembers a server's new commit index, and returns the first index that is newly committed.
     fn advance_commit(&mut self, server: u64, index: Index) -> u64 {
         let before = self.commits.insert(server, index.0).unwrap_or(0);
         (before + 1).min(index.0)

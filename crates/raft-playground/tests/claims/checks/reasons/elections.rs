@@ -55,13 +55,15 @@ pub(super) const CHECKS: Table = &[
         let term = oracle.received().map(|request| request.term);
         vec![
             oracle.received_from(claim.id("to")),
-            term > Some(oracle.before.term(server))
+            term.is_some_and(|theirs| theirs > oracle.before.term(server))
                 || oracle
                     .before
                     .world
                     .voted_for(server)
                     .is_none_or(|to| to == claim.id("to")),
-            oracle.candidate_log_end() >= Some(oracle.before.last_position(server)),
+            oracle
+                .candidate_log_end()
+                .is_some_and(|theirs| theirs >= oracle.before.last_position(server)),
         ]
     }),
     ("vote_restarts_timer", |oracle, claim| {
@@ -74,7 +76,9 @@ pub(super) const CHECKS: Table = &[
     ("no_leader_heard", |oracle, claim| {
         vec![
             oracle.received_from(claim.id("to")),
-            oracle.candidate_log_end() >= Some(oracle.before.last_position(claim.server())),
+            oracle
+                .candidate_log_end()
+                .is_some_and(|theirs| theirs >= oracle.before.last_position(claim.server())),
         ]
     }),
     ("candidate_in_lower_term", |oracle, claim| {
@@ -210,6 +214,8 @@ pub(super) const CHECKS: Table = &[
     }),
 ];
 
+/// The server was not campaigning, its timer ran for the claimed time, and it heard no leader in that time. The times
+/// are not checked if the server's clock drifts.
 fn waited_for_leader(oracle: &Oracle, claim: &Claim) -> Vec<bool> {
     let server = claim.server();
     let is_silent =

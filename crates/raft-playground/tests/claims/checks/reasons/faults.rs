@@ -10,6 +10,7 @@ use raft_sim::{Command, EventKind};
 use crate::claims::checks::{Claim, Oracle, Table};
 
 pub(super) const CHECKS: Table = &[
+    // A crash undid a truncation that was not yet durable, so `back` deleted entries follow the `kept` ones again.
     ("deletion_lost", |oracle, claim| {
         let server = claim.server();
         let last = oracle.now.last_position(server);
@@ -125,6 +126,7 @@ pub(super) const CHECKS: Table = &[
     }),
 ];
 
+/// Whether the server was in the claimed term before the step, but its disk has only an earlier term.
 fn has_lost_term(oracle: &Oracle, claim: &Claim) -> bool {
     let server = claim.server();
     let term = claim.term("term");

@@ -41,11 +41,11 @@ pub(super) const CHECKS: Table = &[
     }),
     ("piece_out_of_order", |oracle, claim| {
         let expected = claim.number("next_offset");
-        let asks_for_it =
+        let asks_for_expected =
             |body: &Body<_>| matches!(body, Body::InstallSnapshotReply { next_offset, .. } if *next_offset == expected);
-        let is_another =
+        let received_other_offset =
             matches!(oracle.received_body(), Some(Body::InstallSnapshot(chunk)) if chunk.offset != expected);
-        vec![is_another && oracle.has_sent(claim.server(), asks_for_it)]
+        vec![received_other_offset && oracle.has_sent(claim.server(), asks_for_expected)]
     }),
     ("from_no_member", |oracle, claim| {
         let members = oracle.before.members(claim.server());
@@ -74,7 +74,8 @@ pub(super) const CHECKS: Table = &[
     }),
 ];
 
-/// Requests for votes and entries are never merely outdated: a server answers them, or has another reason not to.
+/// Whether a server can ignore this kind of message as stale: a reply, a `TimeoutNow` or a notice of removal. Other
+/// requests are either answered or ignored for a more specific reason.
 fn can_be_outdated(body: &Body<kv::Command>) -> bool {
     match body {
         Body::InstallSnapshot(chunk) => chunk.reports_removal(),

@@ -118,6 +118,7 @@ pub(super) const CHECKS: Table = &[
     }),
     ("removal_reported", |oracle, claim| {
         let Some(Body::InstallSnapshot(report)) = oracle.received_body() else {
+            // Neither of the two conditions below can hold.
             return vec![false; 2];
         };
         vec![
@@ -141,6 +142,7 @@ pub(super) const CHECKS: Table = &[
         let to = claim.id("to");
         vec![
             requested_successor(oracle) == Some(to),
+            // In joint consensus, the successor is among the old voters but not the new ones.
             members.is_voter(to) && !members.voters().contains(&to),
         ]
     }),

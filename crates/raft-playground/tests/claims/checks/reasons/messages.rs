@@ -26,7 +26,7 @@ pub(super) const CHECKS: Table = &[
         let matched = oracle.now.match_index(server, claim.id("to"));
         vec![
             oracle.now.leads(server),
-            matched < Some(oracle.now.last_position(server).index),
+            matched.is_none_or(|index| index < oracle.now.last_position(server).index),
         ]
     }),
     ("new_entry", |oracle, claim| {

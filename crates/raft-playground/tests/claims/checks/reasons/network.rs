@@ -27,6 +27,7 @@ pub(super) const CHECKS: Table = &[
                     .is_some_and(|loss| !loss.was_cut_when_sent && !loss.is_cut_now),
         ]
     }),
+    // The next two texts say that Raft tolerates the fault, which is true only while all rules are on.
     ("network_delays", |oracle, _| {
         vec![oracle.now.world.rules().are_all_on()]
     }),
@@ -45,6 +46,7 @@ pub(super) const CHECKS: Table = &[
         };
         let are_together =
             |from, to| from == to || groups.iter().any(|group| group.contains(&from) && group.contains(&to));
+        // A link is severed exactly if its two ends share no group.
         vec![oracle.now.all(|from| {
             oracle
                 .now

@@ -34,9 +34,14 @@ pub(super) const CHECKS: Table = &[
         ]
     }),
     ("client_repeated", |oracle, claim| {
-        vec![repeats(oracle, claim), oracle.now.calls().any(|call| call.tries > 1)]
+        vec![
+            last_entry_repeats_write(oracle, claim),
+            oracle.now.calls().any(|call| call.tries > 1),
+        ]
     }),
-    ("request_repeated", |oracle, claim| vec![repeats(oracle, claim)]),
+    ("request_repeated", |oracle, claim| {
+        vec![last_entry_repeats_write(oracle, claim)]
+    }),
     ("new_leader", |oracle, claim| {
         let server = claim.server();
         vec![!oracle.before.leads(server), oracle.now.leads(server)]
@@ -188,6 +193,7 @@ pub(super) const CHECKS: Table = &[
     }),
 ];
 
+/// Whether the `named` servers are a majority of `voters`, and each has the claimed entry on disk.
 fn is_storing_majority(oracle: &Oracle, claim: &Claim, named: &[NodeId], voters: &[NodeId]) -> bool {
     2 * named.len() > voters.len()
         && named
@@ -195,15 +201,17 @@ fn is_storing_majority(oracle: &Oracle, claim: &Claim, named: &[NodeId], voters:
             .all(|id| voters.contains(id) && oracle.now.has_copy(*id, claim.server(), claim.index("index")))
 }
 
+/// Whether, within the last step, a new configuration took effect and then the entry at `committed` was committed.
 fn has_switched_before_commit(oracle: &Oracle, committed: Index) -> bool {
     let mut events = oracle.step.iter().map(|event| &event.kind);
+    // The second search resumes where the first one stopped.
     events.any(|kind| matches!(kind, EventKind::Because(Reason::ConfigurationInForce { .. })))
         && events.any(
             |kind| matches!(kind, EventKind::Because(Reason::MajorityMatched { index, .. }) if *index == committed),
         )
 }
 
-fn repeats(oracle: &Oracle, claim: &Claim) -> bool {
+fn last_entry_repeats_write(oracle: &Oracle, claim: &Claim) -> bool {
     let server = claim.server();
     let first = claim.index("first");
     let last = oracle.now.last_position(server).index;

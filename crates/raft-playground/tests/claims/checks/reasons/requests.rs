@@ -60,7 +60,8 @@ pub(super) const CHECKS: Table = &[
     }),
     ("nothing_committed_in_term", |oracle, claim| {
         let server = claim.server();
-        vec![oracle.now.term_at(server, oracle.now.commit_index(server)) < Some(oracle.now.term(server))]
+        let committed_term = oracle.now.term_at(server, oracle.now.commit_index(server));
+        vec![committed_term.is_none_or(|term| term < oracle.now.term(server))]
     }),
     ("may_be_deposed", |oracle, claim| {
         let server = claim.server();
