@@ -274,4 +274,8 @@ isolated("examples that fail to load are reported, and the next try loads them",
   await playground.button(t("examples.examples")).click();
   await expect(playground.host.locator(".examples").getByRole("alert")).toHaveText(t("problems.examples_not_loaded"));
   await page.unrouteAll();
+
+  const examples = playground.host.locator(".examples");
+  await examples.getByRole("button", { name: t("problems.try_again") }).click();
+  await expect(examples).toContainText("Figure 8");
 });

@@ -106,20 +106,20 @@ fn missing_terms_are_the_lowest_that_pass_the_check() {
 #[test]
 fn a_stopped_workload_writes_no_more() {
     let text = |stop| {
-        let script = format!("at 1 s: {stop}\nat 2 s: expect S1 has at most 20 entries");
+        let script = format!("at 1 s: {stop}\nat 9 s: expect S1 has at most 20 entries");
         scenario_text("workload: 1 client every 100 ms", &script)
     };
     assert_passes_and_round_trips(&text("stop the workload"));
 
     // As a control, a workload that keeps running exceeds 20 entries.
-    let play = Scenario::parse(&text("heal everything").replace("2 s", "9 s"))
+    let play = Scenario::parse(&text("heal everything"))
         .unwrap()
         .play();
     assert_eq!(play.failures.len(), 1);
 }
 
 #[test]
-fn unreachable_disks_are_refused_at_their_line_in_both_languages() {
+fn unreachable_disks_are_refused_at_their_line() {
     for (head, line, reason) in [
         ("log of S4: 1", 3, "there is no S4"),
         ("log of S1: 0", 3, "terms start at 1"),

@@ -98,6 +98,6 @@ fn a_bad_lifeline_or_label_is_refused_with_its_line() {
     ] {
         let why = played(&format!("{line}\nat 0 ms: say: Hello.")).expect_err("a refusal");
         // `played` adds three header lines, so the error is in line 4.
-        assert!(why.contains(given) && why.contains('4'), "{why}");
+        assert!(why.contains(given) && why.contains("line 4"), "{why}");
     }
 }

@@ -8,7 +8,7 @@ use crate::controls::Controls;
 
 #[test]
 fn every_enabled_menu_item_records_a_command() {
-    let (mut session, leader) = session_and_leader();
+    let (mut session, _) = session_and_leader();
     for server in 1..=5 {
         for row in open_menu(&mut session, server) {
             for item in row.items.into_iter().filter(|item| item.why_not.is_none()) {
@@ -21,7 +21,6 @@ fn every_enabled_menu_item_records_a_command() {
             }
         }
     }
-    assert!(leader > 0);
 }
 
 #[test]
