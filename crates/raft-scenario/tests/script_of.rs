@@ -1,4 +1,5 @@
-//! A recording that is written as a scenario plays the same history.
+//! Tests `script_of`, which writes a recording (a configuration, a seed and timed commands) as a scenario script.
+//! Playing that script must reproduce the recorded history exactly.
 
 mod dice;
 
@@ -16,7 +17,7 @@ fn assert_reproduced(recording: &Recording, end: Moment) -> String {
     let mut scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{text}{error}"));
     // An inexact line would be marked with a comment.
     assert!(!text.contains('#'), "{text}");
-    // A script only has this setting if it can matter.
+    // `manual_retention` only affects "take a snapshot", so a script without that action leaves the setting out.
     if !text.contains("take a snapshot") {
         scenario.config.manual_retention = recording.config.manual_retention;
     }
@@ -83,7 +84,9 @@ fn random_recordings_are_reproduced() {
             }
             let command = dice.command(timeline.world());
             kinds.extend(command.as_ref().map(std::mem::discriminant));
-            command.into_iter().for_each(|command| timeline.record(command));
+            if let Some(command) = command {
+                timeline.record(command);
+            }
         }
         dice.take_some_steps(&mut timeline);
         texts += &assert_reproduced(timeline.recording(), timeline.moment());
@@ -94,7 +97,9 @@ fn random_recordings_are_reproduced() {
         });
         assert_reproduced(timeline.recording(), timeline.moment());
     }
-    assert_eq!(kinds.len(), 33, "every kind of command");
+    assert_eq!(kinds.len(), 33, "every kind of command except StopWorkload");
+
+    // The random recordings must also have exercised the syntax that few scripts need.
     for rare in [
         " after 1 step:",
         " after 2 steps",
@@ -147,6 +152,7 @@ fn what_cannot_be_written_gets_a_comment() {
     assert_eq!(play.recording.commands.len(), 2, "{text}");
 }
 
+/// Every election timer expires at 200 ms, but "after 0 steps" ends the script before any of them fires.
 #[test]
 fn a_step_can_leave_out_everything_that_is_due() {
     let play = Scenario::parse("title: t\nelection timeout: 200 ms\nat 200 ms after 0 steps")

@@ -1,9 +1,14 @@
-//! A scenario's text has limits, and no error repeats much of it.
+//! Tests the size limits on a scenario's values, lines and whole text, and that errors stay short for huge input.
+//!
+//! In the scripts below, `_` is a placeholder for a very long word. Line 1 is always the title.
 
 use playground_text::Lang;
 use raft_scenario::{ParseErrorKind, Scenario, SizeLimit};
 
-/// The limit that a script exceeds, and the line.
+/// The messages about one script must be shorter than this, in bytes.
+const MESSAGE_BYTES_LIMIT: usize = 3_000;
+
+/// The limit that a script exceeds and the line of the error, or `None` if the script parses.
 fn exceeded_limit(script: &str) -> Option<(SizeLimit, usize)> {
     let error = Scenario::parse(&format!("title: t\n{script}")).err()?;
     match error.kind {
@@ -36,6 +41,7 @@ fn a_line_and_a_scenario_have_limits() {
     assert_eq!(exceeded_limit(&format!("then\n{longest}")), None);
     assert_eq!(exceeded_limit(&format!("then\n{longest}#")), Some((SizeLimit::Line, 3)));
 
+    // Two lines of the maximum length exceed the limit for the whole scenario.
     let too_large = format!("then\n{longest}\n{longest}");
     assert_eq!(exceeded_limit(&too_large), Some((SizeLimit::Scenario, 1)));
     let error = raft_scenario::decode(too_large.as_bytes(), &|_, _| None, "").unwrap_err();
@@ -57,7 +63,7 @@ fn errors_and_failures_shorten_what_they_quote() {
         "then: write x=_\nwhen S1 has x=_: expect S1 has x=1 or S1 logged x=1 or c1 was told x=1",
         "then: expect S1 has _=1",
     ] {
-        let said: Vec<_> = match Scenario::parse(&format!("title: t\n{}", script.replace('_', &long))) {
+        let messages: Vec<_> = match Scenario::parse(&format!("title: t\n{}", script.replace('_', &long))) {
             Err(error) => vec![error.describe()],
             Ok(scenario) => {
                 let failures = scenario.play().failures.into_iter();
@@ -66,17 +72,18 @@ fn errors_and_failures_shorten_what_they_quote() {
                     .collect()
             }
         };
-        let len: usize = said.iter().map(|text| text.text(Lang::En).len()).sum();
-        assert!((1..3_000).contains(&len), "{script}: {len}");
+        let len: usize = messages.iter().map(|text| text.text(Lang::En).len()).sum();
+        assert!((1..MESSAGE_BYTES_LIMIT).contains(&len), "{script}: {len}");
     }
 }
 
 #[test]
 fn a_failure_describes_only_the_start_of_a_wide_condition() {
-    let any: Vec<String> = (0..1_000).map(|nth| format!("S1 has k{nth}=1")).collect();
-    let scenario = Scenario::parse(&format!("title: t\nthen: expect {}", any.join(" or "))).unwrap();
+    let alternatives: Vec<String> = (0..1_000).map(|nth| format!("S1 has k{nth}=1")).collect();
+    let scenario = Scenario::parse(&format!("title: t\nthen: expect {}", alternatives.join(" or "))).unwrap();
     let situation = scenario.play().failures[0].situation.text(Lang::En);
-    assert!(situation.contains("k0") && situation.len() < 3_000, "{situation}");
+    assert!(situation.contains("k0"), "{situation}");
+    assert!(situation.len() < MESSAGE_BYTES_LIMIT, "{situation}");
 }
 
 #[test]

@@ -5,6 +5,7 @@
 
 use crate::support::assert_passes_with;
 
+/// Settings under which the leader soon compacts the entries that an absent follower needs.
 const BUSY: &str = "servers: 3\n\
     snapshot every: 20 entries\n\
     workload: 4 clients every 50 ms";
@@ -70,10 +71,11 @@ fn a_newcomers_snapshot_names_the_members() {
     );
 }
 
-/// A new server must also write its term, so it answers nothing until its disk works again.
+/// The leader waits for a follower whose disk is slow or stalled. The new server S4 is the hardest case: it must also
+/// write its term, so it answers nothing until its disk works again.
 #[test]
 fn a_snapshot_that_is_being_stored_is_not_sent_again() {
-    for (returns, server) in [
+    for (comes_online, server) in [
         ("restart S3; stall the disk of S3 for 4 s", "S3"),
         ("restart S3; the disk of S3 takes 2 s", "S3"),
         ("add learner S4; stall the disk of S4 for 4 s", "S4"),
@@ -86,7 +88,7 @@ fn a_snapshot_that_is_being_stored_is_not_sent_again() {
             &format!(
                 "at 0 ms: time out S1\n\
                  when S1 has all matched: crash S3\n\
-                 +2 s: {returns}\n\
+                 +2 s: {comes_online}\n\
                  +7 s: expect {server} got snapshot from S1 once\n\
                  then: expect {server} has committed 100\n"
             ),
@@ -147,9 +149,11 @@ fn a_snapshot_is_not_sent_again_after_a_removal_or_a_long_delay() {
         );
     }
 }
+
 #[test]
 fn snapshot_is_sent_once_despite_duplication() {
-    // The snapshot has about 60 bytes.
+    // The snapshot has about 60 bytes, and each one-byte chunk counts as a "sent snapshot". A limit of 180 therefore
+    // allows about three sends per chunk.
     assert_passes_with(
         "servers: 3\n\
          compaction keeps: 0 entries\n\
@@ -166,7 +170,8 @@ fn snapshot_is_sent_once_despite_duplication() {
     );
 }
 
-/// A round trip takes longer than three heartbeat intervals.
+/// A round trip can take longer than three heartbeat intervals, which must not restart the transfer. The limit of 150
+/// counts one-byte chunks, of which the snapshot has about 60.
 #[test]
 fn a_snapshot_is_sent_once_on_a_slow_network() {
     assert_passes_with(

@@ -1,8 +1,10 @@
-//! A refusal shows the nearest valid lines.
+//! Tests the suggestions in parse errors: when the parser rejects a line, it offers the most similar valid lines.
 
 use raft_scenario::Scenario;
 
-/// The suggestions for a line that follows these lines. Each of them must be valid there, and be in the message.
+/// Returns the suggestions for the invalid `line`, which follows the lines `above`. Asserts that each suggestion parses
+/// in that place and appears in the error message. With "then" above it, `line` is part of a step rather than a
+/// setting.
 fn checked_suggestions(above: &str, line: &str) -> Vec<String> {
     let parse = |line: &str| Scenario::parse(&format!("title: t\n{above}\n{line}\nthen"));
     let Err(error) = parse(line) else {
@@ -63,8 +65,11 @@ fn a_stray_word_is_left_out_wherever_it_is() {
     ] {
         for (at, _) in line.match_indices(' ') {
             let damaged = format!("{} kindly{}", &line[..at], &line[at..]);
-            let found = checked_suggestions("then", &damaged);
-            assert!(found.iter().any(|other| other == line), "{damaged}: {found:?}");
+            let suggestions = checked_suggestions("then", &damaged);
+            assert!(
+                suggestions.iter().any(|other| other == line),
+                "{damaged}: {suggestions:?}"
+            );
         }
     }
 }
@@ -134,6 +139,7 @@ fn a_line_with_any_word_replaced_gets_a_suggestion() {
     }
 }
 
+/// S2 leads at the start, so every wording for "a new leader" must mean S1 or S3.
 #[test]
 fn a_new_leader_is_not_the_first_one() {
     for condition in [
@@ -142,8 +148,8 @@ fn a_new_leader_is_not_the_first_one() {
         "somebody else leads",
         "the leader changes",
     ] {
-        let found = checked_suggestions("servers: 3\nleader: S2", &format!("when {condition} within 1 s: heal"));
-        assert_eq!(found, ["when S1 or S3 leads within 1 s: heal"], "{condition}");
+        let suggestions = checked_suggestions("servers: 3\nleader: S2", &format!("when {condition} within 1 s: heal"));
+        assert_eq!(suggestions, ["when S1 or S3 leads within 1 s: heal"], "{condition}");
     }
 }
 
@@ -198,11 +204,11 @@ fn a_repeated_setting_is_shown_with_its_first_line() {
 
 #[test]
 fn an_overlong_note_is_shortened() {
-    let found = checked_suggestions(
+    let suggestions = checked_suggestions(
         "then: say: Look.",
         "note on S1: has not heard from the leader for a while | 收不到心跳",
     );
-    assert_eq!(found, ["note on S1: has not heard from the leader | 收不到心跳"]);
+    assert_eq!(suggestions, ["note on S1: has not heard from the leader | 收不到心跳"]);
 }
 
 #[test]

@@ -13,23 +13,26 @@ pub(crate) fn parse_error(rest: &str) -> String {
     scenario.map_or_else(|error| error.to_string(), |_| "no error".to_string())
 }
 
-/// Replays a script's recording. The result is empty if that gives the same history.
+/// Replays the recording of a played script. Returns a description of the problem if the history differs, and an empty
+/// list otherwise.
 pub(crate) fn replay_problems(play: &Play) -> Vec<String> {
     let mut timeline = Timeline::replay(play.recording.clone());
     timeline.seek(play.end);
     let world = timeline.world();
-    let same = (world.trace_hash(), world.moment(), world.events()) == (play.trace_hash, play.end, play.world.events());
-    let kept = *timeline.recording() == play.recording;
-    if same && kept {
+    let is_same_history =
+        (world.trace_hash(), world.moment(), world.events()) == (play.trace_hash, play.end, play.world.events());
+    let is_same_recording = *timeline.recording() == play.recording;
+    if is_same_history && is_same_recording {
         Vec::new()
     } else {
         vec!["its recording replays as another history".to_string()]
     }
 }
 
+/// The number of seeds with which each script must pass.
 const SEEDS: u64 = 20;
 
-/// Plays a script, which begins with its settings, once for each seed.
+/// Asserts that a script plays without failures with every seed. The title and the seed are added here.
 #[track_caller]
 pub(crate) fn assert_passes(script: &str) {
     for seed in 1..=SEEDS {
@@ -40,7 +43,7 @@ pub(crate) fn assert_passes(script: &str) {
     }
 }
 
-/// Plays a script with these settings, once for each seed.
+/// Like [`assert_passes`], with the settings given separately from the steps.
 #[track_caller]
 pub(crate) fn assert_passes_with(settings: &str, script: &str) {
     assert_passes(&format!("{settings}\n{script}"));

@@ -1,4 +1,9 @@
-//! A script with a version has one meaning. One without is retried, and says so.
+//! Tests a script's `version:` line.
+//!
+//! Two defaults differ between releases: how many entries a manual snapshot keeps (`manual snapshot reserve`), and
+//! whether a leader that steps down answers its waiting clients (`former leaders`). A combination of the two is a
+//! *behavior*. `version: 2` selects one behavior. A script without a version is retried with each behavior until it
+//! passes, and can get a *note* that says which header lines would select that behavior.
 
 use playground_text::Lang;
 use raft_scenario::{Attempts, Play, Scenario, included, without_solution};
@@ -45,6 +50,7 @@ fn play_with_note(text: &str) -> (Play, Option<String>) {
 #[test]
 fn a_version_or_a_setting_decides_between_opposites() {
     type Script = fn(&str, &str) -> String;
+    // Each case has a script, its header, an expectation that holds, and the opposite one, which fails.
     let cases: [(Script, _, _, _); 8] = [
         (snapshot_script, "version: 2", SENT, NOT_SENT),
         (
@@ -76,7 +82,8 @@ fn a_version_or_a_setting_decides_between_opposites() {
         ),
     ];
     for (script, header, holds, fails) in cases {
-        let [(passed, note), (failed, _)] = [holds, fails].map(|expected| play_with_note(&script(header, expected)));
+        let (passed, note) = play_with_note(&script(header, holds));
+        let (failed, _) = play_with_note(&script(header, fails));
         assert_eq!(passed.failures, [], "{header}");
         assert_eq!(note, None, "{header}");
         assert_eq!(failed.failures.len(), 1, "{header}");
@@ -93,9 +100,13 @@ fn a_script_that_owes_its_success_to_a_behavior_is_told_how_to_keep_it() {
     ] {
         let (first, note) = play_with_note(&text);
         assert_eq!(first.failures, [], "{text}");
+
+        // The note quotes the header lines to add, so they are every second piece between quotation marks.
         let note = note.expect(&text);
         let header: Vec<&str> = note.split('"').skip(1).step_by(2).collect();
         assert_eq!(header[0], "version: 2");
+
+        // With those lines, the script plays the same history and needs no note.
         let (fixed, note) = play_with_note(&(header.join("\n") + &text));
         assert_eq!(fixed.failures, [], "{header:?}");
         assert_eq!(note, None, "{header:?}");
@@ -146,7 +157,8 @@ fn a_wrong_version_is_refused() {
         ("title: t\n  version: 2\nthen", 2, "is indented"),
     ] {
         let error = Scenario::parse(text).expect_err(text);
-        assert!(error.line == line && error.to_string().contains(message), "{error}");
+        assert_eq!(error.line, line, "{error}");
+        assert!(error.to_string().contains(message), "{error}");
     }
 }
 

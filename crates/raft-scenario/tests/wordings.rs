@@ -1,4 +1,4 @@
-//! Wordings that people try: each is accepted, or its error says what works instead.
+//! Tests phrases that people try in scenario scripts. The parser must accept each one, or say what works instead.
 
 use playground_text::Lang;
 use raft_scenario::Scenario;
@@ -7,12 +7,13 @@ use Outcome::{Accepted, Means, Refused};
 
 enum Outcome {
     Accepted,
-    /// It parses like this wording.
+    /// The wording is a synonym: it parses to the same settings and actions as this one.
     Means(&'static str),
     /// The error contains this text.
     Refused(&'static str),
 }
 
+/// Wordings of actions, which are parsed as part of a step.
 #[rustfmt::skip]
 const ACTIONS: &[(&str, Outcome)] = &[
     ("stop the workload", Accepted),
@@ -146,6 +147,7 @@ const ACTIONS: &[(&str, Outcome)] = &[
     ("set heartbeat: 5 ms with loss: 5%", Refused("an instruction of their own")),
 ];
 
+/// Wordings of whole lines, most of them settings.
 #[rustfmt::skip]
 const LINES: &[(&str, Outcome)] = &[
     ("every 100 ms: crash the leader", Refused("no loops")),
@@ -178,9 +180,9 @@ const LINES: &[(&str, Outcome)] = &[
 #[test]
 fn wordings_are_accepted_or_explained() {
     let mut wrong = Vec::new();
-    for (before, table) in [("+1 s: ", ACTIONS), ("", LINES)] {
+    for (prefix, table) in [("+1 s: ", ACTIONS), ("", LINES)] {
         let meaning = |wording: &str| {
-            Scenario::parse(&format!("title: t\n{before}{wording}\nthen")).map(|scenario| {
+            Scenario::parse(&format!("title: t\n{prefix}{wording}\nthen")).map(|scenario| {
                 let actions = scenario.script.into_iter().flat_map(|step| step.actions);
                 (scenario.config, actions.map(|(.., action)| action).collect::<Vec<_>>())
             })
@@ -193,7 +195,9 @@ fn wordings_are_accepted_or_explained() {
                 (Refused(text), Err(error)) => error.contains(text) && !error.contains("did you mean"),
                 _ => false,
             };
-            wrong.extend((!is_right).then(|| format!("{wording}: {:?}", parsed.err())));
+            if !is_right {
+                wrong.push(format!("{wording}: {:?}", parsed.err()));
+            }
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
@@ -210,7 +214,7 @@ fn a_rewritten_line_is_only_suggested_if_it_parses() {
         ),
         ("at 5: pause S1 for 20", Some("write \"at 5 ms: pause S1 for 20 ms\"")),
         ("then: set heartbeat to 75", Some("write \"75 ms\"")),
-        // The other mistake is not part of the suggestion.
+        // "explode" is invalid too, so the hint corrects only the time instead of quoting the whole line.
         ("at 5: explode", Some("write \"5 ms\"")),
         ("heartbeat is 50 ms", None),
         ("seed random", None),

@@ -1,9 +1,9 @@
-//! The same checks as the fuzz target with random bytes, and with codes of which some bits are changed. They run on any
-//! compiler, with all other tests.
+//! Runs the fuzzer's checks as ordinary tests on stable Rust. They decode *codes*, the text form of a recording in a
+//! link, from random bytes and from valid codes with a few letters changed.
 //!
-//! A fuzzer learns which bytes reach new code; this test does not.
+//! Unlike the fuzzer, these tests are not guided by coverage.
 
-// `pub` is needed where this is a crate of its own, for the fuzzer.
+// The fuzzer builds the same file as a library, so its functions must be `pub`.
 #[allow(unreachable_pub)]
 #[path = "src/lib.rs"]
 mod any_code;
@@ -30,6 +30,7 @@ fn a_code_with_a_few_changes_is_a_recording_or_an_error() {
             .as_bytes()
             .to_vec();
         for _ in 0..random.between(1, 3) {
+            // Replace a letter after the three-byte prefix `v1.` with a random base64url letter.
             let offset = random.between(3, code.len() as u64 - 1) as usize;
             code[offset] = any_code::base64url(&[random.between(0, 255) as u8]).as_bytes()[0];
         }
@@ -37,7 +38,7 @@ fn a_code_with_a_few_changes_is_a_recording_or_an_error() {
     }
 }
 
-/// A few bits that could claim to need much memory.
+/// A long run of one byte can decode as huge counts and lengths, which must not cause huge allocations.
 #[test]
 fn much_of_the_same_takes_little_memory() {
     for byte in 0..=255 {

@@ -250,7 +250,7 @@ impl Client {
         }
     }
 
-    /// The request for the next attempt.
+    /// Starts another attempt at the current call and returns its request, or `None` if there is no call.
     pub(crate) fn next_request(&mut self) -> Option<Request> {
         let call = self.call.as_mut()?;
         call.tries += 1;
@@ -263,12 +263,15 @@ impl Client {
         })
     }
 
+    /// Decides what to do with a reply. An answer ends the current call, and a request to retry keeps it open.
     pub(crate) fn handle_reply(&mut self, reply: Reply) -> ReplyAction {
+        // Take the call out if the reply belongs to it. `handle_retry` puts it back.
         let Some(call) = self.call.take_if(|call| call.serial == reply.serial) else {
             return ReplyAction::Ignore;
         };
         match reply.result {
             Ok(answer) => {
+                // Any server can answer a local read, but every other answer comes from a leader.
                 if call.operation.is_linearizable() {
                     self.known_leader = Some(reply.from);
                 }

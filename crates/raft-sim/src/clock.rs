@@ -26,6 +26,7 @@ pub struct Clock {
     jump: Option<Jump>,
 }
 
+/// A sudden change of the clock's reading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Jump {
     /// The world time of the jump. The clock was set back if `to` is before `from`.
@@ -85,7 +86,9 @@ impl Clock {
             return self.set_at.after_us(world_us);
         }
         match self.jump {
+            // The clock showed this reading before the jump.
             Some(jump) if reading < jump.from.min(jump.to) => jump.time_of_earlier(reading),
+            // The clock jumped over this reading or landed on it.
             Some(jump) if reading <= jump.to => jump.at,
             _ => world_time_before(self.set_at, self.set_to.since_us(reading), self.drift_ppm),
         }
@@ -132,14 +135,14 @@ impl Clock {
 
     fn jump_to(&mut self, at: Instant, reading: Instant) {
         let before = self.shows_at(at);
-        // Two jumps at the same time count as one.
-        let first = Jump {
+        // Two jumps at the same time merge into one, which keeps the first jump's `from`.
+        let new_jump = Jump {
             at,
             from: before,
             to: reading,
             drift_ppm: self.drift_ppm,
         };
-        let jump = self.jump.filter(|jump| jump.at == at).unwrap_or(first);
+        let jump = self.jump.filter(|jump| jump.at == at).unwrap_or(new_jump);
         *self = Clock {
             set_at: at,
             set_to: reading,
@@ -164,6 +167,7 @@ fn world_time_before(at: Instant, us: u64, drift_ppm: i64) -> Instant {
     Instant(at.0.saturating_sub(ago))
 }
 
+/// Computes `us * numerator / denominator`, rounding down and saturating.
 fn scale(us: u64, numerator: u64, denominator: u64) -> u64 {
     if numerator == denominator {
         return us;

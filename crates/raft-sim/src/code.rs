@@ -7,13 +7,14 @@
 //! 1. A zero bit. (If it is a one, the rest of the byte is zero, and the remaining bytes hold this whole list,
 //!    deflated.)
 //! 2. The engine version, 16 bits of the trace hash, and the seed, preceded by its length in bytes (3 bits).
-//! 3. The fields of the [configuration](Config) that differ from the usual values.
+//! 3. The fields of the [configuration](Config) that differ from the *usual values*, a frozen set of defaults.
 //! 4. The number of commands. If there are any, 12 bits for the format of their moments.
 //! 5. The moment, tag and fields of each command. The tags are in [`tags`].
 //! 6. The moment to show: how many commands come after it, and the moment itself.
 //! 7. Zero bits that pad the last byte.
 //!
-//! Moments are written as differences ([`moments`]).
+//! A *moment* is a step count and a time, written as a difference from the previous one ([`moments`]). Each `put_`
+//! function writes one part of the list above, and the matching `take_` function reads it.
 //!
 //! Version 1 can be extended with new tags, but existing tags never change: people keep their links.
 
@@ -232,7 +233,7 @@ fn put_head(head: &Head, w: &mut Writer) {
 
 fn take_head(r: &mut Reader<'_>) -> Head {
     if r.bits.bit() {
-        // The rest of the byte is not zero, or the content has been deflated twice.
+        // Plain content starts with a zero bit. Either the first byte is damaged, or the content was deflated twice.
         r.bits.fail(CodeProblem::Unknown {
             what: "beginning",
             tag: 1,
@@ -274,6 +275,7 @@ fn take_commands(r: &mut Reader<'_>) -> Result<Vec<(Moment, Command)>, CodeError
     if count > max {
         r.bits.fail(CodeProblem::TooMany { count, max });
     }
+    // Without commands, the code stores no format, and this value is never used.
     let format = if count == 0 {
         MomentFormat::VIEW
     } else {
@@ -321,7 +323,7 @@ fn commands_before(commands: &[(Moment, Command)], moment: Moment) -> usize {
     commands.partition_point(|(command, _)| command.step <= moment.step && command.at <= moment.at)
 }
 
-/// The moment of the last of the first `count` commands, or the start of the history.
+/// The moment of `commands[count - 1]`, or the start of the history if `count` is zero.
 fn moment_before(commands: &[(Moment, Command)], count: usize) -> Moment {
     let last = count.checked_sub(1).and_then(|last| commands.get(last));
     last.map_or(Moment::default(), |(moment, _)| *moment)

@@ -27,9 +27,11 @@ pub struct Config {
     pub workload: Option<Workload>,
     /// A server takes a snapshot after applying this many entries. If `None`, it takes snapshots only on command.
     pub snapshot_every: Option<u64>,
-    /// Whether a leader that steps down tells its waiting writers to retry immediately, and a client that is told to
-    /// retry pauses for at most an election timeout. This is off in links from before engine 8 and in puzzles, whose
-    /// stored histories let those clients wait longer.
+    /// Whether a leader that steps down tells the clients with pending writes to retry. It also limits a client's pause
+    /// before a retry to one election timeout.
+    ///
+    /// This is off in puzzles and in links from before [engine](crate::ENGINE) 8, whose histories depend on the longer
+    /// waits.
     pub former_leaders_answer: bool,
     /// Which entries a server keeps when it takes a snapshot on command. Whoever asks for a snapshot usually wants to
     /// see it sent, so the default is fewer than for automatic snapshots. In puzzles and in links from before engine 9,
@@ -46,7 +48,8 @@ pub struct Config {
     pub manual_timeouts: Vec<ManualTimeout>,
 }
 
-/// Makes a server's election timer start over whenever it expires, unless a command has made it expire.
+/// Keeps a server from starting elections by itself. Whenever its election timer expires, the timer starts over, unless
+/// a command has forced the timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ManualTimeout {
     /// The server whose timer starts over.

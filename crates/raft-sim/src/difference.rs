@@ -1,4 +1,5 @@
-//! Compares two branches of a history.
+//! Compares two branches of a history: finds the first event in which they differ, and how their servers and clients
+//! differ at a given time.
 
 use std::sync::Arc;
 
@@ -84,6 +85,7 @@ impl Difference {
     /// Replays two recordings from a common checkpoint up to a time.
     pub(crate) fn between(recordings: [&Recording; 2], start: &Replayer, at: Instant) -> Difference {
         let [mut one, mut other] = [Replay::new(recordings[0], start), Replay::new(recordings[1], start)];
+        // Replay both histories in lockstep until their events differ or both reach `at`.
         let first = loop {
             match [one.next_event(at), other.next_event(at)] {
                 [None, None] => break [None, None],
@@ -207,8 +209,8 @@ fn differing_keys(servers: [Option<&Server>; 2]) -> Vec<DifferingKey> {
     let states = servers.map(|server| server.and_then(Server::state).cloned().unwrap_or_default());
     let keys = sorted_unique(states.iter().flat_map(kv::Store::iter).map(|(key, _)| key));
     let values = |key: &Arc<str>| [0, 1].map(|position: usize| states[position].get(key).cloned());
-    let all = keys.into_iter().map(|key| (key.clone(), values(key)));
-    all.filter(|(_, [one, other])| one != other).collect()
+    let keys_with_values = keys.into_iter().map(|key| (key.clone(), values(key)));
+    keys_with_values.filter(|(_, [one, other])| one != other).collect()
 }
 
 fn differing_clients(worlds: [&World; 2]) -> Vec<ClientDifference> {

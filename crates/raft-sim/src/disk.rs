@@ -97,8 +97,8 @@ impl Disk {
 
     /// Starts a write and returns the time at which it becomes durable, which is never before the writes ahead of it.
     pub(crate) fn issue(&mut self, seq: Seq, write: Write<kv::Command>, done_at: Instant) -> Instant {
-        let ahead = self.pending.back().map_or(Instant(0), |pending| pending.done_at);
-        let done_at = done_at.max(ahead);
+        let previous_done_at = self.pending.back().map_or(Instant(0), |pending| pending.done_at);
+        let done_at = done_at.max(previous_done_at);
         self.pending.push_back(Arc::new(PendingWrite { seq, write, done_at }));
         done_at
     }
@@ -131,7 +131,8 @@ impl Disk {
         stalled.into_iter().map(Arc::unwrap_or_clone)
     }
 
-    /// Holds a finished write back until the stall ends. Returns the write if the disk is not stalled.
+    /// If the disk is stalled, keeps a write that is due until the stall ends and returns `None`. Otherwise hands the
+    /// write back for the caller to complete.
     pub(crate) fn hold_if_stalled(&mut self, write: Scheduled) -> Option<Scheduled> {
         match &mut self.stalled {
             Some(stalled) => {
@@ -142,7 +143,8 @@ impl Disk {
         }
     }
 
-    /// Writes only part of the oldest write in progress. Returns the last entry that reached the disk.
+    /// Tears the oldest write in progress, so that only the first half of its entries are stored. Returns the index of
+    /// the last entry stored, or `None` if there is none.
     pub(crate) fn tear_write(&mut self) -> Option<Index> {
         let write = &self.pending.front()?.write;
         let Suffix { first_index, entries } = write.suffix.as_ref()?;

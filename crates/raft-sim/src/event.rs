@@ -20,8 +20,8 @@ pub struct Event {
     pub step: u64,
     /// The event that caused this one, or `None` if it came from outside or from the start of the cluster.
     pub cause: Option<EventId>,
-    /// The decision that this event carries out. It refers to an [`EventKind::Because`] event, which is its own reason.
-    /// This field is not part of the trace hash.
+    /// The [`EventKind::Because`] event for the decision that this event carries out. A `Because` event refers to
+    /// itself. This field is not part of the trace hash.
     pub reason: Option<EventId>,
     /// The switched-off rule that would have prevented or changed this decision, if the observer
     /// [asks](Observer::wants_missing_rules). It is not part of the trace hash.

@@ -35,7 +35,8 @@ struct Key {
 pub(crate) enum Scheduled {
     /// A message arrives, or the network loses it.
     Arrival(InFlight),
-    /// A disk write finishes, unless the server has crashed since.
+    /// A disk write finishes, unless the server has crashed since. `incarnation` is the server's start count when it
+    /// issued the write, which reveals a restart in between.
     WriteDone {
         server: NodeId,
         incarnation: u64,
@@ -102,6 +103,7 @@ impl EventQueue {
     /// Removes the messages in flight that match, and returns them in the order in which they were sent.
     pub(crate) fn remove_in_flight(&mut self, matches: impl Fn(&InFlight) -> bool) -> Vec<InFlight> {
         let mut removed = Vec::new();
+        // Take each event out of its slot, and put it back unless it is a matching message.
         self.heap.retain(|&Reverse(Key { slot, .. })| {
             let event = &mut self.slots[slot];
             match event.take() {

@@ -102,15 +102,15 @@ impl CallHistory {
 
     /// All starts and returns, in the order in which they happened. A start is paired with `None`.
     fn in_order(&self) -> Vec<(&RecordedCall, Option<&Returned>)> {
-        let mut all = Vec::new();
+        let mut events = Vec::new();
         for call in &self.calls {
-            all.push((call.called_by, call, None));
+            events.push((call.called_by, call, None));
             if let Some(returned) = &call.returned {
-                all.push((returned.by, call, Some(returned)));
+                events.push((returned.by, call, Some(returned)));
             }
         }
-        all.sort_by_key(|&(event, ..)| event);
-        all.into_iter().map(|(_, call, returned)| (call, returned)).collect()
+        events.sort_by_key(|&(event, ..)| event);
+        events.into_iter().map(|(_, call, returned)| (call, returned)).collect()
     }
 }
 

@@ -1,4 +1,5 @@
-//! The trace hash: the same recording has the same hash on every machine and in every later version.
+//! The trace hash: a fingerprint of all events in a history, which reveals whether a replay matches the original. The
+//! same recording has the same hash on every machine and in every later version.
 //!
 //! The tables in the submodules say which 64-bit words an event adds. A derived `Hash` would not be stable: it writes
 //! lengths in the platform's size, and what it writes may change with the compiler.
@@ -59,8 +60,8 @@ impl TraceHash {
     }
 
     fn word(&mut self, word: u64) {
-        // One multiplication and one shift: each bit of a word reaches the high half, and from there all bits in the
-        // next round. The hash tells histories apart; it does not need to withstand an attacker.
+        // The multiplication (by 2^64 divided by the golden ratio) spreads each bit upward, and the shift folds the
+        // high half back down. The hash tells histories apart; it does not need to withstand an attacker.
         let mixed = (self.0 ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
         self.0 = mixed ^ (mixed >> 32);
     }

@@ -180,9 +180,11 @@ impl Store {
             };
             state.map.insert(key, value);
         }
-        let mut number = || take_number(&mut bytes);
-        while let (Some(client), Some(serial), Some(was_done)) = (number(), number(), number()) {
-            let answer = if was_done == 1 {
+
+        // The remaining bytes are the sessions. `once` records each client's latest answer without touching the map.
+        let mut next_number = || take_number(&mut bytes);
+        while let (Some(client), Some(serial), Some(was_written)) = (next_number(), next_number(), next_number()) {
+            let answer = if was_written == 1 {
                 Answer::Written
             } else {
                 Answer::NotAsExpected
@@ -220,6 +222,7 @@ mod tests {
     fn a_snapshot_restores_the_state() {
         let mut state = Store::default();
         assert_eq!(Store::restore(&state.snapshot()), state);
+        // Two clients make three writes. The second write fails, so the sessions hold both kinds of answer.
         for (serial, (key, value)) in [("x", "1"), ("", "empty key"), ("键", "值")].into_iter().enumerate() {
             let write = Write::CompareAndSet {
                 key: key.into(),
@@ -233,6 +236,8 @@ mod tests {
         assert_eq!(state.sessions().iter().count(), 2);
         let bytes = state.snapshot();
         assert_eq!(Store::restore(&bytes), state);
+
+        // A truncated snapshot must not cause a panic.
         for end in 0..bytes.len() {
             let _ = Store::restore(&bytes[..end]);
         }

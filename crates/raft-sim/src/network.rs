@@ -50,17 +50,19 @@ impl Network {
             cut: Vec::new(),
             groups: None,
         };
-        let ids = || {
+
+        // Zones fix the latency of each link between their servers, including servers that are added later.
+        let zoned_servers = || {
             (1..=Config::SERVERS_MAX)
                 .map(NodeId)
                 .filter(|&id| config.zones.zone_of(id).is_some())
         };
-        for from in ids() {
-            for to in ids().filter(|&to| to != from) {
-                let us = config.zones.latency_us(from, to).expect("both are in zones");
+        for from in zoned_servers() {
+            for to in zoned_servers().filter(|&to| to != from) {
+                let latency_us = config.zones.latency_us(from, to).expect("both are in zones");
                 network.set(Links::One { from, to }, |link| {
-                    link.latency_us_min = us;
-                    link.latency_us_max = us;
+                    link.latency_us_min = latency_us;
+                    link.latency_us_max = latency_us;
                 });
             }
         }
@@ -114,7 +116,7 @@ impl Network {
         latencies.max().unwrap_or(0)
     }
 
-    /// The settings of the links between these servers.
+    /// The settings of the links between these servers. The common settings are always included.
     fn links(&self, between: &[NodeId]) -> impl Iterator<Item = &NetworkConfig> {
         let own = self.own.iter().filter(|&(link, _)| is_between(*link, between));
         own.map(|(_, link)| link).chain([&self.all])
@@ -154,6 +156,7 @@ impl Network {
         match on {
             Links::All => {
                 change(&mut self.all);
+                // Change the per-link settings too, and drop those that now equal the common ones.
                 self.own.retain(|link| {
                     change(link);
                     *link != self.all
@@ -193,6 +196,7 @@ pub(crate) fn draw_latency(link: &NetworkConfig, random: &mut Random) -> u64 {
     }
 }
 
+/// Returns true with a probability of `ppm` parts per million.
 fn happens(ppm: u64, random: &mut Random) -> bool {
     ppm > 0 && random.between(1, Config::PPM_MAX) <= ppm
 }

@@ -125,9 +125,15 @@ impl Properties {
             self.record_seen(Property::LeaderReplaced, event);
         }
 
-        let first = self.first_leader(term, server);
-        if first != server {
-            let facts = [Fact::Leads { server: first, term }, Fact::Leads { server, term }];
+        let first_leader = self.first_leader(term, server);
+        if first_leader != server {
+            let facts = [
+                Fact::Leads {
+                    server: first_leader,
+                    term,
+                },
+                Fact::Leads { server, term },
+            ];
             found.push((Property::ElectionSafety, facts));
         }
 
@@ -305,12 +311,15 @@ impl Properties {
         let term = node.current_term();
 
         // If an entry has been applied at this index before, this one must be the same.
-        if let Some(first) = self.committed.get(index) {
-            if first != entry {
+        if let Some(first_entry) = self.committed.get(index) {
+            if first_entry != entry {
                 let first_server = self.first_applied_at(index).map_or(server, |run| run.server);
                 let fact = |server, term| Fact::Applied { server, index, term };
                 let applied = fact(server, entry.term);
-                found.push((Property::StateMachineSafety, [fact(first_server, first.term), applied]));
+                found.push((
+                    Property::StateMachineSafety,
+                    [fact(first_server, first_entry.term), applied],
+                ));
                 if let Some(write) = self.acknowledged
                     && write.index == index
                 {
@@ -352,6 +361,7 @@ fn log_mismatch(changed: &Server, other: &Server, first: Index) -> Option<[Fact;
     let mine = changed.log();
     let theirs = other.log();
     for (index, entry) in mine.iter_from(first.max(theirs.first_index())) {
+        // The comparison ends without a mismatch where the other log ends.
         let their_entry = theirs.get(index)?;
         let previous_term = |log: &Log<_>| log.term_at(index.previous()).unwrap_or_default();
         if entry.term == their_entry.term && (previous_term(mine) != previous_term(theirs) || entry != their_entry) {

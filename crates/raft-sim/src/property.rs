@@ -1,5 +1,6 @@
 //! The properties that the simulator checks: those in the paper's figure 3, and a few more.
 
+/// Defines [`Property`] from the table at the end of this file. Each row is `Variant = number, "id", kind;`.
 macro_rules! properties {
     ($(
         $(#[doc = $doc:literal])*

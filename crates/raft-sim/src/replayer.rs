@@ -1,4 +1,5 @@
-//! Replays a recording, step by step.
+//! Replays a recording step by step. Each recorded command runs when the world reaches the command's step count, and
+//! all other steps come from the simulation itself.
 
 use raft_core::Instant;
 

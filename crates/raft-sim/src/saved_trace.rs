@@ -153,10 +153,11 @@ fn new_cuts(world: &World, traced: &mut [TracedState]) -> Vec<Line> {
     lines
 }
 
-/// The fields for a running server's role, term, vote, commit index and members, where they have changed.
+/// The fields for a running server's role, term, vote, commit index and members, where they differ from `traced`. Each
+/// `replace` below updates `traced` and returns the old value for the comparison.
 fn node_changes(server: &Server, traced: &mut TracedState) -> String {
-    let mut line = String::new();
-    let Some(node) = server.node() else { return line };
+    let mut fields = String::new();
+    let Some(node) = server.node() else { return fields };
 
     let role = match node.role() {
         Role::Follower(_) => "follower",
@@ -165,7 +166,7 @@ fn node_changes(server: &Server, traced: &mut TracedState) -> String {
         Role::Leader(_) => "leader",
     };
     if traced.role.replace(role) != Some(role) {
-        let _ = write!(line, r#","role":"{role}""#);
+        let _ = write!(fields, r#","role":"{role}""#);
     }
 
     let term = node.current_term();
@@ -173,27 +174,27 @@ fn node_changes(server: &Server, traced: &mut TracedState) -> String {
     let commit = node.commit_index();
     let has_new_term = traced.term.replace(term) != Some(term);
     if has_new_term {
-        let _ = write!(line, r#","term":{term}"#);
+        let _ = write!(fields, r#","term":{term}"#);
     }
     if traced.vote.replace(vote) != Some(vote) || has_new_term {
         let _ = match vote {
-            Some(candidate) => write!(line, r#","vote":"S{candidate}""#),
-            None => write!(line, r#","vote":null"#),
+            Some(candidate) => write!(fields, r#","vote":"S{candidate}""#),
+            None => write!(fields, r#","vote":null"#),
         };
     }
     if traced.commit.replace(commit) != Some(commit) {
-        let _ = write!(line, r#","commit":{commit}"#);
+        let _ = write!(fields, r#","commit":{commit}"#);
     }
 
     let members = node.configuration();
     if traced.members.as_ref() != Some(members) {
         traced.members = Some(members.clone());
-        let _ = write!(line, r#","members":{}"#, json_names(members.voters()));
+        let _ = write!(fields, r#","members":{}"#, json_names(members.voters()));
         if members.is_joint() {
-            let _ = write!(line, r#","old_members":{}"#, json_names(members.outgoing()));
+            let _ = write!(fields, r#","old_members":{}"#, json_names(members.outgoing()));
         }
     }
-    line
+    fields
 }
 
 /// Whether this event can change a server's log.
@@ -208,30 +209,31 @@ fn may_write(event: &EventKind) -> bool {
     )
 }
 
+/// The fields for a new snapshot and for the part of the log that differs from `traced`, which is brought up to date.
 fn log_changes(log: &Log<kv::Command>, traced: &mut TracedState) -> String {
-    let mut line = String::new();
+    let mut fields = String::new();
     let snapshot = log.base().index;
     if snapshot != traced.snapshot {
         traced.snapshot = snapshot;
-        let _ = write!(line, r#","snapshot":{snapshot}"#);
+        let _ = write!(fields, r#","snapshot":{snapshot}"#);
     }
 
-    let same = log.agrees_until(&traced.log).max(snapshot);
-    if same < log.last_index() || same < traced.log.last_index() {
-        let _ = write!(line, r#","after":{same},"log":["#);
-        for (index, entry) in log.iter_from(same.next()) {
-            let comma = if index == same.next() { "" } else { "," };
+    let last_unchanged = log.agrees_until(&traced.log).max(snapshot);
+    if last_unchanged < log.last_index() || last_unchanged < traced.log.last_index() {
+        let _ = write!(fields, r#","after":{last_unchanged},"log":["#);
+        for (index, entry) in log.iter_from(last_unchanged.next()) {
+            let comma = if index == last_unchanged.next() { "" } else { "," };
             let _ = write!(
-                line,
+                fields,
                 r#"{comma}{{"term":{},"value":{}}}"#,
                 entry.term,
                 entry_value(entry)
             );
         }
-        line.push(']');
+        fields.push(']');
     }
     traced.log = log.clone();
-    line
+    fields
 }
 
 /// Describes an entry as text. The text distinguishes entries from the same term, because a term can have two leaders
@@ -315,7 +317,8 @@ fn send_field(world: &World, id: MessageId) -> Option<String> {
         Body::AppendEntriesRejected { hint, .. } => {
             ("AppendEntriesReply", format!(r#","ok":false,"index":{}"#, hint.index))
         }
-        // This message answers a vote request, and its sender need not be the leader.
+        // A removed server that asks for votes learns of its removal through an `InstallSnapshot`. The sender need not
+        // be the leader, so the trace shows a denied vote instead.
         Body::InstallSnapshot(report) if report.reports_removal() => ("RequestVoteReply", r#","ok":false"#.to_owned()),
         Body::InstallSnapshot(snapshot) => ("InstallSnapshot", position(&snapshot.last)),
         Body::InstallSnapshotReply { last_index, .. } => ("InstallSnapshotReply", format!(r#","index":{last_index}"#)),

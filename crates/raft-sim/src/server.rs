@@ -42,8 +42,8 @@ pub(crate) struct Running {
     pub(crate) writes: Vec<WaitingWrite>,
     /// Clients' reads that the node has not confirmed yet, oldest first.
     pub(crate) reads: Vec<WaitingRead>,
-    /// While the server is paused: everything that has arrived, oldest first. There can be thousands of items, so they
-    /// are shared with the checkpoints.
+    /// Everything that has arrived during a pause, oldest first, or `None` if the server is not paused. There can be
+    /// thousands of items, so clones of the world share them.
     pub(crate) backlog: Option<Vec<Arc<Scheduled>>>,
 }
 
@@ -53,7 +53,7 @@ pub(crate) struct HeldMessage {
     pub(crate) after: Seq,
     /// The node's decision that led to the message.
     pub(crate) reason: Option<EventId>,
-    /// Shared with the checkpoints, because a stalled disk can hold back thousands of messages.
+    /// Shared between clones of the world, because a stalled disk can hold back thousands of messages.
     pub(crate) message: Arc<Message<kv::Command>>,
 }
 
@@ -157,7 +157,7 @@ impl Server {
     /// Crashes the server and returns what it has lost.
     pub(crate) fn stop(&mut self, at: Instant, write: InterruptedWrite) -> Crash {
         let running = self.running.take().expect("only a running server can crash");
-        let torn = match write {
+        let last_torn_entry = match write {
             InterruptedWrite::Torn => self.disk.tear_write(),
             InterruptedWrite::Lost => None,
         };
@@ -166,7 +166,7 @@ impl Server {
         let (lost_term, lost_vote) = volatile_state(&running.node, &self.disk);
         let crash = Crash {
             at,
-            kept: running.node.durable_index().max(torn.unwrap_or_default()),
+            kept: running.node.durable_index().max(last_torn_entry.unwrap_or_default()),
             had: running.node.log().last_index(),
             on_disk: self.disk.stable().log.last_index(),
             lost_term,

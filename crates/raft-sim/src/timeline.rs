@@ -184,8 +184,10 @@ impl Timeline {
     /// the cursor moves forward until the event happens or nothing is left to do.
     pub fn seek_to_event(&mut self, event: EventId) {
         let is_rewind = event.0 <= self.player.world.events();
-        // The time of the event is not known. Zero makes the replay start one checkpoint earlier than necessary.
+        // The event's time is not known. Passing time zero selects one checkpoint earlier than necessary, which ensures
+        // that the replay refills the journal.
         self.restore_checkpoint(is_rewind, Instant(0), |world| world.events() < event.0);
+        // Step until the event has happened or no step is left.
         while self.player.world.events() < event.0 && self.execute_next_step() {}
         self.extend_end();
     }
@@ -204,6 +206,7 @@ impl Timeline {
         };
         let now = self.player.world.now();
         self.rewind_to_checkpoint(now, |world| world.steps() <= step);
+        // Replay all steps except the last one.
         while self.player.world.steps() < step && self.execute_next_step() {}
         true
     }
@@ -237,6 +240,7 @@ impl Timeline {
         executed
     }
 
+    /// Saves a checkpoint if one is due, and periodically drops old events from the journal.
     fn maybe_checkpoint(&mut self) {
         let last = self.checkpoints.last().expect("the first checkpoint is never removed");
         if self.player.world.steps() >= last.world.steps() + STEPS_PER_CHECKPOINT {
@@ -261,8 +265,10 @@ impl Timeline {
         self.restore_checkpoint(true, at, is_before);
     }
 
-    /// The last checkpoint that `is_before` the target, if it is at least [`REMEMBERED_US`] before the target's time
-    /// `at`. Otherwise the previous one, so that the events just before the target are replayed on the way.
+    /// Chooses the checkpoint from which to replay to a target at time `at`.
+    ///
+    /// This is normally the last checkpoint that `is_before` the target. If that is less than [`REMEMBERED_US`] before
+    /// `at`, the previous checkpoint is chosen, so that the replay refills the journal with enough recent events.
     fn checkpoint_before(&self, at: Instant, is_before: &dyn Fn(&World) -> bool) -> &Replayer {
         let count = self
             .checkpoints

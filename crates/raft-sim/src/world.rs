@@ -209,9 +209,9 @@ impl World {
         self.step_until(Instant(u64::MAX), observer)
     }
 
-    /// Executes the next step, unless it is later than `last`.
-    fn step_until(&mut self, last: Instant, observer: &mut dyn Observer) -> bool {
-        let Some((at, step)) = self.next_step().filter(|(at, _)| *at <= last) else {
+    /// Executes the next step, unless it is later than `until`. Returns whether a step was executed.
+    fn step_until(&mut self, until: Instant, observer: &mut dyn Observer) -> bool {
+        let Some((at, step)) = self.next_step().filter(|(at, _)| *at <= until) else {
             return false;
         };
         self.begin_step(at);
@@ -309,6 +309,7 @@ impl World {
                 facts,
             };
             let properties = self.properties.as_mut();
+            // Only a property's first violation is recorded and emitted.
             if properties.is_some_and(|properties| properties.record_violation(violation)) {
                 let server = violation.server();
                 self.emit(Some(event), server, EventKind::Violated(violation), observer);

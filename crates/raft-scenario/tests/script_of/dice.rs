@@ -13,8 +13,8 @@ impl Dice {
         self.0.between(0, bound - 1)
     }
 
-    fn pick<T: Clone>(&mut self, all: &[T]) -> T {
-        all[self.below(all.len() as u64) as usize].clone()
+    fn pick<T: Clone>(&mut self, choices: &[T]) -> T {
+        choices[self.below(choices.len() as u64) as usize].clone()
     }
 
     pub(super) fn take_some_steps(&mut self, timeline: &mut Timeline) {
@@ -84,8 +84,10 @@ impl Dice {
         }
     }
 
-    /// A command that the page could give now.
+    /// Draws a command that a user could give in this world. Returns `None` if the drawn command needs a message and
+    /// none is in flight.
     pub(super) fn command(&mut self, world: &World) -> Option<Command> {
+        // Draw the arguments first, whichever command ends up using them.
         let servers = world.servers().len() as u64;
         let server = NodeId(1 + self.below(servers));
         let from = server;
@@ -94,12 +96,12 @@ impl Dice {
         let ppm = self.below(200_000);
         let messages: Vec<_> = world.in_flight().map(|in_flight| in_flight.id).collect();
         let message = (!messages.is_empty()).then(|| self.pick(&messages));
-        let next = Configuration::new([from, to]).with_learners([NodeId(3), NodeId(1)]);
+        let next_members = Configuration::new([from, to]).with_learners([NodeId(3), NodeId(1)]);
         let change = self.pick(&[
             Change::AddVoter(NodeId(6)),
             Change::AddLearner(to),
             Change::Remove(to),
-            Change::Replace(next),
+            Change::Replace(next_members),
         ]);
         let [key, value]: [Arc<str>; 2] = [(); 2].map(|()| self.pick(&["x", "no", "a b", "-1.5", "值，", ""]).into());
         let is_active = world.server(server)?.is_active();
@@ -145,6 +147,7 @@ impl Dice {
             22 => Command::Drop { message: message? },
             23 => Command::Delay {
                 message: message?,
+                // The random rate doubles as a delay of up to 200 ms.
                 by_us: ppm,
             },
             24 => Command::Duplicate { message: message? },

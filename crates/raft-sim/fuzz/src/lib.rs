@@ -1,6 +1,7 @@
-//! Interprets the fuzzer's bytes: as the text of a code, and as the content of one, also deflated.
+//! The fuzzer's checks for decoding a *code*, the text form of a recording in a link (`v1.` followed by base64url).
 //!
-//! Every code that is decoded can be simulated, takes little memory, and can be encoded again.
+//! Decoding must never panic. A code that decodes must have a valid configuration, take little memory, and survive
+//! being encoded and decoded again.
 
 use std::mem::size_of_val;
 
@@ -10,14 +11,23 @@ use raft_sim::{Code, Command, Operation, kv};
 /// The most memory that a decoded code can take, in bytes.
 const MEMORY_MAX: usize = 8 << 20;
 
-/// Reads the bytes in each of these forms.
+/// The first byte of a code whose content is deflated.
+const DEFLATED: u8 = 1;
+
+/// The three header bits of a final deflate block that uses the fixed Huffman codes.
+const FINAL_FIXED_BLOCK: u8 = 0b011;
+
+/// The number of decimal digits in `u64::MAX`.
+const DIGITS_MAX: usize = 20;
+
+/// Tries the bytes as a code's text, as its plain content, and as its deflated content.
 pub fn read(bytes: &[u8]) {
     check(&String::from_utf8_lossy(bytes));
     check(&format!("v1.{}", base64url(bytes)));
-    // The marks of deflated content and of the only supported block type, so that the fuzzer does not need to find
-    // them.
+    // Supply a valid deflate header, so that the fuzzer does not need to find one.
     if let Some((first, rest)) = bytes.split_first() {
-        check(&format!("v1.{}", base64url(&[&[1, first & !7 | 0b011], rest].concat())));
+        let block_start = (first & !0b111) | FINAL_FIXED_BLOCK;
+        check(&format!("v1.{}", base64url(&[&[DEFLATED, block_start], rest].concat())));
     }
 }
 
@@ -42,23 +52,21 @@ fn check(text: &str) {
 /// The memory of a recording, without the overhead of the allocator.
 fn memory(code: &Code) -> usize {
     let commands = &code.recording.commands;
-    let behind = commands
-        .iter()
-        .map(|(_, command)| memory_behind(command))
-        .sum::<usize>();
-    commands.capacity() * size_of_val(&commands[..commands.len().min(1)]) + behind
+    let on_heap = commands.iter().map(|(_, command)| heap_bytes(command)).sum::<usize>();
+    let bytes_per_command = size_of_val(&commands[..commands.len().min(1)]);
+    commands.capacity() * bytes_per_command + on_heap
 }
 
-fn memory_behind(command: &Command) -> usize {
+fn heap_bytes(command: &Command) -> usize {
     let ids = |ids: &[NodeId]| size_of_val(ids);
     match command {
         Command::Partition { groups } => {
             size_of_val(&groups[..]) + groups.iter().map(|group| ids(group)).sum::<usize>()
         }
-        // Texts that occur several times are shared, so this is an upper bound.
+        // Only numeric values are allocated anew for each command. Other strings are stored once and shared.
         Command::Ask { operation, .. } => match operation {
-            Operation::Write(kv::Write::Put { value, .. }) => value.len().min(20),
-            Operation::Write(kv::Write::CompareAndSet { value, .. }) => 2 * value.len().min(20),
+            Operation::Write(kv::Write::Put { value, .. }) => value.len().min(DIGITS_MAX),
+            Operation::Write(kv::Write::CompareAndSet { value, .. }) => 2 * value.len().min(DIGITS_MAX),
             Operation::Read { .. } => 0,
         },
         Command::ChangeMembers {
@@ -73,7 +81,7 @@ fn memory_behind(command: &Command) -> usize {
     }
 }
 
-/// Encodes bytes like a code.
+/// Encodes bytes in base64url: one letter for every six bits, highest bit first, with zero bits after the last byte.
 pub fn base64url(bytes: &[u8]) -> String {
     let letters = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     let bit = |offset: usize| {

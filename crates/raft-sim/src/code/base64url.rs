@@ -8,12 +8,12 @@ const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxy
 
 pub(super) fn encode(bytes: &[u8]) -> String {
     let mut letters = String::with_capacity(bytes.len().div_ceil(3) * 4);
-    for three in bytes.chunks(3) {
+    for chunk in bytes.chunks(3) {
         let mut word = [0; 4];
-        word[1..=three.len()].copy_from_slice(three);
+        word[1..=chunk.len()].copy_from_slice(chunk);
         let word = u32::from_be_bytes(word);
         // Each letter encodes six bits, so three bytes need four letters, two need three and one needs two.
-        for letter in 0..=three.len() {
+        for letter in 0..=chunk.len() {
             letters.push(char::from(LETTERS[(word >> (18 - 6 * letter) & 63) as usize]));
         }
     }
@@ -23,27 +23,29 @@ pub(super) fn encode(bytes: &[u8]) -> String {
 /// Decodes `letters`. `nth` is the position of the first letter in the whole code, and is used in errors.
 pub(super) fn decode(letters: &str, nth: usize) -> Result<Vec<u8>, CodeError> {
     let mut bytes = Vec::with_capacity(letters.len() / 4 * 3 + 2);
-    let mut word = 0u32;
-    let mut bits = 0;
+    // The bits that have been read but do not fill a byte yet.
+    let mut pending = 0u32;
+    let mut pending_bits = 0;
     for (position, letter) in letters.chars().enumerate() {
-        let stray = CodeError::NotALetter {
+        let not_a_letter = CodeError::NotALetter {
             nth: nth + position,
             found: letter,
         };
-        let six = LETTERS
+        let sextet = LETTERS
             .iter()
             .position(|&known| char::from(known) == letter)
-            .ok_or(stray)?;
-        word = word << 6 | six as u32;
-        bits += 6;
-        if bits >= 8 {
-            bits -= 8;
-            bytes.push((word >> bits) as u8);
-            word &= (1 << bits) - 1;
+            .ok_or(not_a_letter)?;
+        pending = pending << 6 | sextet as u32;
+        pending_bits += 6;
+        if pending_bits >= 8 {
+            pending_bits -= 8;
+            bytes.push((pending >> pending_bits) as u8);
+            pending &= (1 << pending_bits) - 1;
         }
     }
-    // The unused bits of the last letter must be zeros, so that no two texts have the same meaning.
-    if bits == 6 || word != 0 {
+    // Six pending bits mean that the last letter completed no byte. Fewer are padding and must be zeros, so that no two
+    // texts decode to the same bytes.
+    if pending_bits == 6 || pending != 0 {
         Err(CodeError::Torn)
     } else {
         Ok(bytes)

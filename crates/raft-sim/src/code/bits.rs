@@ -125,17 +125,19 @@ impl BitReader<'_> {
         value
     }
 
+    /// Reads what [`BitWriter::number`] has written with the same `min_bits`.
     pub(super) fn number(&mut self, min_bits: u32) -> u64 {
         let mut size = min_bits;
+        // Read the size prefix. `fail` also ends this loop, because all later bits read as zero.
         while self.bit() {
             size += 1;
             if size > u64::BITS {
                 self.fail(CodeProblem::NumberTooLarge);
             }
         }
-        // How many numbers have a shorter size: 2^size - 2^min_bits. It wraps correctly for a size of 64 bits.
-        let shorter = 1u64.checked_shl(size).unwrap_or(0).wrapping_sub(1 << min_bits);
-        let number = self.bits(size).checked_add(shorter);
+        // The first number of this size is 2^size - 2^min_bits. Wrapping gives the right result for a size of 64 bits.
+        let first_of_size = 1u64.checked_shl(size).unwrap_or(0).wrapping_sub(1 << min_bits);
+        let number = self.bits(size).checked_add(first_of_size);
         self.or_too_large(number)
     }
 

@@ -47,7 +47,8 @@ impl Reader<'_> {
     }
 }
 
-/// The width in bits of a server ID in a cluster of this size. The value zero is reserved for all other IDs.
+/// The width in bits of a server ID in a cluster of this size, such as 3 for five servers. An ID that does not fit is
+/// escaped with a zero.
 pub(super) fn server_bits(servers: u64) -> u32 {
     u64::BITS - servers.leading_zeros()
 }
@@ -64,9 +65,9 @@ pub(super) trait Codec: Sized {
 /// An initial server's ID takes `server_bits` bits. Any other ID is written as a zero followed by the full number.
 impl Codec for NodeId {
     fn put(&self, w: &mut Writer) {
-        let is_short = self.0 < 1 << w.server_bits;
-        w.bits.bits(if is_short { self.0 } else { 0 }, w.server_bits);
-        if !is_short || self.0 == 0 {
+        let fits_width = self.0 < 1 << w.server_bits;
+        w.bits.bits(if fits_width { self.0 } else { 0 }, w.server_bits);
+        if !fits_width || self.0 == 0 {
             w.bits.number(self.0, NODE_ID_MIN_BITS);
         }
     }
@@ -79,7 +80,7 @@ impl Codec for NodeId {
     }
 }
 
-/// Clients are numbered from 1.
+/// Clients are numbered from 1, so subtracting 1 gives the first client the shortest encoding.
 impl Codec for ClientId {
     fn put(&self, w: &mut Writer) {
         w.bits.number(self.0.wrapping_sub(1), CLIENT_ID_MIN_BITS);
@@ -110,7 +111,8 @@ impl Codec for MessageId {
     }
 }
 
-/// People choose round numbers, so this encodes the number of trailing zeros and then the remaining digits.
+/// People choose round numbers, so this encodes the number of trailing zeros and then the remaining digits: 150,000 is
+/// written as 4 and 15.
 impl Codec for u64 {
     fn put(&self, w: &mut Writer) {
         let mut zeros = 0;
@@ -155,11 +157,11 @@ impl Codec for i64 {
 
     fn take(r: &mut Reader<'_>) -> i64 {
         let is_negative = bool::take(r);
-        let size = u64::take(r);
+        let magnitude = u64::take(r);
         let number = if is_negative {
-            0i64.checked_sub_unsigned(size)
+            0i64.checked_sub_unsigned(magnitude)
         } else {
-            0i64.checked_add_unsigned(size)
+            0i64.checked_add_unsigned(magnitude)
         };
         number.unwrap_or_else(|| {
             r.bits.fail(CodeProblem::NumberTooLarge);
@@ -208,7 +210,8 @@ impl<P: Codec> Codec for Vec<P> {
     }
 }
 
-/// Maps a signed difference to an unsigned number, which is small if the difference is close to zero.
+/// Maps a difference in two's complement to a number that is small if the difference is close to zero: 0, -1, 1 and -2
+/// become 0, 1, 2 and 3.
 pub(super) fn zigzag(difference: u64) -> u64 {
     let difference = difference.cast_signed();
     (difference << 1 ^ difference >> 63).cast_unsigned()

@@ -1,7 +1,7 @@
-//! Deflate (RFC 1951), for codes and links.
+//! Deflate compression (RFC 1951), for the recordings and scripts in links.
 //!
 //! Inflating is left to `miniz_oxide`, because browsers also write links and can use any kind of block. The encoder is
-//! our own and writes one block with the fixed Huffman codes: a recording must always get the same code, and a
+//! our own and writes one block with the fixed Huffman codes: a recording must always get the same link, and a
 //! library's output can change between versions.
 //!
 //! The encoder writes each byte as a literal symbol, unless it starts a *match*: a repetition of earlier bytes, which
@@ -67,6 +67,7 @@ pub(super) fn deflate(bytes: &[u8]) -> Vec<u8> {
 struct MatchTable(Vec<usize>);
 
 impl MatchTable {
+    /// The table's slot for the three bytes at `at`, or `None` if fewer than three are left.
     fn slot(&mut self, bytes: &[u8], at: usize) -> Option<&mut usize> {
         let &[a, b, c] = bytes.get(at..at + 3)?.first_chunk()?;
         let hash = u32::from_le_bytes([a, b, c, 0]).wrapping_mul(HASH_MULTIPLIER) >> (u32::BITS - HASH_BITS);
@@ -81,12 +82,12 @@ impl MatchTable {
 
     /// The length and distance of the match at this position. The length is zero if there is no match.
     fn longest_match(&mut self, bytes: &[u8], at: usize) -> (usize, usize) {
-        let before = self.slot(bytes, at).and_then(|slot| slot.checked_sub(1));
-        let Some(before) = before.filter(|before| at - before <= DISTANCE_MAX) else {
+        let match_start = self.slot(bytes, at).and_then(|slot| slot.checked_sub(1));
+        let Some(match_start) = match_start.filter(|match_start| at - match_start <= DISTANCE_MAX) else {
             return (0, 0);
         };
-        let pairs = bytes[before..].iter().zip(&bytes[at..]).take(LENGTH_MAX);
-        (pairs.take_while(|(a, b)| a == b).count(), at - before)
+        let pairs = bytes[match_start..].iter().zip(&bytes[at..]).take(LENGTH_MAX);
+        (pairs.take_while(|(a, b)| a == b).count(), at - match_start)
     }
 }
 
@@ -163,7 +164,7 @@ pub(super) fn inflate(mut deflated: &[u8], max: usize) -> Result<Vec<u8>, CodeEr
     let mut bytes = Vec::new();
     loop {
         let len = bytes.len();
-        // Allow one byte more than the limit, to detect output that exceeds it.
+        // Double the buffer, starting at 4 KiB. Allow one byte more than the limit, to detect output that exceeds it.
         bytes.resize((2 * len).max(4096).min(max.saturating_add(1)), 0);
         let flags = TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
         let (status, read, written) = decompress(&mut inflater, deflated, &mut bytes, len, flags);

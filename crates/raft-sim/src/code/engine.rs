@@ -1,4 +1,5 @@
-//! Converts codes that were written by other versions of the engine.
+//! Converts *codes*, the recordings in links, that were written by another version of the *engine*: the simulator and
+//! its Raft nodes.
 //!
 //! A [`Moment`] counts steps, and fixing a rule changes how many steps a history has. The commands in such a code are
 //! therefore recorded again at their original times.
@@ -20,6 +21,7 @@ impl Code {
     pub fn for_this_engine(self, end: Moment) -> Code {
         let mut conversion = Conversion::new(self, end);
         loop {
+            // Even without a step limit, `advance` returns once between its two passes.
             if let Some(code) = conversion.advance(u64::MAX) {
                 return code;
             }
@@ -67,7 +69,8 @@ impl Conversion {
         }
 
         let pause_at_step = player.world.steps().saturating_add(steps);
-        // The first pass records each command again at its original time.
+        // The first pass records each command again at its original time. When `steps` runs out, `?` returns, and the
+        // next call resumes at the first command that is not yet in `converted`.
         if !self.is_recorded {
             let rest = code.recording.commands[converted.commands.len()..].iter();
             for (moment, command) in rest.take_while(|(moment, _)| moment.at <= end.at) {

@@ -1,4 +1,7 @@
-//! The errors that [`Code::decode`] returns.
+//! The errors that [`Code::decode`] returns. A *code* is the text form of a recording in a link.
+//!
+//! A [`CodeError`] says which stage failed: the version prefix, base64url, inflation or the content. For invalid
+//! content, a [`CodeSection`] says where the error is, and a [`CodeProblem`] says what it is.
 
 use std::fmt;
 
@@ -88,7 +91,7 @@ pub enum CodeProblem {
     },
     /// A string is not valid UTF-8.
     NotUtf8,
-    /// A number is encoded as a word instead of as a number.
+    /// A numeric key or value is spelled out byte by byte, although it must be encoded as a number.
     NumberAsText,
     /// A moment does not come after the one before it.
     OutOfOrder,

@@ -1,5 +1,8 @@
 //! The macros that turn the tables in [`tags`](super::tags) into encoders and decoders. They expect `Codec`,
 //! `CodeProblem`, `Reader` and `Writer` to be in scope.
+//!
+//! A *tag* is the permanent number of a variant or a field in an encoded recording. In both macros, `$what` names the
+//! item in the error for an unknown tag.
 
 /// Implements `Codec` for an enum, given a tag for each variant. List the variants with named fields first, then
 /// those with a single unnamed field. Tags below 2^`$min_bits` have the shortest encoding.
@@ -27,7 +30,8 @@ macro_rules! by_tag {
                     $($tuple_tag => $type::$tuple(Codec::take(r)),)*
                     tag => {
                         r.bits.fail(CodeProblem::Unknown { what: $what, tag });
-                        // Tag zero always exists, and a reader that has failed returns only zeros.
+                        // Return a placeholder. A failed reader yields only zeros and tag zero always exists, so this
+                        // recurses only once.
                         Self::take(r)
                     }
                 }
@@ -38,7 +42,7 @@ macro_rules! by_tag {
 
 /// Implements `Codec` for a struct, given a tag for each field. Only the fields that differ from their usual value
 /// are written, in ascending tag order. Each tag is written as the difference from the previous one, and a zero ends
-/// the list.
+/// the list. For example, fields 2 and 5 are written as 2, the first value, 3, the second value, and 0.
 macro_rules! by_field {
     ($type:ident, $what:literal, usual = $usual:expr, { $($tag:literal = $field:ident,)* }) => {
         impl Codec for $type {
@@ -51,6 +55,7 @@ macro_rules! by_field {
                     $field.put(w);
                     last_tag = $tag;
                 })*
+                // Avoids a warning that the last field's assignment is never read.
                 let _ = last_tag;
                 w.bits.number(0, 0);
             }

@@ -1,4 +1,4 @@
-//! Tags: the numbers that identify commands, fields and rules in a code.
+//! Tags: the numbers that identify commands, fields and rules in a *code*, the text form of a recording in a link.
 //!
 //! Tags never change, because existing links contain them. A new command, field or rule gets the next free number, and
 //! does not compile without one.
@@ -298,6 +298,7 @@ impl Codec for Rule {
         let tag = r.bits.number(RULE_MIN_BITS);
         rule_of(tag).unwrap_or_else(|| {
             r.bits.fail(CodeProblem::Unknown { what: "rule", tag });
+            // Any rule will do, because the caller discards what a failed reader returns.
             Rule::OneVotePerTerm
         })
     }

@@ -1,4 +1,8 @@
-//! What the encodings of keys and values remember while a recording is written or read.
+//! The state that lets a link encode a recording's keys and values in few bits.
+//!
+//! Each string is encoded relative to the earlier ones, so the encoder and the decoder keep identical copies of this
+//! state. It also predicts the next command: the page's write button puts `x=1`, `x=2` and so on, and a command that
+//! matches the prediction takes a single bit.
 
 use std::sync::Arc;
 
@@ -46,6 +50,8 @@ impl TextContext {
         }
     }
 
+    /// If the command is a put, remembers its client, server and key for the next prediction. Encoding or decoding the
+    /// value updates `number`.
     pub(super) fn note(&mut self, command: &Command) {
         if let Command::Ask { client, to, operation } = command
             && let Operation::Write(kv::Write::Put { key, .. }) = operation

@@ -12,7 +12,8 @@ use crate::Command;
 /// Word lengths that fit into this many bits get the shortest encoding.
 const SHORT_LENGTH_BITS: u32 = 2;
 
-/// Writes a command. If it is the write button's next write, it takes a single bit.
+/// Writes a command. The page's write button puts `x=1`, `x=2` and so on, so a put that continues such a series takes a
+/// single bit.
 pub(super) fn put_command(command: &Command, w: &mut Writer) {
     let is_next_write = *command == w.context.next_write();
     is_next_write.put(w);
@@ -26,6 +27,7 @@ pub(super) fn put_command(command: &Command, w: &mut Writer) {
 
 /// Reads what [`put_command`] has written.
 pub(super) fn take_command(r: &mut Reader<'_>) -> Command {
+    // The first bit says whether this is the predicted put.
     if bool::take(r) {
         let command = r.context.next_write();
         r.context.number = r.context.number.wrapping_add(1);
@@ -36,9 +38,11 @@ pub(super) fn take_command(r: &mut Reader<'_>) -> Command {
     command
 }
 
-/// A numeric string is written as its difference from the previous number plus one, which is zero if the values count
-/// up. A known word is written as its position in the list; a new word as the length of the list, followed by its
-/// bytes.
+/// A string starts with a bit that says whether it is a word.
+///
+/// A number is written as its distance from the previous number's successor: after "7", "8" is written as 0. A word is
+/// written as its position among the known words. The position just past the end introduces a new word, whose length
+/// and bytes follow.
 impl Codec for Arc<str> {
     fn put(&self, w: &mut Writer) {
         let number = as_number(self);
@@ -50,9 +54,9 @@ impl Codec for Arc<str> {
             return;
         }
 
-        let known = w.context.words.iter().position(|word| word == self);
-        w.bits.number(known.unwrap_or(w.context.words.len()) as u64, 0);
-        if known.is_none() {
+        let known_position = w.context.words.iter().position(|word| word == self);
+        w.bits.number(known_position.unwrap_or(w.context.words.len()) as u64, 0);
+        if known_position.is_none() {
             w.bits.number(self.len() as u64, SHORT_LENGTH_BITS);
             for byte in self.bytes() {
                 w.bits.bits(byte.into(), 8);
@@ -70,12 +74,12 @@ impl Codec for Arc<str> {
         }
 
         let tag = r.bits.number(0);
-        let known = r.context.words.len() as u64;
-        if tag > known {
+        let word_count = r.context.words.len() as u64;
+        if tag > word_count {
             r.bits.fail(CodeProblem::Unknown { what: "text", tag });
             return "".into();
         }
-        if tag == known {
+        if tag == word_count {
             let word = take_word(r);
             r.context.words.push(word);
         }

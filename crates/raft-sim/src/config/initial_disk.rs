@@ -30,8 +30,10 @@ pub struct InitialDisk {
     pub log: Vec<Term>,
     /// The server's current term.
     pub term: Term,
-    /// The server's vote in that term. If there is none but some log has entries from that term, the server starts with
-    /// a vote for their leader, provided that it could have granted one. Otherwise the term could get a second leader.
+    /// The server's vote in its current term.
+    ///
+    /// If this is `None` but some log has entries from that term, the server starts with a vote for that term's leader,
+    /// provided that it could have granted one. An unused vote could give the term a second leader.
     pub vote: Option<NodeId>,
     /// The commands that this disk names for its entries, starting at index 1. The list can be shorter than the log.
     pub commands: Vec<Option<InitialPut>>,
@@ -165,8 +167,11 @@ impl Config {
         entry.index <= last.index && self.initial_disks.iter().any(has_both)
     }
 
-    /// The last entry that a majority has, and that only servers with a less up-to-date log lack. None of those can be
-    /// elected until it has the entry too (§5.4.1). The second condition excludes the paper's figure 8 (c).
+    /// The last entry that every future leader must have, or index 0 if there is none.
+    ///
+    /// A majority must have the entry, and every server without it must have a less up-to-date log, so that it cannot
+    /// be elected (§5.4.1). A majority alone is not enough, as the paper's figure 8 (c) shows. Positions compare by
+    /// term first and then by index.
     pub(crate) fn last_committed_at_start(&self) -> Position {
         let disks = || self.initial_disks.iter();
         let is_committed = |&entry: &Position| {

@@ -83,7 +83,7 @@ impl Zones {
         self.list.iter().position(|zone| zone.name.eq_ignore_ascii_case(name))
     }
 
-    /// The positions of all pairs of zones: (0, 1), (0, 2), (1, 2).
+    /// The positions of all pairs of different zones. For three zones, they are (0, 1), (0, 2) and (1, 2).
     pub fn pairs(&self) -> impl Iterator<Item = (usize, usize)> + use<> {
         let count = self.list.len();
         (0..count).flat_map(move |one| (one + 1..count).map(move |other| (one, other)))
@@ -95,6 +95,7 @@ impl Zones {
         let (one, other) = (self.zone_of(from)?, self.zone_of(to)?);
         let round_trip_us = match self.pairs().position(|pair| pair == (one.min(other), one.max(other))) {
             Some(pair) => self.round_trips_us[pair],
+            // Both servers are in the same zone.
             None => Zones::INNER_ROUND_TRIP_US,
         };
         Some(round_trip_us / 2)
@@ -114,6 +115,7 @@ impl Zones {
         }
         for (position, zone) in self.list.iter().enumerate() {
             let nth = position as u64 + 1;
+            // `named` finds the first match, so another position means that the name is a duplicate.
             if !text::is_name(&zone.name) || self.named(&zone.name) != Some(position) {
                 return Err(ZonesError::Name { nth });
             }

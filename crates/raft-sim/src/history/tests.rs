@@ -1,5 +1,5 @@
-//! Compares the checker with a naive reference model on small random histories. The model tries all orders of all
-//! calls on the whole map.
+//! Compares the linearizability checker with a naive reference model on small random histories. The checker examines
+//! each key separately, whereas the model tries all orders of all calls on the whole map.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use crate::linearizability::Against;
 
 type Map = BTreeMap<Arc<str>, Arc<str>>;
 
-/// The calls that are checked.
+/// The calls that must be linearizable: all except local reads.
 fn checked(history: &CallHistory) -> impl Iterator<Item = &RecordedCall> {
     history.calls.iter().filter(|call| call.operation.is_linearizable())
 }
@@ -174,14 +174,14 @@ impl Parameters {
     /// Draws an operation. `written` counts the unique values handed out so far.
     fn operation(&self, random: &mut Random, written: &mut u64) -> Operation {
         let key: Arc<str> = format!("k{}", random.between(1, self.keys)).into();
-        let mut value = || self.recent_value(random, *written);
-        let expected = value();
-        let value = value();
+        let mut draw_value = || self.recent_value(random, *written);
+        let expected = draw_value();
+        let reused_value = draw_value();
         let value = if self.values == 0 {
             *written += 1;
             written.to_string().into()
         } else {
-            value.unwrap_or_else(|| "1".into())
+            reused_value.unwrap_or_else(|| "1".into())
         };
 
         if random.between(1, 100) <= self.local_percent {
@@ -224,6 +224,7 @@ fn compare(parameters: &Parameters, seeds: u64) -> Verdicts {
             (HistoryVerdict::Linearizable, None) => verdicts.linearizable += 1,
             (HistoryVerdict::NotLinearizable(found), Some(call)) if found.call == call => {
                 verdicts.violated += 1;
+                // The answer that the checker cites must have been given before the offending call started.
                 if let Against::Told(other) = found.against {
                     let ended = history.call(other).and_then(|other| other.returned.as_ref());
                     let began = history.call(call).map(|call| call.called_by);
@@ -251,7 +252,7 @@ const SMALL: Parameters = Parameters {
 
 #[test]
 fn the_reference_model_agrees() {
-    let all = [
+    let cases = [
         SMALL,
         Parameters { keys: 2, ..SMALL },
         Parameters { values: 0, ..SMALL },
@@ -281,7 +282,7 @@ fn the_reference_model_agrees() {
             ..SMALL
         },
     ];
-    for parameters in all {
+    for parameters in cases {
         let Verdicts { linearizable, violated } = compare(&parameters, 2_000);
         assert!(
             linearizable > 200 && violated > 200,
@@ -309,6 +310,7 @@ fn a_single_wrong_answer_is_reported_at_most_once() {
     let mut found = 0;
     for seed in 0..2_000 {
         let mut history = correct.random_history(seed);
+        // Falsify one early read, so that many correct answers follow it.
         let read = history.calls[..20]
             .iter_mut()
             .find(|call| matches!(call.operation, Operation::Read { .. }));

@@ -1,4 +1,7 @@
-//! How clients' requests and their answers are hashed.
+//! How clients' requests and answers enter the trace hash, the fingerprint of a history.
+//!
+//! A variant is hashed as a number that identifies it, followed by its fields. Links contain the hash, so these numbers
+//! and the order of the fields never change.
 
 use raft_core::ReadMode;
 
@@ -7,7 +10,7 @@ use super::table::{Hashed, variants};
 use crate::kv::{Answer, Write};
 use crate::{Operation, RetryReason};
 
-/// Reads and [writes](Write) must have distinct numbers.
+/// A [`Write`] adds its own number, 1 or 2, so a read is number 3.
 impl Hashed for Operation {
     fn add_to(&self, hash: &mut TraceHash) {
         match self {
@@ -46,7 +49,7 @@ variants!(ReadMode {
     2 = Local,
 });
 
-/// An unknown outcome must not share its number with any refusal.
+/// A refusal adds its own number, from 1 to 9 (see `reasons.rs`), so an unknown outcome is number 10.
 impl Hashed for RetryReason {
     fn add_to(&self, hash: &mut TraceHash) {
         match self {

@@ -1,4 +1,7 @@
-//! How commands are hashed.
+//! How commands enter the trace hash, the fingerprint of a history.
+//!
+//! `variants!` hashes a variant as its number followed by the listed fields, and `fields!` hashes a struct's fields.
+//! Links contain the hash, so the numbers and the order of the fields never change.
 
 use raft_core::{Change, Rule};
 

@@ -1,4 +1,7 @@
-//! How events are hashed.
+//! How events enter the trace hash, the fingerprint of a history.
+//!
+//! Each row hashes a variant as its number followed by the listed fields, except those after a semicolon. Links contain
+//! the hash, so rows are never changed or renumbered.
 
 use raft_core::Index;
 
@@ -34,7 +37,7 @@ variants!(EventKind {
     25 = AnswerLost { message, client, serial },
     26 = Returned { client, serial, from, stale, answer },
     27 = TurnedAway { client, serial, from, why },
-    // The refusal is an earlier event.
+    // `turned_away_by` follows from an earlier `TurnedAway` event.
     28 = ClientTimedOut { client, serial; turned_away_by },
     29 = Paused,
     30 = Resumed,

@@ -1,4 +1,5 @@
-//! Adding a property, a rule or a setting does not change the hash of an old link.
+//! Tests that adding a property, a rule or a setting does not change the trace hash, the fingerprint of a history that
+//! existing links contain.
 
 use raft_core::{Rule, Rules, Settings};
 
@@ -11,6 +12,7 @@ const VIOLATIONS: &str = include_str!("../../tests/violations.txt");
 
 #[test]
 fn adding_a_property_keeps_old_hashes() {
+    // Test builds have an extra property at the front of the enum, which shifts every other discriminant.
     assert_eq!(Property::ALL[0], Property::AddedLater, "shifts all the others");
     for line in VIOLATIONS.lines() {
         let (hash, code) = line.split_once(' ').expect("a hash and a code");
@@ -33,16 +35,19 @@ fn hash(part: &impl Hashed) -> TraceHash {
 #[test]
 fn adding_a_rule_keeps_old_hashes() {
     for rules in [Rules::ALL, Rules::ALL.without(Rule::Majority)] {
+        // Hashes the rules together with an imaginary new one, given as its number and whether it is on.
         let hash_with = |added: Option<(u64, bool)>| {
             let known = Rule::ALL.iter().map(|&rule| (rule.number(), rules.has(rule)));
             let mut hash = TraceHash::default();
             hash.rules(added.into_iter().chain(known));
             hash
         };
-        let next = Rule::ALL.len() as u64;
+        let new_number = Rule::ALL.len() as u64;
         assert_eq!(hash_with(None), hash(&rules));
-        assert_eq!(hash_with(Some((next, true))), hash(&rules));
-        assert_ne!(hash_with(Some((next, false))), hash(&rules));
+
+        // A new rule changes the hash only if it is switched off.
+        assert_eq!(hash_with(Some((new_number, true))), hash(&rules));
+        assert_ne!(hash_with(Some((new_number, false))), hash(&rules));
     }
 }
 
@@ -52,6 +57,7 @@ fn adding_a_setting_keeps_old_hashes() {
         settings: Settings,
         added: u64,
     }
+    // 7 stands for the new setting's default, which is left out of the hash.
     fields!(More { settings, added unless 7 });
 
     let hash_with = |added| {

@@ -1,4 +1,7 @@
-//! How messages between servers, and their entries, are hashed.
+//! How messages between servers and their entries enter the trace hash, the fingerprint of a history.
+//!
+//! A variant is hashed as a number that identifies it, followed by its fields. Links contain the hash, so the numbers
+//! and the order never change. Types whose order the macros cannot express implement `Hashed` by hand.
 
 use raft_core::{AppendEntries, Body, Configuration, Entry, InstallSnapshot, Payload, Position};
 

@@ -1,4 +1,7 @@
-//! How the nodes' reasons are hashed.
+//! How the reasons that nodes give for their decisions enter the trace hash, the fingerprint of a history.
+//!
+//! Each row hashes a variant as its number followed by the listed fields. Links contain the hash, so existing rows
+//! never change. The imported aliases are the preferred names of some variants.
 
 use raft_core::aliases::{
     ChunkOutOfOrder, InvalidMessage, NextIndexDecreased, ReadIndexStarted, SnapshotChunkReceived, StaleMessage,
@@ -79,6 +82,7 @@ variants!(IgnoreReason {
     10 = ChunkOutOfOrder { next_offset },
 });
 
+// Number 10 is taken by `RetryReason::OutcomeUnknown` in `clients.rs`.
 variants!(Refusal {
     1 = NotLeader { leader },
     2 = Transferring { to },

@@ -1,4 +1,7 @@
-//! How the nodes' settings and initial disks are hashed.
+//! How the nodes' settings and initial disks enter the trace hash, the fingerprint of a history.
+//!
+//! `fields!` hashes a struct's fields in the listed order, and `unless` skips a field that has the given value. Links
+//! contain the hash, so the order never changes.
 
 use raft_core::{ElectionStyle, Rule, Rules, Settings};
 
@@ -57,20 +60,21 @@ impl Hashed for Rules {
 }
 
 impl TraceHash {
-    /// Adds the number of each rule, and whether it is on. The order does not matter.
+    /// Hashes which rules are on. Each item is a rule's number and whether that rule is on, in any order.
     ///
     /// The rules that existed when the first link was made are always hashed. A newer rule is hashed only if it is off.
     pub(super) fn rules(&mut self, rules: impl Iterator<Item = (u64, bool)>) {
-        const FIRST: u64 = 32;
-        let off = rules
+        const ORIGINAL_RULES: u64 = 32;
+        // Bit n is set if rule n is off.
+        let off_mask = rules
             .filter(|(_, is_on)| !is_on)
-            .fold(0, |off, (number, _)| off | 1 << number);
-        for number in 0..FIRST {
-            self.word(u64::from(off & 1 << number == 0));
+            .fold(0, |off_mask, (number, _)| off_mask | 1 << number);
+        for number in 0..ORIGINAL_RULES {
+            self.word(u64::from(off_mask & 1 << number == 0));
         }
-        let later_off: u64 = off >> FIRST;
-        if later_off != 0 {
-            self.word(later_off);
+        let newer_off_mask: u64 = off_mask >> ORIGINAL_RULES;
+        if newer_off_mask != 0 {
+            self.word(newer_off_mask);
         }
     }
 }

@@ -71,6 +71,7 @@ macro_rules! fields {
     };
 }
 
+/// Hashes one field. If a default is given, a field with that value is skipped.
 macro_rules! field {
     ($hash:ident, $field:ident) => {
         $crate::history_hash::table::Hashed::add_to($field, $hash)
@@ -86,6 +87,7 @@ macro_rules! field {
 
 pub(super) use {field, fields, variants};
 
+/// Implements [`Hashed`] for newtypes around a `u64`.
 macro_rules! numbers {
     ($($type:ident)*) => {
         $(impl Hashed for $type {

@@ -1,4 +1,5 @@
-//! What answers reveal about a key's value.
+//! What the answers to clients reveal about a key's value. The linearizability checker uses these constraints to name
+//! the earlier answer that a wrong answer contradicts.
 
 use std::sync::Arc;
 
@@ -63,18 +64,19 @@ impl Operation {
 pub(super) struct AnswerConstraints(Vec<(CallId, Constraint)>);
 
 impl AnswerConstraints {
+    /// Adds the latest answer's constraint, and drops the oldest ones beyond two `Is` and one `IsNot`.
     pub(super) fn note(&mut self, call: CallId, constraint: Constraint) {
         self.0.retain(|(_, earlier)| *earlier != constraint);
         self.0.insert(0, (call, constraint));
-        let mut were = 0;
-        let mut were_not = 0;
+        let mut is_count = 0;
+        let mut is_not_count = 0;
         self.0.retain(|(_, constraint)| {
-            let (count, most) = match constraint {
-                Constraint::Is(_) => (&mut were, 2),
-                Constraint::IsNot(_) => (&mut were_not, 1),
+            let (count, limit) = match constraint {
+                Constraint::Is(_) => (&mut is_count, 2),
+                Constraint::IsNot(_) => (&mut is_not_count, 1),
             };
             *count += 1;
-            *count <= most
+            *count <= limit
         });
     }
 

@@ -1,4 +1,4 @@
-//! An explanation: the current value of a key, and what its open calls have done.
+//! An *explanation* in the linearizability checker: a key's current value, and what its open calls have done.
 //!
 //! A call is *open* from its start until it returns, and takes effect at some unknown moment in between. The checker
 //! keeps one explanation for each possibility that the answers so far allow. One explanation *covers* another if it
@@ -81,6 +81,7 @@ impl Explanation {
 impl CallState {
     /// Records that the key had this value while the call was open.
     pub(super) fn see(&mut self, operation: &Operation, value: &Value) {
+        // A read needs every distinct value. A compare-and-set only needs to know whether a value was the expected one.
         let is_equivalent = |seen: &Value| match operation {
             Operation::Read { .. } => seen == value,
             Operation::Write(Write::CompareAndSet { expected, .. }) => (seen == expected) == (value == expected),
@@ -93,18 +94,20 @@ impl CallState {
         self.seen_values.insert(pos, value.clone());
     }
 
-    /// A put that could have taken effect in a gap covers one that has taken effect, because the first can still be
-    /// applied in hindsight.
+    /// Whether this state allows everything that `other` does, apart from the values seen. A pending put with a gap
+    /// covers a put that is done, because it can still be applied in hindsight.
     pub(super) fn covers(&self, other: &CallState) -> bool {
+        // Every other call sees a value as soon as it starts.
         let is_put = self.seen_values.is_empty();
-        let done = self.done == other.done || (is_put && !self.done && self.gap);
-        done && (self.gap || !other.gap)
+        let covers_done = self.done == other.done || (is_put && !self.done && self.gap);
+        covers_done && (self.gap || !other.gap)
     }
 }
 
 /// Whether `these` are a subset of `those`. Both are sorted.
 pub(super) fn is_subset(these: &[Value], those: &[Value]) -> bool {
     let mut those = those.iter();
+    // Each `any` resumes where the previous one stopped, so this is a single pass over both lists.
     these.iter().all(|this| those.any(|that| this == that))
 }
 

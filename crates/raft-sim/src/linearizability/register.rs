@@ -1,4 +1,4 @@
-//! The checker's state for one key: its open calls, and the explanations of the answers so far.
+//! The linearizability checker's state for one key: its open calls, and the explanations of the answers so far.
 //!
 //! A call is *open* from its start until it returns. An *explanation* is one way in which the calls could have been
 //! ordered: it holds the key's current value and a state for each open call, in the same order as `Register::open`.
@@ -60,6 +60,7 @@ impl Register {
         }
     }
 
+    /// Opens a call, which sees the current value in each explanation.
     pub(super) fn called(&mut self, id: CallId, operation: &Operation) {
         self.latest_started_alone = self.open.is_empty();
         let call = OpenCall {
@@ -87,6 +88,7 @@ impl Register {
             Ok(_) | Err(TooManyExplanations) => CheckResult::Unknown,
         };
 
+        // A contradiction or an exceeded limit leaves no explanations, which suspends the checks on this key.
         self.explanations = explained.unwrap_or_default();
         let call = self.open.remove(pos);
         self.record_in_open_calls(&call, answer);

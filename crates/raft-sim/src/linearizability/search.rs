@@ -1,4 +1,4 @@
-//! The search for the explanations of an answer.
+//! The linearizability checker's search for the explanations of an answer.
 //!
 //! An *explanation* is one possible order of the calls so far: the key's value, and whether each open call has taken
 //! effect (`done`). When a call returns, the search lets open writes take effect until the call's answer is justified.
@@ -55,23 +55,28 @@ impl ExplanationSearch<'_> {
     /// Finds extensions in which the call has seen a value that `fits` and left it unchanged.
     fn see_value(&mut self, from: &Explanation, fits: &dyn Fn(&Value) -> bool) -> Result<(), TooManyExplanations> {
         let state = &from.calls[self.pos];
+        // A compare-and-set that has taken effect cannot also have failed.
         if state.done {
             return Ok(());
         }
         if state.seen_values.iter().any(fits) {
             return self.add(from.clone());
         }
+
+        // The value may come from an open put that took effect in a gap and was overwritten at once.
         if state.gap {
-            for (other, (call, state)) in self.open.iter().zip(&from.calls).enumerate() {
+            for (other, (call, other_state)) in self.open.iter().zip(&from.calls).enumerate() {
                 if let Operation::Write(Write::Put { value, .. }) = &call.operation
-                    && state.gap
-                    && !state.done
+                    && other_state.gap
+                    && !other_state.done
                     && fits(&Some(value.clone()))
                 {
                     self.add(from.apply_in_gap(self.open, other))?;
                 }
             }
         }
+
+        // The value may also come from open writes that take effect now.
         let pos = self.pos;
         self.apply_until(from, &|explanation| {
             !explanation.calls[pos].done && fits(&explanation.value)

@@ -1,3 +1,5 @@
+//! Tests the linearizability checker with short scripts of calls and answers.
+//!
 //! Each line of a script names a client, followed by a call or an answer. The calls are `put x 1`, `cas x 1 2`
 //! (compare-and-set), `read x` and `local x` (a local read). The answers are `done`, `failed` and `got 1`. A minus sign
 //! means no value. Random histories are tested in [`history`](crate::history).
@@ -178,7 +180,7 @@ fn overwritten_before_it_was_read() {
         "1 done",
     ];
     check_continued(&start, &["4 read x", "4 got 3", "2 got 1"], &[]);
-    // The two cannot both be true: if 1 came before 3, then 1 cannot be the value now.
+    // The put of 1 came either before or after the put of 3. Once client 4 has read 1, it cannot read 3 again.
     let both = ["2 got 1", "4 read x", "4 got 1", "4 read x", "4 got 3"];
     check_continued(&start, &both, &["4.3 contradicts 4.2"]);
 }
@@ -203,6 +205,8 @@ fn compare_and_set_succeeds_or_fails() {
     check(&start, &[]);
     check_continued(&start, &["3 read x", "3 got 2"], &[]);
     check_continued(&start, &["3 read x", "3 got 1"], &["3.1 contradicts 2.2"]);
+
+    // A compare-and-set must not fail if the value matches, or succeed if it does not.
     check(
         &["1 put x 1", "1 done", "2 cas x 1 2", "2 failed"],
         &["2.1 contradicts 1.1"],
@@ -267,8 +271,12 @@ fn checking_resumes_after_a_violation() {
         "a violation is reported once"
     );
     assert_eq!(script.checker.unjudged(), 2, "the other answers could not be checked");
+
+    // A read that overlaps no other call is not checked itself, but it reveals the value.
     script.run(&["2 read x", "2 got 8"]);
     assert_eq!(script.checker.unjudged(), 3);
+
+    // The next read is checked against that value.
     script.run(&["2 read x", "2 got 9"]);
     assert_eq!(script.violations[1..], ["2.4 contradicts 2.3"]);
     assert_eq!(script.checker.unjudged(), 3);

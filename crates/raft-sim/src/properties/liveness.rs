@@ -1,4 +1,8 @@
-//! Checks liveness: a healthy cluster elects a leader, and its members agree.
+//! Checks liveness: a healthy cluster elects a leader, and its members *agree*, meaning that they all apply the entries
+//! that the leader had when the voters began to follow it.
+//!
+//! A watch starts when the cluster is found healthy. It ends when the members agree, or with a violation if they come
+//! no closer to agreement for a whole timeout.
 
 use raft_core::{Index, Instant, Node, NodeId, Role, Term};
 
@@ -8,6 +12,7 @@ use crate::{Fact, Property, Server, kv};
 /// Tracks the progress of a healthy cluster.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct LivenessWatch {
+    /// When the watch started. The cluster has been healthy ever since.
     since: Instant,
     /// When the members last came closer to agreement. The deadline counts from here, because a long log takes time to
     /// replicate.
@@ -24,11 +29,11 @@ pub(super) struct LivenessWatch {
 struct CommonLeader {
     id: NodeId,
     term: Term,
-    /// The last index of its log when they had all begun to follow. The members must apply the entries up to here.
+    /// The leader's last index when all voters had begun to follow. The members must apply the entries up to here.
     end: Index,
 }
 
-/// How close the members are to the leader. A greater value is closer.
+/// How close the members are to the leader. A greater value is closer, and snapshot bytes only break ties.
 #[derive(Clone, Copy, Debug, Default, PartialEq, PartialOrd)]
 struct Agreement {
     applied_entries: u64,
@@ -63,14 +68,14 @@ impl Properties {
         timeout_us: u64,
         found: &mut Vec<Contradiction>,
     ) {
-        let Some(progress) = &mut self.progress else { return };
-        progress.update(servers, now);
+        let Some(watch) = &mut self.progress else { return };
+        watch.update(servers, now);
 
-        let behind = progress.leader.and_then(|leader| member_behind(servers, leader));
-        if progress.leader.is_some() && behind.is_none() {
+        let behind = watch.leader.and_then(|leader| member_behind(servers, leader));
+        if watch.leader.is_some() && behind.is_none() {
             self.progress = None;
-        } else if now.since_us(progress.closer_at) >= timeout_us {
-            let works = Fact::Works { since: progress.since };
+        } else if now.since_us(watch.closer_at) >= timeout_us {
+            let works = Fact::Works { since: watch.since };
             found.push(match behind {
                 Some(behind) => (Property::LogsAgree, [works, behind]),
                 None => (Property::LeaderEmerges, [works, Fact::NobodyLeads]),
@@ -84,6 +89,7 @@ impl LivenessWatch {
     /// Notes who leads, and whether the members have come closer to that leader.
     fn update(&mut self, servers: &[Server], now: Instant) {
         let current = leader_of_all(servers);
+        // Keep the original `end` while the leader stays the same, so that new writes do not move the target.
         let identity = |leader: CommonLeader| (leader.id, leader.term);
         if self.leader.map(identity) != current.map(identity) {
             self.leader = current;
@@ -105,6 +111,7 @@ impl LivenessWatch {
     }
 }
 
+/// The leader with the highest term, if all its running voters follow it.
 fn leader_of_all(servers: &[Server]) -> Option<CommonLeader> {
     let nodes = || servers.iter().filter_map(Server::node);
     let leader = nodes()

@@ -1,5 +1,5 @@
-//! Mixes servers from different worlds into one cluster. They contradict each other in every way, and each check
-//! must notice.
+//! Tests that each safety check detects a violation. A correct cluster never causes one, so these tests mix servers
+//! from independent simulations (*worlds*), whose leaders and logs contradict each other.
 
 use raft_core::Instant;
 
@@ -31,9 +31,10 @@ fn leader_position(servers: &[Server]) -> usize {
 fn two_worlds() -> (Vec<Server>, Vec<Server>) {
     let one = servers(1, "1");
     let term = |servers: &[Server]| servers[leader_position(servers)].node().unwrap().current_term();
-    let other = (2..).map(|seed| servers(seed, "2"));
-    let mut other = other.filter(|other| leader_position(other) != leader_position(&one) && term(other) == term(&one));
-    let other = other.next().unwrap();
+    let worlds = (2..).map(|seed| servers(seed, "2"));
+    let mut conflicting =
+        worlds.filter(|other| leader_position(other) != leader_position(&one) && term(other) == term(&one));
+    let other = conflicting.next().unwrap();
     (one, other)
 }
 

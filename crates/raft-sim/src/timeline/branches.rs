@@ -1,4 +1,5 @@
-//! Branches: what would have happened without a command in the past.
+//! The branches of a timeline. A command in the past changes everything after it, so the old future is kept as a
+//! *branch*, which the user can return to or compare with the current one.
 
 use raft_core::{NodeId, Term};
 
@@ -56,13 +57,17 @@ impl Timeline {
     ///
     /// The recording must have come from this timeline.
     pub fn restore(&mut self, recording: Recording, end: Moment) {
-        let contains_all = |branch: &Branch| {
-            let all = &branch.recording.commands;
-            let own = &self.recording.commands;
-            let next = all.get(own.len()).map_or(branch.end, |(moment, _)| *moment);
-            all.starts_with(own) && self.end <= next
+        // A branch contains the current one if it starts with the same commands, and neither ends nor has another
+        // command before the current one ends.
+        let contains_current = |branch: &Branch| {
+            let branch_commands = &branch.recording.commands;
+            let current_commands = &self.recording.commands;
+            let shared_until = branch_commands
+                .get(current_commands.len())
+                .map_or(branch.end, |(moment, _)| *moment);
+            branch_commands.starts_with(current_commands) && self.end <= shared_until
         };
-        let keep_current = !self.branches.iter().any(contains_all);
+        let keep_current = !self.branches.iter().any(contains_current);
         match self.branches.iter().position(|branch| branch.recording == recording) {
             Some(pos) => {
                 let branch = self.branches.remove(pos);

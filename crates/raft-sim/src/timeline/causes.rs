@@ -42,13 +42,13 @@ impl Timeline {
         let Some(timer) = effect.filter(|effect| effect.kind == EventKind::TimerFired) else {
             return event.cause;
         };
-        let since = match event.kind {
+        let milestone = match event.kind {
             EventKind::Delivered { from, .. } => self.election_of(from, event.id),
             EventKind::TimerFired if event.server == timer.server => self.role_since(timer),
             _ => None,
         };
         // A later milestone is not a cause.
-        since.filter(|since| *since < event.id).or(event.cause)
+        milestone.filter(|milestone| *milestone < event.id).or(event.cause)
     }
 
     /// The event in which `leader` was elected, if it is still the leader just before the event `before`.
@@ -112,6 +112,7 @@ impl Timeline {
     /// The decision that an event names as its [reason](Event::reason).
     #[must_use]
     pub fn reason(&self, id: EventId) -> Option<Reason> {
+        // The chain is the event followed by its reason, if it has one.
         match self.chain(id, 2, |event, _| event.reason).pop()?.kind {
             EventKind::Because(reason) => Some(reason),
             _ => None,
@@ -155,9 +156,11 @@ impl Timeline {
             .partition_point(|checkpoint| checkpoint.world.events() < id.0);
         let mut player = match before.checked_sub(1) {
             Some(pos) => self.checkpoints[pos].clone(),
+            // The event belongs to the cluster's startup, which precedes the first checkpoint.
             None => Replayer::with_observer(&self.recording, &mut events),
         };
         let is_before = |player: &Replayer| player.world.steps() < self.end.step && player.world.events() < id.0;
+        // Each step appends its events to `events`.
         while is_before(&player) && player.step(&self.recording, &mut events) {}
         events
     }

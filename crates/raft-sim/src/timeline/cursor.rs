@@ -19,13 +19,13 @@ impl Cursor {
 }
 
 impl Timeline {
-    /// Creates a second cursor at some point before `at`.
+    /// Creates a second cursor at the last checkpoint before `at`, or at the start if there is none.
     #[must_use]
     pub fn cursor_before(&self, at: Instant) -> Cursor {
-        let passed = self
+        let earlier_checkpoints = self
             .checkpoints
             .partition_point(|checkpoint| checkpoint.world.now() < at);
-        Cursor(self.checkpoints[passed.saturating_sub(1)].clone())
+        Cursor(self.checkpoints[earlier_checkpoints.saturating_sub(1)].clone())
     }
 
     /// Moves a second cursor forward to a time, but not beyond the end of the timeline. Calls `observe` with each event

@@ -1,4 +1,5 @@
-//! What a timeline remembers of the events that it has seen.
+//! A timeline's record of events. It keeps only the recent events in full. *Milestones*, such as elections, commits and
+//! crashes, are kept for the whole branch of the history.
 
 use super::milestones::Milestone;
 use crate::{Event, Observer};
@@ -10,7 +11,8 @@ pub(super) struct Journal {
     pub(super) events: Vec<Event>,
     /// The milestones reached so far on this branch, oldest first.
     pub(super) milestones: Vec<Milestone>,
-    /// The last event that has been checked for a milestone. Replayed events are not checked again.
+    /// The ID of the last event that has been checked for a milestone. Seeking replays events, and this keeps their
+    /// milestones from being added twice. IDs count from 1, so an event count is also the latest event's ID.
     searched: u64,
 }
 

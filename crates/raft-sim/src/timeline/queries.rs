@@ -8,24 +8,25 @@ use super::Timeline;
 use crate::{ClientId, Command, Event, InFlight, MessageId, World, kv};
 
 impl Timeline {
-    /// Replays the events between two times, and perhaps some before them.
+    /// Replays the events between two times. The replay starts at a checkpoint, so `observe` can also receive events
+    /// from before `from`.
     pub fn replay_between(&self, from: Instant, until: Instant, mut observe: impl FnMut(&Event)) {
         self.advance_cursor(&mut self.cursor_before(from), until, |_, event| observe(event));
     }
 
-    /// Looks up a message that was sent in the event `with`.
+    /// Looks up a message that was sent in `event`.
     #[must_use]
-    pub fn message_sent(&self, with: &Event, message: MessageId) -> Option<InFlight> {
-        right_after(self, with, |world| {
+    pub fn message_sent(&self, event: &Event, message: MessageId) -> Option<InFlight> {
+        right_after(self, event, |world| {
             world.in_flight().find(|in_flight| in_flight.id == message).cloned()
         })
     }
 
-    /// Looks up a disk write that was issued in the event `with`.
+    /// Looks up a disk write that was issued in `event`.
     #[must_use]
-    pub fn write_issued(&self, with: &Event, seq: Seq) -> Option<Write<kv::Command>> {
-        right_after(self, with, |world| {
-            let mut writes = world.server(with.server?)?.disk().writes();
+    pub fn write_issued(&self, event: &Event, seq: Seq) -> Option<Write<kv::Command>> {
+        right_after(self, event, |world| {
+            let mut writes = world.server(event.server?)?.disk().writes();
             writes.find_map(|(number, write, _)| (number == seq).then(|| write.clone()))
         })
     }
@@ -45,15 +46,16 @@ impl Timeline {
         workload.is_none_or(|workload| client.0 > workload.clients)
     }
 
-    /// The settings that were in effect before the command that set `settings`.
+    /// The settings that were in effect before the command that set `settings`. The command is identified by its `Arc`
+    /// pointer, because several commands can set equal values.
     #[must_use]
     pub fn settings_before(&self, settings: &Arc<Settings>) -> &Settings {
         let recording = self.recording();
         let mut before = &recording.config.raft;
         for (_, command) in &recording.commands {
             match command {
-                Command::SetSettings(set) if Arc::ptr_eq(set, settings) => break,
-                Command::SetSettings(set) if set.check().is_ok() => before = set,
+                Command::SetSettings(recorded) if Arc::ptr_eq(recorded, settings) => break,
+                Command::SetSettings(recorded) if recorded.check().is_ok() => before = recorded,
                 _ => {}
             }
         }
@@ -64,8 +66,8 @@ impl Timeline {
 /// Replays the history to just after an event and runs `query` on the world.
 fn right_after<T>(timeline: &Timeline, event: &Event, query: impl Fn(&World) -> Option<T>) -> Option<T> {
     let mut result = None;
-    timeline.advance_cursor(&mut timeline.cursor_before(event.at), event.at, |world, passed| {
-        if passed.id == event.id {
+    timeline.advance_cursor(&mut timeline.cursor_before(event.at), event.at, |world, replayed| {
+        if replayed.id == event.id {
             result = query(world);
         }
     });

@@ -58,18 +58,19 @@ impl World {
             };
             self.clients[pos].remember_latest(latest);
         }
-        let called = EventKind::Called {
+        let kind = EventKind::Called {
             client,
             serial,
             operation: operation.clone(),
         };
-        let called = self.emit(cause, None, called, observer);
+        let called = self.emit(cause, None, kind, observer);
         self.check_properties(called, observer, |properties, _, _| {
             properties.call_started(client, serial, &operation);
         });
         self.send_request(pos, called, observer);
     }
 
+    /// Sends the next attempt at the client's current call and starts its timeout.
     fn send_request(&mut self, pos: usize, cause: EventId, observer: &mut dyn Observer) {
         let Some(request) = self.clients[pos].next_request() else {
             return;
@@ -179,14 +180,14 @@ impl World {
             ReplyAction::Ignore => (),
             ReplyAction::Return(answer, call) => {
                 let stale = call.is_stale(&answer, applied);
-                let returned = EventKind::Returned {
+                let kind = EventKind::Returned {
                     client,
                     serial,
                     from,
                     answer: answer.clone(),
                     stale,
                 };
-                let returned = self.emit(Some(sent_by), None, returned, observer);
+                let returned = self.emit(Some(sent_by), None, kind, observer);
                 self.check_properties(returned, observer, |properties, _, found| {
                     properties.call_returned(returned, client, &call, from, &answer, found);
                 });

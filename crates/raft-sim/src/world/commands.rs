@@ -106,7 +106,7 @@ impl World {
             Command::SetServerSettings { server, settings } => self.set_server_settings(*server, settings),
         }
 
-        // A client's request does not disturb the cluster.
+        // Any command except a client's request may disturb the cluster, so the deadline for making progress restarts.
         if !matches!(command, Command::Ask { .. }) {
             self.restart_liveness();
         }
@@ -195,6 +195,7 @@ impl World {
         self.update_timer(pos, cause);
     }
 
+    /// Sets one server's write times. If `server` is `None`, sets them for all servers, including those added later.
     fn set_disk(&mut self, server: Option<NodeId>, disk: &DiskConfig) {
         if disk.write_us_min > disk.write_us_max {
             return;

@@ -1,4 +1,7 @@
 //! Finishes disk writes and notifies the nodes.
+//!
+//! A write carries its server's `incarnation`, the number of times the server has started, so that a write from before
+//! a crash is ignored. A message that depends on a write is *held* until that write is durable.
 
 use std::sync::Arc;
 
@@ -27,6 +30,7 @@ impl World {
         if server.incarnation != incarnation || server.running.is_none() {
             return;
         }
+        // A stalled disk keeps the write, which is scheduled again when the stall ends.
         if server.disk.hold_if_stalled(done).is_none() {
             return;
         }
@@ -39,6 +43,7 @@ impl World {
         server.disk.complete(seq);
         let event = self.emit(Some(issued_by), Some(id), EventKind::WriteDurable { seq }, observer);
         let running = self.servers[pos].running.as_mut().expect("the server is running");
+        // Only a paused server has a backlog. Its disk keeps working, but its node is not told until it resumes.
         match &mut running.backlog {
             Some(backlog) => backlog.push(Arc::new(Scheduled::WriteNoticed {
                 server: id,
@@ -79,6 +84,7 @@ impl World {
             .extract_if(.., |held| disk.is_durable(held.after))
             .collect();
         for HeldMessage { reason, message, .. } in released {
+            // Attribute the message to the decision that the node made when it created the message.
             self.reason = reason;
             self.send(Arc::unwrap_or_clone(message), cause, observer);
         }

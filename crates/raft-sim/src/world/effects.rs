@@ -16,6 +16,7 @@ use crate::{EventId, EventKind, Observer, Properties, RetryReason, kv};
 
 impl World {
     /// Carries out the effects of one call, in order. `led_before` is the [`leadership`] of the node before the call.
+    /// `missing` says which switched-off rule, if any, would have changed each effect.
     pub(super) fn interpret(
         &mut self,
         pos: usize,
@@ -56,6 +57,7 @@ impl World {
             }
         }
         self.reason = None;
+        // If the leader has just stepped down, the clients that are waiting on its writes may need to retry.
         if led_before.is_some() {
             self.release_writers(pos, cause.event, observer);
         }
@@ -200,7 +202,8 @@ impl World {
             .expect("only a running node restores");
         running.state = kv::Store::restore(&snapshot.data);
         let last = snapshot.last;
-        // A snapshot does not say whether these writes were applied. In old links, their clients time out and retry.
+        // A snapshot does not say whether the pending writes at its indexes were applied. If former leaders stay
+        // silent, as in old links, those writes are forgotten here, and their clients time out and retry.
         if !self.config.former_leaders_answer {
             running.writes.retain(|write| write.index > last.index);
         }

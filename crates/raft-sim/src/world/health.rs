@@ -18,7 +18,8 @@ impl World {
         self.is_healthy_among(&self.members())
     }
 
-    /// Like [`World::is_healthy`], but only for these servers and the links between them.
+    /// Like [`World::is_healthy`], but only these servers and the links between them must work. The timing requirement
+    /// still covers the disks and clocks of all servers.
     #[must_use]
     pub fn is_healthy_among(&self, ids: &[NodeId]) -> bool {
         let mut servers = self.servers.iter().filter(|server| ids.contains(&server.id()));
@@ -35,8 +36,10 @@ impl World {
         let settings = &self.settings;
         let latency_us = self.network.latency_us_max(ids);
         let slowest_write = self.servers.iter().map(|server| server.disk.config.write_us_max).max();
+        // A broadcast takes a round trip and one disk write.
         let broadcast_us = latency_us.saturating_mul(2).saturating_add(slowest_write.unwrap_or(0));
 
+        // In the worst case, the slowest clock sends the heartbeats and the fastest clock waits for them.
         let drifts = || self.servers.iter().map(|server| server.clock.drift_ppm());
         let heartbeat_us = real_us(settings.heartbeat_interval_us, drifts().min().unwrap_or(0));
         let timeout_us = real_us(settings.leader_stickiness_us(), drifts().max().unwrap_or(0));
@@ -66,11 +69,10 @@ impl World {
     /// How long a healthy cluster may take to elect a leader and reach agreement: 20 times the maximum election
     /// timeout.
     ///
-    /// Two-stage elections take longer and have a longer tail. If only one server's log can win but another server
-    /// becomes a candidate first, the same thing is likely to happen in the next term, because all servers wait about
-    /// equally long. With 2 to 5 servers and default timing, the measured median is 1.2 s and the 99th percentile is 12
-    /// s, and every further 6 s is ten times rarer. Two-stage elections therefore get 60 attempts, each consisting of a
-    /// heartbeat timeout, a delay and a failed campaign.
+    /// Two-stage elections instead get 60 attempts, each consisting of a heartbeat timeout, a delay and a failed
+    /// campaign. They have a long tail: if only one server's log can win but another server campaigns first, that is
+    /// likely to repeat in the next term, because all servers wait about equally long. With 2 to 5 servers and default
+    /// timing, the measured median is 1.2 s, the 99th percentile is 12 s, and every further 6 s is ten times rarer.
     #[must_use]
     pub fn liveness_timeout_us(&self) -> u64 {
         let timeout_us_max = self.settings.election_timeout_us_max;

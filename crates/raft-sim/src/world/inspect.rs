@@ -89,6 +89,7 @@ impl World {
         }
     }
 
+    /// The settings of the server at `pos` in `servers`. Even a server with its own settings uses the common rules.
     pub(super) fn settings_at(&self, pos: usize) -> Settings {
         let own = self.servers[pos].settings.as_ref();
         Settings {

@@ -1,4 +1,7 @@
 //! The network: sends, duplicates and delivers messages.
+//!
+//! A message's fate is drawn when it is sent. A lost message is still queued, so that it travels halfway before
+//! `handle_arrival` reports the loss.
 
 use std::sync::Arc;
 
@@ -74,7 +77,7 @@ impl World {
     }
 
     pub(super) fn schedule_arrival(&mut self, in_flight: InFlight) {
-        // If a delayed message that is to be lost has already passed the halfway point, it is lost now.
+        // A lost message ends halfway to its receiver. Never schedule that in the past.
         let at = in_flight.ends_at().max(self.now);
         self.queue.schedule(at, Scheduled::Arrival(in_flight));
     }
@@ -99,6 +102,7 @@ impl World {
             return backlog.push(Arc::new(Scheduled::Arrival(in_flight)));
         }
 
+        // The receiving server's position, or `None` if the message is lost or the server is not running.
         let receiver = pos.filter(|&pos| !in_flight.lost && self.servers[pos].running.is_some());
         let InFlight {
             id: message,

@@ -34,7 +34,8 @@ impl World {
         self.update_timer(pos, started);
     }
 
-    /// Calls a node with an input, or lets its timers expire, and carries out the effects.
+    /// Passes an input to a node and carries out the effects. If `input` is `None`, the node handles its expired
+    /// timers.
     pub(super) fn call_node(
         &mut self,
         pos: usize,
@@ -59,7 +60,8 @@ impl World {
         self.maybe_take_snapshot(pos, cause.event, observer);
     }
 
-    /// Makes one call to a node and carries out the effects.
+    /// Makes one call to a node and carries out the effects. `call` returns the *missing rules*: the switched-off rules
+    /// that would have changed those effects.
     fn run_node(
         &mut self,
         pos: usize,
@@ -89,6 +91,8 @@ impl World {
         }
     }
 
+    /// Snapshots a running server's state machine and compacts its log, unless nothing has been committed since the
+    /// last snapshot.
     pub(super) fn take_snapshot(
         &mut self,
         pos: usize,
@@ -105,8 +109,8 @@ impl World {
         }
 
         // A snapshot must name the members. A server that joined later may have to get them from its host.
-        let tells_members = self.config.newcomers_know_initial_members && !running.node.knows_members_at(index);
-        let initial_members = tells_members.then(|| self.config.initial_members());
+        let needs_initial_members = self.config.newcomers_know_initial_members && !running.node.knows_members_at(index);
+        let initial_members = needs_initial_members.then(|| self.config.initial_members());
         let data = running.state.snapshot();
         self.run_node(pos, cause.into(), observer, |node, now, effects| {
             if let Some(members) = initial_members {

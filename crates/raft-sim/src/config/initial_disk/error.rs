@@ -1,4 +1,5 @@
-//! Why a cluster cannot start from its initial disks.
+//! Why a cluster cannot start from its *initial disks*: the logs, terms and votes that its configuration gives the
+//! servers.
 
 use std::fmt;
 

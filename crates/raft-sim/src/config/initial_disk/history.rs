@@ -1,4 +1,5 @@
-//! Checks that some history of Raft could have led to the initial disks.
+//! Checks that some history of Raft could have led to the *initial disks*: the logs, terms and votes with which a
+//! cluster is configured to start.
 //!
 //! There are three stages: each disk must be valid by itself, each pair of logs must satisfy Log Matching, and every
 //! term that has entries must have had an [`Election`] that some server could win.
@@ -41,8 +42,8 @@ pub(crate) fn complete(config: &Config) -> Result<Vec<InitialDisk>, InitialDiskE
     Ok(disks)
 }
 
-/// Like [`complete`], but also requires that each entry survived the elections after it. This check is only for terms
-/// that we choose, because released links contain disks that fail it.
+/// Like [`complete`], but also requires that each entry could have survived the later elections. Only
+/// `Config::choose_initial_terms` is this strict, because existing links contain disks that would fail.
 pub(super) fn check_strictly(config: &Config) -> Result<(), InitialDiskError> {
     complete(config)?;
     let last_terms = config.initial_disks.iter().map(|disk| disk.last().term);
@@ -98,8 +99,8 @@ fn check_disk(disk: &InitialDisk, servers: u64) -> Result<(), Problem> {
     }
 }
 
-/// A term has one leader, which only appends, so the term's entries follow the same entry in every log. Log Matching
-/// follows by induction.
+/// Checks that two logs satisfy Log Matching. A term has one leader, which only appends, so the term's first entry must
+/// follow the same entry, its *base*, in both logs. Log Matching follows by induction.
 fn check_pair(disk: &InitialDisk, other: &InitialDisk) -> Result<(), Problem> {
     if disk.server == other.server {
         return Err(Problem::RepeatedServer);
@@ -132,7 +133,7 @@ fn check_pair(disk: &InitialDisk, other: &InitialDisk) -> Result<(), Problem> {
     Ok(())
 }
 
-/// A leader creates at most one entry with a given index in its term (§5.3).
+/// Checks that two disks give the same command to each entry that they share (§5.3).
 fn check_commands(disk: &InitialDisk, other: &InitialDisk) -> Result<(), Problem> {
     for entry in disk.positions() {
         if let Some(command) = disk.command(entry)
@@ -150,7 +151,7 @@ fn check_commands(disk: &InitialDisk, other: &InitialDisk) -> Result<(), Problem
 struct Election<'a> {
     config: &'a Config,
     term: Term,
-    /// The disk with the most entries from this term.
+    /// The disk with the most entries from this term, which is the best evidence of the winner's log.
     witness: &'a InitialDisk,
     /// The winner's last entry at the time.
     base: Position,
@@ -237,12 +238,14 @@ impl Election<'_> {
     /// entry, another server must have kept it without voting, and each server can keep only one branch of the log.
     fn check_survivors(&self) -> Result<(), InitialDiskError> {
         let term = self.term;
-        let (later, same): (Vec<_>, Vec<_>) = in_term(self.config, term).partition(|disk| disk.term > term);
+        let (in_later_term, in_this_term): (Vec<_>, Vec<_>) =
+            in_term(self.config, term).partition(|disk| disk.term > term);
         let is_ahead = |disk: &InitialDisk| disk.last_before(term) > self.base;
 
         // Count the branches that beat the winner's log. Each needs a server in a later term that did not vote.
-        let mut ahead: Vec<_> = later.iter().filter(|disk| is_ahead(disk)).collect();
+        let mut ahead: Vec<_> = in_later_term.iter().filter(|disk| is_ahead(disk)).collect();
         ahead.sort_by_key(|disk| disk.last_before(term));
+        // An entry is the tip of a branch if none of the more up-to-date logs contains it.
         let ends_branch = |&nth: &usize| {
             let entry = ahead[nth].last_before(term);
             !ahead[nth + 1..].iter().any(|other| other.has(entry))
@@ -250,15 +253,16 @@ impl Election<'_> {
         let branches = (0..ahead.len()).filter(ends_branch).count();
 
         // The servers in later terms must also supply the votes that those still in this term cannot.
-        let same_term_voters = same.iter().filter(|disk| !is_ahead(disk)).count();
+        let same_term_voters = in_this_term.iter().filter(|disk| !is_ahead(disk)).count();
         let later_voters = self.config.majority().saturating_sub(same_term_voters);
         match ahead.first() {
-            Some(voter) if branches + later_voters > later.len() => Err(self.leader_behind(voter)),
+            Some(voter) if branches + later_voters > in_later_term.len() => Err(self.leader_behind(voter)),
             _ => Ok(()),
         }
     }
 
-    /// A leader keeps the log with which it was elected at least until it moves to a later term.
+    /// Whether this server could have been the winner. A leader keeps the log with which it was elected at least until
+    /// it moves to a later term.
     fn could_have_led(&self, disk: &InitialDisk) -> bool {
         disk.term > self.term || disk.last_before(self.term) == self.base
     }

@@ -1,4 +1,5 @@
-//! The text form of zones, which is the same in scenarios, attributes, addresses and the page's menu.
+//! Parses and formats *zones*, groups of servers that are close together. Scenarios, HTML attributes, URLs and the
+//! page's menu all use this syntax.
 //!
 //! The standard syntax is `east: 2 + west: 2/1L + cloud: 1 @ 2, 30, 30 ms`. Each zone has an optional name and a size,
 //! where `2/1L` means two voters and one learner. The optional round-trip times after `@` are in milliseconds: either
@@ -63,7 +64,7 @@ impl FromStr for Zones {
             return Err(ZonesError::RoundTrips { pairs: 0 });
         }
         zones.round_trips_us = match times {
-            // `check` refuses the empty list that unreadable times leave.
+            // Unreadable times become an empty list, which `check` rejects below.
             Some(times) => read_times(times).unwrap_or_default(),
             None => vec![ROUND_TRIP_US_DEFAULT],
         };
@@ -113,7 +114,8 @@ fn rewrite_named_zones(text: &str) -> Option<String> {
     let mut zones = Vec::new();
     let mut name = Vec::new();
     for word in text.split(is_separator).filter(|word| !word.is_empty()) {
-        // Chinese has no spaces. After a Latin letter, as in `dc1`, a number is part of the name.
+        // Chinese has no spaces, so the size is the word's ASCII suffix: `2` in `北京2`. For `dc1`, that suffix is the
+        // whole word, which is not a size and so belongs to the name.
         let size = word.rsplit(|letter: char| !letter.is_ascii()).next()?;
         if read_size(size).is_none() {
             name.push(word);
@@ -225,7 +227,7 @@ impl Zones {
             return None;
         }
         let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
-        // With exactly three decimals, the digits are the microseconds.
+        // Padded to three decimals, the digits are the microseconds: `2.5` becomes `2500`. More decimals are rejected.
         let padding = "000".get(fraction.len()..)?;
         let us = format!("{whole}{fraction}{padding}").parse().ok()?;
         (us <= Zones::ROUND_TRIP_US_MAX).then_some(us)

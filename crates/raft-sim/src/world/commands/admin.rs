@@ -25,13 +25,14 @@ impl World {
             return;
         }
 
-        let has_leader = match receiver {
+        // Only a leader can accept the change, so no servers are created for a request to anyone else.
+        let asks_leader = match receiver {
             None => self.leader().is_some(),
             Some(id) => self.node_of(id).and_then(leadership).is_some(),
         };
-        if has_leader && !matches!(change, Change::Remove(_)) {
-            let last = named.iter().map(|id| id.0).max().unwrap_or(0);
-            for id in self.servers.len() as u64 + 1..=last {
+        if asks_leader && !matches!(change, Change::Remove(_)) {
+            let highest_id = named.iter().map(|id| id.0).max().unwrap_or(0);
+            for id in self.servers.len() as u64 + 1..=highest_id {
                 self.add_server(NodeId(id), cause, observer);
             }
         }
@@ -43,6 +44,7 @@ impl World {
         }
     }
 
+    /// Creates and starts a server with an empty disk. The current partition applies to it too.
     fn add_server(&mut self, id: NodeId, cause: EventId, observer: &mut dyn Observer) {
         let disk = self.disk_config.clone();
         self.servers.push(Server::new(id, Configuration::default(), disk));

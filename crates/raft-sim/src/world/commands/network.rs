@@ -26,6 +26,7 @@ impl World {
         }
     }
 
+    /// Replaces all current cuts with cuts between the groups.
     pub(super) fn partition(&mut self, groups: &[Vec<NodeId>], cause: EventId, observer: &mut dyn Observer) {
         self.network.heal_all();
         self.network.set_groups(Some(groups));
@@ -52,12 +53,13 @@ impl World {
         cause: EventId,
         observer: &mut dyn Observer,
     ) {
-        for lost in self.queue.remove_in_flight(matches) {
+        for dropped in self.queue.remove_in_flight(matches) {
+            // `handle_arrival` reports the loss with `sent_by` as its cause, which here is the command.
             self.handle_arrival(
                 InFlight {
                     lost: true,
                     sent_by: cause,
-                    ..lost
+                    ..dropped
                 },
                 observer,
             );

@@ -1,5 +1,5 @@
 //! Commands that change Raft's settings while the cluster runs. A server uses the common settings unless it has been
-//! given its own. The rules are always the same on all servers.
+//! given its own. The *rules*, the parts of Raft that a user can switch off, are always the same on all servers.
 
 use std::sync::Arc;
 
@@ -20,6 +20,7 @@ impl World {
         });
     }
 
+    /// Gives all servers these settings and discards their own. Invalid settings are ignored.
     pub(super) fn set_settings(&mut self, settings: &Settings) {
         if settings.check().is_ok() {
             self.servers.iter_mut().for_each(|server| server.settings = None);
@@ -38,7 +39,8 @@ impl World {
 
     /// Changes the common settings. Servers that have their own keep them, except for the rules.
     fn change_settings(&mut self, settings: &Settings) {
-        // Messages and log entries that were created while a rule was off remain after it is switched back on.
+        // With some rules off, nodes create messages and entries that correct Raft never would. Those remain after the
+        // rule is switched back on, so the cluster stays marked as broken.
         let is_broken = !self.settings.rules.keep_messages_sound() || !settings.rules.keep_messages_sound();
         let rules = if is_broken {
             settings.rules.in_a_broken_cluster()
@@ -62,6 +64,7 @@ impl World {
         if let Some(running) = &mut server.running {
             let changed = running.node.change_settings(now, settings);
             changed.expect("the settings have been checked");
+            // The latest event is the command that changed the settings.
             let cause = EventId(self.events);
             self.update_timer(pos, cause);
         }
