@@ -138,7 +138,8 @@ async function measureCrowdedPlayback() {
 }
 
 /**
- * Whether `crowded` gets 50 to 100 messages. The count is the same on every machine, so `cargo xtask test` checks it.
+ * Checks that the crowded cluster keeps 50 to 100 messages in flight. The count is the same on every machine, so
+ * `cargo xtask test` runs this measurement too.
  */
 async function countCrowdedMessages() {
   const page = await openPage(urlOf(dist, CROWDED));
@@ -193,7 +194,7 @@ async function compareWithCircles(what, { shapes, address, prepare }) {
   report(`main thread, ${what} to ${shapes} circles`, page / circles, "times", { atMost: 1.2, aim: 0.5 });
 }
 
-/** How much of ten seconds the main thread works. Fails if the page shows the same time after them. */
+/** The fraction of ten seconds for which the main thread is busy. Throws if simulated time does not advance. */
 async function busyShare(address, prepare) {
   const page = await openPage(address);
   await prepare?.(page);
@@ -267,7 +268,7 @@ async function measureSimulation() {
   report("the page to native", median(speeds) / Number(figure), "times");
 }
 
-/** Ten minutes of history, written to ten times a second; gives how long that took, in ms. */
+/** Simulates ten minutes with ten writes a second. Returns the real time that this took, in ms. */
 function recordHistory(page) {
   return page.locator("raft-playground").evaluate(
     (element, [end, every]) => {

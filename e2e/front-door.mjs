@@ -13,7 +13,7 @@ const repoPath = (name) => fileURLToPath(new URL(`../${name}`, import.meta.url))
 
 // With this seed, S1 wins the first election, and the election after its crash has a single candidate.
 const SEED = 19;
-// Between two heartbeats, so that the entry travels alone.
+// When the pictured write is sent: between two heartbeats, so that the entry travels alone.
 const WRITE_US = 722_000;
 const CRASH_US = 820_000;
 
@@ -83,6 +83,7 @@ async function saveClip() {
       element.seek(crashUs);
       const { leader } = element.snapshot();
       element.crash(leader);
+      // Advance until another server leads.
       while ([null, leader].includes(element.snapshot().leader)) element.seek(element.snapshot().nowUs + 1_000);
       const gif = await element.toGIF({ fromUs, toUs: element.snapshot().nowUs + 45_000 });
       return [...new Uint8Array(await gif.arrayBuffer())];

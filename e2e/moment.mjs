@@ -1,17 +1,18 @@
 // A lively moment: a leader and a candidate, a crashed server, entries from several terms, and messages in flight.
 // Screenshots use it, and so do checks that must hold however full the page is.
 
-/** Takes a playground to that moment; runs in the page. The moment only changes if histories do. */
+/** Tries seeds in order until one reaches a lively moment, and pauses there. Runs in the page. */
 export async function goToLivelyMoment(element) {
   await element.ready;
   element.pause();
-  const here = () => {
+  const isLively = () => {
     const { leader, servers, messages } = element.snapshot();
     const has = (role) => servers.some((server) => server.role === role);
     return leader && has("candidate") && has("crashed") && messages.length >= 6;
   };
   // Two leaders crash and the first one restarts; then two candidates run in the third election at once.
-  const tell = () => {
+  // Returns whether the current seed reaches a lively moment. Times are in simulated microseconds.
+  const playUntilLively = () => {
     element.seek(600_000);
     const first = element.snapshot().leader;
     if (!first) return false;
@@ -33,13 +34,13 @@ export async function goToLivelyMoment(element) {
     element.crash(second);
     for (let us = 2_000_000; us < 2_400_000; us += 2_000) {
       element.seek(us);
-      if (here()) return true;
+      if (isLively()) return true;
     }
     return false;
   };
   for (let seed = 1; seed <= 200; seed++) {
     element.seed = seed;
-    if (tell()) return;
+    if (playUntilLively()) return;
   }
   throw new Error("none of the first 200 seeds has such a moment");
 }

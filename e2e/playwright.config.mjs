@@ -47,8 +47,8 @@ export default defineConfig({
   // A test that only passes on a retry has failed.
   retries: 0,
   forbidOnly: true,
-  // The page animates in real time: a browser needs a core to itself, and a larger machine keeps some for the rest. A
-  // throttled one leaves its core idle for much of the time.
+  // The page animates in real time: each browser needs a core to itself, and a quarter of the cores stay free. A
+  // throttled browser is often idle, so more of them fit: 4 cores get 3 workers, or 6 with a throttle of 3.
   workers: Math.min(8, Math.ceil((availableParallelism() * 0.75 * (1 + throttle)) / 2)),
   timeout: 60_000,
   expect: { timeout: 15_000 },

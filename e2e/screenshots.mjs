@@ -1,5 +1,5 @@
-// `npm run screenshots`: pictures of a lively moment, wide and narrow, light and dark, in both languages, into
-// screenshots/. They are for manual review; nothing compares them.
+// `npm run screenshots`: saves pictures of a busy cluster to screenshots/, in several window sizes, both themes and
+// both languages. They are for manual review; nothing compares them.
 
 import { mkdirSync, rmSync } from "node:fs";
 

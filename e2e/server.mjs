@@ -51,7 +51,7 @@ export function serve(folder, port, { brotli = false } = {}) {
   });
 }
 
-/** `compressed` keeps the files that have been compressed, if the server compresses. */
+/** Answers one request. `compressed` caches Brotli bodies by path, and is undefined if compression is off. */
 async function handleRequest(root, request, response, compressed) {
   const found = await findFile(root, request.url).catch(() => undefined);
   if (!found) {
@@ -79,6 +79,7 @@ async function handleRequest(root, request, response, compressed) {
 async function findFile(root, address) {
   const asked = decodeURIComponent(new URL(address, "http://localhost").pathname);
   const strict = asked.startsWith(STRICT);
+  // "/strict/a.js" becomes "/a.js".
   const path = strict ? asked.slice(STRICT.length - 1) : asked;
   const file = join(root, path.endsWith("/") ? `${path}index.html` : path);
   if (!file.startsWith(root + sep)) return undefined;

@@ -58,7 +58,7 @@ test("a folder gets an image beside each script, and --check finds those that ar
   assert.match(read("docs/guide/b c.raft.svg"), /<title>Add a learner\. infra1 leads.*After member add/);
   assert.equal(sourceIn(read("docs/zh.raft.svg")).lang, "zh");
 
-  // As Git checks them out on Windows.
+  // CRLF line endings, as Git checks them out on Windows, do not make an image stale.
   for (const name of ["docs/a.raft", "docs/a.raft.svg"]) write(name, read(name).replaceAll("\n", "\r\n"));
   assert.equal(runCli("render", "docs", "--check").status, 0);
 
@@ -170,12 +170,13 @@ test("a refusal names the file or the option", () => {
   ]) {
     const refused = runCli(...words.split(" "));
     assert.match(refused.stderr, message);
-    assert.deepEqual([refused.status, refused.stdout], [status, ""], words);
+    assert.equal(refused.status, status, words);
+    assert.equal(refused.stdout, "", words);
   }
 });
 
 test("copy replaces the files of another version, and no others", () => {
-  // An older package has another program, under another name.
+  // Fake an older version of the package, whose WebAssembly file has a different name.
   cpSync(packageFolder, join(cwd, "older"), { recursive: true });
   const program = readdirSync(packageFolder).find((name) => name.endsWith("_bg.wasm"));
   renameSync(join(cwd, "older", program), join(cwd, "older/web-old_bg.wasm"));

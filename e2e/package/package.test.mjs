@@ -12,7 +12,7 @@ import { chromium } from "playwright-core";
 
 import { needs } from "../machine.mjs";
 import { failOnce } from "../network.mjs";
-import { chromium as settings } from "../playwright.config.mjs";
+import { chromium as chromiumSettings } from "../playwright.config.mjs";
 import { npm, pack, packageFolder, run } from "../programs.mjs";
 import { serve } from "../server.mjs";
 import { t } from "../texts.mjs";
@@ -28,7 +28,7 @@ let browser;
 
 before(async () => {
   install(pack(tempFolder));
-  if (!needs("Chromium").skip) browser = await chromium.launch(settings.launchOptions);
+  if (!needs("Chromium").skip) browser = await chromium.launch(chromiumSettings.launchOptions);
 });
 
 after(async () => {
@@ -44,6 +44,7 @@ test("the tarball contains the required files and nothing else", () => {
   const others = files.filter((name) => !/\.(js|wasm|html|css|svg)$/.test(name));
   assert.deepEqual(others, ["LICENSES.txt", "README.md", "cli.mjs", "frame.d.ts", "index.d.ts", "package.json"]);
 
+  // Bundlers only follow imports, so each WebAssembly file must also be imported as a script.
   for (const name of files.filter((name) => name.endsWith(".wasm"))) {
     assert.ok(
       texts.some((text) => text.includes(`import("./packed.${name}.js")`)),

@@ -85,11 +85,13 @@ for (const [name, launch] of Object.entries({
     const link = await page.locator("raft-playground").evaluate((element) => element.shareUrl());
     assert.match(link, /^file:.*\/raft-playground\.html#v1\./);
 
+    // The editor, which normally loads on demand, is in the file too.
     await page.keyboard.press("Escape");
     await page.getByRole("button", { name: t("share.share") }).click();
     await page.getByRole("button", { name: t("share.edit") }).click();
     await page.getByText(t("editor.works")).waitFor();
 
+    // The file also works in a frame, and requests nothing but HTML.
     await page.goto(`${pathToFileURL(folder)}/slides.html`);
     const slide = page.frameLocator("iframe");
     await slide.getByRole("button", { name: zh("controls.play") }).waitFor();

@@ -15,7 +15,7 @@ import { isChosen, Project } from "./project.mjs";
 const apps = fileURLToPath(new URL("apps", import.meta.url));
 /** Further arguments for the build, for systems with several bundlers. */
 const VARIANTS = { next: [["--turbopack"], ["--webpack"]] };
-/** These render their page on the server, and it also has a figure's image. */
+/** The apps that render their page on the server. Their pages also contain a figure's image. */
 const HYDRATED = ["next", "nuxt"];
 
 process.env.NEXT_TELEMETRY_DISABLED = "1";
@@ -37,7 +37,7 @@ async function exerciseApp(page, address) {
   await playground.evaluate((element) => element.setAttribute("lang", "zh"));
   await playground.getByRole("button", { name: zh("controls.pause") }).waitFor();
 
-  // The site names no page, so a link leads to the element itself.
+  // The app configures no separate page for shared links, so a link reopens the same history in this element.
   const [link, hash] = await playground.evaluate(
     (element) => (element.pause(), [element.shareUrl(), element.snapshot().traceHash]),
   );

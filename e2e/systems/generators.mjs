@@ -1,5 +1,11 @@
-// How to build each site of generators/. `page` gets the figure, the last of `settings` the manual's line, and the
-// first the site's origin, if it needs that.
+// How to build each site of generators/. The fields are:
+//
+// - `name`: the site's folder.
+// - `heading`: the section of the manual that has the generator's recipe.
+// - `page`: the file into which the test inserts the figure.
+// - `settings`: configuration files. The last gets the recipe's snippet; the first gets the site's origin, if needed.
+// - `build`, `output`: the build command, and the folder that it writes.
+// - `storage`: the `localStorage` items that select the site's dark theme.
 
 const python = (command) =>
   `python3 -m venv .venv && .venv/bin/pip install --quiet -r requirements.txt && .venv/bin/${command}`;

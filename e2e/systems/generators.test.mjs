@@ -31,12 +31,12 @@ async function visit(project, home, device, storage = {}) {
   const page = await project.newPage(device);
   await page.addInitScript((items) => Object.assign(localStorage, items), storage);
   // A page without figures loads only the entry script.
-  const ours = [];
+  const requestedFiles = [];
   page.on("request", (request) => {
-    if (request.url().includes("/raft-playground/")) ours.push(basename(new URL(request.url()).pathname));
+    if (request.url().includes("/raft-playground/")) requestedFiles.push(basename(new URL(request.url()).pathname));
   });
   await page.goto(home, { waitUntil: "networkidle" });
-  assert.deepEqual(ours, ["raft-playground.js"]);
+  assert.deepEqual(requestedFiles, ["raft-playground.js"]);
 
   // The image is shown while the program loads.
   const release = await holdRequests(page, "**/*.wasm");
@@ -44,9 +44,9 @@ async function visit(project, home, device, storage = {}) {
   await Promise.all([page.waitForRequest("**/*.wasm"), link.click()]);
   await page.evaluate(() => document.fonts.ready);
   const image = page.getByRole("img", { name: "infra4 joins as a learner" });
-  const places = () =>
+  const paragraphBoxes = () =>
     Promise.all(["Before", "After"].map((word) => page.locator("p", { hasText: `${word} the figure.` }).boundingBox()));
-  const before = await places();
+  const before = await paragraphBoxes();
   const { y, height } = await image.boundingBox();
   assert.ok(height > 100 && y + height < before[1].y, "the image is shown");
 
@@ -56,7 +56,7 @@ async function visit(project, home, device, storage = {}) {
   const caption = figure.locator(".caption > .now", { hasText: "infra4 has the log" });
   await caption.waitFor();
   await image.waitFor({ state: "hidden" });
-  for (const [nth, place] of (await places()).entries()) {
+  for (const [nth, place] of (await paragraphBoxes()).entries()) {
     assert.ok(Math.abs(place.y - before[nth].y) < 1, `text has moved from ${before[nth].y} to ${place.y}`);
   }
   assert.equal(await figure.locator(".playground").evaluate((box) => getComputedStyle(box).colorScheme), "dark");
@@ -111,6 +111,7 @@ if (isChosen("rustdoc")) {
     const origin = await project.serve("served");
     for (const device of [LAPTOP, PHONE]) await visit(project, `${origin}/project/manual/index.html`, device, storage);
 
+    // As on docs.rs: the documentation loads the playground and the image from another origin.
     for (const name of ["src/guide.rs", "head.html"]) fillPlaceholder(project, name, "/project/", `${origin}/project/`);
     const [metadata] = snippetsOf("docs.rs", 1);
     project.write("Cargo.toml", `${readFileSync(project.path("Cargo.toml"), "utf8")}\n${metadata}`);

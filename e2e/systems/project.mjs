@@ -35,7 +35,7 @@ export const isChosen = (name) => chosen.length === 0 || chosen.includes(name);
 export class Project {
   #context;
 
-  /** Lasts as long as the test. `skeleton` is a folder to start from. */
+  /** Creates a temporary project, which is deleted when the test ends. `skeleton` is an optional folder to copy. */
   constructor(context, skeleton) {
     this.#context = context;
     this.folder = mkdtempSync(join(tempFolder, "project-"));
@@ -43,7 +43,7 @@ export class Project {
     if (skeleton) cpSync(skeleton, this.folder, { recursive: true });
     cpSync(tarball, this.path(basename(tarball)));
 
-    // The manual names one version, and stays true for the next.
+    // Run the manual's install command, with the current tarball in place of the version that it names.
     const [install] = snippetsOf(INSTALLATION, 1);
     this.shell(install.replace(/raft-playground-[\d.]+tgz/, basename(tarball)));
     assert.ok(existsSync(this.path("node_modules/raft-playground")));

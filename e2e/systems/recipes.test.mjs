@@ -1,4 +1,4 @@
-// The rest of the manual's snippets, each pasted into a plain page.
+// Pastes the manual's snippets into plain pages and runs them. `generators.test.mjs` covers those for site generators.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -9,12 +9,12 @@ import { GENERATORS } from "./generators.mjs";
 import { isChosen, Project } from "./project.mjs";
 
 const [withScript] = snippetsOf("Add the playground to a page", 1);
-const [TAG] = withScript.split("\n");
+const [SCRIPT_TAG] = withScript.split("\n");
 const [FRAME] = snippetsOf("Use an iframe", 2);
 const asModule = (code) => `<script type="module">${code}</script>`;
 
 /** Waits until a condition of the scenario language holds in the first element of a page or a frame. */
-async function comesTrue(page, condition) {
+async function waitUntil(page, condition) {
   await page.locator("raft-playground").evaluate(async (element, condition) => {
     await element.ready;
     element.speed = 1;
@@ -34,7 +34,7 @@ const RECIPES = {
 
   "Prevent layout shift": async ([rule], { open }) => {
     let release;
-    const body = `${TAG}<style>${rule}</style><raft-playground></raft-playground><p id="below">Below</p>`;
+    const body = `${SCRIPT_TAG}<style>${rule}</style><raft-playground></raft-playground><p id="below">Below</p>`;
     const page = await open(body, async (page) => (release = await holdRequests(page, "**/raft-playground.js")));
     const before = await page.locator("#below").boundingBox();
     release();
@@ -43,9 +43,9 @@ const RECIPES = {
   },
 
   "Add command buttons and links": async ([html], { open }) => {
-    const page = await open(TAG + html);
+    const page = await open(SCRIPT_TAG + html);
     await page.getByRole("button", { name: "Crash the leader" }).click();
-    await comesTrue(page, "somebody is down");
+    await waitUntil(page, "somebody is down");
     await page.locator("raft-playground").evaluate((element) =>
       element.partition([
         [1, 2],
@@ -53,20 +53,20 @@ const RECIPES = {
       ]),
     );
     await page.getByRole("link", { name: "Heal the network" }).click();
-    await comesTrue(page, "S1 can reach S5");
+    await waitUntil(page, "S1 can reach S5");
   },
 
   "Introduce one idea at a time": async ([html], { open }) => {
-    const page = await open(TAG + html);
+    const page = await open(SCRIPT_TAG + html);
     await page.getByRole("button", { name: "Write x=8" }).click();
-    await comesTrue(page, "everybody has x=8");
+    await waitUntil(page, "everybody has x=8");
   },
 
   "Control the playground from a script": async ([code], { open }) => {
-    const page = await open(`${TAG}<raft-playground seed="7"></raft-playground>${asModule(code)}`);
+    const page = await open(`${SCRIPT_TAG}<raft-playground seed="7"></raft-playground>${asModule(code)}`);
     await Promise.all([
       page.waitForEvent("console", (line) => /^\d$/.test(line.text())),
-      comesTrue(page, "S2 is down and S1 has x=8"),
+      waitUntil(page, "S2 is down and S1 has x=8"),
     ]);
   },
 
@@ -78,7 +78,7 @@ const RECIPES = {
 
   "Control an iframe": async ([code], { open }) => {
     const page = await open(FRAME + asModule(code));
-    await comesTrue(page.frameLocator("iframe"), "S2 is down");
+    await waitUntil(page.frameLocator("iframe"), "S2 is down");
   },
 
   "Serve the package folder": async ([meta], { open, project }) => {

@@ -8,8 +8,8 @@ import { layoutProblems } from "./layout-problems.mjs";
 import { expect, measurable, needsChineseFont, Playground, test } from "./playground.mjs";
 
 /**
- * Axe's serious and critical findings, plus skipped heading levels, for the page or one part: the rule and the
- * elements.
+ * Runs axe on the page, or only on the selector `part`. Returns its serious and critical findings, and any skipped
+ * heading levels.
  */
 async function axeFindings(page, part) {
   // Axe inspects every element several times, which is slow on two busy cores.

@@ -1,4 +1,5 @@
-// A figure ends up the same in whatever order its files, its theme and its attributes arrive, and says so if it cannot.
+// A figure (an embedded playground) must look the same in whatever order its files, theme and attributes arrive. If
+// loading fails, it must show an error.
 //
 // Most tests take a screenshot of a figure that has loaded undisturbed, and then expect the same pixels from a visit on
 // which something is late. A "poster" is the image inside the element, which is shown until the figure is live.
@@ -46,6 +47,7 @@ async function visit(page, body) {
   await serveHost(page, `${LAYOUT}<main>${body}</main>`);
   await page.addInitScript(() => {
     globalThis.errors ??= [];
+    // Each visit adds this script again. Reusing one listener keeps an error from being recorded twice.
     addEventListener("raft-error", (globalThis.record ??= ({ detail }) => globalThis.errors.push(detail.message)));
   });
   await page.goto("host.html", { waitUntil: "commit" });
@@ -192,7 +194,7 @@ test("a slow example does not replace what was asked for later", async ({ page }
   await expect(caption).toHaveText("All three members have k=5.");
   release();
 
-  // The element's import of the same module resolves first.
+  // Wait until the element has the examples: its import of this module resolves before ours.
   await page.evaluate((address) => import(address).then(() => {}), (await library).url());
   await expect(caption).toHaveText("All three members have k=5.");
 });

@@ -104,6 +104,8 @@ test("an off-screen element loads only when the reader scrolls near it or a scri
 
   await far.host.scrollIntoViewIfNeeded();
   await expect(far.host.locator(".playground")).toBeVisible();
+
+  // Awaiting `ready` loads an element without any scrolling.
   const serverCount = await page.evaluate(async () => {
     const element = document.createElement("raft-playground");
     document
@@ -332,7 +334,8 @@ test("a `readonly` element with all parts shown does not let the reader start a 
   await whole.button(t("controls.more")).click();
   await whole.host.getByRole("button", { name: t("controls.new_cluster") }).click();
   const { seed, servers } = await whole.snapshot();
-  expect({ seed, servers: servers.length }).toEqual({ seed: "7", servers: 5 });
+  expect(seed).toBe("7");
+  expect(servers).toHaveLength(5);
 });
 
 test("an iframe takes its options from the URL and reports its height, even when sandboxed @firefox", async ({

@@ -45,7 +45,7 @@ function markOverhang({ shadowRoot }) {
   return Math.max(lanes.top - mark.top, mark.bottom - lanes.bottom, mark.bottom - innerHeight);
 }
 
-/** Runs in the page. */
+/** How many of the shapes reach below the y coordinate `edge`. Runs in the page. */
 const countBelow = (shapes, edge) => shapes.filter((shape) => shape.getBoundingClientRect().bottom > edge).length;
 
 test("the lanes fit below the ring and respond to the pointer, even in a low window", async ({ page }) => {

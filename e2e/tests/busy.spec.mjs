@@ -1,5 +1,5 @@
-// On a slow device, Yew puts rendering off with a timer. What the reader has done must take effect without that timer:
-// before a method returns, a link is copied or the page goes away.
+// On a slow device, Yew (the UI framework) defers rendering with a timer. The reader's actions must take effect without
+// that timer: before a method returns, a link is copied or the page goes away.
 
 import { holdRequests } from "../network.mjs";
 import { inOrder, startingWith, t } from "../texts.mjs";
@@ -7,8 +7,8 @@ import { elementHtml, openHost } from "./hosts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 
 /**
- * Makes every piece of work look as if it took too long, and keeps timers from firing, as they do not on a page that is
- * being left. Whatever Yew puts off from now on is never done.
+ * Makes every piece of work look as if it took too long, and disables timers, as on a page that is unloading.
+ * Whatever Yew defers from now on never runs.
  */
 function simulateOverload(page) {
   return page.evaluate(() => {
@@ -73,7 +73,7 @@ test("a preference and a lesson are stored during the click", async ({ page }) =
 test("a reload keeps the cluster although the URL changed after it began", async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.shape(2).click();
-  // The browser has chosen the URL to load by then.
+  // Change the URL on `pagehide`, after the browser has already chosen which URL to reload.
   await page.evaluate(() =>
     addEventListener("pagehide", () => history.replaceState(history.state, "", "#later"), true),
   );
@@ -87,7 +87,7 @@ test("a second reload keeps a long history that the first is still replaying", a
   await playground.call("crash", 2);
   const { traceHash } = await playground.snapshot();
 
-  // The replay continues in messages to itself, which this page never delivers.
+  // Stall the first reload's replay. It schedules each slice of work through a `MessagePort`, so drop those messages.
   await page.addInitScript(() => {
     if (sessionStorage.getItem("has-stalled")) return;
     sessionStorage.setItem("has-stalled", "yes");
@@ -144,9 +144,12 @@ test("a reload without the examples loses neither the visit nor later clicks", a
     await page.unroute("**/examples.en-*");
   };
 
+  // The crash in the example is back once the examples load again.
   await reloadOffline();
   await reload(page, playground);
   await expect.poll(() => crashedServers(playground)).toContain(2);
+
+  // A click made while they are missing replaces the saved state.
   await reloadOffline();
   await playground.shape(4).click();
   await reload(page, playground);

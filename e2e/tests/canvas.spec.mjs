@@ -3,7 +3,7 @@
 import { elementHtml, openHost, serveHost } from "./hosts.mjs";
 import { expect, waitForFrames, isolated, Playground } from "./playground.mjs";
 
-/** By how many pixels the canvas misses covering the ring with one pixel for each screen pixel. */
+/** How far the canvas's size or resolution is from the ring's on screen, in pixels. A sharp canvas gives about 0. */
 const measureMismatch = ({ host }) =>
   host.evaluate(({ shadowRoot }) => {
     const canvas = shadowRoot.querySelector("canvas");
@@ -60,7 +60,7 @@ isolated("the canvas in an iframe follows the pixel density", async ({ page }) =
 });
 
 isolated("the canvas is redrawn after its context was lost", async ({ page }) => {
-  // A test cannot make the browser lose a context, so it has the same effects: all pixels go, and an event follows.
+  // A test cannot make the browser lose a context, so `loseContext` fakes it by discarding all pixels.
   await page.addInitScript(() => {
     const bitmaps = [];
     const { transferToImageBitmap } = OffscreenCanvas.prototype;
@@ -89,7 +89,7 @@ isolated("the canvas is redrawn after its context was lost", async ({ page }) =>
 
 isolated("a slow worker never leaves an old frame on screen, and draws only the latest", async ({ page }) => {
   // The worker gets no frames until the test releases them.
-  const held = `{
+  const workerPrelude = `{
     const [request, { clearRect }] = [requestAnimationFrame, OffscreenCanvasRenderingContext2D.prototype];
     const released = new Promise((resolve) => (self.release = resolve));
     self.requestAnimationFrame = (then) => released.then(() => request(then));
@@ -99,11 +99,12 @@ isolated("a slow worker never leaves an old frame on screen, and draws only the 
 
   await page.route("**/canvas-worker-*.js", async (route) => {
     const response = await route.fetch();
-    await route.fulfill({ response, body: held + (await response.text()) });
+    await route.fulfill({ response, body: workerPrelude + (await response.text()) });
   });
 
   const playground = await Playground.openPaused(page);
   const canvases = playground.host.locator("canvas");
+  // The page draws on a canvas of its own until the worker has drawn a frame.
   await expect(canvases).toHaveCount(2);
 
   let drawn = await playground.settledCanvasImage();

@@ -60,7 +60,9 @@ isolated("a clip moves, keeps its colors, rests at its end and is small @firefox
 
   const { size, width, loops, delays, backgrounds, distinctFrames } = await playground.host.evaluate(makeAndDecodeGIF);
 
-  expect({ width, loops, backgrounds }).toEqual({ width: 640, loops: true, backgrounds: 1 });
+  expect(width).toBe(640);
+  expect(loops).toBe(true);
+  expect(backgrounds, "distinct background colors").toBe(1);
   expect(distinctFrames).toBeGreaterThan(delays.length * 0.9);
   expect(delays.at(-1)).toBeGreaterThanOrEqual(2_500);
   const seconds = delays.reduce((sum, ms) => sum + ms) / 1_000;

@@ -119,12 +119,16 @@ test("a method, reduced motion and the reader’s own Pause keep time still", as
     expect((await figure.snapshot()).playing).toBe(false);
   };
 
+  // A click on a server normally starts playback. A method call does not.
   await figure.call("crash", 1);
   await expectCrashedAndPaused(1);
+
+  // Nor does a click with reduced motion.
   await page.emulateMedia({ reducedMotion: "reduce" });
   await figure.shape(2).click();
   await expectCrashedAndPaused(2);
 
+  // Nor does a click after the reader has pressed Pause.
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await figure.button(t("controls.play")).click();
   await figure.button(t("controls.pause")).click();

@@ -14,6 +14,7 @@ export async function readPicture(element) {
 
   /** A part's position and size on the screen. `center` is in the part's coordinates, and defaults to its box's. */
   function measureOnScreen(part, center) {
+    // Right to left: from the part to the hidden image's coordinates, which are also the ring's, and on to the screen.
     const matrix = toScreen.multiply(image.getScreenCTM().inverse()).multiply(part.getScreenCTM());
     const box = part.getBBox();
     center ??= new DOMPoint(box.x + box.width / 2, box.y + box.height / 2);
@@ -64,7 +65,7 @@ export function readCanvasPixels({ shadowRoot }, { x, y, side }) {
   const squareTop = Math.round((y - top - side / 2) * density);
   const size = Math.round(side * density);
 
-  // Browsers warn of canvases that are read and drawn in turn.
+  // Read from a copy, because browsers log a warning if a canvas that is being drawn on is read repeatedly.
   const copy = new OffscreenCanvas(size, size).getContext("2d", { willReadFrequently: true });
   copy.drawImage(canvas, -squareLeft, -squareTop);
   return [...copy.getImageData(0, 0, size, size).data];

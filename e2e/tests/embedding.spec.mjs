@@ -186,7 +186,10 @@ test("attribute changes take effect at run time", async ({ page }) => {
 
   await first.set("speed", "0.5");
   await expect(first.host.locator(".speed output")).toContainText(t("controls.faster", 2_000));
-  expect([(await first.snapshot()).seed, (await second.snapshot()).seed]).toEqual(["1", "20140619"]);
+
+  // Given the second element's seed, the first plays the same history.
+  expect((await first.snapshot()).seed).toBe("1");
+  expect((await second.snapshot()).seed).toBe("20140619");
   await first.set("seed", "20140619");
   for (const playground of [first, second]) await playground.call("seek", 2_000_000);
   expect((await first.snapshot()).traceHash).toBe((await second.snapshot()).traceHash);

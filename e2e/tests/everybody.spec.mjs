@@ -14,6 +14,7 @@ test("a write and its answer are announced, and slider and search announcements 
   await expect(status).toContainText(t("story.client_asked_to_write", 1, ANY, "x=1"));
   await expect(playground.slider()).toHaveAttribute("aria-valuetext", t("story.client_asked_to_write", 1, ANY, "x=1"));
 
+  // K starts playback.
   await press(page, "k");
   await expect(status).toContainText(t("story.client_received", 1, ANY, t("story.written", "x=1")));
   await expect(playground.row(1).getByRole("rowheader")).toHaveAccessibleName(/^S1 \S+$/);
@@ -27,6 +28,7 @@ test("the keyboard can drop a message, reach the loss slider of a link, and choo
 }) => {
   const playground = await Playground.openWithLeader(page);
   const card = playground.host.locator(".details");
+  // N selects a message and opens its details.
   await playground.writeButton().press("n");
   await expect(card).toBeFocused();
 
@@ -36,6 +38,7 @@ test("the keyboard can drop a message, reach the loss slider of a link, and choo
   await expect(playground.writeButton()).toBeFocused();
 
   const link = playground.host.locator('[data-link="1 2"]');
+  // M opens the focused link's details.
   await link.press("m");
   await expect(card).toBeFocused();
   await expect(card.getByRole("slider", { name: t("cluster.loss") })).toBeVisible();
@@ -85,8 +88,8 @@ test("on the smallest phone the tour keeps the ring in place and its instruction
 });
 
 isolated("a larger browser font size enlarges the page, which still fits the window", async ({ page }) => {
-  const browser = await page.context().newCDPSession(page);
-  await browser.send("Page.setFontSizes", { fontSizes: { standard: 24 } });
+  const devTools = await page.context().newCDPSession(page);
+  await devTools.send("Page.setFontSizes", { fontSizes: { standard: 24 } });
   const playground = await Playground.openWithLeader(page);
   await expect.poll(async () => (await playground.writeButton().boundingBox()).height).toBe(48);
   await expect(playground.slider()).toBeInViewport({ ratio: 1 });
@@ -99,14 +102,14 @@ isolated.describe(() => {
 
   isolated("pinching on the ring zooms in and out", async ({ page }) => {
     await Playground.openPaused(page);
-    const browser = await page.context().newCDPSession(page);
+    const devTools = await page.context().newCDPSession(page);
     // Two fingers start `from` pixels on either side of the screen's middle, and move apart in ten steps.
     const pinch = async ({ from, perStep }) => {
       for (let step = 0; step <= 10; step++) {
         const touchPoints = [-1, 1].map((side, id) => ({ id, x: 195 + side * (from + step * perStep), y: 240 }));
-        await browser.send("Input.dispatchTouchEvent", { type: step ? "touchMove" : "touchStart", touchPoints });
+        await devTools.send("Input.dispatchTouchEvent", { type: step ? "touchMove" : "touchStart", touchPoints });
       }
-      await browser.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+      await devTools.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
     };
     const scale = () => page.evaluate(() => visualViewport.scale);
     await pinch({ from: 40, perStep: 6 });

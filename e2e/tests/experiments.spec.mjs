@@ -12,7 +12,10 @@ const native = JSON.parse(
   readFileSync(new URL("../../crates/raft-experiments/data/figures.json", import.meta.url), "utf8"),
 );
 
-/** Adds an experiment to the example page, replacing all but its first playground. */
+/**
+ * Replaces the page's content with an experiment, keeping only the playground that `attributes.for` names. Results are
+ * collected in `window.results`, and `window.hasWorkerFinished` tells whether a worker has sent its last message.
+ */
 async function openExperiment(page, address, attributes) {
   await page.goto(address);
   await page.evaluate(async (attributes) => {
@@ -47,8 +50,8 @@ async function replayDowntime(playground, expectedUs) {
   await playground.ready;
   playground.reset();
   playground.pause();
-  const stepUntil = (isSo) => {
-    while (!isSo(playground.snapshot())) playground.step();
+  const stepUntil = (condition) => {
+    while (!condition(playground.snapshot())) playground.step();
     return playground.snapshot().nowUs;
   };
 
@@ -107,12 +110,13 @@ isolated(
       latency: "20",
     });
     const { writesPerSecond } = await runExperiment(experiment, zh("experiments.run"));
-    // Five trials of ten seconds.
+    // The native counts are totals over 50 seconds: five trials of ten seconds each.
     expect(Object.values(writesPerSecond)).toEqual(native.writes.map((writes) => writes / 50));
 
     await experiment.getByRole("button", { name: zh("experiments.watch") }).click();
     await expect(page.locator("#first [data-server]")).toHaveCount(3);
 
+    // Start a long run and stop it midway.
     await experiment.getByRole("slider", { name: zh("experiments.clients_label") }).press("End");
     await experiment.getByRole("slider", { name: zh("experiments.latency_label") }).press("Home");
     await experiment.getByRole("button", { name: zh("experiments.run") }).click();

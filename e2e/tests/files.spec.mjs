@@ -1,4 +1,4 @@
-// Files as people save them, and links as mail programs and chats change them.
+// The page must open files in other encodings or compressed, and links that a mail program or a chat has mangled.
 
 import { gzipSync } from "node:zlib";
 
@@ -50,6 +50,7 @@ isolated("a mangled link still opens, or explains why it cannot", async ({ page 
   expect(moment.servers).toHaveLength(3);
 
   const goToFragment = (hash) => page.evaluate((hash) => (location.hash = hash), hash);
+  // The damage: changed case, HTML entities, extra percent-encoding, and added punctuation or parameters.
   for (const [example, recording] of [
     ["Example=Split-Vote&amp;Step=2).", `V${code.slice(1)}.`],
     ["example%3Dsplit-vote%2526step%253D2。", `%20${code}?from=chat`],

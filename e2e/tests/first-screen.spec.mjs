@@ -34,6 +34,7 @@ async function expectFirstWriteCommitted(playground) {
   await expect(playground.host.locator(".first-steps .now")).toContainText(t("headline.in_every_log", "x=1", 1));
   await expect(playground.host.locator(".invitation")).toHaveText(t("first_steps.invitation", 1));
   const { servers } = await playground.snapshot();
+  // Entry 1 is the leader's no-op, and entry 2 is the write.
   expect(servers.map(({ term, commitIndex }) => ({ term, commitIndex }))).toEqual(
     Array(5).fill({ term: 1, commitIndex: 2 }),
   );

@@ -93,8 +93,8 @@ class Watch {
     });
     page.on("request", (request) => {
       this.requests.push(request.url());
-      const { protocol, origin: asked } = new URL(request.url());
-      if (asked !== this.#origin && !["data:", "blob:"].includes(protocol)) {
+      const { protocol, origin: requestOrigin } = new URL(request.url());
+      if (requestOrigin !== this.#origin && !["data:", "blob:"].includes(protocol)) {
         this.#problems.push(`left the origin: ${request.url()}`);
       }
     });
@@ -106,7 +106,7 @@ class Watch {
     });
   }
 
-  /** For tests that break something on purpose. */
+  /** Tolerates the problems that match `pattern`, for tests that break something on purpose. */
   expects(pattern) {
     this.#expected.push(pattern);
   }

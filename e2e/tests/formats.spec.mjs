@@ -1,4 +1,4 @@
-// The JavaScript side of the links that one language writes and the other reads.
+// Rust and JavaScript must agree on the formats of links. This file checks JavaScript against a shared table of cases.
 // `crates/raft-playground/tests/formats.rs` runs the same table on the Rust side.
 
 import { readFileSync } from "node:fs";

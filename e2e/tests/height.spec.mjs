@@ -5,6 +5,7 @@ import { holdRequests } from "../network.mjs";
 import { elementHtml, serveHost } from "./hosts.mjs";
 import { expect, isolated as test } from "./playground.mjs";
 
+/** The element's attributes for each layout under test. */
 const LAYOUTS = [
   "",
   'show=""',
@@ -20,7 +21,7 @@ const LAYOUTS = [
 ];
 
 /** Returns the elements' heights while a file is held back, and once they have started. */
-async function heightsAround(page, file, width, body) {
+async function heightsBeforeAndAfterLoad(page, file, width, body) {
   // An element that is off screen would not be laid out.
   await page.setViewportSize({ width: 800, height: 7000 });
   await serveHost(page, `<main style="width: ${width}px">${body}</main>`);
@@ -40,14 +41,19 @@ async function heightsAround(page, file, width, body) {
 
 for (const width of [360, 680]) {
   test(`no layout changes its height when the program starts, at ${width} pixels`, async ({ page }) => {
-    const { before, after } = await heightsAround(page, "**/*.wasm", width, LAYOUTS.map(elementHtml).join(""));
+    const { before, after } = await heightsBeforeAndAfterLoad(
+      page,
+      "**/*.wasm",
+      width,
+      LAYOUTS.map(elementHtml).join(""),
+    );
     expect(after).toEqual(before);
   });
 
   test(`the manual's rule reserves the default height, at ${width} pixels`, async ({ page }) => {
     const [rule] = snippetsOf("Prevent layout shift", 1);
     const body = `<style>${rule}</style>${elementHtml()}`;
-    const { before, after } = await heightsAround(page, "**/raft-playground.js", width, body);
+    const { before, after } = await heightsBeforeAndAfterLoad(page, "**/raft-playground.js", width, body);
     expect(after).toEqual(before);
   });
 }

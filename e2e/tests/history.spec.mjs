@@ -15,20 +15,20 @@ const expectShown = (playground, expected, what) =>
 test("Back, Forward and Close move between the reader’s cluster and a puzzle", async ({ page }) => {
   const playground = await Playground.openWithLeader(page);
   await playground.shape(2).click();
-  const own = await readShownState(playground);
+  const ownCluster = await readShownState(playground);
   await playground.fromMenu(t("practice.solve_a_puzzle"));
   await expect(page).toHaveURL(/#puzzle=next-in-line$/);
   await playground.shape(1).click();
   const puzzle = await readShownState(playground);
 
   await page.goBack();
-  await expectShown(playground, own, "Back");
+  await expectShown(playground, ownCluster, "Back");
   await expect(page).not.toHaveURL(/#/);
   await page.goForward();
   await expectShown(playground, puzzle, "Forward keeps the move");
 
   await playground.host.locator(".puzzle .close").click();
-  await expectShown(playground, own, "Close");
+  await expectShown(playground, ownCluster, "Close");
   await expect(page).not.toHaveURL(/#/);
   await playground.host.locator(".undo").click();
   await expect(playground.label(2), "the crash can still be undone").toContainText(t("ring.leader"));
@@ -39,12 +39,12 @@ test("Back from an example returns to a new cluster, not to the one before it", 
   await playground.fromMore(t("controls.new_cluster"));
   await playground.call("pause");
   await playground.call("seek", 1_000_000);
-  const own = await readShownState(playground);
+  const ownCluster = await readShownState(playground);
   await playground.fromMenu(t("practice.solve_a_puzzle"));
   await expect(page).toHaveURL(/#puzzle=/);
 
   await page.goBack();
-  await expectShown(playground, own);
+  await expectShown(playground, ownCluster);
 });
 
 test("Back and the table’s button return from a row to the failure table", async ({ page }) => {
@@ -52,13 +52,13 @@ test("Back and the table’s button return from a row to the failure table", asy
   const table = playground.host.locator(".failures");
   const outageRow = table.locator("tbody tr", { hasText: t("zones.is_down", "A") }).first();
   await playground.button(t("zones.table")).click();
-  const own = await readShownState(playground);
+  const ownCluster = await readShownState(playground);
   for (const goBack of [() => page.goBack(), () => playground.button(t("zones.back_to_table")).click()]) {
     await outageRow.click();
     await expect(playground.label(1)).toContainText(t("ring.crashed"));
     await goBack();
     await expect(table).toContainText(t("zones.stopped_by", "A"));
-    await expectShown(playground, own);
+    await expectShown(playground, ownCluster);
   }
   await outageRow.click();
   await expect(playground.label(1)).toContainText(t("ring.crashed"));
@@ -69,7 +69,7 @@ test("Back and the table’s button return from a row to the failure table", asy
   await expect(playground.label(1), "Forward returns to the row").toContainText(t("ring.crashed"));
 
   await playground.button(t("zones.back_to_table")).click();
-  await expectShown(playground, own);
+  await expectShown(playground, ownCluster);
 });
 
 test("a pasted recording survives a reload, and Back returns to the example that it replaced", async ({

@@ -83,6 +83,7 @@ isolated("keys that our controls need don't reach the page's shortcuts @firefox"
       });
     }
   });
+  /** The distinct keys that have reached the page since the last call. */
   const takePageKeys = () => page.evaluate(() => [...new Set(globalThis.pageKeys.splice(0))]);
 
   await playground.host.locator("header [popovertarget=examples]").press("Enter");
@@ -157,13 +158,13 @@ isolated("the link to a trace opens that trace, wherever it came from", async ({
   await page.route("**/runs/7.jsonl", (route) => route.fulfill({ body: VOTES_TWICE }));
   const playground = await Playground.open(page, "index.html?trace=runs/7.jsonl");
   const names = async () => (await playground.snapshot()).servers.map(({ name }) => name);
-  const follow = async () => {
+  const namesAfterFollowingLink = async () => {
     const link = await playground.call("shareUrl");
     await page.goto("about:blank");
     await Playground.open(page, link);
     return names();
   };
-  expect(await follow(), "from a URL").toEqual(["S1", "S2", "S3"]);
+  expect(await namesAfterFollowingLink(), "from a URL").toEqual(["S1", "S2", "S3"]);
 
   await page.evaluate(
     (text) => {
@@ -174,8 +175,8 @@ isolated("the link to a trace opens that trace, wherever it came from", async ({
     VOTES_TWICE.replaceAll('"S', '"N'),
   );
   await expect.poll(names).toContain("N1");
-  expect(await follow(), "from a file").toEqual(["N1", "N2", "N3"]);
-  expect(await follow(), "from a link").toEqual(["N1", "N2", "N3"]);
+  expect(await namesAfterFollowingLink(), "from a file").toEqual(["N1", "N2", "N3"]);
+  expect(await namesAfterFollowingLink(), "from a link").toEqual(["N1", "N2", "N3"]);
 });
 
 isolated("no style depends on a `text-decoration` with several values, which Safari before 26.2 ignores", () => {

@@ -31,7 +31,7 @@ test.beforeEach(async ({ page }) => {
 });
 
 const FRAMES = 20;
-// Between messages, the page requests every third frame.
+// Between messages, the page requests every third frame. One in five leaves a margin.
 const REQUESTS_WHILE_PLAYING_MIN = FRAMES / 5;
 const requestedFrames = (page) => page.evaluate((frames) => globalThis.askedDuring(frames), FRAMES);
 

@@ -1,5 +1,5 @@
-// A figure's image on somebody's page: how it comes alive, what a reader can do with it, and the way from Share and
-// back.
+// A figure's image on somebody's page: how it comes alive, what a reader can do with it, and how it is saved from
+// the Share menu and reopened.
 //
 // The image is an SVG file that carries its script. It "comes alive" when the playground's script finds it and puts a
 // running element in its place. A "strip" is an image of all steps, as numbered stills.
@@ -30,7 +30,10 @@ const WITHIN_A_PIXEL = -0.3;
 // Likewise, about 1.6 pixels.
 const HEIGHT_PRECISION = -0.5;
 
-/** Serves an article whose `a.raft.svg` is the script's image. */
+/**
+ * Opens an article whose `a.raft.svg` is the script's image. `body` is HTML, or a function from the image's SVG to
+ * HTML. `html` holds attributes for the root element.
+ */
 async function openArticle(page, body, { script = LEARNER, html = "" } = {}) {
   const svg = imageOf(script);
   await page.route("**/*.raft*.svg", (route) => route.fulfill({ contentType: "image/svg+xml", body: svg }));
@@ -123,6 +126,7 @@ test("a figure takes its image’s place under a site’s own rules, and hides w
 });
 
 test("only images that carry a script come alive, once they are near", async ({ page, watch }) => {
+  // These stay images: one has no script, one is inside a link, and one is too small.
   const others = `<img src="icon.svg" width="300"><a href="#">${IMAGE}</a><img src="a.raft.svg" width="100">`;
   const inlined = (svg) => `<img src="data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}">`;
   await openArticle(page, (svg) => `${others}${GAP}<p id="far"><img src="a.raft-61d0.svg">${inlined(svg)}</p>`);

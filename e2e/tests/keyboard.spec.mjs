@@ -232,7 +232,7 @@ test("W writes, R reads, H heals, Ctrl+Z undoes, brackets change the speed, and 
   await playground.call("seek", 1_000_000);
   const leader = await playground.leader();
 
-  // W and R. Entry 1 is the leader's own, so the write becomes entry 2.
+  // W and R. Entry 1 is the leader's no-op, so the write becomes entry 2.
   await page.keyboard.press("w");
   await playground.call("seek", 1_020_000);
   await expect(playground.entry(leader, 2)).toContainText("x=1");
@@ -312,12 +312,13 @@ test("shortcuts are ignored with Ctrl, Alt or Cmd, except brackets typed with Al
       const held = Object.fromEntries(modifiers.map((modifier) => [`${modifier}Key`, true]));
       return keys.filter((key) => {
         const event = new KeyboardEvent("keydown", { key, ...held, bubbles: true, composed: true, cancelable: true });
+        // `dispatchEvent` returns false if a handler has called `preventDefault`.
         return !shape.dispatchEvent(event);
       });
     }, modifiers);
   expect(await handledKeys("ctrl")).toEqual([]);
   expect(await handledKeys("meta")).toEqual([]);
-  // Some keyboards have brackets only with AltGr, which counts as both, or with Option.
+  // Some keyboards have brackets only with AltGr, which counts as Ctrl+Alt, or with Option.
   expect(await handledKeys("alt")).toEqual(["[", "]"]);
   expect(await handledKeys("ctrl", "alt")).toEqual(["[", "]"]);
   expect(await playground.snapshot()).toEqual(snapshotBefore);

@@ -60,7 +60,7 @@ export async function layoutProblems(element) {
   /** A control must be large enough, within bounds and uncovered. */
   function checkControl(part) {
     const box = part.getBoundingClientRect();
-    // A link only needs to be long: a click beside its line does not hit it.
+    // A network link between two servers is a thin line, so only its length counts.
     const line = part.querySelector(".link-hit");
     const size = line ? Math.hypot(box.width, box.height) : Math.min(box.width, box.height);
     if (size < TARGET_MIN) problems.push(`${nameOf(part)} is too small: ${describeBox(box)}`);

@@ -16,7 +16,7 @@ async function openTutorial(page, file) {
   await page.goto(file);
   await page.evaluate(() => document.addEventListener("raft-error", ({ detail }) => console.error(detail.message)));
 
-  // The test sets the speed.
+  // Remove the buttons' `--speed` commands, so that the test controls the speed.
   await page.locator("[command], [data-run]").evaluateAll((all) => {
     for (const attribute of all.flatMap((part) => [...part.attributes])) {
       attribute.value = attribute.value.replace(/ ?--speed=\d+/g, "");
@@ -63,7 +63,10 @@ function pressAndWatch(button) {
   });
 }
 
-/** The index of the step that a step continues: the one before it, unless `data-rewinds-to` names another, from 1. */
+/**
+ * The index of the step that `step` continues from. This is normally `index - 1`, so -1 for the first step. The
+ * attribute `data-rewinds-to` overrides it and counts from 1: `data-rewinds-to="3"` gives index 2.
+ */
 async function predecessorOf(step, index) {
   return Number((await step.getAttribute("data-rewinds-to")) ?? index) - 1;
 }
@@ -255,7 +258,7 @@ isolated("the page links to the tutorial, which works offline after one visit", 
   await host.getByRole("link", { name: t("first_steps.read_the_tutorial") }).click();
   await reachFigure(page, "one");
 
-  // The page saves its files in the meantime.
+  // Check accessibility while the page caches its files for offline use.
   const { violations } = await new AxeBuilder({ page })
     .setLegacyMode()
     .options({ resultTypes: ["violations"] })

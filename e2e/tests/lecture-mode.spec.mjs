@@ -81,7 +81,7 @@ function clippedLabels(ring) {
 isolated(
   "lecture mode splits a portrait screen between the ring and the guide, and clips nothing on a phone",
   async ({ page }) => {
-    // As on an iPhone. A fullscreen window cannot be resized.
+    // Remove fullscreen support, as on an iPhone, because the test could not resize a fullscreen window.
     await page.addInitScript(() => delete Element.prototype.requestFullscreen);
     const playground = await Playground.openWithLeader(page);
     const height = async (part) => (await playground.host.locator(part).boundingBox()).height;

@@ -1,9 +1,9 @@
-// Links that replay exactly what somebody saw: a recording's code in the URL fragment.
+// Links that replay exactly what somebody saw: the URL fragment holds a "code", which is a recording in text form.
 
 import { ANY, t } from "../texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
-/** A history with a crash in it, and its code. */
+/** Crashes the leader and plays on. Returns the recording's code, and a hash that identifies its history. */
 async function recordCrash(playground) {
   return playground.host.evaluate((element) => {
     element.seek(1_000_000);
@@ -18,7 +18,8 @@ test("a link opens paused at exactly the shared moment", async ({ page }) => {
   expect(code.length).toBeLessThan(60);
   const opened = await Playground.open(page, `index.html#${code}`);
   const { traceHash, nowUs, playing } = await opened.snapshot();
-  expect({ traceHash, nowUs }).toEqual({ traceHash: historyHash, nowUs: 2_345_678 });
+  expect(traceHash).toBe(historyHash);
+  expect(nowUs).toBe(2_345_678);
   expect(await opened.host.evaluate((element) => element.getState())).toBe(code);
   await expect(page.getByRole("alert")).toHaveCount(0);
   expect(playing).toBe(false);

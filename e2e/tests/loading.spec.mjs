@@ -40,6 +40,7 @@ isolated("a script that only listens receives `raft-ready` and `raft-change`", a
   });
   await page.goto("example.html");
   await new Playground(page.locator("#first")).shape(3).click();
+  // Each listener has stored the number of servers that it saw.
   await expect.poll(() => page.evaluate(() => [globalThis["raft-ready"], globalThis["raft-change"]])).toEqual([5, 5]);
 });
 

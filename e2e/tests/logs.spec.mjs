@@ -127,6 +127,7 @@ test("scrolling back a little keeps the position and the state column, and a but
   for (let nth = 1; nth <= 6; nth++) {
     await scroller.evaluate((scroller) => scroller.scrollBy({ left: -50, behavior: "instant" }));
     await settle(page);
+    // A precision of -1 allows a difference of up to 5 pixels.
     expect(end - (await left())).toBeCloseTo(50 * nth, -1);
   }
 
@@ -277,6 +278,7 @@ testWithSlowRenders(
       await settle(page);
     };
 
+    // Move 20 entries to the left, and then 12 back to the right.
     for (let left = 1; left <= 20; left++) await goTo("ArrowLeft", last - left);
     for (let right = 19; right >= 8; right--) await goTo("ArrowRight", last - right);
     expect(await focused()).toBe(String(last - 8));

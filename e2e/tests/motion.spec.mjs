@@ -23,10 +23,12 @@ const countInFlight = async (playground) => (await playground.snapshot()).messag
 
 const distance = (one, other) => Math.hypot(one.x - other.x, one.y - other.y);
 
-/** Routine messages are translucent, and a heartbeat's reply is only an outline. */
+/** The least ink of any message. Routine messages are translucent, and a heartbeat's reply is only an outline. */
 const FAINT = 0.12;
 
+/** The least ink of an opaque message. */
 const SOLID = 0.9;
+/** The most ink of an empty spot. */
 const BLANK = 0.1;
 
 /** Expects the canvas to show a message. The canvas may lag a few frames behind the rest of the page. */

@@ -133,6 +133,7 @@ isolated("everything works under a strict policy @firefox", async ({ page, watch
 
   await playground.shape(leader).click();
   await expect(playground.label(leader)).toContainText(t("ring.crashed"));
+  // The canvas has been drawn on: some pixel is nearly opaque (255).
   await expect.poll(async () => Math.max(...(await playground.canvasThumbnail()))).toBeGreaterThan(200);
 
   // The stylesheet has loaded too: without it, the details would not cover the guide.

@@ -85,13 +85,14 @@ test("the canvas paints a committed entry where the exported picture has it, in 
   for (const server of [1, 2, 3, 4, 5]) {
     entries.push((await textsInLog(playground, server)).find(({ text }) => text === "x=7"));
   }
-  // The letters cover the rest.
+  // Only part of each sample has the term's color, because the entry's text covers the rest.
   for (const entry of entries) await expect.poll(() => termColorShareAt(entry)).toBeGreaterThan(0.4);
 
   await playground.call("seek", 900_000);
   for (const entry of entries) await expect.poll(() => termColorShareAt(entry), "before the write").toBeLessThan(0.1);
 });
 
+// Pages that embedded an earlier release have its iframe height in their HTML, so that height must keep working.
 test("a frame of a released height shows the whole playground, also with details open", async ({ page }) => {
   await page.setViewportSize({ width: 720, height: 424 });
   const playground = await openWithWrite(page, "embed.html?seed=7");

@@ -26,7 +26,8 @@ export class Playground {
 
   /** Shows a page and waits until its only, or first, playground runs. */
   static async open(page, address = "index.html?seed=7") {
-    if (!(await reusePage(page, address))) await page.goto(address);
+    const isReused = await reusePage(page, address);
+    if (!isReused) await page.goto(address);
     const playground = new Playground(page.locator("raft-playground").first());
     await playground.ready();
     return playground;
@@ -68,7 +69,7 @@ export class Playground {
     return this.host.evaluate((element, [name, value]) => element.setAttribute(name, value), [attribute, value]);
   }
 
-  /** Fast enough for a test to see a whole election. */
+  /** Sets playback to real time, which is fast enough for a test to wait for a whole election. */
   hurry() {
     return this.set("speed", "1");
   }
@@ -236,7 +237,7 @@ export class Playground {
     return this.host.getByRole("button", { name, exact: true });
   }
 
-  /** The leader according to the ring; waits until there is one. */
+  /** Waits until the ring shows a leader other than the optional server `except`, and returns its number. */
   async leader(except) {
     return (await this.leadership(except)).server;
   }

@@ -155,6 +155,7 @@ export class RandomReader {
 
   async #step() {
     const name = this.choose(WEIGHTED_ACTION_NAMES);
+    // Log the name first, in case the action throws. The full line replaces it below.
     this.log.push(name);
     await ACTIONS[name].perform(this);
     await this.settle();
@@ -276,7 +277,10 @@ function trackBackgroundWork() {
   };
 }
 
-/** Playwright's frames fall on a grid that depends on how long its clock ran before the pause. Runs in the page. */
+/**
+ * Makes each animation frame come a fixed time after its request. Playwright's own frames are not repeatable: they
+ * fall on a grid that depends on how long its clock ran before the pause. Runs in the page.
+ */
 function timeFramesFromRequest() {
   const FRAME_MS = 16;
   globalThis.requestAnimationFrame = (draw) => setTimeout(() => draw(Date.now()), FRAME_MS);

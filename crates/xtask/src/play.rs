@@ -8,6 +8,10 @@ use crate::process::{self, TaskResult};
 use crate::say;
 use crate::serve::DEFAULT_PORT;
 
+// The player's exit codes.
+const HAS_FAILURES: i32 = 1;
+const UNPLAYABLE: i32 = 2;
+
 pub(crate) fn run(flags: &Flags) -> TaskResult {
     let player = format!("target/suite/examples/play{}", std::env::consts::EXE_SUFFIX);
     if !process::root().join(player).is_file() {
@@ -19,8 +23,8 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
     let file = file.display();
     match status.code() {
         Some(0) => Ok(()),
-        Some(1) => Err(format!("{file} has failures: see above")),
-        Some(2) => Err(format!("{file} cannot be played: see above")),
+        Some(HAS_FAILURES) => Err(format!("{file} has failures: see above")),
+        Some(UNPLAYABLE) => Err(format!("{file} cannot be played: see above")),
         _ => Err(format!("the scenario player failed ({status})")),
     }
 }
@@ -40,8 +44,8 @@ fn command(file: &Path, flags: &Flags) -> Command {
             command.arg(format!("--{name}={number}"));
         }
     }
-    if let Some(file) = flags.get_one::<PathBuf>("trace") {
-        command.arg(format!("--trace={}", file.display()));
+    if let Some(trace) = flags.get_one::<PathBuf>("trace") {
+        command.arg(format!("--trace={}", trace.display()));
     }
     let port = flags.get_one("port").unwrap_or(&DEFAULT_PORT);
     command.arg(format!("--page=http://127.0.0.1:{port}/"));
@@ -57,6 +61,7 @@ mod tests {
     use super::*;
     use crate::args;
 
+    /// The arguments that the player receives for this `xtask` command line.
     fn words(line: &str) -> Vec<String> {
         let flags = args::tests::flags(line);
         let command = command(flags.get_one::<PathBuf>("file").expect("a file is named"), &flags);

@@ -8,7 +8,7 @@ use std::io::{ErrorKind, Read};
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Stdio};
 
-/// The error is a sentence for the user.
+/// The outcome of a command or one of its steps. The error is a sentence for the user.
 pub(crate) type TaskResult = Result<(), String>;
 
 /// The root folder of the repository.
@@ -16,6 +16,7 @@ pub(crate) fn root() -> PathBuf {
     // Read at run time, because the repository may have moved since this program was compiled.
     let here = std::env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
     let here = here.unwrap_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")));
+    // The root is two levels above `crates/xtask`.
     here.ancestors().nth(2).unwrap_or(&here).to_owned()
 }
 
@@ -69,7 +70,7 @@ fn outcome(command: &Command, status: ExitStatus) -> TaskResult {
     if status.success() {
         return Ok(());
     }
-    Err(format!("`{}` failed ({status})", line(command)))
+    Err(format!("`{}` failed ({status})", command_line(command)))
 }
 
 /// Runs a program and returns its output. Its error messages go to the terminal.
@@ -88,8 +89,7 @@ pub(crate) fn try_read(mut command: impl BorrowMut<Command>) -> Option<String> {
     output.status.success().then_some(text)
 }
 
-/// The first program with this name on a search path, or the one at an absolute path. The crate `which` would save 4
-/// lines.
+/// The first program with this name on a search path, or the one at an absolute path.
 pub(crate) fn find(name: &str, path: &OsStr) -> Option<PathBuf> {
     let file = format!("{name}{}", std::env::consts::EXE_SUFFIX);
     std::env::split_paths(path)
@@ -102,7 +102,7 @@ pub(crate) fn path() -> OsString {
 }
 
 fn not_started(command: &Command, error: &std::io::Error) -> String {
-    let name = name(command);
+    let name = program_name(command);
     match error.kind() {
         ErrorKind::NotFound => format!("`{name}` is not installed or is not on the PATH"),
         _ => format!("`{name}` could not be started: {error}"),
@@ -110,12 +110,12 @@ fn not_started(command: &Command, error: &std::io::Error) -> String {
 }
 
 /// The command as the user would type it.
-fn line(command: &Command) -> String {
+fn command_line(command: &Command) -> String {
     let words = command.get_args().map(|word| format!(" {}", word.to_string_lossy()));
-    words.fold(name(command), |line, word| line + &word)
+    words.fold(program_name(command), |line, word| line + &word)
 }
 
-fn name(command: &Command) -> String {
+fn program_name(command: &Command) -> String {
     let name = Path::new(command.get_program()).file_name().unwrap_or_default();
     name.to_string_lossy().into_owned()
 }

@@ -1,7 +1,8 @@
 //! `cargo xtask serve`: serves the page on this machine, and rebuilds it when a file changes.
 //!
 //! `web/serve.mjs` serves, watches and reloads; its libraries need no compiling. This module chooses the port and runs
-//! the builds.
+//! the builds. The two talk over pipes: the script prints `listening` once it is up, and any other line to request a
+//! build. This module answers `changed` if the build produced different files.
 
 use std::io::{BufRead, BufReader, Write};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, TcpListener, TcpStream};
@@ -21,6 +22,7 @@ use crate::tools;
 pub(crate) const DEFAULT_PORT: u16 = 8080;
 /// How many ports after the default one to try.
 const OTHER_PORTS: u16 = 20;
+/// The paths that are watched for changes.
 const SOURCES: [&str; 5] = ["index.html", "web", "crates", "Cargo.toml", "Cargo.lock"];
 
 pub(crate) fn run(flags: &Flags) -> TaskResult {
@@ -43,7 +45,8 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
 
     let mut served = Files::new();
     for () in build_requests(server.stdout.take().expect("the output is piped"), port) {
-        if let Some(page) = build(profile).filter(|page| *page != served) {
+        let Some(page) = build(profile) else { continue };
+        if page != served {
             served = page;
             // If the server has stopped, the requests end too.
             let _ = writeln!(to_server, "changed");
@@ -66,6 +69,7 @@ fn build_requests(from_server: ChildStdout, port: u16) -> Receiver<()> {
                     "the playground is running at http://127.0.0.1:{port}/ (press Ctrl-C to stop)"
                 ));
             } else {
+                // If the channel is full, a build is already pending.
                 let _ = sender.try_send(());
             }
         }
@@ -73,6 +77,7 @@ fn build_requests(from_server: ChildStdout, port: u16) -> Receiver<()> {
     requests
 }
 
+/// Builds the page. If that fails, prints the reason and returns `None`.
 fn build(profile: Profile) -> Option<Files> {
     let started = Instant::now();
     let page = page::build_with(profile);
@@ -104,6 +109,8 @@ fn first_free(ports: impl IntoIterator<Item = u16>) -> Option<u16> {
     ports.into_iter().find(|port| is_free(*port))
 }
 
+/// Whether nothing listens on the port and this user can bind it.
+///
 /// Binding alone proves too little. On macOS and Windows it succeeds while another program listens on `0.0.0.0` or
 /// `[::]`. Everywhere it succeeds beside a listener on `[::1]`, which a browser then finds first under `localhost`.
 fn is_free(port: u16) -> bool {

@@ -1,7 +1,7 @@
-//! `cargo xtask site`: makes the folder for a public address.
+//! `cargo xtask site`: builds `target/site`, the folder to upload to a web host.
 //!
-//! It has the page, the same in one file for readers without a network, and beside each file its compressed copies, for
-//! hosts that send them.
+//! The folder holds the page and its single-file build, which works offline. Files have Brotli and gzip copies beside
+//! them, for hosts that serve precompressed files.
 
 use crate::files::{self, Files};
 use crate::flags::Flags;
@@ -24,7 +24,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
     Ok(())
 }
 
-/// Makes the folder from the built page, to be served at this address.
+/// Makes the folder from the built page. `address` is the site's public URL, if known.
 pub(crate) fn make(address: Option<&str>) -> TaskResult {
     say::step("compressing the files: about 10 seconds");
     let mut site = Files::new();
@@ -34,7 +34,7 @@ pub(crate) fn make(address: Option<&str>) -> TaskResult {
             *html = with_absolute_preview(&String::from_utf8_lossy(html), address).into_bytes();
         }
     }
-    // No server sends it, so it needs no compressed copies.
+    // This file is only ever loaded from disk, so it needs no compressed copies.
     site.insert(one_file::FOR_TUTORIAL.to_owned(), one_file::make_for_tutorial(&page)?);
     page.insert(one_file::NAME.to_owned(), one_file::make(&page)?);
     for (name, content) in page {
@@ -47,7 +47,7 @@ pub(crate) fn make(address: Option<&str>) -> TaskResult {
     files::write(&process::root().join("target/site"), &site)
 }
 
-/// Most chat programs ignore a preview image with a relative address.
+/// Makes the URL of the page's preview image absolute, because most chat programs ignore a relative one.
 ///
 /// The pages get no `og:url`: some programs would open that address instead of the link, which has the recording.
 fn with_absolute_preview(html: &str, address: &str) -> String {

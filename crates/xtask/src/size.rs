@@ -10,9 +10,10 @@ use crate::process::TaskResult;
 use crate::say;
 use crate::tools;
 
+/// The files that a first-time visitor downloads, and the limit on their total size.
 struct Visit {
     what: &'static str,
-    /// Without their hashes, and in the language with the largest files.
+    /// File names without their hashes, separated by spaces. For translated files, this lists the largest language.
     files: &'static str,
     /// In bytes, compressed with Brotli.
     budget: usize,
@@ -48,11 +49,12 @@ pub(crate) fn run(_: &Flags) -> TaskResult {
 pub(crate) fn check() -> TaskResult {
     let page = files::read(&page::dist_folder())?;
     // All sizes are printed before the first failure is returned.
-    let outcomes = VISITS.each_ref().map(|visit| weigh(visit, &page));
+    let outcomes = VISITS.each_ref().map(|visit| check_visit(visit, &page));
     outcomes.into_iter().collect()
 }
 
-fn weigh(Visit { what, files, budget }: &Visit, page: &Files) -> TaskResult {
+/// Prints the size of each of the visit's files, and fails if their total exceeds the budget.
+fn check_visit(Visit { what, files, budget }: &Visit, page: &Files) -> TaskResult {
     say::step(&format!("{what}, in bytes"));
     say::line(&format!("{:>10} {:>10}  file", "raw", "brotli"));
     let mut total = 0;
@@ -79,7 +81,7 @@ mod tests {
         let page = Files::from(["a-0123456789ab.js", "b.css", "c.js"].map(|name| (name.to_owned(), b"raft".to_vec())));
         let each = files::brotli(b"raft").expect("Node is installed").len();
         let visit = |files, budget| {
-            weigh(
+            check_visit(
                 &Visit {
                     what: "it",
                     files,

@@ -1,5 +1,5 @@
 //! `cargo xtask systems`: installs the npm package into the sites of `e2e/systems/`, builds each for production as the
-//! manual says, and uses the result in Chromium.
+//! manual says, and uses the result in Chromium. A *system* is a bundler, a framework or a site generator.
 
 use crate::flags::Flags;
 use crate::process::{self, TaskResult};
@@ -9,6 +9,7 @@ use crate::{browser, package, page, tools};
 /// The tests that have no folder of their own.
 const OTHERS: [&str; 2] = ["converters", "recipes"];
 
+/// The extra tools that some systems need.
 const NEEDS: [(&str, &[&Tool]); 3] = [
     ("mdbook", &[&tools::MDBOOK]),
     ("hugo", &[&tools::HUGO]),
@@ -29,7 +30,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
     }
 
     let is_chosen = |name| chosen.is_empty() || chosen.contains(&name);
-    // Some systems also build with an older Node.js.
+    // Only a full run insists on Node.js 24, because some systems also build with an older version.
     if chosen.is_empty() {
         tools::require(&[&tools::NODE_24])?;
     }

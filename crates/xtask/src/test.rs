@@ -75,6 +75,8 @@ fn run_stages(stages: &[&Stage], setup: &Setup, report: &mut Report) {
     });
 }
 
+/// The suites that the flags select.
+///
 /// `--native` and `--browser` together mean the same as neither.
 fn chosen_suites(flags: &Flags) -> &'static [Suite] {
     if flags.get_flag("quick") {
@@ -90,6 +92,7 @@ fn chosen_suites(flags: &Flags) -> &'static [Suite] {
     }
 }
 
+/// Tells the user which stages `--quick` has left out.
 fn quick_run_note() -> String {
     let (quick, others): (Vec<&Stage>, Vec<&Stage>) = STAGES
         .iter()

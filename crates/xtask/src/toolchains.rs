@@ -29,7 +29,7 @@ pub(crate) const GO: Toolchain = Toolchain {
 
 pub(crate) const GO_FOR_LABS: Toolchain = Toolchain {
     name: "Go 1.21 or later",
-    // This package came with that version.
+    // The `slices` package was added in Go 1.21.
     probes: &["go list slices"],
     suffix: "_in_a_lab",
 };
@@ -47,17 +47,18 @@ pub(crate) const ABSENT: Toolchain = Toolchain {
     suffix: "_in_cobol",
 };
 
-/// With the same packages as the native tests, so that cargo compiles nothing again.
-const TEST: &str = "--quiet --test integration -- --ignored";
+/// The arguments of `cargo test` that select the ignored tests. They name no package, so that cargo reuses the build
+/// of the native tests.
+const IGNORED_TESTS: &str = "--quiet --test integration -- --ignored";
 
 impl Toolchain {
     /// Why its tests cannot run, if they cannot.
     pub(crate) fn absence(&self) -> Option<String> {
-        let answers = |probe: &&str| {
+        let succeeds = |probe: &&str| {
             let (program, words) = probe.split_once(' ').unwrap_or((probe, ""));
             process::try_read(process::program(program).args(words.split(' '))).is_some()
         };
-        if self.probes.iter().any(answers) {
+        if self.probes.iter().any(succeeds) {
             return None;
         }
         Some(format!("{} is not installed", self.name))
@@ -65,8 +66,8 @@ impl Toolchain {
 
     pub(crate) fn test(&self) -> TaskResult {
         say::step(&format!("running the tests that need {}", self.name));
-        let list = process::read(native::cargo_test(TEST).args(["--list", "--format=terse"]))?;
-        let mut tests = native::cargo_test(TEST);
+        let list = process::read(native::cargo_test(IGNORED_TESTS).args(["--list", "--format=terse"]))?;
+        let mut tests = native::cargo_test(IGNORED_TESTS);
         tests.arg("--exact").args(self.tests_in(&list)?);
         native::run(tests)
     }

@@ -36,14 +36,17 @@ pub(crate) struct Tool {
     source: Source,
 }
 
-/// Which installer provides it.
+/// Where a tool comes from, which decides how it is detected and installed.
 enum Source {
     Target(RustTarget),
     Component(Component),
+    /// A program that `cargo install` builds.
     Program(Program),
+    /// The npm packages of one of the repository's folders.
     Folder(Folder),
+    /// A Debian or Ubuntu package.
     Package(Package),
-    /// A package that Playwright must be able to drive, under this name.
+    /// A browser's package, and Playwright's name for that browser.
     Browser(Package, &'static str),
     /// Any font for Chinese will do; this is the package to install if there is none.
     Font(Package),
@@ -185,7 +188,7 @@ pub(crate) const RESVG: Tool = Tool {
     }),
 };
 
-/// Their versions are pinned by package-lock.json.
+/// These npm packages are pinned by package-lock.json.
 pub(crate) const JAVASCRIPT_CHECKS: Tool = Tool {
     name: "ESLint 10.17.0 with TypeScript 7.0.2",
     purpose: "check the JavaScript code; Ruff and Pyright are included for the Python code",
@@ -193,7 +196,7 @@ pub(crate) const JAVASCRIPT_CHECKS: Tool = Tool {
     source: Source::Folder(Folder(".")),
 };
 
-/// Their versions are pinned by web/package-lock.json.
+/// These npm packages are pinned by web/package-lock.json.
 pub(crate) const WASM_OPT: Tool = Tool {
     name: "esbuild with wasm-opt 132",
     purpose: "optimize the WebAssembly, bundle the scripts and serve the page",
@@ -201,7 +204,7 @@ pub(crate) const WASM_OPT: Tool = Tool {
     source: Source::Folder(Folder("web")),
 };
 
-/// Their versions are pinned by e2e/package-lock.json.
+/// These npm packages are pinned by e2e/package-lock.json.
 pub(crate) const BROWSER_TESTS: Tool = Tool {
     name: "Playwright 1.64.1 with axe",
     purpose: "drives the browsers and checks the page's accessibility",
@@ -209,7 +212,7 @@ pub(crate) const BROWSER_TESTS: Tool = Tool {
     source: Source::Folder(Folder("e2e")),
 };
 
-/// Their versions are pinned by e2e/package/package-lock.json.
+/// These npm packages are pinned by e2e/package/package-lock.json.
 pub(crate) const PACKAGE_TESTS: Tool = Tool {
     name: "Vite with React and Preact",
     purpose: "used to test the npm package in an app",

@@ -26,10 +26,10 @@ pub(crate) fn write_assets(_: &Flags) -> TaskResult {
 pub(crate) fn finish(_: &Flags) -> TaskResult {
     let profile = profile()?;
     let _lock = profile.lock()?;
-    bundle::finish(profile, &[], Path::new(&variable("TRUNK_STAGING_DIR")?))
+    bundle::finish(profile, &[], Path::new(&trunk_variable("TRUNK_STAGING_DIR")?))
 }
 
-/// `cargo xtask test-trunk` builds the page with Trunk and takes the first journey through it.
+/// `cargo xtask test-trunk` builds the page with Trunk and runs the `first-visit` browser test on it.
 pub(crate) fn test(_: &Flags) -> TaskResult {
     tools::require(&[tools::FOR_PAGE, tools::FOR_CHROMIUM].concat())?;
     tools::require(&[&tools::TRUNK, &tools::WASM_BINDGEN])?;
@@ -60,13 +60,13 @@ pub(crate) fn test(_: &Flags) -> TaskResult {
 }
 
 fn profile() -> Result<Profile, String> {
-    Ok(match variable("TRUNK_PROFILE")?.as_str() {
+    Ok(match trunk_variable("TRUNK_PROFILE")?.as_str() {
         "release" => Profile::Optimized,
         _ => Profile::Quick,
     })
 }
 
-fn variable(name: &str) -> Result<String, String> {
+fn trunk_variable(name: &str) -> Result<String, String> {
     env::var(name)
         .map_err(|_| "Trunk calls this command while building the page; run `cargo xtask build` instead".to_owned())
 }
@@ -75,12 +75,13 @@ fn variable(name: &str) -> Result<String, String> {
 mod tests {
     use super::*;
 
-    /// Otherwise `trunk serve` refuses to start.
+    /// `trunk serve` refuses to start if a watched path does not exist.
     #[test]
     fn a_fresh_clone_has_every_watched_path() {
         let settings = std::fs::read_to_string(process::root().join("Trunk.toml")).expect("the repository");
         let (_, rest) = settings.split_once("[watch]").expect("a section");
         let (section, _) = rest.split_once("\n[").expect("another section");
+        // Every second piece is the inside of a quoted string.
         for path in section.split('"').skip(1).step_by(2) {
             assert!(
                 process::root().join(path).exists() && !path.contains("node_modules"),

@@ -1,4 +1,6 @@
-// A newcomer tries the four first steps, and then takes the tour.
+// A newcomer works through the "first steps" checklist, and then takes the tour.
+//
+// Each `stop(name)` is a checkpoint, which asserts that every control on the page is usable.
 
 import { ANY, anyOf, t } from "../../texts.mjs";
 import { expect } from "../playground.mjs";

@@ -11,8 +11,10 @@ const SCREENS = {
 };
 
 /**
- * Declares a journey for each screen. Besides Playwright's `page` and `context`, `walk` gets `stop(name, where)`,
- * `isPhone`, and `stranger()`, which opens a page in another fresh context: somebody who gets a link.
+ * Declares a journey for each screen. `walk` is the test's body. It gets `page`, `context`, `watch`, `isPhone` and:
+ *
+ * - `stop(name, where)`: a named checkpoint, which asserts that every control on the page `where` is usable.
+ * - `stranger()`: opens a page in a fresh browser context, like somebody who has been sent a link.
  */
 export function journey(title, walk) {
   for (const [screen, options] of Object.entries(SCREENS)) {

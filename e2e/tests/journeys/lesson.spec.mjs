@@ -1,11 +1,13 @@
 // A lecturer prepares a lesson with a scenario of their own, presents it on another computer, and reloads in the
 // middle.
+//
+// Each `stop(name)` is a checkpoint, which asserts that every control on the page is usable.
 
 import { ANY, anyOf, inOrder, t } from "../../texts.mjs";
 import { expect } from "../playground.mjs";
 import { journey, Visitor } from "./journey.mjs";
 
-// Long enough that a browser packs it with Huffman codes of its own.
+// This scenario is long enough that the browser deflates it with dynamic Huffman codes when it makes the link.
 const SCENARIO = `title: One slow disk
 标题: 一块慢磁盘
 question: Does one slow disk delay a write?
@@ -27,11 +29,12 @@ when S3 has entry 2 on disk
 
 journey("a lesson with a custom scenario is prepared, presented and reloaded", async ({ page, stop, stranger }) => {
   const lecturer = await Visitor.arrive(page);
-  const { link, leader, prepared } = await prepareLesson(lecturer, stop);
+  const { link, leader, preparedHash } = await prepareLesson(lecturer, stop);
 
+  // The computer in the lecture hall has only the link.
   const hall = await Visitor.arrive(await stranger(), link);
-  await presentLesson(hall, prepared, stop);
-  await answerQuestion(hall, { leader, prepared }, stop);
+  await presentLesson(hall, preparedHash, stop);
+  await answerQuestion(hall, { leader, preparedHash }, stop);
 
   await lecturer.button(t("lesson.remove")).first().click();
   await page.goto("about:blank");
@@ -60,10 +63,10 @@ async function prepareLesson(lecturer, stop) {
   const leader = await lecturer.leader();
   await lecturer.button(t("controls.pause")).click();
   await lecturer.shape(leader).click();
-  const prepared = await lecturer.history();
+  const preparedHash = await lecturer.history();
   await page.reload();
   await lecturer.ready();
-  await expect.poll(() => lecturer.history(), "a reload keeps the cluster").toBe(prepared);
+  await expect.poll(() => lecturer.history(), "a reload keeps the cluster").toBe(preparedHash);
 
   // These letters are shortcuts outside the field.
   await keepMoment(1, "x w f 宕机");
@@ -77,15 +80,15 @@ async function prepareLesson(lecturer, stop) {
   await lecturer.button(t("lesson.earlier")).last().click();
   const link = await lecturer.copy(t("lesson.copy_link"));
   await stop("the copied lesson");
-  return { link, leader, prepared };
+  return { link, leader, preparedHash };
 }
 
 /** Steps through both moments in lecture mode, with the keys of a presenter's remote. */
-async function presentLesson(hall, prepared, stop) {
+async function presentLesson(hall, preparedHash, stop) {
   const lesson = hall.host.locator(".lesson");
   const root = hall.host.locator(".playground");
   const press = (key) => hall.page.keyboard.press(key);
-  /** A long text needs an extra key press before the next step. */
+  /** Presses `key` until `part` shows `text`. A long caption takes more than one press. */
   const pressUntil = (key, part, text) =>
     expect(async () => {
       if (!(await part.filter({ hasText: text }).count())) await press(key);
@@ -106,16 +109,16 @@ async function presentLesson(hall, prepared, stop) {
   await stop("the own scenario after a reload", hall.page);
 
   await pressUntil("PageDown", lesson, `${t("lesson.nth_of", 2, 2)}x w f 宕机`);
-  await expect.poll(() => hall.history()).toBe(prepared);
+  await expect.poll(() => hall.history()).toBe(preparedHash);
   await press("PageDown");
-  await expect.poll(() => hall.history(), "the remote plays the moment").not.toBe(prepared);
+  await expect.poll(() => hall.history(), "the remote plays the moment").not.toBe(preparedHash);
 
   await press("PageUp");
-  await expect.poll(() => hall.history()).toBe(prepared);
+  await expect.poll(() => hall.history()).toBe(preparedHash);
 }
 
 /** A question from the class: what if another server had crashed? */
-async function answerQuestion(hall, { leader, prepared }, stop) {
+async function answerQuestion(hall, { leader, preparedHash }, stop) {
   const lesson = hall.host.locator(".lesson");
   const press = (key) => hall.page.keyboard.press(key);
   const other = (leader % 5) + 1;
@@ -125,20 +128,21 @@ async function answerQuestion(hall, { leader, prepared }, stop) {
   const { x, y, width, height } = await hall.shape(other).boundingBox();
   await hall.page.mouse.click(x + width / 2, y + height / 2);
   await press("d");
-  expect(await hall.history(), "the pointer changes nothing").toBe(prepared);
+  expect(await hall.history(), "the pointer changes nothing").toBe(preparedHash);
 
+  // Step back, and crash the other server.
   await press(",");
   await hall.shape(other).click();
-  const asked = await hall.history();
+  const whatIfHash = await hall.history();
   await hall.page.reload();
   await expect(hall.button(t("lesson.back_to_lesson"))).toBeVisible();
   await expect(lesson.locator(".ticked")).toHaveCount(1);
-  expect(await hall.history()).toBe(asked);
+  expect(await hall.history()).toBe(whatIfHash);
   await stop("an answer to a question", hall.page);
 
-  // This also works on the slider, which has its own use for this key.
+  // PageDown returns to the prepared moment, even on the slider, which has its own use for this key.
   await hall.slider().press("PageDown");
-  await expect.poll(() => hall.history()).toBe(prepared);
+  await expect.poll(() => hall.history()).toBe(preparedHash);
 
   await hall.host
     .getByRole("button", { name: anyOf(t("lesson.go_to", 1, ANY), t("lesson.go_to_ticked", 1, ANY)) })

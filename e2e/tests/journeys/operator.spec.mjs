@@ -1,9 +1,12 @@
 // An operator asks whether two data centers are enough, tries a third site, and sends the answer as a link.
+//
+// Each `stop(name)` is a checkpoint, which asserts that every control on the page is usable.
 
 import { ANY, inOrder, t } from "../../texts.mjs";
 import { expect } from "../playground.mjs";
 import { journey, Visitor } from "./journey.mjs";
 
+/** A row of the failure table, which lists outages and whether the cluster survives each. */
 const row = (visitor, name) => visitor.host.locator(".failures tbody tr", { hasText: name }).first();
 
 journey("an operator finds a layout that survives, and shares it", async ({ page, stop, stranger }) => {

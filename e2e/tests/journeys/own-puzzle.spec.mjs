@@ -1,4 +1,6 @@
 // A teacher writes a puzzle in the page and sets it as homework, a student solves it, and the teacher grades the class.
+//
+// Each `stop(name)` is a checkpoint, which asserts that every control on the page is usable.
 
 import { readFile } from "node:fs/promises";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
@@ -7,8 +9,9 @@ import { ANY, anyOf, inOrder, startingWith, t } from "../../texts.mjs";
 import { expect } from "../playground.mjs";
 import { journey, Visitor } from "./journey.mjs";
 
-// Long enough that a browser packs it with Huffman codes of its own.
-const HEAD = `title: Hand over to S2
+// The teacher pastes this part and types the rest. It is long enough that the browser deflates it with dynamic Huffman
+// codes when it makes the link.
+const SCRIPT_START = `title: Hand over to S2
 标题: 交给 S2
 goal: S2 leads | S2 is the leader | S2 成为 Leader
 goal: S2 has y=5 | S2 has y=5 | S2 的状态机里有 y=5
@@ -31,7 +34,7 @@ journey("a teacher writes a puzzle, sets it as homework and grades it", async ({
   const { unfinished, solution } = await solvePuzzle(student, stop);
 
   await gradeClass(teacher, { task, unfinished, solution }, stop);
-  // The students' names are neither sent nor stored.
+  // The students' names are neither sent nor stored. In this list, they are "Row 1", "Row 2" and so on.
   const stored = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
   expect([...watch.requests, stored].join()).not.toContain("Row");
 
@@ -62,7 +65,7 @@ async function writePuzzle(teacher, stop) {
   await editor.getByRole("button", { name: t("editor.syntax") }).click();
 
   await editor.getByRole("textbox").press("ControlOrMeta+a");
-  await teacher.paste(HEAD);
+  await teacher.paste(SCRIPT_START);
   await page.keyboard.type(
     "when S1 has all matched:\nsay: S1 leads. Make S2 the leader, and keep y=5.\n" +
       "solution:\n+10 ms: time out S2; crsh S1",

@@ -1,4 +1,6 @@
 // A student solves the first three puzzles in a row, and sends a solution to somebody else.
+//
+// Each `stop(name)` is a checkpoint, which asserts that every control on the page is usable.
 
 import { ANY, anyOf, inOrder, startingWith, t } from "../../texts.mjs";
 import { expect } from "../playground.mjs";

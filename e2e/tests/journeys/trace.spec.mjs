@@ -1,4 +1,6 @@
 // Somebody drops a trace of their own Raft on the page, follows the cause of its bug, and sends a link to a colleague.
+//
+// Each `stop(name)` is a checkpoint, which asserts that every control on the page is usable.
 
 import { writeFile } from "node:fs/promises";
 
@@ -7,6 +9,7 @@ import { expect, isolated } from "../playground.mjs";
 import { VOTES_TWICE } from "../traces.mjs";
 import { journey, Visitor } from "./journey.mjs";
 
+// The link between S1 and S2 is cut. S3 votes for S1, forgets its vote in a restart, and votes for S2 in the same term.
 const TRACE = `{"t":0.1,"server":"S1","cut":["S2"]}\n{"t":0.1,"server":"S2","cut":["S1"]}\n${VOTES_TWICE}`;
 
 journey("a trace is dropped, shared, and opened from its link", async ({ page, stop, stranger }) => {
@@ -29,7 +32,8 @@ journey("a trace is dropped, shared, and opened from its link", async ({ page, s
   expect((await author.snapshot()).nowUs).toBe(10_000);
   await page.keyboard.press(".");
   const { servers, nowUs } = await author.snapshot();
-  expect([nowUs, servers[0].role]).toEqual([20_000, "leader"]);
+  expect(nowUs).toBe(20_000);
+  expect(servers[0].role).toBe("leader");
   await author.openTab(t("controls.what_happened"));
   await stop("the events");
 

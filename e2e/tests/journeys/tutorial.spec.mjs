@@ -6,7 +6,7 @@
 //
 // Each word is pressed in reading order after the guess. To show that a word always leads to the same history, it is
 // also pressed in reverse order before the guess, and the reader crashes servers in between. Both languages have the
-// same commands, so one of them is enough for that.
+// same commands, so only English gets this extra pass, unless a figure exists only in Chinese.
 
 import { readFileSync } from "node:fs";
 

@@ -1,4 +1,7 @@
 //! Skips a step of the build if its inputs have not changed.
+//!
+//! A *stamp* is a file beside the step's output folder. It lists each input's path and modification time as of the
+//! last successful run.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -46,11 +49,17 @@ mod tests {
             });
             has_run
         };
+
+        // With unchanged inputs, the step runs only once.
         assert!(runs(Ok(())));
         assert!(!runs(Ok(())));
+
+        // After a change, it runs until it succeeds.
         input.set_modified(SystemTime::UNIX_EPOCH).expect("a writable file");
         assert!(runs(Err("it fails".to_owned())));
         assert!(runs(Ok(())));
+
+        // It also runs if its output has been deleted.
         fs::remove_dir(root.join("output")).expect("the folder exists");
         assert!(runs(Ok(())));
     }

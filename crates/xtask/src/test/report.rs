@@ -1,4 +1,4 @@
-//! Decides whether a stage can run, and collects the results.
+//! Decides whether a stage of `cargo xtask test` can run, and collects the results.
 //!
 //! Tests that need a missing system package or toolchain are skipped. It is a failure if one of our own tools
 //! cannot be installed, or if a stage depends on one that has failed.
@@ -26,7 +26,9 @@ struct Row {
 pub(super) enum Verdict {
     Passed(Duration),
     Failed(Duration, String),
+    /// One of our own tools could not be installed, or a stage that this one depends on did not pass.
     NotRun(String),
+    /// The machine lacks a system package or a toolchain.
     Skipped(String),
 }
 
@@ -157,6 +159,7 @@ impl Verdict {
         }
     }
 
+    /// A `Skipped` verdict, or `None` if there is no reason to skip.
     fn skipped(reasons: &[String]) -> Option<Verdict> {
         (!reasons.is_empty()).then(|| Verdict::Skipped(reasons.join("\n")))
     }

@@ -51,7 +51,7 @@ pub(super) enum Suite {
     QuickNative,
     /// Every test that needs no browser.
     Native,
-    /// The journeys alone, on the page that `serve` builds.
+    /// Only the journeys (browser tests that follow a user through a whole task), on the page that `serve` builds.
     Journeys,
     /// Every test of the optimized page, including the journeys.
     Browser,
@@ -133,7 +133,7 @@ pub(super) const STAGES: &[Stage] = &[
         after: Some(PAGE_BUILD),
         ..Stage::new("npm package", Suite::Browser, test_npm_package)
     },
-    // Elsewhere there is no driver for it.
+    // The WebKit driver is only available on Linux.
     #[cfg(target_os = "linux")]
     Stage {
         needs: &[&[&tools::WEBKIT, &tools::SCREEN]],
@@ -144,6 +144,8 @@ pub(super) const STAGES: &[Stage] = &[
     },
 ];
 
+/// Runs every crate's tests with these environment variables.
+///
 /// `web` is built only for WebAssembly. Its unit tests run in `crates/raft-playground/tests/web_units.rs`.
 fn test_crates(variables: &[(&str, &str)]) -> TaskResult {
     say::step("running every crate's native tests: about 9 minutes from a cold build");
@@ -186,7 +188,7 @@ fn chromium(mut script: Command, setup: &Setup, filters: &[&str]) -> TaskResult 
     playwright("chromium", script, &[&[repeat.as_str()], filters].concat())
 }
 
-/// The failure message names the tests, because the end of a run is what people see first.
+/// Runs the Playwright tests in one browser. The error lists the failed tests, so that they appear in the summary.
 fn playwright(browser: &str, mut script: Command, words: &[&str]) -> TaskResult {
     let failed = process::root().join("e2e/results/failed.txt");
     let _ = std::fs::remove_file(&failed);
@@ -196,7 +198,7 @@ fn playwright(browser: &str, mut script: Command, words: &[&str]) -> TaskResult 
     })
 }
 
-/// What others get: the npm package, and the folder for a public address.
+/// Builds and tests what gets published: the npm package and the site.
 fn test_npm_package(setup: &Setup) -> TaskResult {
     package::make(None)?;
     site::make(None)?;

@@ -48,6 +48,7 @@ impl Package {
     /// Tells the user how to install the package.
     pub(super) fn by_hand(&self) -> String {
         let install = if self.has_stub() {
+            // For example, the snap for `firefox-esr` is `firefox`.
             let snap = self.names[0].split('-').next().unwrap_or_default();
             format!("sudo snap install {snap}")
         } else if process::find("apt-get", &process::path()).is_some() {
@@ -74,6 +75,7 @@ impl Package {
         found.any(|program| is_stub(&program))
     }
 
+    /// The first of `names` that apt can install. Defaults to the first name.
     fn offered_name(&self) -> &'static str {
         let is_offered = |name: &&str| {
             let mut policy = process::program("apt-cache");
@@ -108,6 +110,7 @@ fn is_stub(program: &Path) -> bool {
     snap_started_by(program).is_some_and(|snap| !snap.exists())
 }
 
+/// The path under `/snap/bin/` that the first 4 KiB of a script mention, if any.
 fn snap_started_by(script: &Path) -> Option<PathBuf> {
     let mut beginning = Vec::new();
     std::fs::File::open(script)

@@ -42,6 +42,7 @@ impl Program {
         let cache = cache();
         std::fs::create_dir_all(&cache)
             .map_err(|error| format!("cannot create the folder {}: {error}", cache.display()))?;
+        // The same command that the user would type, but installing into the cache.
         let mut command = process::cargo(&self.by_hand()["cargo ".len()..]);
         command.args(["--force", "--root"]).arg(self.root());
         // Outside the repository, so that its cargo settings do not apply.
@@ -54,6 +55,7 @@ impl Program {
         process::run(&mut command)
     }
 
+    /// The command with which the user can install the crate.
     pub(super) fn by_hand(&self) -> String {
         format!(
             "cargo install {} --version {} --locked{}",
@@ -80,7 +82,7 @@ fn cache() -> PathBuf {
     )
 }
 
-/// In the user's cache. A user without a home has the tools in the repository.
+/// Places the tools under `cache`, else under `home/.cache`, else in the repository. Relative paths are ignored.
 fn cache_of(cache: Option<PathBuf>, home: Option<PathBuf>) -> PathBuf {
     let is_usable = |path: &PathBuf| path.is_absolute();
     let home = home.filter(is_usable).map(|home| home.join(".cache"));

@@ -12,6 +12,7 @@ use crate::say;
 pub(crate) struct Missing {
     tool: &'static str,
     reason: String,
+    /// How the user can install the tool.
     by_hand: String,
 }
 
@@ -32,6 +33,7 @@ pub(crate) fn require(tools: &[&Tool]) -> TaskResult {
         .iter()
         .map(|missing| format!("this command {missing}"))
         .collect();
+    // Indent the further lines by the width of "error: ".
     Err(lines.join("\n       "))
 }
 
@@ -47,7 +49,7 @@ impl Tool {
         missing.iter().find(|missing| missing.tool == self.name)
     }
 
-    /// Whether it is a system package, which most users' commands cannot install.
+    /// Whether it is a system package, which only root can install.
     pub(crate) fn is_from_system(&self) -> bool {
         matches!(
             self.source,
@@ -117,6 +119,7 @@ impl Tool {
                     Err("not installed".to_owned())
                 }
             }
+            // Node.js is never installed automatically. The check's error says what is wrong.
             Source::Node(node) => node.check(),
         }
     }

@@ -8,6 +8,8 @@ use crate::process::{self, TaskResult};
 pub(super) struct Folder(pub(super) &'static str);
 
 impl Folder {
+    /// Whether the packages of the current lock file are completely installed.
+    ///
     /// `install` copies the lock file into `node_modules` at the end. `npm ci` deletes that folder first, so the copy
     /// is missing after an interrupted installation.
     pub(super) fn is_ready(&self) -> bool {
@@ -27,10 +29,12 @@ impl Folder {
         Ok(())
     }
 
+    /// The command with which the user can install the packages.
     pub(super) fn by_hand(&self) -> String {
         format!("cd {} && npm ci", self.0)
     }
 
+    /// The folder that holds the packages' executables.
     pub(super) fn programs(&self) -> PathBuf {
         self.path().join("node_modules/.bin")
     }

@@ -1,6 +1,7 @@
 //! Targets and components of the Rust toolchain, installed by rustup.
 //!
-//! A toolchain file would not do: some environments switch automatic installation off.
+//! Listing them in `rust-toolchain.toml` is not enough, because some environments disable rustup's automatic
+//! installation. If installing fails, `by_hand` gives the command for the user to run.
 
 use std::path::Path;
 
@@ -12,14 +13,14 @@ impl RustTarget {
     pub(super) fn is_ready(&self) -> bool {
         // Asks rustc, because the toolchain may have been installed without rustup.
         let sysroot = process::try_read(process::program("rustc").args(["--print", "sysroot"]));
-        let libraries = |sysroot: String| {
+        let has_libraries = |sysroot: String| {
             Path::new(sysroot.trim())
                 .join("lib/rustlib")
                 .join(self.0)
                 .join("lib")
                 .is_dir()
         };
-        sysroot.is_some_and(libraries)
+        sysroot.is_some_and(has_libraries)
     }
 
     pub(super) fn install(&self) -> TaskResult {
