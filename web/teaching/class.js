@@ -41,8 +41,8 @@ export class ClassDialog {
   /** @type {AbortController | undefined} */
   #grading;
   /**
-   * The columns that the teacher has checked, and the first row of that list. The choice holds while the rest is
-   * edited.
+   * The identifying columns that the teacher has checked. The choice survives edits to the list as long as
+   * `firstRow`, which encodes the list's first row and the kinds of its columns, stays the same.
    * @type {{ firstRow: string, columns: number[] } | undefined}
    */
   #columnChoice;
@@ -150,7 +150,7 @@ export class ClassDialog {
     };
 
     try {
-      // Some ways of entering text send an event for each line.
+      // Yield at once: some ways of entering text send an event for each line, and only the last needs grading.
       await checkpoint();
       if (this.#grader) await this.#grade(this.#grader, checkpoint);
     } catch (reason) {
@@ -180,7 +180,7 @@ export class ClassDialog {
     }
 
     if (links.size === 0) {
-      this.#status.textContent = this.#listField.value.trim() && words("no_links");
+      this.#status.textContent = this.#listField.value.trim() ? words("no_links") : "";
       return;
     }
     this.#show(list, grades, hasHomework);
@@ -213,7 +213,7 @@ export class ClassDialog {
   }
 
   /**
-   * Returns whether the field names a puzzle.
+   * Passes the link in the homework field to the grader and shows the outcome. Returns whether it names a puzzle.
    * @param {Grader} grader
    */
   #setHomework(grader) {

@@ -53,7 +53,7 @@ export class Editor {
   #toolbar = html("div", { class: "tools" });
   /** The panel below the script, which shows the cheat sheet or the templates and drafts. */
   #panel = html("div", { class: "syntax scroller", hidden: "" });
-  /** Shown if the script has no version, and its result depends on that. */
+  /** Shown if the script has no `version:` line, and its result depends on the version. */
   #versionNote = html("p", { class: "version-note", "aria-live": "polite", hidden: "" });
   #status = html("div", { class: "status scroller", role: "status" });
   #lang = "en";
@@ -70,15 +70,15 @@ export class Editor {
   #typingTimer = 0;
 
   /**
-   * @param {HTMLElement} box An empty element inside the playground.
+   * @param {HTMLElement} container An empty element inside the playground.
    * @param {Page} page
    */
-  constructor(box, page) {
-    this.#container = box;
+  constructor(container, page) {
+    this.#container = container;
     this.#page = page;
-    adoptSheet(box, css);
-    this.#view = new EditorView({ root: /** @type {ShadowRoot} */ (box.getRootNode()) });
-    box.append(this.#toolbar, this.#view.dom, this.#panel, this.#versionNote, this.#status);
+    adoptSheet(container, css);
+    this.#view = new EditorView({ root: /** @type {ShadowRoot} */ (container.getRootNode()) });
+    container.append(this.#toolbar, this.#view.dom, this.#panel, this.#versionNote, this.#status);
     if (page.isInFolder) keepOffline();
   }
 

@@ -30,6 +30,7 @@ pub(crate) fn view(Props { state, presets, more }: &Props) -> Html {
     let buttons = ALL
         .iter()
         .filter_map(|control| Some(button(control, control.button?, state, presets)));
+    // The leaders are listed newest first, so the second one has been replaced.
     let to_old_leader = state.leaders.get(1).map(|&server| old_leader_button(server, state));
     let undo_hint = state.undo.clone().map_or_else(words::nothing_to_undo, words::undo);
     let undo_class = if state.undo.is_some() { "undo" } else { "undo off" };
@@ -123,26 +124,27 @@ pub(crate) fn more_menu(state: &RowState) -> Html {
     };
     let on_ask = ui.click(Action::Reply(ExerciseInput::ToggleQuestions));
     let on_countdowns = ui.click(Intent::ShowCountdowns(!state.shows_countdowns));
-    let on_signs = ui.on(|event: MouseEvent| {
+    let on_legend = ui.on(|event: MouseEvent| {
         close_menu(&event);
         Intent::OpenLegend
     });
 
     html! {
         <ul>
-            // Shown only if the row leaves this button out.
+            // The style sheets show this item only if they hide the row's Read button.
             { item(Some("to-read"), words::read(&state.next_read), read_hint, on_read) }
             { item(None, words::follow_write(), words::follow_write_hint(), FOLLOW_WRITE.on_click(ui)) }
             { item(None, details::messages(), details::messages_hint(), NEXT_MESSAGE.on_click(ui)) }
             { item(None, ask, practice::ask_me_hint(), Some(on_ask)) }
             { item(None, countdowns, words::countdowns_hint(), Some(on_countdowns)) }
             { item(None, words::new_cluster(), words::new_cluster_hint(), Some(ui.click(Intent::NewCluster))) }
-            <li><button popovertarget="signs" onclick={on_signs}>{ words::signs().text(ui.locale) }</button></li>
+            <li><button popovertarget="signs" onclick={on_legend}>{ words::signs().text(ui.locale) }</button></li>
         </ul>
     }
 }
 
-/// Closes the menu so that the popover opened by its item replaces it instead of covering it.
+/// Closes the menu that holds the clicked item. If the item opens a popover, that popover then replaces the menu
+/// instead of covering it.
 pub(super) fn close_menu(event: &MouseEvent) {
     if let Some(menu) = dom::closest(event, ".popover") {
         let _ = menu.unchecked_into::<HtmlElement>().hide_popover();

@@ -29,6 +29,7 @@ pub(crate) struct RowState {
     pub(crate) is_cut: bool,
     /// What [`Action::Undo`] would undo.
     pub(crate) undo: Option<Text>,
+    /// The state of the open puzzle or exercise, including the buttons that it forbids.
     pub(crate) practice: Option<Rc<Practice>>,
     /// Whether the user is about to draw a partition line.
     pub(crate) draws_line: bool,
@@ -250,7 +251,7 @@ impl RowState {
         }
     }
 
-    /// Why the open puzzle does not allow a button.
+    /// The reason why the open puzzle forbids a button, or `None` if the button is allowed.
     pub(crate) fn why_not(&self, button: RowButton) -> Option<&Text> {
         self.practice.as_ref()?.buttons[button as usize].as_ref()
     }
@@ -260,6 +261,7 @@ impl RowState {
             .map_or_else(controls::no_leader, controls::read_from_leader)
     }
 
+    /// The newest leader.
     pub(crate) fn leader(&self) -> Option<u64> {
         self.leaders.first().copied()
     }

@@ -19,6 +19,7 @@ use crate::ui::{Intent, Ui, dom};
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) library: Option<Rc<Library>>,
+    /// Whether the library failed to load.
     pub(crate) has_failed: bool,
     pub(crate) query: Rc<str>,
     /// The example that is open.
@@ -94,7 +95,7 @@ fn content(props: &Props, library: &Library) -> Html {
                 { search_results(props, &found) }
             }
             if found.is_empty() {
-                { for library.chapters.iter().map(|section| chapter_section(props, section)) }
+                { for library.chapters.iter().map(|chapter| chapter_section(props, chapter)) }
                 <a class="to-tutorial" href={first_steps::comparison_address().text(props.ui.locale)}>
                     { first_steps::comparison().text(props.ui.locale) }
                 </a>
@@ -103,24 +104,27 @@ fn content(props: &Props, library: &Library) -> Html {
     }
 }
 
-/// The puzzle chapter also counts solved puzzles and ends with buttons for managing solutions.
+/// A chapter as a collapsible list. The puzzle chapter also counts the solved puzzles, and ends with buttons for
+/// managing solutions.
 fn chapter_section(props: &Props, chapter: &Chapter) -> Html {
     let ui = &props.ui;
-    let all = &chapter.examples;
-    let has_puzzles = all.iter().all(|example| example.puzzle().is_some());
-    let solved = all.iter().filter(|example| props.solved.moves(&example.id).is_some());
-    let solved = solved.count() as u64;
-    let count = all.len() as u64;
-    let count = if has_puzzles {
+    let examples = &chapter.examples;
+    let is_puzzle_chapter = examples.iter().all(|example| example.puzzle().is_some());
+    let solved = examples
+        .iter()
+        .filter(|example| props.solved.moves(&example.id).is_some())
+        .count() as u64;
+    let count = examples.len() as u64;
+    let count_label = if is_puzzle_chapter {
         practice::solved_of(solved, count).text(ui.locale)
     } else {
         count.to_string()
     };
     html! {
         <details name="chapter">
-            <summary>{ chapter.title.to_string() }<small>{ count }</small></summary>
-            <>{ for all.iter().map(|example| example_button(props, example, None)) }</>
-            if has_puzzles {
+            <summary>{ chapter.title.to_string() }<small>{ count_label }</small></summary>
+            <>{ for examples.iter().map(|example| example_button(props, example, None)) }</>
+            if is_puzzle_chapter {
                 <button
                     class="plain"
                     popovertarget="examples"
@@ -150,7 +154,7 @@ fn search_results(props: &Props, found: &[SearchHit]) -> Html {
             if found.first().is_some_and(|best| best.is_weak) {
                 <p>{ words::weak_match().text(props.ui.locale) }</p>
             }
-            { for found.iter().map(|found| example_button(props, &found.example, found.question)) }
+            { for found.iter().map(|hit| example_button(props, &hit.example, hit.question)) }
         </div>
     }
 }

@@ -138,7 +138,7 @@ fn language_button(ui: &Ui) -> Html {
     }
 }
 
-/// The logo shows five servers, one of which is the leader.
+/// The logo shows five servers. The first is the leader.
 fn logo() -> Html {
     let points = regular_polygon(LOGO_SERVERS, LOGO_RADIUS);
     html! {

@@ -28,7 +28,7 @@ const GESTURES: [(MakeText, MakeText); 9] = [
 ];
 
 /// Keys that move the focus. They are not in [`ALL`], because they have no control.
-const KEYS: [(&str, MakeText); 2] = [("1 – 9", help::select_server), ("← → ↑ ↓", help::next_server)];
+const FOCUS_KEYS: [(&str, MakeText); 2] = [("1 – 9", help::select_server), ("← → ↑ ↓", help::next_server)];
 
 pub(crate) fn open(root: &Element) {
     if let Some(dialog) = dom::find(root, ".help").and_then(|dialog| dialog.dyn_into::<HtmlDialogElement>().ok()) {
@@ -43,14 +43,14 @@ pub(crate) fn open(root: &Element) {
 
 pub(crate) fn dialog((locale, version): &(Locale, Rc<str>)) -> Html {
     let locale = *locale;
-    let key = |sign: String, effect: Text, class: Option<&'static str>| {
+    let key_row = |label: String, effect: Text, class: Option<&'static str>| {
         html! {
-            <div {class}><dt><kbd translate="no">{ sign }</kbd></dt><dd>{ effect.text(locale) }</dd></div>
+            <div {class}><dt><kbd translate="no">{ label }</kbd></dt><dd>{ effect.text(locale) }</dd></div>
         }
     };
-    let control_key = |control: &Control| {
+    let control_row = |control: &Control| {
         let class = needs_cluster(control).then_some("needs-cluster");
-        key(key_labels(control, locale), (control.about)(), class)
+        key_row(key_labels(control, locale), (control.about)(), class)
     };
     html! {
         <dialog class="help" aria-label={controls::help().text(locale)}>
@@ -68,8 +68,8 @@ pub(crate) fn dialog((locale, version): &(Locale, Rc<str>)) -> Html {
             </dl>
             <h3>{ help::keys().text(locale) }</h3>
             <dl>
-                { for ALL.iter().map(control_key) }
-                { for KEYS.into_iter().map(|(sign, effect)| key(sign.to_owned(), effect(), None)) }
+                { for ALL.iter().map(control_row) }
+                { for FOCUS_KEYS.into_iter().map(|(label, effect)| key_row(label.to_owned(), effect(), None)) }
             </dl>
             <small>{ help::version(version).text(locale) }</small>
         </dialog>
@@ -85,7 +85,7 @@ pub(crate) fn tutorial_link(locale: Locale) -> Html {
     }
 }
 
-/// Whether a control is unavailable in a trace.
+/// Whether a control needs a simulated cluster, and is therefore unavailable while a trace is open.
 fn needs_cluster(control: &Control) -> bool {
     match control.effect {
         Effect::Act(action) => action().changes_cluster() || matches!(action(), Action::NextMessage { .. }),
@@ -97,7 +97,7 @@ fn needs_cluster(control: &Control) -> bool {
 /// A control's keys, as they are labelled on a keyboard.
 fn key_labels(control: &Control, locale: Locale) -> String {
     let keys = control.keys.iter().filter(|&&key| key != "contextmenu");
-    let signs = keys.map(|&key| match key {
+    let labels = keys.map(|&key| match key {
         " " => help::space().text(locale),
         "enter" => "Enter".into(),
         "escape" => "Esc".into(),
@@ -106,5 +106,5 @@ fn key_labels(control: &Control, locale: Locale) -> String {
         "pageup" => "Page ↑".into(),
         key => key.to_ascii_uppercase(),
     });
-    signs.collect::<Vec<_>>().join(locale.lang.comma())
+    labels.collect::<Vec<_>>().join(locale.lang.comma())
 }

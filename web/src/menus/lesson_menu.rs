@@ -2,7 +2,8 @@
 //!
 //! A moment is a link to a recording, an example or a puzzle, with a title and a note. The menu keeps no state: every
 //! keystroke in a field is sent as an [`Edit`], and the edited lesson comes back in [`Props`]. Moments are identified
-//! by their index, `nth`. Their rows have no keys, so when a moment moves, the focus has to be moved after it.
+//! by their index, `nth`. Their rows have no Yew keys, so a row stays in place when its moment moves, and
+//! `focus_in_row` has to move the focus to the moment's new row.
 
 use std::rc::Rc;
 
@@ -169,10 +170,10 @@ fn edit_button(ui: &Ui, sign: &'static str, name: &Text, edit: Option<Edit>) -> 
 /// The outcome of sharing, or else a problem, or else an offer to undo a removal.
 fn status_line(props: &Props) -> Html {
     let ui = &props.ui;
+    if props.share_status != ShareStatus::Nothing {
+        return share::status_message_or_save(&props.share_status, LessonIntent::Save.into(), ui);
+    }
     match &props.problem {
-        _ if props.share_status != ShareStatus::Nothing => {
-            share::status_message_or_save(&props.share_status, LessonIntent::Save.into(), ui)
-        }
         Some(problem) => html! { <p class="bad">{ problem.text(ui.locale) }</p> },
         None if props.can_undo => html! {
             <>{ words::removed().text(ui.locale) }{ button(ui, Some("plain"), &words::undo(), LessonIntent::Undo) }</>
@@ -238,14 +239,15 @@ fn stop_shortcuts(event: KeyboardEvent) {
     event.stop_propagation();
 }
 
-/// Focuses the new moment's title, so that it can be typed right away.
+/// Returns the intent that appends a moment, and focuses the new moment's title so that it can be typed right away.
 fn add_moment(event: &MouseEvent) -> LessonIntent {
     let rows = dom::closest(event, ".lesson-menu").and_then(|menu| menu.query_selector_all("ol > li").ok());
-    focus_in_row(event, rows.map_or(0, |rows| rows.length() as usize), "input");
+    let new_row = rows.map_or(0, |rows| rows.length() as usize);
+    focus_in_row(event, new_row, "input");
     LessonIntent::AddMoment
 }
 
-/// Moves the focus once the list has been rendered.
+/// Focuses the element that matches `selector` in row `nth`, once the edited list has been rendered.
 fn focus_in_row(event: &MouseEvent, nth: usize, selector: &str) {
     let menu = dom::closest(event, ".lesson-menu");
     let selector = format!("ol > li:nth-child({}) {selector}", nth + 1);

@@ -14,6 +14,9 @@ use crate::ui::{Intent, Tab, Ui};
 // The classes with which `header.css` decides whether an item is shown.
 const EVERYWHERE: &str = "";
 const NARROW_ONLY: &str = "narrow";
+const FOR_PROJECTORS: &str = "for-projectors";
+
+const FIRST_STEP: usize = 1;
 
 pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, ui: &Ui) -> Html {
     let locale = ui.locale;
@@ -27,7 +30,7 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, ui: &Ui)
             <ul>
                 <li>{ help::tutorial_link(locale) }</li>
                 { example_item(&tour_name(tour_step), TOUR, tour_step, ui) }
-                { example_item(&practice::solve_a_puzzle(), NEXT_PUZZLE, 1, ui) }
+                { example_item(&practice::solve_a_puzzle(), NEXT_PUZZLE, FIRST_STEP, ui) }
             </ul>
             <ul>
                 // Unless the header is narrow, it has its own buttons for these two menus and the language.
@@ -44,7 +47,7 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, ui: &Ui)
                 if is_full_page {
                     { submenu_item("lesson", EVERYWHERE, &lesson::lesson(), LessonIntent::OpenMenu.into(), ui) }
                 }
-                { control_item("for-projectors", &controls::lecture(), &LECTURE, ui) }
+                { control_item(FOR_PROJECTORS, &controls::lecture(), &LECTURE, ui) }
             </ul>
         </>
     }
@@ -92,7 +95,7 @@ fn submenu_item(id: &'static str, class: &'static str, name: &Text, intent: Inte
     html! { <li {class}><button popovertarget={id} onclick={on_click}>{ name.text(ui.locale) }</button></li> }
 }
 
-/// The label of the button that opens the tour at `step`.
+/// The label of the button that opens the tour at `step`. Past the first step, it offers to continue the tour.
 pub(crate) fn tour_name(step: usize) -> Text {
     match step {
         2..=TOUR_STEPS => examples::go_on_with_tour(step as u64),

@@ -52,10 +52,10 @@ pub(crate) fn view((menu, ui): &(Option<Rc<ServerMenu>>, Ui)) -> Html {
 }
 
 fn row(row: &MenuRow, ui: &Ui) -> Html {
-    // Touch screens have no tooltips.
-    let why_not = row.items.iter().filter_map(|item| item.why_not.as_ref());
-    let why_not = why_not.map(|why_not| html! { <small>{ why_not.text(ui.locale) }</small> });
-    let items = row.items.iter().map(|item| self::item(item, ui)).chain(why_not);
+    // Touch screens have no tooltips, so the row also spells out why its items are disabled.
+    let reasons = row.items.iter().filter_map(|item| item.why_not.as_ref());
+    let notes = reasons.map(|reason| html! { <small>{ reason.text(ui.locale) }</small> });
+    let items = row.items.iter().map(|item| self::item(item, ui)).chain(notes);
     let class = classes!("row", row.begins_group.then_some("begins"));
     match &row.name {
         None => html! { <div {class} role="none">{ for items }</div> },
@@ -85,7 +85,9 @@ fn item(item: &MenuItem, ui: &Ui) -> Html {
         let Some(menu) = menu_of(&event) else { return };
         close(&menu);
         // After a mouse click, take the focus off the server, just as a click on the server itself does.
-        if event.detail() > 0 && dom::find_near(&menu, ".shape:focus").is_some() {
+        // `detail` counts clicks, and is 0 if a key pressed the button.
+        let is_mouse_click = event.detail() > 0;
+        if is_mouse_click && dom::find_near(&menu, ".shape:focus").is_some() {
             dom::find_near(&menu, ".stage").inspect(dom::focus_without_scrolling);
         }
     };
@@ -117,13 +119,14 @@ pub(crate) fn open(opener: &Element, at: Option<(f64, f64)>) {
     let Some(root) = opener.closest(".playground").ok().flatten() else {
         return;
     };
-    let from = opener.get_attribute("data-server");
+    // `None` if the opener is a button. `data-from` is then empty.
+    let server = opener.get_attribute("data-server");
     let bounds = opener.get_bounding_client_rect();
     let (x, y) = at.unwrap_or((
         bounds.left() + bounds.width() / 2.0,
         bounds.top() + bounds.height() / 2.0,
     ));
-    if from.is_some() {
+    if server.is_some() {
         select(opener.unchecked_ref());
     }
     // Runs after the menu has been rendered.
@@ -132,7 +135,7 @@ pub(crate) fn open(opener: &Element, at: Option<(f64, f64)>) {
         let Some(menu) = found.and_then(|menu| menu.dyn_into::<HtmlElement>().ok()) else {
             return;
         };
-        let _ = menu.set_attribute("data-from", from.as_deref().unwrap_or_default());
+        let _ = menu.set_attribute("data-from", server.as_deref().unwrap_or_default());
         let _ = menu.show_popover();
         move_to(&menu, x, y);
         popover::move_focus(&menu, "Home");
@@ -143,6 +146,7 @@ pub(crate) fn open(opener: &Element, at: Option<(f64, f64)>) {
 /// Positions the menu so that all of it is visible. It may overflow the playground, which can be smaller than the menu.
 fn move_to(menu: &HtmlElement, x: f64, y: f64) {
     let Some(window) = web_sys::window() else { return };
+    // If the window's size is unknown, treat it as unlimited.
     let size = |size: Result<wasm_bindgen::JsValue, _>| size.ok().and_then(|size| size.as_f64()).unwrap_or(f64::MAX);
     let (width, height) = (size(window.inner_width()), size(window.inner_height()));
     let menu_rect = menu.get_bounding_client_rect();
@@ -180,8 +184,12 @@ fn on_key(event: &KeyboardEvent) {
     let Some(menu) = menu_of(event) else { return };
     match event.key().as_str() {
         "Escape" | "Tab" => close(&menu),
-        key if popover::move_focus(&menu, key) => {}
-        _ => return,
+        key => {
+            let has_moved_focus = popover::move_focus(&menu, key);
+            if !has_moved_focus {
+                return;
+            }
+        }
     }
     event.prevent_default();
 }

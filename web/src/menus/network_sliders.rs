@@ -12,14 +12,14 @@ use crate::ui::{Ui, dom};
 
 /// The sliders that apply to all links and all disks.
 pub(crate) fn all(settings: &[Setting], ui: &Ui) -> Html {
-    let of_links = settings.iter().filter(|setting| setting.dial != Dial::Disk);
-    let of_disks = settings.iter().filter(|setting| setting.dial == Dial::Disk);
+    let link_settings = settings.iter().filter(|setting| setting.dial != Dial::Disk);
+    let disk_settings = settings.iter().filter(|setting| setting.dial == Dial::Disk);
     html! {
         <>
             <h2>{ words::all_links().text(ui.locale) }</h2>
-            { view(of_links, None, ui) }
+            { view(link_settings, None, ui) }
             <h2>{ words::all_disks().text(ui.locale) }</h2>
-            { view(of_disks, None, ui) }
+            { view(disk_settings, None, ui) }
         </>
     }
 }
@@ -65,6 +65,7 @@ fn slider_of(setting: &Setting, on: Option<(u64, u64)>, ui: &Ui) -> Html {
                 oninput={on_input}
                 onchange={on_change}
             />
+            // `on_input` edits this text without Yew's knowledge. The key makes Yew replace the whole element.
             <output key={amount.clone()} aria-hidden="true">{ amount }</output>
         </label>
     }

@@ -55,7 +55,8 @@ fn preset_item(preset: Preset, state: &RowState) -> Option<Html> {
 /// Lets the user pick a partition without drawing a line. `side` has one bit per chosen server.
 fn side_picker(state: &RowState, side: u64) -> Html {
     let ui = &state.ui;
-    let sides: Vec<bool> = (1..=state.servers).map(|server| side >> server & 1 == 1).collect();
+    // Bit n stands for server n, counted from 1. For example, 0b0110 picks S1 and S2.
+    let sides: Vec<bool> = (1..=state.servers).map(|server| (side >> server) & 1 == 1).collect();
     let has_two_sides = sides.contains(&true) && sides.contains(&false);
     let name = words::one_side().text(ui.locale);
     html! {

@@ -16,7 +16,7 @@ use crate::ui::{Intent, Tab, Ui};
 pub(crate) fn view(props: &Props) -> Html {
     let Props { cluster, ui, .. } = props;
     let all_on = ui.click(Action::SwitchAllRulesOn);
-    let rules = html! {
+    let switches = html! {
         <div class="rules">
             <div class="head">
                 <p>{ rules::intro().text(ui.locale) }</p>
@@ -24,10 +24,10 @@ pub(crate) fn view(props: &Props) -> Html {
                     { rules::all_on().text(ui.locale) }
                 </button>
             </div>
-            { for RULES.iter().map(|&(heading, rules)| html! {
+            { for RULES.iter().map(|&(heading, group)| html! {
                 <div role="group" aria-label={heading().text(ui.locale)}>
                     <h2>{ heading().text(ui.locale) }</h2>
-                    { for rules.iter().map(|&rule| rule_row(rule, cluster, ui)) }
+                    { for group.iter().map(|&rule| rule_row(rule, cluster, ui)) }
                 </div>
             }) }
         </div>
@@ -47,7 +47,7 @@ pub(crate) fn view(props: &Props) -> Html {
             >
                 { figure::open().text(ui.locale) }
             </button>
-            { limited(why_not, ui.locale, rules) }
+            { limited(why_not, ui.locale, switches) }
         </>
     }
 }

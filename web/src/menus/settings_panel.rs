@@ -43,18 +43,18 @@ pub(crate) fn settings(props: &Props) -> Html {
     let locale = ui.locale;
     let options = cluster_options(cluster, ui);
 
-    // With zones, the round trips take the place of the latency.
+    // With zones, the round-trip times between zones replace the latency sliders.
     let is_offered =
         |setting: &Setting| cluster.zones.is_empty() || !matches!(setting.dial, Dial::LatencyMin | Dial::LatencyMax);
     let dials: Vec<_> = props.settings.iter().copied().filter(is_offered).collect();
 
     let practice = props.practice.as_deref();
-    let no_switches = practice.and_then(|practice| practice.no_switches.as_ref());
-    let no_dials = practice.and_then(|practice| practice.no_dials.as_ref());
+    let why_no_switches = practice.and_then(|practice| practice.no_switches.as_ref());
+    let why_no_dials = practice.and_then(|practice| practice.no_dials.as_ref());
     html! {
         <div class="settings">
-            { limited(no_switches, locale, options) }
-            { limited(no_dials, locale, network_sliders::all(&dials, ui)) }
+            { limited(why_no_switches, locale, options) }
+            { limited(why_no_dials, locale, network_sliders::all(&dials, ui)) }
         </div>
     }
 }

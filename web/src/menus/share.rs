@@ -1,5 +1,7 @@
-//! The "Share" menu, arranged by where the picture is going. `share.js` runs its commands, because they need the
-//! clipboard and files.
+//! The "Share" menu, grouped by destination: a link, the user's own page, an article or slides.
+//!
+//! Each item names a command, such as "link" or "svg". `share.js` runs the commands, because they need the clipboard
+//! and files.
 
 use std::rc::Rc;
 
@@ -38,16 +40,16 @@ pub(crate) enum ShareStatus {
 
 pub(crate) fn menu(props: &Props) -> Html {
     let ui = &props.ui;
-    let item = |kind: &'static str, name: Text, hint: Text| {
+    let item = |command: &'static str, name: Text, hint: Text| {
         html! {
             <li>
-                <button onclick={ui.click(Intent::Share(kind))}>
+                <button onclick={ui.click(Intent::Share(command))}>
                     { name.text(ui.locale) }<small>{ hint.text(ui.locale) }</small>
                 </button>
             </li>
         }
     };
-    let or_warning = |hint: Text| {
+    let hint_or_warning = |hint: Text| {
         if props.link_has_solution {
             words::link_has_solution()
         } else {
@@ -67,7 +69,7 @@ pub(crate) fn menu(props: &Props) -> Html {
         <>
             <h2>{ words::to_link().text(ui.locale) }</h2>
             <ul class="for-cluster">
-                { item("link", words::link(), or_warning(words::link_hint())) }
+                { item("link", words::link(), hint_or_warning(words::link_hint())) }
                 if props.has_secrets {
                     { item("homework", lesson::homework_link(), words::homework_hint()) }
                 }
@@ -75,13 +77,13 @@ pub(crate) fn menu(props: &Props) -> Html {
             <ul class="for-trace">{ item("link", words::trace_link(), words::trace_link_hint()) }</ul>
             <h2 class="for-your-page for-cluster">{ words::for_your_page().text(ui.locale) }</h2>
             <ul class="for-your-page for-cluster">
-                { item("element", words::element(), or_warning(words::element_hint())) }
-                { item("frame", words::frame(), or_warning(words::frame_hint())) }
+                { item("element", words::element(), hint_or_warning(words::element_hint())) }
+                { item("frame", words::frame(), hint_or_warning(words::frame_hint())) }
             </ul>
             <h2>{ words::for_an_article().text(ui.locale) }</h2>
-            <ul>{ item("clip", words::clip(), or_warning(words::clip_hint())) }</ul>
+            <ul>{ item("clip", words::clip(), hint_or_warning(words::clip_hint())) }</ul>
             <h2>{ words::for_slides().text(ui.locale) }</h2>
-            <ul>{ item("strip", words::strip(), or_warning(words::strip_hint())) }</ul>
+            <ul>{ item("strip", words::strip(), hint_or_warning(words::strip_hint())) }</ul>
             <div class="in-a-row">
                 { words::this_moment().text(ui.locale) }
                 { small_button(Intent::Share("svg"), words::svg(), words::svg_hint()) }

@@ -1,4 +1,7 @@
 //! The buttons that crash or cut off a whole zone, and the one that opens the failure table.
+//!
+//! A zone is a group of servers that are close together. The failure table lists outages, such as the loss of one
+//! zone, and can play each of them as an example.
 
 use std::rc::Rc;
 

@@ -1,4 +1,7 @@
-//! The fields for the layout of zones and their round trips. Both the Cluster menu and the failure table have them.
+//! Text fields that edit the zones: one for the layout, and one for the round-trip time between each pair of zones.
+//! The layout "2+2+1" means three zones, with two, two and one servers.
+//!
+//! Both the settings menu and the failure table show these fields.
 
 use playground_text::{Locale, zones as words};
 use raft_playground::model::zones::ZoneEdit;
@@ -12,7 +15,9 @@ pub(crate) fn view(zones: &Zones, ui: &Ui) -> Html {
     let round_trip = |(pair, (one, other)): (usize, (usize, usize))| {
         let names = [&*zones.list[one].name, &*zones.list[other].name].join(" – ");
         let value = Zones::write_round_trip(zones.round_trips_us[pair]);
-        html! { <label key={one * Zones::ZONES_MAX + other}>{ names }{ field_part(Some(pair), value, ui) }</label> }
+        // Unlike the index `pair`, this key stays the same when a zone is added.
+        let pair_key = one * Zones::ZONES_MAX + other;
+        html! { <label key={pair_key}>{ names }{ field_part(Some(pair), value, ui) }</label> }
     };
     let hint = words::layout_hint().text(ui.locale);
     let round_trips = words::round_trips().text(ui.locale);
@@ -29,7 +34,7 @@ pub(crate) fn view(zones: &Zones, ui: &Ui) -> Html {
                     <>{ for zones.pairs().enumerate().map(round_trip) }</>
                 </div>
             }
-            // The key clears an error message when the zones change.
+            // `validate_field` writes its error here. When the zones change, so does the key, which clears the error.
             <>{ for [html! { <p key={zones.to_string()} role="alert" /> }] }</>
         </div>
     }

@@ -1,4 +1,5 @@
-//! The layout for an embed that is more than a figure: it has a panel for a task, a trace, the rules or the events.
+//! The article layout, for an embed that needs a panel beside its picture: for a task, a trace, the rules or the
+//! events. That panel is called the guide. Simpler embeds use the layout in `figure.rs`.
 
 use raft_playground::model::PartSet;
 use yew::prelude::*;
@@ -12,7 +13,8 @@ pub(super) fn shown_parts(page: &Page) -> PartSet {
     let show = page.appearance.show;
     let has_captions = page.scene.example.is_some() || page.scene.trace.is_some();
     if has_captions && show != PartSet::ALL && show.has(PartSet::HEADLINE) {
-        PartSet(show.0 & !PartSet::HEADLINE.0 | PartSet::GUIDE.0)
+        let without_headline = show.0 & !PartSet::HEADLINE.0;
+        PartSet(without_headline | PartSet::GUIDE.0)
     } else {
         show
     }
@@ -60,8 +62,8 @@ pub(crate) fn view(page: &Page) -> Html {
 /// Says that servers can be clicked, unless the panel has a task or captions of its own.
 fn invitation(page: &Page) -> Option<Part> {
     let Page { scene, appearance, .. } = page;
-    let is_free = scene.example.as_ref().is_none_or(|open| !open.example.has_captions()) && scene.trace.is_none();
-    if !is_free || appearance.is_readonly {
+    let has_captions = scene.example.as_ref().is_some_and(|open| open.example.has_captions());
+    if has_captions || scene.trace.is_some() || appearance.is_readonly {
         return None;
     }
     let props = figure_row::Props {

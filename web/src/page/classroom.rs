@@ -36,7 +36,7 @@ pub(crate) struct Classroom {
     pub(crate) experiment: Option<Experiment>,
     /// After a reload: whether the puzzle attempt being opened is the user's own.
     pub(crate) awaits_own_attempt: bool,
-    /// A reload exits full screen, and browsers only allow re-entering it on a key press.
+    /// Whether full screen has yet to be restored. A reload exits it, and browsers only re-enter it on a key press.
     pub(crate) lacks_full_screen: bool,
 }
 
@@ -82,7 +82,8 @@ impl Classroom {
         let before = self.own_lesson.clone();
         let removes = matches!(edit, Edit::Remove(_) | Edit::Clear);
         let adds = matches!(edit, Edit::Add(_));
-        if Rc::make_mut(&mut self.own_lesson).edit(edit, lang) {
+        let was_applied = Rc::make_mut(&mut self.own_lesson).edit(edit, lang);
+        if was_applied {
             self.before_removal = removes.then_some(before);
             self.store(may_store);
         } else if adds {
@@ -90,6 +91,7 @@ impl Classroom {
         }
     }
 
+    /// Undoes the last removal, unless another tab has changed the lesson since.
     pub(crate) fn undo(&mut self) {
         let may_store = self.read_stored();
         if let Some(before) = self.before_removal.take() {
@@ -98,8 +100,14 @@ impl Classroom {
         }
     }
 
+    /// Writes the user's lesson to storage if `may_store`. If the lesson remains unstored, `problem` says so.
     fn store(&mut self, may_store: bool) {
-        self.is_unstored = !may_store || OWN_LESSON.write(&self.own_lesson.encode()).is_none();
+        let written = if may_store {
+            OWN_LESSON.write(&self.own_lesson.encode())
+        } else {
+            None
+        };
+        self.is_unstored = written.is_none();
         if self.is_unstored {
             self.problem.get_or_insert_with(words::not_stored);
         }

@@ -22,11 +22,11 @@ use crate::ui::Part;
 /// panel beside the ring, which only the article layout has.
 pub(super) fn is_sufficient_for(page: &Page) -> bool {
     let show = page.appearance.show;
-    let has_panel = match &page.scene.example {
+    let needs_panel = match &page.scene.example {
         Some(open) => open.kind != ExampleKind::Plain,
         None => show.has(PartSet::GUIDE) || page.scene.trace.is_some(),
     };
-    !has_panel && !show.has(PartSet::RULES) && page.panels.current_lesson().is_none()
+    !needs_panel && !show.has(PartSet::RULES) && page.panels.current_lesson().is_none()
 }
 
 pub(super) fn classes(page: &Page) -> Classes {
@@ -100,6 +100,7 @@ fn table_key(page: &Page) -> Part {
     Part::new(table_key::view, props)
 }
 
+/// The index of the reader's choice for the question that the current caption answers.
 fn guess(page: &Page) -> Option<usize> {
     page.scene.practice.as_ref()?.guess
 }
@@ -150,7 +151,8 @@ fn row(page: &Page) -> Option<Part> {
     Some(Part::new(figure_row::view, props))
 }
 
-/// Invites the reader to click a server, if that is possible. Without captions, it then says what came of the click.
+/// Invites the reader to click a server, if that is possible. In a figure without captions, the headline replaces the
+/// invitation once the reader has acted.
 fn prompt(page: &Page) -> Prompt {
     let Page { scene, appearance, .. } = page;
     let show = appearance.show;

@@ -35,6 +35,7 @@ pub(crate) fn measure(root: &Element, scene: &Scene, is_lecture: bool) -> Frame 
     follow_text_size(root);
     let (width, height) = dom::layout_size(root);
     let servers = scene.servers.len();
+    // Lecture mode's zoom. At a height of 1080px, the smallest text must grow from 13px to 19.4px: a zoom of 1.5.
     let zoom = (height * LECTURE_FONT_SHARE_MIN / SMALLEST_FONT_PX)
         .min(width / LECTURE_WIDTH_PX)
         .max(1.0);
@@ -83,9 +84,9 @@ fn follow_text_size(root: &Element) -> Option<()> {
     // The measured size is in zoomed pixels, so multiplying it by the current zoom gives the real size.
     let zoom_max =
         |(width_min, height_min): (f64, f64)| f64::min(width * current / width_min, height * current / height_min);
-    let room = zoom_max(UPRIGHT_MIN_PX).max(zoom_max(SIDEWAYS_MIN_PX));
-    // Not `clamp`, because `room` can be less than 1.
-    set_css_number(&mount, "--text", wanted.min(room).max(1.0));
+    let largest_zoom = zoom_max(UPRIGHT_MIN_PX).max(zoom_max(SIDEWAYS_MIN_PX));
+    // Not `clamp`, because `largest_zoom` can be less than 1.
+    set_css_number(&mount, "--text", wanted.min(largest_zoom).max(1.0));
     Some(())
 }
 
@@ -101,7 +102,7 @@ pub(crate) fn ring_size(root: &Element, is_lecture: bool) -> Option<(f64, f64)> 
 pub(crate) fn sequence_size(root: &Element) -> Option<(f64, f64)> {
     let scroller = root.query_selector(".sequence").ok()??;
     let (width, height) = (scroller.client_width(), scroller.client_height());
-    // The size is rounded, and any overhang would bring a scrollbar.
+    // Subtract a pixel: the browser may have rounded the size up, and any overflow would add a scrollbar.
     (width > 0).then(|| (f64::from(width - 1), f64::from(height - 1)))
 }
 
@@ -115,10 +116,10 @@ fn set_css_number(element: &Element, name: &str, value: f64) {
 /// Enters or exits full screen, if the browser allows it.
 pub(crate) fn set_full_screen(root: &Element, is_wanted: bool) {
     if is_wanted {
-        if let Some(answer) = request_full_screen(root) {
+        if let Some(promise) = request_full_screen(root) {
             // Lecture mode is useful even if full screen is refused.
             spawn_local(async {
-                let _ = JsFuture::from(answer).await;
+                let _ = JsFuture::from(promise).await;
             });
         }
     } else if is_full_screen(root)

@@ -151,7 +151,7 @@ impl Page<'_> {
         }
     }
 
-    /// All parts of the page below its menus.
+    /// The body of the whole layout: everything below the header.
     fn whole_layout(&self) -> Html {
         let tab = self.tab();
         let tabs = self.tab_bar_props(tab);
@@ -271,7 +271,7 @@ impl Page<'_> {
         RowState::of(self.scene, self.partitioning.is_drawing_mode, shows_countdowns, self.ui)
     }
 
-    /// The content of a guide tab, except for the logs.
+    /// The content of a guide tab. It is empty for the logs, the diagram and the editor, which `whole_layout` renders.
     fn guide(&self, tab: Tab) -> Part {
         match tab {
             Tab::Start => parts::guide::first_steps(self),

@@ -52,7 +52,7 @@ enum WrittenValue {
 }
 
 impl MovingElement {
-    /// If the element is among the `old_elements` of the last render, it takes over its value and its animation.
+    /// Starts tracking `element`. If it is among the last render's `old_elements`, its value and animation carry over.
     pub(super) fn new(element: Element, kind: MovingKind, old_elements: &mut [MovingElement]) -> MovingElement {
         let old = old_elements.iter_mut().find(|moving| moving.element == element);
         let value = old.as_ref().and_then(|moving| moving.value);
@@ -89,14 +89,16 @@ impl MovingElement {
                 }
             }
             MovingKind::Clock => {
-                if self.replace_value(WrittenValue::Milliseconds(now_ms)) {
+                let has_changed = self.replace_value(WrittenValue::Milliseconds(now_ms));
+                if has_changed {
                     dom::write_text(&self.element, &controls::seconds(now.us).text(locale));
                 }
             }
             MovingKind::LanesCursor => self.seek(share(now.us, 0, scene.span_us)),
             MovingKind::LanesFuture => self.seek(share(now.end_us, 0, scene.span_us)),
             MovingKind::Slider => {
-                if self.replace_value(WrittenValue::Milliseconds(now_ms)) {
+                let has_changed = self.replace_value(WrittenValue::Milliseconds(now_ms));
+                if has_changed {
                     self.set_attribute("aria-valuenow", buffer, format_args!("{now_ms}"));
                     let spoken = spoken_time(scene, now.us, locale);
                     self.set_attribute("aria-valuetext", buffer, format_args!("{spoken}"));
@@ -105,11 +107,11 @@ impl MovingElement {
         }
     }
 
+    /// Positions the element by seeking its animation to `progress`, from 0 to 1.
     fn seek(&mut self, progress: f64) {
         let step = AnimationProgress::at(progress);
-        if self.replace_value(WrittenValue::AnimationProgress(step))
-            && let Some(animation) = &self.animation
-        {
+        let has_changed = self.replace_value(WrittenValue::AnimationProgress(step));
+        if has_changed && let Some(animation) = &self.animation {
             animation.seek(step);
         }
     }

@@ -21,6 +21,7 @@ pub(crate) struct Options {
     /// The code of a recording. It overrides `seed` and `config`.
     pub(crate) state: Option<Rc<str>>,
     pub(crate) seed: u64,
+    /// The `speed` attribute: real seconds per simulated second, in thousandths.
     pub(crate) slowdown_milli: Option<u64>,
     pub(crate) config: Config,
     pub(crate) theme: Theme,
@@ -78,8 +79,8 @@ impl Attributes<'_> {
             .iter()
             .filter_map(|&name| Some((name, self.text(name)?)))
             .collect();
-        let (config, unread) = read_options(cluster.iter().map(|(name, value)| (*name, &**value)));
-        problems.extend(unread);
+        let (config, config_problems) = read_options(cluster.iter().map(|(name, value)| (*name, &**value)));
+        problems.extend(config_problems);
 
         let text = |name| self.text(name).unwrap_or_default();
         let theme = or_default(parse_theme(&text("theme")), &mut problems);
@@ -182,6 +183,7 @@ fn parse_thousandths(text: &str) -> Option<u64> {
     if !all_digits(whole) || !all_digits(fraction) {
         return None;
     }
+    // Pad with zeros on the right: the "5" of "2.5" is 500 thousandths.
     let fraction = format!("{fraction:0<3}");
     let whole_milli = whole.parse::<u64>().ok()?.checked_mul(1_000)?;
     whole_milli.checked_add(fraction[..3].parse().ok()?)

@@ -48,7 +48,7 @@ pub(crate) struct Painter {
     timers_us: u64,
     clock_interval: Interval,
     slider_interval: Interval,
-    /// Set if the user prefers reduced motion.
+    /// The interval between full paints, which replace animation if the user prefers reduced motion.
     slides: Option<Interval>,
     /// The time shown by the last full paint.
     painted_at: Option<PaintTime>,
@@ -103,11 +103,11 @@ impl Painter {
         now: PaintTime,
         is_running: bool,
     ) {
-        let is_running = is_running && *picture == self.picture;
+        let can_defer_updates = is_running && *picture == self.picture;
         // Reuse each element's animation: creating one costs more than all the DOM writes together.
         let mut old_elements = std::mem::take(&mut self.elements);
         let has_same_scale = scene.span_us == self.scene.span_us;
-        if !is_running || !has_same_scale {
+        if !can_defer_updates || !has_same_scale {
             old_elements.iter_mut().for_each(MovingElement::invalidate);
         }
         self.scene = Rc::clone(scene);
@@ -137,11 +137,11 @@ impl Painter {
         self.track_elements(&mut old_elements, root, ".lanes", std::iter::once(MovingKind::Slider));
 
         match self.painted_at {
-            Some(last_slide) if is_running && self.slides.is_some() => {
+            Some(last_slide) if can_defer_updates && self.slides.is_some() => {
                 self.canvas.borrow_mut().draw();
                 self.write_due(last_slide, |_| true);
             }
-            Some(_) if is_running => self.paint(now),
+            Some(_) if can_defer_updates => self.paint(now),
             _ => self.paint_all(now),
         }
     }
@@ -197,7 +197,8 @@ impl Painter {
     pub(crate) fn paint(&mut self, now: PaintTime) {
         let elapsed_us = std::mem::take(&mut self.elapsed_us);
         if let Some(slides) = &mut self.slides {
-            if slides.advance(elapsed_us) {
+            let slide_due = slides.advance(elapsed_us);
+            if slide_due {
                 self.paint_all(now);
             }
             return;
@@ -206,14 +207,15 @@ impl Painter {
         let is_fast = self.scene.slowdown_milli < TIMERS_SLOWDOWN_MILLI_MIN;
         self.since_timers_us += elapsed_us;
         let timers_due = self.timers_interval.advance(elapsed_us) || is_fast;
-        // Batch these into the same frames: a repaint costs about the same however much has changed.
-        let since_us = if timers_due {
-            std::mem::take(&mut self.since_timers_us)
-        } else {
-            0
-        };
-        let clock_due = timers_due && self.clock_interval.advance(since_us);
-        let slider_due = timers_due && self.slider_interval.advance(since_us);
+        // The clock and the slider update only in frames in which the timers move, because a repaint costs about the
+        // same however much has changed.
+        let mut clock_due = false;
+        let mut slider_due = false;
+        if timers_due {
+            let since_us = std::mem::take(&mut self.since_timers_us);
+            clock_due = self.clock_interval.advance(since_us);
+            slider_due = self.slider_interval.advance(since_us);
+        }
         let cursor_due = clock_due || timers_due && self.scene.slowdown_milli < CURSOR_SLOWDOWN_MILLI_MIN;
 
         self.paint_canvas(now, timers_due);

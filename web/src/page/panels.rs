@@ -33,7 +33,7 @@ pub(crate) struct Panels {
     pub(crate) legend_signs: Rc<[Sign]>,
     /// The query in the example search.
     pub(crate) query: Rc<str>,
-    /// Until a menu is opened, none of their contents are rendered, so that the page starts sooner.
+    /// Whether the user has opened any menu. Until then, menus are rendered empty, so that the page starts sooner.
     pub(crate) has_opened_menu: bool,
     pub(crate) share_status: ShareStatus,
     pub(crate) sequence_scroll: SequenceScroll,
@@ -49,6 +49,7 @@ pub(crate) struct Panels {
     pub(crate) pointed_clause: Option<Clause>,
     /// How much of the list of events is rendered.
     pub(crate) story_viewport: story::Viewport,
+    /// The Yew keys of the lines in the list of events.
     pub(super) story_keys: Cell<RecycledKeys>,
     pub(crate) focus: PanelFocus,
     /// How many stages of the followed write were done at the last render.
@@ -104,7 +105,8 @@ impl Panels {
 
         let goals = scene.practice.iter().flat_map(|practice| &practice.goals);
         let goals_met = goals.filter(|&&percent| percent == 100).count();
-        if std::mem::replace(&mut self.goals_met, goals_met) != goals_met {
+        if goals_met != self.goals_met {
+            self.goals_met = goals_met;
             goals::scroll_to_open_goal(root);
         }
     }

@@ -119,7 +119,7 @@ fn needs_spare_column(page: &Page, layers: Layers) -> bool {
     has_next_index && (points_past_end || !is_tight)
 }
 
-/// Only a figure that shows the log table without the ring can have another style than the usual one.
+/// The log table's style: `Pointers`, unless a figure shows the table without the ring.
 fn table_style(page: &Page) -> TableStyle {
     if page.appearance.show.has(PartSet::RING) || !super::figure::is_sufficient_for(page) {
         return TableStyle::Pointers;

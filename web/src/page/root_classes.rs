@@ -46,7 +46,7 @@ impl Page<'_> {
         let replaces_sequence =
             self.tab() == Tab::Example && state::caption_picture(self.scene) != StopPicture::Sequence;
         Some(match self.second_picture()? {
-            // The caption keeps its height, so that its buttons stay in place.
+            // The logs stand in for the diagram. `with-sequence` keeps the caption's height, so its buttons don't move.
             SecondPicture::Logs if replaces_sequence => "logs-below with-sequence",
             SecondPicture::Logs => "logs-below",
             SecondPicture::Sequence => "with-sequence",
@@ -78,7 +78,7 @@ fn hint_classes(page: &Page) -> Option<&'static str> {
 /// The CSS classes with which `layers.css` hides marks.
 fn hidden_layer_classes(page: &Page) -> Classes {
     let layers = page.table_layers();
-    let hidden = [
+    let class_per_layer = [
         (Layers::TERMS, "without-terms"),
         (Layers::COMMITS, "without-commits"),
         (Layers::PROGRESS, "without-progress"),
@@ -89,7 +89,7 @@ fn hidden_layer_classes(page: &Page) -> Classes {
     if !layers.shows_states() || !page.scene.has_values() {
         classes.push("without-states");
     }
-    for (layer, class) in hidden {
+    for (layer, class) in class_per_layer {
         if !layers.has(layer) {
             classes.push(class);
         }

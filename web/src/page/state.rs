@@ -86,8 +86,8 @@ impl Appearance {
         self.show.has(PartSet::CONTROLS) && self.layers.has(Layers::ACTIONS)
     }
 
-    /// The current caption's own look, unless the element chooses the layers. It would hide what a reader's own actions
-    /// cause.
+    /// The current caption's own look. `None` if the element's attributes choose the layers, or if the reader has left
+    /// the example, because the look could then hide the effects of the reader's own actions.
     pub(crate) fn stop_look<'a>(&self, scene: &'a Scene) -> Option<&'a StopLook> {
         let open = scene.example.as_ref()?;
         let is_overridden = self.requested.layers.is_some() || open.has_left;
@@ -100,7 +100,7 @@ impl Appearance {
     /// choice of countdowns is applied on top.
     pub(crate) fn derive_for_scene(&mut self, scene: &Scene) -> bool {
         let before = *self;
-        // A figure keeps its look, but on the whole page, a reader who leaves an example gets every mark back.
+        // On the whole page, a reader who leaves an example gets every mark back. A figure keeps the example's layers.
         let has_left =
             self.requested.show == Some(PartSet::ALL) && scene.example.as_ref().is_some_and(|open| open.has_left);
         let wanted = if has_left {
@@ -136,7 +136,10 @@ impl Appearance {
     pub(crate) fn measure(&mut self, root: &Element, scene: &Scene) -> bool {
         let before = *self;
         // Escape exits full screen without a key event.
-        self.is_lecture &= !frame::has_left_full_screen(root);
+        let has_left_full_screen = frame::has_left_full_screen(root);
+        if has_left_full_screen {
+            self.is_lecture = false;
+        }
         self.frame = frame::measure(root, scene, self.is_lecture);
         self.ring_size = frame::ring_size(root, self.is_lecture).unwrap_or(self.ring_size);
         self.sequence_size = frame::sequence_size(root).unwrap_or(self.sequence_size);

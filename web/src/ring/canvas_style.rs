@@ -13,16 +13,18 @@ pub(crate) struct CanvasStyle {
     /// The size of the canvas in its own pixels.
     pub(crate) width: f64,
     pub(crate) height: f64,
-    /// Canvas pixels per CSS pixel, and per ring unit.
+    /// Canvas pixels per CSS pixel.
     pub(crate) density: f64,
+    /// Canvas pixels per ring unit, the unit in which the picture is laid out.
     pub(crate) unit: f64,
     /// How much the picture is enlarged, by lecture mode or by the host page.
     pub(crate) zoom: f64,
     /// Where the ring's origin is on the canvas.
     origin: Point,
-    /// The palette in the current theme, and the position of each name in it.
+    /// The palette in the current theme, as CSS colors.
     pub(crate) colors: Vec<String>,
-    positions: FxHashMap<&'static str, usize>,
+    /// Each color's index in `colors`, by name.
+    color_indexes: FxHashMap<&'static str, usize>,
 }
 
 impl CanvasStyle {
@@ -30,8 +32,8 @@ impl CanvasStyle {
     pub(crate) fn read(canvas: &HtmlElement, picture: &Element, ring: &Ring) -> Option<CanvasStyle> {
         let density = density();
         let zoom = dom::scale(picture);
-        let (width, height) = dom::layout_size(picture);
-        let area = Rect::new(0.0, 0.0, width * zoom, height * zoom);
+        let (css_width, css_height) = dom::layout_size(picture);
+        let area = Rect::new(0.0, 0.0, css_width * zoom, css_height * zoom);
         let [width, height] = [area.width, area.height].map(|length| (length * density).round());
         if width < 1.0 || height < 1.0 {
             return None;
@@ -46,7 +48,7 @@ impl CanvasStyle {
             zoom,
             origin: Point::new(width, height) * 0.5 - ring.frame.center() * unit,
             colors: read_colors(canvas, picture)?,
-            positions: shades().map(|shade| shade.name).zip(0..).collect(),
+            color_indexes: shades().map(|shade| shade.name).zip(0..).collect(),
         })
     }
 
@@ -62,7 +64,7 @@ impl CanvasStyle {
     }
 
     pub(crate) fn color_index(&self, shade: Shade) -> usize {
-        self.positions[shade.name]
+        self.color_indexes[shade.name]
     }
 
     /// A pen in the renderer's format: color, width, dash length and gap length.
@@ -100,7 +102,7 @@ fn read_colors(canvas: &HtmlElement, picture: &Element) -> Option<Vec<String>> {
     Some(colors)
 }
 
-/// Screen pixels per window pixel.
+/// Screen pixels per CSS pixel. The result is never zero, so it can be a divisor.
 fn density() -> f64 {
     web_sys::window().map_or(1.0, |window| window.device_pixel_ratio().max(0.1))
 }

@@ -34,12 +34,12 @@ pub(crate) fn view(props: &Props) -> Html {
             role="group"
             aria-label={ring::clients().text(ui.locale)}
         >
-            { for clients.iter().filter_map(|client| Some(item(client, ring.client(client.id)?, props))) }
+            { for clients.iter().filter_map(|client| Some(client_button(client, ring.client(client.id)?, props))) }
         </svg>
     }
 }
 
-fn item(client: &ClientView, place: Rect, props: &Props) -> Html {
+fn client_button(client: &ClientView, area: Rect, props: &Props) -> Html {
     let id = client.id;
     let locale = props.ui.locale;
     let selection = Selection::Client(id);
@@ -70,7 +70,7 @@ fn item(client: &ClientView, place: Rect, props: &Props) -> Html {
             onclick={on_click}
             onkeydown={on_key}
         >
-            { shapes::hit_area(place.grown(HIT_MARGIN)) }
+            { shapes::hit_area(area.grown(HIT_MARGIN)) }
         </g>
     }
 }

@@ -1,4 +1,4 @@
-//! The legend, which lists the symbols that have appeared on screen since it was opened.
+//! The legend, which lists the signs (the picture's symbols) that have appeared on screen since it was opened.
 
 use std::rc::Rc;
 
@@ -13,7 +13,7 @@ use crate::ring::shapes;
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) signs: Rc<[Sign]>,
-    /// More symbols may be added during playback.
+    /// More signs may be added during playback.
     pub(crate) playing: bool,
     pub(crate) locale: Locale,
 }
@@ -32,10 +32,11 @@ pub(crate) fn view(props: &Props) -> Html {
 pub(crate) fn add(listed: &mut Rc<[Sign]>, scene: &Scene, latest: &[MessageKind]) -> bool {
     let mut new = scene.signs(latest);
     new.retain(|sign| !listed.contains(sign));
-    if !new.is_empty() {
-        *listed = listed.iter().copied().chain(new.iter().copied()).collect();
+    if new.is_empty() {
+        return false;
     }
-    !new.is_empty()
+    *listed = listed.iter().copied().chain(new.iter().copied()).collect();
+    true
 }
 
 /// The sign as it looks in the ring or in the logs.

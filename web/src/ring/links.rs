@@ -1,5 +1,6 @@
 //! The ring's links. Each is a button that cuts or heals the link; a right click or a long press only selects it. A
-//! click on a wall heals the network.
+//! *barrier* is the mark across a cut link, and a *wall* is one barrier across a whole partition. A click on a wall
+//! heals the network.
 //!
 //! Links cross each other, and their wide hit areas overlap. A click therefore applies to the nearest link, not to the
 //! topmost element.
@@ -37,7 +38,7 @@ pub(crate) struct Props {
     pub(crate) picture: Picture,
     /// The ends of the selected link, if any.
     pub(crate) selected: Option<Ends>,
-    /// A puzzle's moves are single links, so there a click goes through a wall to the link below.
+    /// In a puzzle, each move changes a single link, so clicks pass through barriers to the link below.
     pub(crate) is_puzzle: bool,
     pub(crate) ui: Ui,
 }
@@ -107,7 +108,7 @@ fn highlight_nearest(ring: Rc<Ring>) -> Callback<PointerEvent> {
         let Some(group) = dom::closest(&event, ".links") else {
             return;
         };
-        // There is none if the pointer is on a barrier.
+        // No link is hit if the pointer is on a barrier.
         let hit = dom::closest(&event, "[data-link]").and_then(|link| ends(&link));
         let nearest = hit.map(|hit| nearest_link(&event, hit, &ring));
         let pointed = nearest.and_then(|(a, b)| dom::find(&group, &format!("[data-link='{a} {b}']")));

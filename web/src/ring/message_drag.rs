@@ -25,6 +25,8 @@ const DRAG_DISTANCE_MIN: f64 = 5.0;
 
 /// The listeners run in the capture phase, before those of the ring's elements.
 const USE_CAPTURE: bool = true;
+/// The value of `MouseEvent.button` for the left mouse button or a touch.
+const MAIN_BUTTON: i16 = 0;
 
 const EVENTS: [&str; 9] = [
     "pointerdown",
@@ -143,7 +145,12 @@ impl DragState {
     fn on_pointer_down(&mut self, event: &PointerEvent) -> bool {
         let pressed = pressed_element(event);
         self.pressed_button = pressed.as_ref().and_then(button_of);
-        self.was_aimed_at_message = pressed.as_ref().is_some_and(yields_to_messages) && self.grab_message(event);
+        let can_hit_message = pressed.as_ref().is_some_and(yields_to_messages);
+        self.was_aimed_at_message = if can_hit_message {
+            self.grab_message(event)
+        } else {
+            false
+        };
         self.was_aimed_at_message
     }
 
@@ -162,15 +169,19 @@ impl DragState {
     fn on_click(&mut self, event: &Event, target: Option<&Element>) -> bool {
         // Keys also cause clicks, without a press.
         let is_by_key = event.unchecked_ref::<MouseEvent>().detail() == 0 && event.type_() == "click";
+        if is_by_key {
+            return false;
+        }
+        let was_aimed_at_message = std::mem::take(&mut self.was_aimed_at_message);
         // Browsers snap taps to nearby targets, and a near miss must not crash a server.
         let button = target.and_then(button_of);
         let is_near_miss = button.is_some() && button != self.pressed_button;
-        !is_by_key && (std::mem::take(&mut self.was_aimed_at_message) || is_near_miss)
+        was_aimed_at_message || is_near_miss
     }
 
-    /// Returns whether the press was aimed at a message.
+    /// Selects and holds the message under the pointer. Returns whether the press hit or narrowly missed a message.
     fn grab_message(&mut self, event: &PointerEvent) -> bool {
-        if !event.is_primary() || event.button() != 0 {
+        if !event.is_primary() || event.button() != MAIN_BUTTON {
             return false;
         }
         let canvas = self.canvas.borrow();
@@ -197,14 +208,15 @@ impl DragState {
         true
     }
 
-    /// Returns whether a message is being dragged.
+    /// Previews the delay for the pointer's position. Returns whether this pointer is dragging a message.
     fn drag_message(&mut self, event: &PointerEvent) -> bool {
         let is_same_pointer = |pressed: &&mut PressedMessage| pressed.pointer_id == event.pointer_id();
         let Some(pressed) = self.pressed.as_mut().filter(is_same_pointer) else {
             return false;
         };
         let by_us = pressed.delay_at(&self.canvas.borrow(), dom::client_position(event));
-        if std::mem::replace(&mut pressed.delay_us, by_us) != by_us {
+        if by_us != pressed.delay_us {
+            pressed.delay_us = by_us;
             let message = pressed.message.id;
             self.ui.send(Action::DragMessage { message, by_us });
         }
@@ -227,6 +239,7 @@ impl DragState {
             let message = MessageId(message);
             self.ui.send(Action::Do(Command::Delay { message, by_us }));
         } else {
+            // The gesture was canceled, so reset the preview.
             self.ui.send(Action::DragMessage { message, by_us: 0 });
         }
     }

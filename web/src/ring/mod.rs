@@ -65,6 +65,7 @@ pub(crate) fn view(props: &Props) -> Html {
         is_puzzle: props.is_puzzle,
         ui: ui.clone(),
     };
+    // The Tab key reaches one server: the marked one, or else S1.
     let tab_stop = props.marked.unwrap_or(1);
     let server_props = |server: &ServerView| server::Props {
         picture: picture.clone(),

@@ -21,6 +21,9 @@ const LENGTH_MIN: f64 = 24.0;
 const BEYOND_EDGE: f64 = 1_000.0;
 /// How far the circle that marks a server's side extends beyond the server's reach, in ring units.
 const HALO_MARGIN: f64 = 2.0;
+/// The left mouse button or a touch, as a value of `MouseEvent.button` and as a bit in `MouseEvent.buttons`.
+const MAIN_BUTTON: i16 = 0;
+const MAIN_BUTTON_BIT: u16 = 1;
 
 /// The line drawn so far, in ring units.
 #[derive(Clone, Copy, PartialEq)]
@@ -98,14 +101,14 @@ impl PartitionLine {
 pub(crate) fn on_pointer_down(event: &PointerEvent, ring: &Ring) -> Option<PartitionGesture> {
     let is_intended = event.pointer_type() != "touch" || closest(event, ".draws").is_some();
     let is_on_server = closest(event, ".shape").is_some();
-    if !event.is_primary() || event.button() != 0 || !is_intended || is_on_server {
+    if !event.is_primary() || event.button() != MAIN_BUTTON || !is_intended || is_on_server {
         return None;
     }
     Some(PartitionGesture::Begin(point_of(event, ring)?))
 }
 
 pub(crate) fn on_pointer_move(event: &PointerEvent, ring: &Ring) -> Option<PartitionGesture> {
-    let is_pressed = event.buttons() & 1 != 0;
+    let is_pressed = event.buttons() & MAIN_BUTTON_BIT != 0;
     if !event.is_primary() || !is_pressed {
         return None;
     }

@@ -47,7 +47,7 @@ pub(crate) struct RingCanvas {
     style_key: String,
     sprites: Sprites,
     shown: CanvasMoment,
-    /// The mouse position, in window CSS pixels.
+    /// The mouse position, in the window's CSS pixels.
     pointer: Option<(f64, f64)>,
     /// The message under the mouse.
     hovered: Option<u64>,
@@ -144,6 +144,7 @@ impl RingCanvas {
     /// Redraws the canvas if it now covers a different number of screen pixels.
     pub(crate) fn rescale(&mut self) {
         if let Some(surface) = &self.surface {
+            // Discarding an outdated style makes `draw` read it again.
             self.style.take_if(|style| !style.is_sharp_on(&surface.picture));
             self.draw();
         }
@@ -284,9 +285,10 @@ impl RingCanvas {
             _ => None,
         };
         let id = hovered.as_ref().map(|message| message.id);
-        if std::mem::replace(&mut self.hovered, id) == id {
+        if self.hovered == id {
             return;
         }
+        self.hovered = id;
         let Some(picture) = self.covered_element() else { return };
         if let Some(message) = hovered {
             let _ = picture.set_attribute("title", &message.text.text(self.shown.picture.locale));

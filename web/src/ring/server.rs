@@ -167,6 +167,7 @@ fn describe_tally(server: &ServerView) -> Text {
     }
     let tally = server.vote_tally();
     match tally.as_ref().map(|tally| &tally.groups[..]) {
+        // In joint consensus, the old and the new configuration each need a majority.
         Some([old, new]) => picture::joint_in_full(old.count(), old.needed, new.count(), new.needed),
         Some([group]) => words::votes(group.count(), group.needed),
         _ => server.title(),
@@ -175,9 +176,12 @@ fn describe_tally(server: &ServerView) -> Text {
 
 /// Explains the server's shape, and what a click does.
 fn tooltip(server: &ServerView, layers: Layers, locale: Locale) -> String {
+    // A server in a trace cannot be crashed or restarted.
+    let is_in_trace = server.status.is_some();
+    if is_in_trace {
+        return accessible_name(server, layers, locale);
+    }
     match server.role {
-        // A server in a trace cannot be crashed or restarted.
-        _ if server.status.is_some() => return accessible_name(server, layers, locale),
         Role::Crashed => words::crashed_shape(server.id),
         _ if !layers.has(Layers::DEFAULT) => words::plain_shape(server.id),
         role => words::shape(server.id, role.word(), server.term),

@@ -33,7 +33,7 @@ pub(crate) fn view_box(area: Rect) -> String {
         .join(" ")
 }
 
-/// Builds an image node by node, because Trusted Types forbid parsing it from text.
+/// Converts an SVG element to DOM nodes, one by one, because a Trusted Types policy forbids parsing markup.
 pub(crate) fn node_of(element: &Element) -> Option<web_sys::Element> {
     let document = web_sys::window()?.document()?;
     let node = document.create_element_ns(Some(svg::NAMESPACE), element.name).ok()?;

@@ -1,5 +1,6 @@
-//! The glyphs on the ring's canvas. The [renderer](crate::ring::canvas_renderer) draws each one once as a small picture
-//! and then copies it, which takes a browser much less time than drawing its outlines and text in every frame.
+//! The cache of sprites for the ring's canvas. A *glyph* is a small group of shapes, such as a message or a log entry.
+//! The [renderer](crate::ring::canvas_renderer) draws each glyph once into a bitmap, its *sprite*. Copying the sprite
+//! takes a browser much less time than drawing the outlines and text in every frame.
 
 use raft_playground::layout::{FONT_FAMILY, Point, tenths};
 use raft_playground::picture::{Glyph, Label, Pen, Shape};
@@ -9,7 +10,7 @@ use serde::Serialize;
 use crate::ring::canvas_renderer::CanvasRenderer;
 use crate::ring::canvas_style::CanvasStyle;
 
-/// Every new value adds sprites, so they are all discarded once there are this many.
+/// Every new label, such as a written value, needs new sprites. The cache is cleared once it holds this many.
 const SPRITES_MAX: usize = 800;
 
 #[derive(Clone, Copy)]
@@ -73,7 +74,7 @@ struct Step {
     /// An SVG path, or the text to draw if there is a font.
     content: String,
     font: Option<String>,
-    /// A text's centre, baseline and width. A fallback typeface is squeezed to that width.
+    /// A text's centre, baseline and width. A fallback typeface is squeezed to that width. Zeros for a path.
     place: [f64; 3],
     fill: Option<usize>,
     /// The color, the width, and the lengths of a dash and a gap.

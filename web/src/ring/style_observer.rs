@@ -5,9 +5,9 @@ use web_sys::{Element, MediaQueryList, ResizeObserver};
 
 /// Stops observing when it is dropped.
 pub(super) struct StyleObserver {
-    sizes: ResizeObserver,
+    resize_observer: ResizeObserver,
     on_change: Closure<dyn FnMut()>,
-    themes: Vec<MediaQueryList>,
+    media_queries: Vec<MediaQueryList>,
 }
 
 impl StyleObserver {
@@ -15,31 +15,31 @@ impl StyleObserver {
         let on_change: Closure<dyn FnMut()> = Closure::new(on_change);
         let callback: &js_sys::Function = on_change.as_ref().unchecked_ref();
         let window = web_sys::window()?;
-        let themes = ["(prefers-color-scheme: dark)", "(forced-colors: active)"];
-        let themes = Vec::from_iter(themes.iter().filter_map(|query| window.match_media(query).ok()?));
-        for theme in &themes {
-            theme.add_event_listener_with_callback("change", callback).ok()?;
+        let queries = ["(prefers-color-scheme: dark)", "(forced-colors: active)"];
+        let media_queries = Vec::from_iter(queries.iter().filter_map(|query| window.match_media(query).ok()?));
+        for query in &media_queries {
+            query.add_event_listener_with_callback("change", callback).ok()?;
         }
         Some(StyleObserver {
-            sizes: ResizeObserver::new(callback).ok()?,
+            resize_observer: ResizeObserver::new(callback).ok()?,
             on_change,
-            themes,
+            media_queries,
         })
     }
 
     /// Observes this element's size instead of the previous one's.
     pub(super) fn observe_size(&self, element: &Element) {
-        self.sizes.disconnect();
-        self.sizes.observe(element);
+        self.resize_observer.disconnect();
+        self.resize_observer.observe(element);
     }
 }
 
 impl Drop for StyleObserver {
     fn drop(&mut self) {
-        self.sizes.disconnect();
+        self.resize_observer.disconnect();
         let callback = self.on_change.as_ref().unchecked_ref();
-        for theme in &self.themes {
-            let _ = theme.remove_event_listener_with_callback("change", callback);
+        for query in &self.media_queries {
+            let _ = query.remove_event_listener_with_callback("change", callback);
         }
     }
 }

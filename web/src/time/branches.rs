@@ -72,7 +72,7 @@ fn other_branch(branch: &Branch, branches: &Branches, ui: &Ui) -> Html {
     let button = |action: Action, words: Text, pressed: Option<&'static str>| {
         html! { <button onclick={ui.click(action)} aria-pressed={pressed}>{ words.text(locale) }</button> }
     };
-    // One of the two actions may have happened later than the point where the branches separate.
+    // Describes what the user did on either branch, and adds the time if that was after the branches diverged.
     let action_text = |(at_us, what): &(u64, Text)| {
         if *at_us == branch.diverges_us {
             what.clone()
@@ -110,7 +110,7 @@ fn comparison_table(comparison: &Comparison, locale: Locale) -> Html {
         Some((us, what)) => time::turn(*us, what.clone()).text(locale),
         None => time::nothing_until_now().text(locale),
     });
-    let [present, other] = comparison.numbers;
+    let [present_number, other_number] = comparison.numbers;
     let clients = comparison
         .clients
         .iter()
@@ -122,11 +122,11 @@ fn comparison_table(comparison: &Comparison, locale: Locale) -> Html {
                     <tr>
                         <th scope="col">{ controls::seconds(comparison.at_us).text(locale) }</th>
                         <th scope="col">
-                            { time::branch(present).text(locale) }
+                            { time::branch(present_number).text(locale) }
                             <small>{ time::shown_now().text(locale) }</small>
                         </th>
                         <th scope="col">
-                            { time::branch(other).text(locale) }
+                            { time::branch(other_number).text(locale) }
                             if let Some(us) = comparison.left_us {
                                 <small>{ time::simulated_since(us).text(locale) }</small>
                             }

@@ -6,7 +6,7 @@
 //!
 //! The layers are, from back to front: the stretches, a cover over the time that has not been simulated, the marks and
 //! the cursor. Nothing rendered here depends on the current time. The painter moves the cover and the cursor, and
-//! writes the slider's `aria-valuenow`, from which the keys read the time.
+//! writes the slider's `aria-valuenow`, from which the keyboard listener reads the time.
 
 use std::rc::Rc;
 
@@ -25,7 +25,7 @@ const EMPTY_LANE_HEIGHT_PX: u64 = 4;
 const COMMIT_HALF_HEIGHT_PX: f64 = 5.5;
 /// There can be hundreds of marks. They are rendered in groups, so that only the last group changes.
 const MARKS_PER_GROUP: usize = 32;
-/// How many marks with the same time can have distinct keys.
+/// How many marks with the same time can have distinct Yew keys.
 const KEYS_PER_US: u64 = 64;
 
 #[derive(PartialEq)]
@@ -122,9 +122,9 @@ fn lane(LaneProps { lane, row, span_us }: &LaneProps) -> Html {
     html! {
         <g>
             { empty_lane(*row) }
-            { for lane.stretches.iter().enumerate().map(|(index, &period)| {
+            { for lane.stretches.iter().enumerate().map(|(index, &stretch)| {
                 let next = lane.stretches.get(index + 1);
-                stretch_bar(period, next.map_or(*span_us, |next| next.from_us), *row, *span_us)
+                stretch_bar(stretch, next.map_or(*span_us, |next| next.from_us), *row, *span_us)
             }) }
         </g>
     }

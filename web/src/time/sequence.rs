@@ -71,9 +71,9 @@ fn content(sequence: &Sequence, props: &Props) -> Html {
         Some(Target::Message(event) | Target::Event(event)) => sequence.selected == Some(event),
         _ => false,
     };
-    let rows = drawing.parts.iter().filter(|part| !part.text.is_empty());
-    let tab_stop = rows.clone().find(is_selected).or(rows.clone().next_back());
-    let rows = rows.enumerate().map(|(nth, part)| {
+    let row_parts = drawing.parts.iter().filter(|part| !part.text.is_empty());
+    let tab_stop = row_parts.clone().find(is_selected).or(row_parts.clone().next_back());
+    let rows = row_parts.enumerate().map(|(nth, part)| {
         let is_tab_stop = tab_stop.is_some_and(|stop| std::ptr::eq(stop, part));
         row(nth, part, is_tab_stop, is_selected(&part), props)
     });
@@ -140,7 +140,7 @@ fn row(nth: usize, part: &Part, is_tab_stop: bool, is_selected: bool, props: &Pr
         is_earlier.then_some("earlier")
     );
     let on_click = on_row_click(part, is_selected, props);
-    // The focus stays with a row while those above it come and go.
+    // A key based on the row's moment keeps its element, and so the focus, while rows above it come and go.
     let key = match part.points.first() {
         Some((_, at)) => format!("{} {}", at.step, at.nth),
         None => format!("row {nth}"),

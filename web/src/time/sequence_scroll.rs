@@ -1,5 +1,5 @@
-//! Scrolls the sequence diagram to what the reader has just asked for. Otherwise, it stays where the reader has left
-//! it.
+//! Scrolls the sequence diagram after a render: sideways to a new leader, to a newly selected row, or to the end after
+//! a new caption, a crash or a restart. Otherwise, the diagram stays where the reader has scrolled it.
 
 use raft_playground::model::Scene;
 use web_sys::Element;
@@ -41,7 +41,7 @@ impl SequenceScroll {
         if sequence.selected.is_some() && has_new_selection {
             scroll_to_selected(&scroller);
         } else if sequence.selected.is_none() && has_moved_on {
-            // The column is reversed, so this is its end.
+            // The scroller has `flex-direction: column-reverse`, so position 0 is the diagram's end.
             scroller.set_scroll_top(0);
         }
     }
@@ -53,14 +53,14 @@ fn scroll_to_lifeline(scroller: &Element, server: u64) {
         return;
     };
     let head = head.get_bounding_client_rect();
-    let window = scroller.get_bounding_client_rect();
-    if head.left() < window.left() || head.right() > window.right() {
-        let distance = f64::midpoint(head.left(), head.right()) - f64::midpoint(window.left(), window.right());
+    let viewport = scroller.get_bounding_client_rect();
+    if head.left() < viewport.left() || head.right() > viewport.right() {
+        let distance = f64::midpoint(head.left(), head.right()) - f64::midpoint(viewport.left(), viewport.right());
         scroller.set_scroll_left(scroller.scroll_left() + (distance / dom::scale(scroller)) as i32);
     }
 }
 
-/// Unlike `scrollIntoView`, this never moves the host page.
+/// Centers the selected row if it is out of view. Unlike `scrollIntoView`, this never moves the host page.
 fn scroll_to_selected(scroller: &Element) {
     let (Some(row), Some(heads)) = (dom::find(scroller, ".row.selected"), dom::find(scroller, ".heads")) else {
         return;

@@ -20,6 +20,8 @@ const REACH_PX: f64 = 12.0;
 /// How many presses of an arrow key, and of Page Up, cross the whole slider.
 const ARROW_STEPS: u64 = 200;
 const PAGE_STEPS: u64 = 20;
+/// Server IDs start at 1.
+const NO_SERVER: u64 = 0;
 
 /// The slider's key listener. A key that seeks also pauses playback.
 pub(super) fn seek_by_key(span_us: u64, ui: &Ui) -> Callback<KeyboardEvent> {
@@ -59,13 +61,13 @@ pub(super) fn seek_to_pointer(lanes: &[Lane], marks: &Rc<[Mark]>, span_us: u64, 
     })
 }
 
-/// The server whose lane is under the pointer, or 0 below the last lane.
+/// The server whose lane is under the pointer, or `NO_SERVER` below the last lane.
 fn server_under_pointer(slider: &Element, event: &PointerEvent, servers: &[u64]) -> Option<u64> {
     let lanes = dom::find(slider, ".past")?.get_bounding_client_rect();
     // The style sheet scales the lanes, so their height has to be measured.
     let y_fraction = (f64::from(event.client_y()) - lanes.top()) / lanes.height().max(1.0);
     let row = y_fraction * servers.len() as f64;
-    Some(servers.get(row.max(0.0) as usize).copied().unwrap_or_default())
+    Some(servers.get(row.max(0.0) as usize).copied().unwrap_or(NO_SERVER))
 }
 
 /// The slider that received the event.
@@ -79,6 +81,7 @@ fn show_time_under_pointer(slider: &Element, x_fraction: f64, span_us: u64, loca
     };
     let us = time_at(x_fraction, span_us);
     let _ = pointed.set_attribute("x", &percent(us, span_us));
+    // In the slider's right half, the class `late` moves the label to the left of its line.
     let _ = pointed.set_attribute("class", if x_fraction > 0.5 { "pointed late" } else { "pointed" });
     if let Some(text) = pointed.last_element_child() {
         dom::write_text(&text, &controls::seconds(us).text(locale));

@@ -42,23 +42,23 @@ pub(crate) struct Props {
 
 pub(crate) fn view(props: &Props) -> Html {
     let Props { playing, ui, .. } = props;
-    let (play, icon) = if *playing {
+    let (name, icon) = if *playing {
         (words::pause(), PAUSE_ICON)
     } else {
         (words::play(), PLAY_ICON)
     };
-    let play = play.text(ui.locale);
+    let label = name.text(ui.locale);
 
     html! {
         <section class="transport" role="group" aria-label={words::timeline().text(ui.locale)}>
             <div class="controls">
                 <button
                     class="primary play"
-                    aria-label={play.clone()}
+                    aria-label={label.clone()}
                     aria-keyshortcuts="Space"
                     onclick={PLAY_OR_PAUSE.on_click(ui)}
                 >
-                    <svg viewBox="0 0 12 12" aria-hidden="true"><path d={icon} /></svg>{ play }
+                    <svg viewBox="0 0 12 12" aria-hidden="true"><path d={icon} /></svg>{ label }
                 </button>
                 <span class="watch"><span class="clock" translate="no"></span></span>
                 { PREVIOUS_EVENT.icon("step back", words::previous_event().text(ui.locale), PREVIOUS_ICON, ui) }

@@ -36,6 +36,7 @@ pub(crate) fn layout_size(element: &Element) -> (f64, f64) {
 /// includes our own zoom and any transform on the host page, such as a slide's.
 pub(crate) fn scale(element: &Element) -> f64 {
     let scale = element.get_bounding_client_rect().width() / layout_size(element).0;
+    // A hidden element has no width, so the quotient is not a usable number.
     if scale.is_normal() { scale } else { 1.0 }
 }
 
@@ -63,7 +64,7 @@ pub(crate) fn find_near(element: &Element, selector: &str) -> Option<Element> {
     element.closest(".playground").ok()??.query_selector(selector).ok()?
 }
 
-/// Keys pressed with these modifiers belong to the browser.
+/// Whether Ctrl, Cmd or Alt is held. Such shortcuts belong to the browser.
 pub(crate) fn has_modifier(event: &KeyboardEvent) -> bool {
     event.ctrl_key() || event.meta_key() || event.alt_key()
 }
@@ -84,7 +85,7 @@ pub(crate) fn focus_without_scrolling(element: &Element) {
     let _ = element.unchecked_ref::<HtmlElement>().focus_with_options(&options);
 }
 
-/// Sets an element's text. It reuses the text node, which costs the browser less, unless a translator has replaced it.
+/// Sets an element's text. Reusing the text node is cheaper, but the browser's page translation may have replaced it.
 pub(crate) fn write_text(element: &Element, text: &str) {
     let is_only_text = |node: &Node| node.node_type() == Node::TEXT_NODE && node.next_sibling().is_none();
     match element.first_child().filter(is_only_text) {

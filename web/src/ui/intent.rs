@@ -59,7 +59,7 @@ pub(crate) enum Intent {
     /// Cancels the running job.
     Cancel,
     CloseTrace,
-    /// Shares something of this kind; see `share.js`.
+    /// Runs the command with this name in `share.js`, such as "link" or "svg".
     Share(&'static str),
 }
 

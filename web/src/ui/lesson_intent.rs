@@ -1,4 +1,7 @@
 //! Intents for lessons and for presenting to a class.
+//!
+//! A lesson is a teacher's list of *moments*, each a link to a recording, an example or a puzzle. A *visit* is the
+//! page's saved state, as text, which a reload or the browser's history brings back.
 
 use std::rc::Rc;
 
@@ -13,7 +16,7 @@ pub(crate) enum LessonIntent {
     TogglePointer,
     /// A link was opened, which may contain a lesson.
     LinkOpened(Rc<str>),
-    /// The page has loaded again: after this visit, or else after the last one that was stored.
+    /// The page has been reloaded. Restores this visit, or the last stored one if `None`.
     PageReloaded(Option<Rc<str>>),
     /// The browser has gone back or forward to this visit.
     Returned(Rc<str>),

@@ -33,7 +33,7 @@ struct PendingPress {
 impl LongPress {
     pub(crate) fn begin(&self, event: &PointerEvent) {
         self.has_fired.set(false);
-        self.pending.take();
+        self.cancel();
         if event.pointer_type() != "touch" || !event.is_primary() {
             return;
         }
@@ -62,13 +62,14 @@ impl LongPress {
     }
 
     pub(crate) fn end(&self, event: &TouchEvent) {
-        self.pending.take();
-        if self.has_fired.replace(false) {
+        self.cancel();
+        let was_long_press = self.has_fired.replace(false);
+        if was_long_press {
             event.prevent_default();
         }
     }
 
-    /// Called when the browser starts to scroll.
+    /// Stops waiting for a long press, for example because the browser has started to scroll.
     pub(crate) fn cancel(&self) {
         self.pending.take();
     }

@@ -40,6 +40,7 @@ impl PartialEq for Part {
     }
 }
 
+/// A pair of a view function and its properties, with their types erased so that one component can render any part.
 trait View: Any {
     fn render(&self) -> Html;
     fn equals(&self, other: &dyn Any) -> bool;
@@ -47,7 +48,8 @@ trait View: Any {
 
 impl<F: Fn(&P) -> Html + 'static, P: PartialEq + 'static> View for (F, P) {
     fn render(&self) -> Html {
-        self.0(&self.1)
+        let (view, props) = self;
+        view(props)
     }
 
     /// Every function has its own type, so the downcast also compares the views.

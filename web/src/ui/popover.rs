@@ -68,7 +68,9 @@ pub(crate) fn focus_search(within: &Element) {
 fn move_focus_on_toggle(event: &Event) {
     let Some(toggled) = dom::target(event) else { return };
     if toggled.matches(":popover-open").unwrap_or(true) {
-        toggled.parent_element().iter().for_each(focus_search);
+        if let Some(parent) = toggled.parent_element() {
+            focus_search(&parent);
+        }
     } else {
         return_focus(&toggled);
     }
@@ -95,8 +97,11 @@ fn on_key(event: &KeyboardEvent) {
         return;
     }
     let button = dom::target(event).filter(|target| target.matches("button").unwrap_or(false));
-    let content = button.and_then(|button| button.closest(".popover").ok()?);
-    if content.is_some_and(|content| move_focus(&content, &event.key())) {
+    let Some(content) = button.and_then(|button| button.closest(".popover").ok()?) else {
+        return;
+    };
+    let is_navigation_key = move_focus(&content, &event.key());
+    if is_navigation_key {
         dom::consume(event);
     }
 }

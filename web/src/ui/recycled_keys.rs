@@ -1,4 +1,4 @@
-//! Keys for the visible items of a long list, chosen so that Yew reuses their elements.
+//! The `key` attributes for the visible items of a long list, chosen so that Yew reuses their elements.
 
 use std::cell::Cell;
 
@@ -7,6 +7,9 @@ use std::cell::Cell;
 /// When the list scrolls a little or changes its length, every item keeps its key, and therefore its element and the
 /// focus. When the list jumps by half its length or more, every element stays in place and shows another item, which is
 /// cheaper than recreating them all.
+///
+/// For example, let items 0–9 have keys 0–9. After scrolling to items 2–11, the keys are 2–11. After a jump from there
+/// to items 50–59, the keys are still 2–11.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct RecycledKeys {
     first: u64,

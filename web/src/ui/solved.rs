@@ -12,7 +12,7 @@ thread_local! {
     static UNSTORED: RefCell<Solved> = RefCell::default();
 }
 
-/// Stored as `a-tie=3 not-yet=1`. Unreadable items count as unsolved.
+/// Puzzle IDs with their move counts, stored as `a-tie=3 not-yet=1`. Unreadable entries count as unsolved.
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Solved(Rc<str>);
 
@@ -25,16 +25,23 @@ impl Solved {
     }
 
     pub(crate) fn moves(&self, puzzle: &str) -> Option<u64> {
-        self.all().filter(|(id, _)| *id == puzzle).map(|(_, moves)| moves).min()
+        self.entries()
+            .filter(|(id, _)| *id == puzzle)
+            .map(|(_, moves)| moves)
+            .min()
     }
 
     pub(crate) fn record(puzzle: &str, moves: u64, may_store: bool) {
         let before = Solved::read();
         let moves = before.moves(puzzle).map_or(moves, |other| other.min(moves));
-        let all = before.all().filter(|(id, _)| *id != puzzle).chain([(puzzle, moves)]);
-        let all: String = all.map(|(id, moves)| format!("{id}={moves} ")).collect();
-        if !may_store || STORED.write(all.trim_end()).is_none() {
-            UNSTORED.set(Solved(all.into()));
+        let updated = before
+            .entries()
+            .filter(|(id, _)| *id != puzzle)
+            .chain([(puzzle, moves)]);
+        let text: String = updated.map(|(id, moves)| format!("{id}={moves} ")).collect();
+        let written = if may_store { STORED.write(text.trim_end()) } else { None };
+        if written.is_none() {
+            UNSTORED.set(Solved(text.into()));
         }
     }
 
@@ -43,7 +50,7 @@ impl Solved {
         UNSTORED.take();
     }
 
-    fn all(&self) -> impl Iterator<Item = (&str, u64)> {
+    fn entries(&self) -> impl Iterator<Item = (&str, u64)> {
         let pairs = self.0.split(' ').filter_map(|pair| pair.split_once('='));
         pairs.filter_map(|(id, moves)| Some((id, moves.parse().ok()?)))
     }

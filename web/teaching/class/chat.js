@@ -2,6 +2,7 @@
 //
 // The lines are first split into messages, and each link belongs to its message's sender. The lines above the first
 // message have no sender, and are read as a plain list of names and links. Every row has two cells: a name and a URL.
+// An `address` in this file is a URL, not an email address.
 
 import { EMAIL, kindOfHeading } from "./columns.js";
 import { hasMoves } from "./links.js";
@@ -45,7 +46,8 @@ function markTeacher(sent) {
 }
 
 /**
- * Drops a message without a link if its sender is listed anyway, and a quotation if its author and link are.
+ * Drops the rows that add nothing: a message without a link whose sender already has a row, and a quotation whose
+ * author and link are both listed already.
  * @param {Row[]} rows
  */
 function dropRepeats(rows) {
@@ -89,7 +91,7 @@ function nameWithIds(sender, lines) {
 }
 
 /**
- * The IDs and addresses that senders give for themselves, which tell namesakes apart.
+ * The IDs and email addresses that senders give for themselves, which tell namesakes apart.
  * @param {string} text
  */
 function idsIn(text) {

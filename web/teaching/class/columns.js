@@ -65,7 +65,7 @@ export function classifyColumns(rows, headings) {
 }
 
 /**
- * A heading counts only if the values fit it.
+ * A column's kind, or undefined if it has to be guessed. The heading counts only if the values fit it.
  * @param {string[]} texts
  * @param {string} heading
  * @returns {Kind | undefined}
@@ -87,7 +87,8 @@ function classifyColumn(texts, heading) {
 }
 
 /**
- * Microsoft Forms numbers its responses under "ID", and puts their start times in the next column.
+ * Whether the first column only numbers the rows. Microsoft Forms does that under the heading "ID", and puts the
+ * responses' start times in the next column.
  * @param {string[] | undefined} headings
  * @param {(Kind | undefined)[]} kinds
  * @param {string[]} firstColumn
@@ -99,7 +100,8 @@ function startsWithCounter(headings, kinds, firstColumn, rowCount) {
 }
 
 /**
- * Under an unknown heading, the values decide, unless another heading has already named the addresses or the IDs.
+ * Guesses the kind of a column with an unknown heading. It is not taken for email addresses or IDs if another column
+ * is already known to hold them.
  * @param {string[]} texts
  * @param {{ knownKinds: (Kind | undefined)[], hasHeadings: boolean, rowCount: number }} table
  * @returns {Kind}
@@ -117,7 +119,8 @@ function guessKindFromValues(texts, { knownKinds, hasHeadings, rowCount }) {
 }
 
 /**
- * Without IDs and addresses, only a class can tell namesakes apart.
+ * The columns that identify a student by default. Without IDs and email addresses, the group columns are included to
+ * tell namesakes apart.
  * @param {Kind[]} kinds
  */
 export function proposedColumns(kinds) {
@@ -146,7 +149,7 @@ export const isBlank = (text) => BLANK.test(text.trim());
 
 /**
  * Whether a text has both a date and a time of day. A date alone could be a birthday or an ID, and a time alone a
- * section's.
+ * class's time slot.
  * @param {string} text
  */
 export const isTimestamp = (text) => text.search(CLOCK) >= 0 && /\d/.test(text.replace(CLOCK, ""));

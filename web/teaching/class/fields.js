@@ -1,5 +1,5 @@
-// The fields around the list: the assigned homework, the encoding of a dropped file, the identifying columns and the
-// export's separator.
+// The form fields of the dialog that grades a class's solutions: the assigned homework, the encoding of a dropped file,
+// the columns that identify a student and the export's separator.
 
 import { html } from "../../experiments/dom.js";
 import { storedDrafts, titleOf } from "../editor/drafts.js";
@@ -109,7 +109,7 @@ export function identifyingBoxes(list, checked, words, onChange) {
 }
 
 /**
- * @param {string | undefined} separator The list's own, which is preselected if spreadsheets know it.
+ * @param {string | undefined} separator The pasted list's separator, which is preselected if spreadsheets know it.
  * @param {Words} words
  */
 export function separatorMenu(separator, words) {

@@ -10,8 +10,9 @@ import { ADDRESS, LINK_MARK, linksIn } from "./links.js";
  * @property {string[]} addresses The URL of each link.
  */
 
-/** Mail programs wrap a long attribution, and Discord can break a header at its dash. */
+/** Mail programs can wrap "On <date>, Ann wrote:" over two lines. */
 const WRAPPED_ATTRIBUTION = /^([> ]*On .*\d.*(?<!wrote: *))\n[> ]*((?!On ).*wrote: *)$/gm;
+/** Discord can break "Ann — Today at 8:15 PM" at the dash. */
 const WRAPPED_DASH = /(\nOP)?\n — \n?/g;
 /** WeChat quotes a message as 「name：message」. */
 const WECHAT_QUOTE = /^「[^」]*[:：][^」]*」$/gm;
@@ -29,17 +30,18 @@ const BRACKETED_LINK = new RegExp(`[<("“]${LINK_MARK}[>)"”]`, "g");
 export function parseLines(text) {
   let rewritten = text.replace(WRAPPED_ATTRIBUTION, "$1 $2").replace(WRAPPED_DASH, " — ").replace(WECHAT_QUOTE, ">");
   if (text.startsWith("[LINE]")) rewritten = rewritten.replace(LINE_APP_HEADER, "[$1] <$2> ");
+  // The name must begin each message, so if the form puts another field first, swap the two lines.
   const beginsWithField = text.search(FIELD_ABOVE_NAME) < text.search(/^(name|姓名)/im);
   if (beginsWithField) rewritten = rewritten.replace(FIELD_ABOVE_NAME, "$2\n$1");
 
   return rewritten.split("\n").map(parseLine);
 }
 
-/** @type {(written: string) => Line} */
-function parseLine(written) {
-  const addresses = (written.match(ADDRESS) ?? []).filter((address) => linksIn(address).length > 0);
-  const [margin] = /^[>\s]*/.exec(written) ?? [""];
-  const words = written
+/** @type {(rawLine: string) => Line} */
+function parseLine(rawLine) {
+  const addresses = (rawLine.match(ADDRESS) ?? []).filter((address) => linksIn(address).length > 0);
+  const [margin] = /^[>\s]*/.exec(rawLine) ?? [""];
+  const words = rawLine
     .slice(margin.length)
     .replace(ADDRESS, (address) => (addresses.includes(address) ? LINK_MARK : ""))
     .replace(BRACKETED_LINK, LINK_MARK)

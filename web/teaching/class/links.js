@@ -31,7 +31,8 @@ export function linksIn(text) {
 }
 
 /**
- * Whether a text has a link with moves. A puzzle without moves is just the assignment.
+ * Whether a text has a link with a student's moves, which are encoded as a recording (`v1.…`). A puzzle's link without
+ * moves is just the assignment.
  * @param {string} text
  */
 export const hasMoves = (text) => linksIn(text).some((link) => /(^|&)v\d+\./.test(link));

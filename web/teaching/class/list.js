@@ -41,7 +41,8 @@ export async function readList(pasted, isWhole, checkpoint = async () => {}) {
   const table = lines.some(isHeaderWithSeparator) ? undefined : readTable(text);
   if (table?.headings?.some(isKnownHeading)) return table;
 
-  // Messages such as "Sorry, <link>" look like rows too, but in a chat, there are several and each has a sender.
+  // A message such as "Sorry, <link>" also looks like a CSV row. The text is a chat if several messages have links
+  // and each of those has a sender.
   const withLinks = splitMessages(lines).filter((message) =>
     message.lines.some(({ addresses }) => addresses.length > 0),
   );

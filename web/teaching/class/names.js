@@ -92,8 +92,8 @@ function partsOf(name) {
 export const trimSeparators = (text) => text.replace(OUTER_SEPARATORS, "");
 
 /**
- * Ignores the spaces that align Chinese names, but not those that tell "Xi An" from "Xian". Folds only ASCII case,
- * because in a wrong encoding the case of other letters can distinguish names.
+ * Normalizes a name for comparison. It drops the spaces that align Chinese names, but not those that tell "Xi An" from
+ * "Xian". It folds only ASCII case, because in a wrong encoding the case of other letters can distinguish names.
  * @param {string} text
  */
 export function normalizeName(text) {

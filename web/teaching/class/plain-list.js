@@ -25,8 +25,8 @@ const COLON_OUTSIDE_TIME = /[:：](?!\d\d)/;
  * @returns {Row[]}
  */
 export function readPlainList(lines) {
-  const filled = lines.filter(({ text }) => text);
-  if (hasNamesBelowLinks(filled)) return readPlainList(filled.toReversed()).toReversed();
+  const nonEmpty = lines.filter(({ text }) => text);
+  if (hasNamesBelowLinks(nonEmpty)) return readPlainList(nonEmpty.toReversed()).toReversed();
 
   /** @type {Row[]} */
   const rows = [];
@@ -34,7 +34,7 @@ export function readPlainList(lines) {
   let namesAbove = [];
   // After "Ann: …", the lines that name nobody are Ann's too.
   let speaker = "";
-  for (const line of filled) {
+  for (const line of nonEmpty) {
     const label = labelOf(line.text);
     if (line.addresses.length === 0) {
       if (mayBeName(label) && !isTitle(label)) namesAbove.push(label);

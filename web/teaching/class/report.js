@@ -1,4 +1,7 @@
 // Formats the results: the totals, and the table that goes back into a spreadsheet.
+//
+// "Twins" are students who handed in the same run, and "namesakes" are different students with the same name. A
+// "remark" is a row that belongs to no student.
 
 import { isDamaged } from "./names.js";
 import { puzzlesIn } from "./results.js";
@@ -24,8 +27,8 @@ export function summarize({ titleRows }, results, hasHomework, words) {
   if (puzzles.length <= 1)
     return [words("total_solved", countSolved(counted), counted.length), ...sentences].join(" · ");
   const total = words("total_of_puzzles", countSolved(counted), counted.length, puzzles.length);
-  const groups = puzzles.map((own) =>
-    words("total_of_puzzle", own[0].grade?.puzzle ?? "", countSolved(own), own.length),
+  const groups = puzzles.map((puzzleResults) =>
+    words("total_of_puzzle", puzzleResults[0].grade?.puzzle ?? "", countSolved(puzzleResults), puzzleResults.length),
   );
   return [[total, ...sentences].join(" · "), ...groups].join("\n");
 }
@@ -42,7 +45,7 @@ function describeSpecialCases(results, counted, titleRows, words) {
   const withVerdict = (/** @type {string} */ verdict) => counted.filter(({ grade }) => grade?.verdict === verdict);
 
   /** @type {[textName: string, rows: Result[]][]} */
-  const remarks = [
+  const specialCases = [
     ["total_unconfirmed", withVerdict("unconfirmed")],
     ["total_other_puzzle", withVerdict("different")],
     ["total_ungraded", withVerdict("ungraded")],
@@ -55,7 +58,7 @@ function describeSpecialCases(results, counted, titleRows, words) {
     ["total_repeats", results.filter(({ status }) => status === "repeat")],
     ["total_unclear", results.filter(({ status }) => status === "unclear")],
   ];
-  const sentences = remarks.filter(([, rows]) => rows.length > 0).map(([name, rows]) => words(name, rows.length));
+  const sentences = specialCases.filter(([, rows]) => rows.length > 0).map(([name, rows]) => words(name, rows.length));
 
   const skipped = titleRows + results.filter(({ status }) => status === "remark").length;
   if (skipped > 0) sentences.push(words("total_remarks", skipped));
@@ -63,7 +66,7 @@ function describeSpecialCases(results, counted, titleRows, words) {
 }
 
 /**
- * The pasted columns, followed by the results. Columns that no row fills in are left out.
+ * The pasted columns, followed by the results. Empty result columns are left out, except for the moves.
  * @param {import("./list.js").List} list
  * @param {Result[]} results
  * @param {Words} words

@@ -12,7 +12,7 @@ import { ADDRESS, linksIn } from "./links.js";
 /** Laying out a table takes time, so a long one is shown in batches. */
 const ROWS_PER_BATCH = 150;
 /** A cell with more characters than this may wrap. */
-const SHORT_CELL = 24;
+const SHORT_CELL_LENGTH_MAX = 24;
 const SIGNS = { solved: "✓ ", unconfirmed: "", unsolved: "✗ ", different: "✗ ", invalid: "✗ ", ungraded: "" };
 
 /**
@@ -33,8 +33,8 @@ export function createTable({ headings, rows, pastedColumns }, results, words) {
   showMore();
 
   const head = html("thead", {}, html("tr", {}, ...headings.map((heading) => html("th", { scope: "col" }, heading))));
-  const scroller = { class: "scroller", tabindex: "0", role: "group", "aria-label": words("results") };
-  return [html("div", scroller, html("table", {}, head, body)), moreButton];
+  const scrollerAttributes = { class: "scroller", tabindex: "0", role: "group", "aria-label": words("results") };
+  return [html("div", scrollerAttributes, html("table", {}, head, body)), moreButton];
 }
 
 /**
@@ -68,7 +68,8 @@ function verdictCell(text, verdict) {
 }
 
 /** @param {string} text */
-const textCell = (text) => html("td", {}, html("div", { class: text.length > SHORT_CELL ? "long" : "" }, text));
+const textCell = (text) =>
+  html("td", {}, html("div", { class: text.length > SHORT_CELL_LENGTH_MAX ? "long" : "" }, text));
 
 /** @type {(table: Report, separator: HTMLSelectElement, words: Words) => HTMLElement} */
 export function createExportBar(table, separator, words) {

@@ -24,7 +24,7 @@ import { groupByStudent, identityOf } from "./students.js";
  * @property {boolean} [hasNamesake] Whether another student has the same name.
  */
 
-/** Ordered from worst to best. */
+/** Ordered from worst to best. `undefined` stands for a row without a link. */
 const VERDICTS = [undefined, "invalid", "different", "unsolved", "ungraded", "unconfirmed", "solved"];
 
 /**
@@ -38,6 +38,7 @@ export function resultsOf(list, identifying, grades, hasHomework) {
   const results = list.rows.map((row) => resultOf(row, list, grades));
   if (list.isChat) useSignatures(results);
 
+  // At this point, every student's row still has the status "repeat".
   const entries = results
     .filter(({ status }) => status === "repeat")
     .map((result) => ({ result, identity: identityOf(result.row.cells, list.kinds, identifying) }));
@@ -89,8 +90,8 @@ function resultOf(row, { kinds, isChat }, grades) {
 }
 
 /**
- * Credits a link without a sender to the name inside it. A guessed name may be a greeting, so it gives way too, unless
- * the same signature appears under another name, which suggests a copy.
+ * Credits a link without a sender to its signature. The signature also replaces a guessed name, which may be only a
+ * greeting, unless the same signature appears under several names, which suggests a copied link.
  * @param {Result[]} results
  */
 function useSignatures(results) {
@@ -162,7 +163,7 @@ function groupAcrossStudents(students, keyOf) {
 const bareName = ({ row }, kinds) => identityOf(row.cells, kinds, columnsOf(kinds, "name")).name;
 
 /**
- * Sorts the better grade first.
+ * Sorts the better grade first: by verdict, and then by fewest moves.
  * @param {Grade | undefined} one
  * @param {Grade | undefined} other
  */

@@ -31,6 +31,7 @@ export function splitMessages(lines) {
   const messageAtDepth = [messages[0]];
   const beginMessage = (/** @type {Message} */ message, /** @type {number} */ depth) => {
     messages.push(message);
+    // A new message ends those at its own and all deeper levels.
     messageAtDepth.length = depth;
     messageAtDepth.push(message);
   };
@@ -124,7 +125,8 @@ function fitsChat({ name, pattern }, lines, nth, current) {
 }
 
 /**
- * If most names are beside their links, a line that ends in a colon is only a title.
+ * Whether more lines have text before a link than end in a colon. In such a list, a line that ends in a colon is a
+ * title rather than a sender.
  * @param {Line[]} lines
  */
 const isListOfNames = (lines) =>

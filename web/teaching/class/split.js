@@ -1,7 +1,7 @@
 // Splits a text into a table's cells, and finds its header.
 //
-// Both are measured against the submissions, which are the lines with a student's link. The separator is the one that
-// splits them into columns, and the header is the line above them with the most headings.
+// The submissions are the lines with a student's link. The separator is the character that splits the submissions into
+// columns, and the header is the line above them with the most headings.
 
 import Papa from "papaparse";
 

@@ -89,7 +89,8 @@ function findStudent(identity, studentsByKey) {
 }
 
 /**
- * Students can share an address, for example by handing in from a friend's account.
+ * Whether two rows with a common key belong to different people: both an ID and the names differ. Students can share an
+ * email address, for example by handing in from a friend's account.
  * @param {Identity} one
  * @param {Identity} other
  */

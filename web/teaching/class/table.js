@@ -60,7 +60,8 @@ function isStudent(cells, submissions, identifying) {
   if (hasLabel(cells) && !submissions.some(hasLabel)) return false;
   if (identifying.length === 0) return texts.length > 0;
 
-  // Mere words do not count in a column where every submission has a number, an email address or a login.
+  // Some identifying cell must resemble the submissions' cells. For example, "Average" does not count in a column where
+  // every submission has a number, an email address or a login.
   return identifying.some((column) => {
     const hasOnlyWords = (/** @type {string[]} */ row) => !/[\d@]|^[a-z]+$/.test(row[column]);
     return !isBlank(cells[column]) && (!hasOnlyWords(cells) || submissions.some(hasOnlyWords));

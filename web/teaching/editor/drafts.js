@@ -8,7 +8,7 @@
  * @property {string} playable The last version that could be played, which is what the page shows.
  */
 
-const KEY = "raft-playground-drafts";
+const STORAGE_KEY = "raft-playground-drafts";
 const DRAFTS_MAX = 20;
 
 /** @param {string} text */
@@ -19,7 +19,7 @@ export const newDraft = (text) => ({ id: crypto.getRandomValues(new Uint32Array(
  * @returns {Draft[]}
  */
 export function storedDrafts() {
-  const drafts = tryReadJson(() => localStorage.getItem(KEY));
+  const drafts = tryReadJson(() => localStorage.getItem(STORAGE_KEY));
   return Array.isArray(drafts) ? drafts.filter(isDraft) : [];
 }
 
@@ -33,7 +33,7 @@ export function storeDraft(before, changes) {
   const hasForked = stored.some(({ id, text }) => id === before.id && text !== before.text);
   const draft = { ...before, ...changes, id: hasForked ? newDraft("").id : before.id };
   const drafts = [draft, ...stored.filter(({ id }) => id !== draft.id)].slice(0, DRAFTS_MAX);
-  return { draft, isStored: tryWrite(() => localStorage.setItem(KEY, JSON.stringify(drafts))) };
+  return { draft, isStored: tryWrite(() => localStorage.setItem(STORAGE_KEY, JSON.stringify(drafts))) };
 }
 
 /**

@@ -17,14 +17,17 @@ const SERVER_OR_CLIENT = /^[sc]\d+\b/i;
 const WORD = /^[\w-]+/;
 export const INDENT = "    ";
 
-/** @typedef {{ isProse: boolean, proseIndent: number }} State prose goes on in the lines that are indented further */
+/**
+ * Prose is the free text after a keyword such as "say:". It continues on lines indented further than `proseIndent`.
+ * @typedef {{ isProse: boolean, proseIndent: number }} State
+ */
 
 const tokenizer = StreamLanguage.define({
   /** @returns {State} */
   startState: () => ({ isProse: false, proseIndent: 0 }),
   languageData: { commentTokens: { line: "#" } },
   token(stream, state) {
-    // `sol` means "start of line".
+    // `sol` means "start of line". `match` and `eatSpace` consume the text that they match.
     if (stream.sol()) state.isProse &&= stream.indentation() > state.proseIndent;
     if (state.isProse) {
       stream.skipToEnd();
@@ -56,6 +59,7 @@ const colors = HighlightStyle.define([
 
 /** After a step that ends in a colon, the next line is one of its instructions. Any other line starts at the margin. */
 const indentation = indentService.of((context, position) => {
+  // A bias of -1 selects the line before the new line break.
   const { text } = context.lineAt(position, -1);
   return STEP.test(text) && /[:：]\s*$/.test(text) && !/^solution/i.test(text) ? INDENT.length : 0;
 });

@@ -1,4 +1,6 @@
 // Marks lines in a script: the one being played, and those with a problem.
+//
+// A "remark" reports a problem at a line and a column. Both count from 1, and are 0 if the problem has no such place.
 
 import { setDiagnostics } from "@codemirror/lint";
 import { StateEffect, StateField } from "@codemirror/state";

@@ -33,7 +33,8 @@ export function cheatSheet(view, lang) {
 /**
  * @param {EditorView} view
  * @param {string} text
- * @param {string} kind where the line belongs: in the head, as a step, inside a step, or in place of a condition
+ * @param {string} kind Where the text belongs: in the header ("head"), inside a step ("action"), in place of the
+ *   selection ("condition"), or else as a step.
  */
 function insert(view, text, kind) {
   const changes = changeFor(view.state, text, kind);

@@ -20,6 +20,7 @@ pub(crate) fn first_steps(page: &Page) -> Part {
     Part::new(first_steps::view, props)
 }
 
+/// The list of events.
 pub(crate) fn story(page: &Page) -> Part {
     let dropped_lines = page.scene.story_before;
     let len = page.scene.story.len();
@@ -35,7 +36,7 @@ pub(crate) fn story(page: &Page) -> Part {
     Part::new(story::view, props)
 }
 
-/// Returns true until the cluster has started.
+/// Whether playback is paused and no server has started an election yet.
 fn is_unstarted(scene: &Scene) -> bool {
     let waits = |server: &ServerView| server.term == 0 && server.role == Role::Follower;
     !scene.playing && scene.servers.iter().all(waits)
@@ -99,7 +100,7 @@ fn hidden_logs(page: &Page) -> Option<Rc<[LogRow]>> {
     (!page.shows_logs()).then(|| page.scene.logs.clone())
 }
 
-/// Storage is not read until there is a list of puzzles to show.
+/// The puzzles that the user has solved. Storage is not read until there is a list of puzzles to show.
 pub(super) fn read_solved_puzzles(page: &Page) -> Solved {
     match page.library {
         Some(_) => Solved::read(),
@@ -122,6 +123,7 @@ pub(crate) fn rules_figure(page: &Page) -> Option<Part> {
     Some(Part::new(figure::view, props))
 }
 
+/// The indicator that says whether Raft's guarantees hold.
 pub(crate) fn verdict(page: &Page) -> Part {
     Part::new(tabs::verdict, (page.scene.properties.clone(), page.ui.clone()))
 }

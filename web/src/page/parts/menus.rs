@@ -74,10 +74,12 @@ fn settings_props(page: &Page) -> settings_panel::Props {
     }
 }
 
+/// A server's context menu.
 pub(crate) fn server(page: &Page) -> Part {
     Part::new(menu::view, (page.scene.menu.clone(), page.ui.clone()))
 }
 
+/// The contents of the Partition menu.
 pub(crate) fn presets(page: &Page) -> Part {
     let props = partition_menu::Props {
         state: page.row_state(),

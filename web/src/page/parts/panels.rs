@@ -1,4 +1,5 @@
-//! Builds the properties of the panels above and over the guide from the scene and the page's state.
+//! Builds the panels' properties from the scene and the page's state. The lesson's panel sits above the guide (the
+//! tabs beside the ring), and the other panels cover the guide.
 //!
 //! Each function pairs a view with the data that it shows, as a [`Part`]. `None` means that the part is hidden.
 
@@ -25,7 +26,8 @@ pub(crate) fn lesson(page: &Page) -> Option<Part> {
 pub(crate) fn details(page: &Page) -> Part {
     let is_write = matches!(page.scene.details.as_deref(), Some(Details::Write(_)));
     // In a short window, the details cover the logs.
-    let hides_logs = !page.shows_logs() || page.appearance.show == PartSet::ALL && !page.appearance.frame.has_logs;
+    let covers_logs = page.appearance.show == PartSet::ALL && !page.appearance.frame.has_logs;
+    let hides_logs = !page.shows_logs() || covers_logs;
     let props = details::Props {
         details: page.scene.details.clone(),
         logs: (is_write && hides_logs).then(|| page.scene.logs.clone()),
