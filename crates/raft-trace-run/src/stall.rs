@@ -18,7 +18,7 @@ use self::rejections::RejectedRequest;
 pub(crate) use self::repeats::{detect_split_votes, detect_stuck_candidate};
 pub(crate) use self::suspect::Suspect;
 
-/// A single occurrence can be the effect of a message that was still delayed.
+/// How often an event must occur to count as evidence. A single occurrence can be the effect of a delayed message.
 const REPEATS_MIN: usize = 5;
 
 /// An event that repeats, its description and the bugs that could cause it.
@@ -28,7 +28,8 @@ pub(crate) struct Evidence {
     pub(crate) causes: Vec<Suspect>,
 }
 
-/// Why the leader commits nothing, or keeps sending a request that a follower rejects.
+/// Explains why the last leader commits nothing, or keeps sending a request that a follower rejects. `exchange` is the
+/// request and reply that keep repeating, if there are any. The first explanation that fits wins.
 pub(crate) fn explain_missing_progress(history: &History, exchange: Option<&Exchange>) -> Option<Evidence> {
     let end = history.state(history.events().len());
     let leaders = repeats::server_ids(history).filter(|&id| end.server(id).role == Role::Leader);

@@ -1,4 +1,4 @@
-//! Generates a seed's script.
+//! Turns a seed into a script: the faults and client requests of one test run.
 //!
 //! This is swarm testing (Groce and others, 2012), as in the campaigns of `raft-evidence`: a script has only some kinds
 //! of steps, each with a random weight. Rare combinations can then occur without the other faults getting in the way.
@@ -85,10 +85,10 @@ impl Swarm<'_> {
     pub(crate) fn draw(&self, seed: u64) -> FaultScript {
         let mut rng = Sampler {
             random: Random::new(seed),
-            servers: 0,
+            servers: 0, // Drawn below.
             timeout_us: self.timeout_us,
         };
-        // An even cluster size distinguishes half from a majority, but the course's tests have none.
+        // An even cluster size catches servers that mistake half for a majority. The course's tests only use odd sizes.
         let rare_size = if self.part.is_some() { 3 } else { 4 };
         rng.servers = self.servers.unwrap_or(rng.pick([3, 3, 3, rare_size, 5, 5]));
 
@@ -120,6 +120,7 @@ impl Swarm<'_> {
 
     /// The faults and the clients' requests, sorted by time.
     fn draw_steps(&self, rng: &mut Sampler, end_us: u64) -> Vec<ScriptStep> {
+        // One script in four only cuts off leaders, and leaves longer gaps between requests.
         let targets_leaders = rng.pick([false, false, false, true]) && self.allows(Fault::Partitions);
         let mut steps = if targets_leaders {
             draw_leader_changes(rng, end_us)
@@ -241,6 +242,7 @@ fn adapt_to_lab(mut script: FaultScript, part: Part, rng: &mut Sampler) -> Fault
     script.lab = Some(LabConditions {
         has_clients,
         stalls: rng.pick([false, true]),
+        // An interval of 0 means no snapshots, which is forced before part D.
         snapshot_interval: rng.pick([0, 0, 4, 10]) * u64::from(part == Part::D),
     });
     script

@@ -39,6 +39,7 @@ pub(crate) struct PlayedRun {
     pub(crate) clients: Clients,
     pub(crate) story: Vec<StoryLine>,
     pub(crate) counts: Counts,
+    /// What the servers were seen to do, such as saving state, that helps to explain a failure.
     pub(crate) habits: Habits,
     /// When the faults ended.
     pub(crate) healed_us: u64,
@@ -70,6 +71,7 @@ pub(crate) struct Counts {
     pub(crate) commits: u64,
 }
 
+/// Why a run ends without the cluster having recovered.
 pub(crate) enum Halt {
     /// A server exited with this output.
     Stopped {
@@ -85,14 +87,15 @@ pub(crate) enum Halt {
     Stuck(Stuck),
     /// A course's solution has done something that [`PlayedRun::lab`] describes.
     Harm,
+    /// A server cannot be tested, for example because its answer is malformed.
     Unusable(Error),
 }
 
 enum ScheduledEvent {
     ScriptStep(usize),
-    /// The action of a step that waited for this server.
+    /// A script step has waited for a trigger, such as an election, and this server has now fired it.
     TriggeredFault(usize, StepAction),
-    /// These servers are the only ones that have a committed entry.
+    /// Only this minority has an entry that was just committed. Isolating it lets the others overwrite the entry.
     TestCommit(Group),
     Arrive(Packet),
     /// The server's alarm is due, or its pause is over.

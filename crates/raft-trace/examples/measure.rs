@@ -49,9 +49,10 @@ fn main() {
     let violations = raft_trace::check(history).len();
     println!("checked in {:.2?}: {violations} violations", started.elapsed());
 
-    let seek = |part: usize| {
+    let seek = |permille: usize| {
         let started = Instant::now();
-        let state = history.state(history.events().len() * part / 1_000);
+        let state = history.state(history.events().len() * permille / 1_000);
+        // Listing the messages in flight is part of the measured work. The assertion only uses the result.
         assert!(state.in_flight(history).count() < 1_000_000);
         started.elapsed()
     };
@@ -65,7 +66,7 @@ fn main() {
     );
 }
 
-/// Five servers, and 50 writes a second.
+/// Writes a trace of about `events` lines from a simulation of five servers with 50 writes a second.
 fn write(events: usize, file: &Path) {
     let recording = Recording {
         config: Config {
@@ -77,7 +78,7 @@ fn write(events: usize, file: &Path) {
     };
     let mut out = BufWriter::new(File::create(file).expect("it can be written"));
     let mut lines = 0;
-    // Most steps have two lines.
+    // Most steps write two lines, so this is more steps than needed. The extra lines are dropped.
     let end = Moment {
         step: events as u64,
         ..Moment::default()
@@ -90,7 +91,7 @@ fn write(events: usize, file: &Path) {
     });
 }
 
-/// In megabytes; zero where the system does not report it.
+/// Reads a field of `/proc/self/status`: `VmRSS` is the current memory use, and `VmHWM` the peak. Zero outside Linux.
 fn memory_mb(field: &str) -> usize {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let line = status.lines().find(|line| line.starts_with(field));

@@ -35,14 +35,14 @@ pub(crate) type CommandResult = Result<ExitCode, String>;
 pub(crate) fn execute() -> CommandResult {
     let mut words: Vec<_> = env::args_os().skip(1).collect();
     locale::take_language(&mut words);
-    // A trace can have the name of a subcommand.
+    // A lone argument that names a file is a trace, even if the file is called `run` or `lab`.
     if let [file] = &words[..]
         && Path::new(file).is_file()
     {
         return check(Path::new(file));
     }
     let flags = flags::command().get_matches();
-    // Only now is it clear whether a `--lang` was meant for the user's program.
+    // Choose the language again: only the full parse tells our `--lang` from one that is meant for the user's program.
     locale::choose(flags.get_one::<String>("lang").map(String::as_str));
 
     let file = flags.get_one::<PathBuf>("file");

@@ -95,8 +95,8 @@ fn typical_bugs_are_found_without_messages() {
     }
 }
 
-/// A trace as a student would write it: in each line a server, its role, term and vote, the terms in its log, and its
-/// commit index.
+/// Converts a table to a trace. The columns are the server, its role, term and vote, the terms in its log, and its
+/// commit index. `-` is no vote or an empty log.
 fn states(text: &str) -> String {
     let line = |(at, line): (usize, &str)| {
         let [server, role, term, vote, log, commit] = line.split_whitespace().collect::<Vec<_>>()[..] else {
@@ -248,6 +248,7 @@ fn consequences_need_a_common_cause() {
         [None, Some(Guarantee::OneVotePerTerm)]
     );
 
+    // Here a votes twice and b truncates its own log. Neither violation follows from the other.
     let two_mistakes = states(
         "a follower  1 b  1    0
          a follower  1 c  1    0
@@ -257,6 +258,8 @@ fn consequences_need_a_common_cause() {
     assert_eq!(causes(&two_mistakes), [None, None]);
 }
 
+/// Leader a commits entry 2, which only it has. If b's reply is a rejection, its index is a hint for backing up, and a
+/// is blamed for counting that as a match. Otherwise a has simply committed without a majority.
 #[test]
 fn an_acknowledgement_of_earlier_entries_is_no_hint() {
     let text = r#"{"t":1,"server":"a","role":"leader","term":1,"log":[1,1]}

@@ -194,6 +194,7 @@ fn a_failed_test_is_shown_but_keeps_the_exit_code() {
     expect(&folder, "panic", exit::SUCCESS, "S1 panics");
     expect(&folder, "panic", exit::SUCCESS, "The test failed, although");
 
+    // With the note "no hints", the violation is counted but not described.
     let trace = two_leaders("S2") + &note("no hints") + &note("test failed: S1 panics");
     let report = raft_trace::report(&raft_trace::read(trace.as_bytes()).unwrap());
     assert!(

@@ -49,7 +49,8 @@ fn check(table: &str, broken: &[Guarantee], doubts: &[(Doubt, u32)]) {
         .map(|violation| violation.guarantee)
         .collect();
     let doubted: Vec<_> = verdicts.into_iter().flat_map(|verdict| verdict.doubts).collect();
-    assert_eq!((&found[..], &doubted[..]), (broken, doubts));
+    assert_eq!(&found[..], broken);
+    assert_eq!(&doubted[..], doubts);
 }
 
 #[track_caller]
@@ -103,6 +104,7 @@ fn the_after_field_can_imply_a_snapshot() {
         Guarantee::LogMatching,
     );
 
+    // Here a's line comes before the line that shows b's conflicting entry.
     let early = "a leader   1 a [1,1] 1
                  a follower 2 - []    2 after=2
                  b leader   2 b [1,2] 2";

@@ -227,7 +227,11 @@ fn command_file_names_and_usage() {
             .output()
             .unwrap()
     };
+
+    // A missing file whose name is not UTF-8 is an ordinary error.
     assert_eq!(run(b"missing-\xfc").status.code(), Some(2));
+
+    // Empty standard input gets a pointer to the help.
     let text = String::from_utf8(run(b"-").stdout).unwrap();
     assert!(text.contains("--help") && !text.contains("docs/"), "{text}");
 }
@@ -243,7 +247,8 @@ fn quoted_and_nested_events() {
 fn torn_line_spares_the_next() {
     for len in r#"{"t":"#.len()..VOTE_B.len() {
         let trace = read(format!("{VOTE_B}\n{}{VOTE_C}", &VOTE_B[..len]));
-        assert_eq!((trace.skipped.len(), report(&trace).violations), (1, 1), "{len}");
+        assert_eq!(trace.skipped.len(), 1, "{len}");
+        assert_eq!(report(&trace).violations, 1, "{len}");
     }
 }
 

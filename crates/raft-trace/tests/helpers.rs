@@ -49,18 +49,15 @@ fn check(folder: &Path, words: &[&str], events: usize) {
     let trace = raft_trace::read(text.as_bytes()).unwrap();
     assert_eq!(trace.skipped, [], "{text}");
     let [run] = &trace.runs[..] else { panic!("{text}") };
-    assert_eq!(
-        (run.name.as_deref(), run.history.events().len()),
-        (Some("my test"), events)
-    );
+    assert_eq!(run.name.as_deref(), Some("my test"));
+    assert_eq!(run.history.events().len(), events);
     assert_eq!(run.history.servers(), ["7"]);
 
     let state = run.history.state(2);
     let server = &state.servers()[0];
-    assert_eq!(
-        (server.role, server.term, server.log.last_index()),
-        (Role::Leader, Some(3), 3)
-    );
+    assert_eq!(server.role, Role::Leader);
+    assert_eq!(server.term, Some(3));
+    assert_eq!(server.log.last_index(), 3);
 }
 
 #[test]
@@ -78,7 +75,8 @@ fn helper_in_rust() {
     if std::env::var_os("RAFT_TRACE").is_some_and(|file| Path::new(&file).starts_with(env!("CARGO_TARGET_TMPDIR"))) {
         let _run = helper::Run::begin("my test");
         helper::trace(7, r#""event":"start""#);
-        return helper::trace(7, r#""role":"leader","term":3,"log":[1,1,3]"#);
+        helper::trace(7, r#""role":"leader","term":3,"log":[1,1,3]"#);
+        return;
     }
     let program = std::env::current_exe().unwrap();
     check(

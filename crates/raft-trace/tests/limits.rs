@@ -19,6 +19,7 @@ const SMALL: Limits = Limits {
 
 /// Input is pushed in pieces of this many bytes, so that the pieces end in the middle of lines.
 const PIECE_LEN: usize = 777;
+const ALL_AT_ONCE: usize = usize::MAX;
 const EVENT: &str = "{\"t\":1,\"server\":\"a\"}\n";
 
 pub(crate) fn gzip(bytes: &[u8]) -> Vec<u8> {
@@ -32,6 +33,7 @@ fn load(limits: Limits, bytes: &[u8], piece_len: usize) -> Result<usize, TooLarg
     let mut reader = Reader::with_limits(limits);
     bytes.chunks(piece_len).for_each(|piece| reader.push(piece));
     let mut loading = reader.load();
+    // Each call does a little of the work, and returns whether more remains.
     while loading.advance(100) {}
     let too_large = loading.too_large();
     let runs = loading.finish().runs;
@@ -47,7 +49,7 @@ fn load(limits: Limits, bytes: &[u8], piece_len: usize) -> Result<usize, TooLarg
 fn check(text: &str, expected: Result<usize, TooLarge>) {
     let plain = text.as_bytes();
     for bytes in [plain, &gzip(plain), &gzip(&gzip(plain))] {
-        for piece_len in [PIECE_LEN, usize::MAX] {
+        for piece_len in [PIECE_LEN, ALL_AT_ONCE] {
             assert_eq!(load(SMALL, bytes, piece_len), expected);
         }
     }

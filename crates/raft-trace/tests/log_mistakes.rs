@@ -79,6 +79,7 @@ fn a_delayed_request_lowers_the_commit_index() {
 
 #[test]
 fn a_mistake_explains_only_the_entries_that_it_touches() {
+    // S1 commits up to `commit`, S2 wrongly removes entry 2, and S3 is elected without the entry at `commit`.
     let shows_mistake = |commit: u32| {
         let lines = format!(
             r#"{{"t":1,"server":"S1","log":[2,2]}}
@@ -101,6 +102,7 @@ fn a_mistake_explains_only_the_entries_that_it_touches() {
 
 #[test]
 fn a_lower_commit_index_is_blamed_on_a_removal_only_if_that_took_committed_entries() {
+    // S2 has committed two of three entries. A request then leaves it with `log` and a commit index of 1.
     let rule = |request: &str, log: &str| {
         let lines = format!(
             r#"{{"t":1,"server":"S1","log":[2,2,2]}}

@@ -18,7 +18,8 @@ fn open(name: &str) -> File {
 
 fn history(name: &str) -> History {
     let mut trace = raft_trace::read(open(&format!("{name}.jsonl.gz"))).unwrap();
-    assert_eq!((trace.runs.len(), &trace.skipped[..]), (1, &[][..]), "{name}");
+    assert_eq!(trace.runs.len(), 1, "{name}");
+    assert_eq!(trace.skipped, [], "{name}");
     trace.runs.remove(0).history
 }
 
@@ -38,13 +39,16 @@ fn correct_runs_have_no_findings() {
     }
 }
 
-/// Each true log is the number of a line in the trace, the first and the last index, and the terms.
+/// The reader has to infer the terms of etcd's entries. It must never be wrong, and must know more than 95% of them.
+///
+/// Each row of `etcd-random.logs.gz` is a server's real log: a line number in the trace, the log's first and last
+/// index, and the entries' terms.
 #[test]
 fn inferred_logs_match_etcd() {
     let history = history("etcd-random");
     let mut state = history.state(0);
     let mut known = 0;
-    let mut all = 0;
+    let mut total = 0;
     for truth in read_to_string(flate2::read::GzDecoder::new(open("etcd-random.logs.gz")))
         .unwrap()
         .lines()
@@ -53,6 +57,8 @@ fn inferred_logs_match_etcd() {
         let [line, first, last, ref terms @ ..] = numbers[..] else {
             panic!("{truth}")
         };
+
+        // Replay the trace through that line, and compare the log of the server that wrote it.
         while history
             .events()
             .get(state.position())
@@ -69,10 +75,10 @@ fn inferred_logs_match_etcd() {
                 "line {line}, entry {index}"
             );
             known += u32::from(inferred.is_some());
-            all += 1;
+            total += 1;
         }
     }
-    assert!(known * 100 > all * 95, "{known} of {all} entries are known");
+    assert!(known * 100 > total * 95, "{known} of {total} entries are known");
 }
 
 /// A follower takes the leader's commit index from the first part of a snapshot, while it still has its own entries.
@@ -81,9 +87,7 @@ fn unchecked_commit_is_reported_first() {
     let history = history("pysyncobj-stale-commit");
     let violations = raft_trace::check(&history);
     let first = &violations[0];
-    assert_eq!(
-        (first.guarantee, first.rule),
-        (Guarantee::StateMachineSafety, Some(Rule::BoundCommitByMatch))
-    );
+    assert_eq!(first.guarantee, Guarantee::StateMachineSafety);
+    assert_eq!(first.rule, Some(Rule::BoundCommitByMatch));
     assert_eq!(history.events()[first.event as usize].line, 602);
 }

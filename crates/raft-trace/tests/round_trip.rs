@@ -115,6 +115,7 @@ fn compare(history: &History, state: &State, servers: &[ExpectedServer]) -> Resu
 
 /// The guarantees that the simulation checks too, each with the time of its first violation.
 fn violated_in_trace(history: &History, violations: &[Violation]) -> BTreeMap<&'static str, u64> {
+    // The shared guarantees come first in the enum.
     let shared = violations
         .iter()
         .filter(|violation| violation.guarantee <= Guarantee::StateMachineSafety);
@@ -160,10 +161,11 @@ fn check(name: &str, scenario: &Scenario) -> Vec<String> {
         problems.push(format!("{name}: {in_trace:?} instead of {in_simulation:?}"));
     }
 
-    if play.world.rules().are_all_on() && in_simulation.is_empty() && !found.is_empty() {
+    let is_correct_run = play.world.rules().are_all_on() && in_simulation.is_empty();
+    if is_correct_run && !found.is_empty() {
         problems.push(format!("{name}: {found:?}, although all rules are on"));
     }
-    if play.world.rules().are_all_on() && in_simulation.is_empty() {
+    if is_correct_run {
         problems.extend(raft_trace::first_mistake(&history, &[]).map(|mistake| format!("{name}: {mistake:?}")));
     }
     problems

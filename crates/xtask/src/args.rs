@@ -25,7 +25,8 @@ pub(crate) fn parse(mut words: Vec<OsString>) -> Result<(CommandFn, Flags), Erro
     if words.is_empty() {
         words.push("--help".into());
     } else if words[1..].iter().any(asks_for_help) {
-        // `clap` would report a mistake before the `--help`, and does not know `serve help`.
+        // Keep only the command's name. `clap` would report a mistake that precedes `--help` instead of helping, and
+        // does not understand `serve help`.
         words.splice(1.., ["--help".into()]);
     }
 

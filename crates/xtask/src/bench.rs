@@ -17,7 +17,7 @@ use crate::tools;
 /// The comparison with the crate `raft`, in its own workspace because that crate needs `protoc`.
 pub(crate) const PEER: &str = "crates/raft-evidence/peer/Cargo.toml";
 
-/// Selects the simulation that is measured as WebAssembly.
+/// Cargo's arguments for the example `turn`, the simulation that is benchmarked as WebAssembly.
 pub(crate) const TURN: &str = "--package raft-experiments --example turn";
 
 pub(crate) fn run(flags: &Flags) -> TaskResult {
@@ -25,6 +25,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
         return in_browser();
     }
     tools::require(&[tools::FOR_PAGE, &[&tools::PROTOC]].concat())?;
+    // Run both benchmarks even if the first one fails.
     let simulation = simulation();
     let peer = peer();
     simulation.and(peer)
@@ -32,7 +33,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
 
 fn simulation() -> TaskResult {
     say::step("benchmarking the simulation: about 4 minutes to build, 1 minute to run");
-    let wasm = world_as_wasm()?;
+    let wasm = simulation_as_wasm()?;
     let bench = "run --release --locked --package raft-evidence -- bench --wasm";
     let figures = process::run(process::cargo(bench).arg(wasm));
     let seek = "run --release --locked --package raft-playground --example seek";
@@ -40,17 +41,17 @@ fn simulation() -> TaskResult {
 }
 
 /// Builds the simulation as WebAssembly with the profile and the optimisations of the page.
-fn world_as_wasm() -> Result<PathBuf, String> {
+fn simulation_as_wasm() -> Result<PathBuf, String> {
     let mut cargo = process::cargo(&format!("build {} {TURN}", Profile::Optimized.cargo_options()));
     let built = Artifacts::build(cargo.envs(Profile::Optimized.environment()))?.file("turn.wasm")?;
-    let small = built.with_extension("opt.wasm");
+    let optimized = built.with_extension("opt.wasm");
     let mut wasm_opt = process::script("wasm-opt");
     wasm_opt
         .env("PATH", tools::path())
         .args(["-O2", "--low-memory-unused"])
         .arg(&built);
-    process::run(wasm_opt.arg("-o").arg(&small))?;
-    Ok(small)
+    process::run(wasm_opt.arg("-o").arg(&optimized))?;
+    Ok(optimized)
 }
 
 fn peer() -> TaskResult {

@@ -37,11 +37,11 @@ const CHECKS: &[Check] = &[
     },
     Check {
         name: "tidy",
-        run: || verdict(&tidy::problems()?),
+        run: || fail_if_any(&tidy::problems()?),
     },
     Check {
         name: "workflows",
-        run: || verdict(&workflows::problems()?),
+        run: || fail_if_any(&workflows::problems()?),
     },
     Check {
         name: "spelling",
@@ -49,18 +49,18 @@ const CHECKS: &[Check] = &[
     },
     Check {
         name: "architecture",
-        run: || verdict(&architecture::problems(&Metadata::read()?)),
+        run: || fail_if_any(&architecture::problems(&Metadata::read()?)),
     },
     Check {
         name: "layers",
-        run: || verdict(&layers::problems()?),
+        run: || fail_if_any(&layers::problems()?),
     },
     Check {
         name: "licences",
         run: || {
             let mut metadata = Metadata::read()?;
             metadata.packages.extend(npm_libraries()?);
-            verdict(&licences::problems(&metadata))
+            fail_if_any(&licences::problems(&metadata))
         },
     },
     Check {
@@ -138,7 +138,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
     }
 }
 
-fn verdict(problems: &[String]) -> TaskResult {
+fn fail_if_any(problems: &[String]) -> TaskResult {
     if problems.is_empty() {
         Ok(())
     } else {
@@ -205,7 +205,7 @@ fn go_lints() -> TaskResult {
     };
     let unformatted = process::read(&mut in_module("gofmt", "-l . ../../raft-trace/tests/labs"))?;
     let problem = |file| format!("crates/raft-trace-run/lab/{file} is not formatted: run `gofmt -w` on it");
-    verdict(&unformatted.lines().map(problem).collect::<Vec<_>>())?;
+    fail_if_any(&unformatted.lines().map(problem).collect::<Vec<_>>())?;
     process::run(&mut in_module("go", "vet ./builder ./host ./mit ./sim ./standins/..."))
 }
 

@@ -50,7 +50,8 @@ pub(crate) fn write(folder: &Path, files: &Files) -> TaskResult {
     write().map_err(|error: io::Error| format!("cannot write {}: {error}", folder.display()))
 }
 
-/// Like [`write()`], for a folder without subfolders that is being served. Files that have not changed stay in place.
+/// Like [`write()`], but leaves unchanged files in place, so that the folder can be served meanwhile. It does not
+/// create subfolders in an existing folder.
 pub(crate) fn update(folder: &Path, files: &Files) -> TaskResult {
     let Ok(old) = read(folder) else {
         return write(folder, files);
@@ -79,9 +80,11 @@ pub(crate) fn without_hash(name: &str) -> String {
         return name.to_owned();
     };
     let ending = rest.trim_start_matches(|letter: char| letter.is_ascii_hexdigit());
-    match rest.len() - ending.len() {
-        HASH_DIGITS_MIN.. => format!("{stem}{ending}"),
-        _ => name.to_owned(),
+    let hex_digits = rest.len() - ending.len();
+    if hex_digits >= HASH_DIGITS_MIN {
+        format!("{stem}{ending}")
+    } else {
+        name.to_owned()
     }
 }
 

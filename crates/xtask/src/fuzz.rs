@@ -12,12 +12,16 @@ use crate::process::{self, TaskResult};
 use crate::say;
 use crate::tools;
 
+const DEFAULT_SECONDS: u64 = 60;
+
 /// A fuzz target. It is in its own workspace because it needs a nightly toolchain.
 pub(crate) struct FuzzTarget {
     /// Its name on the command line.
     pub(crate) word: &'static str,
+    /// What is fuzzed, for the progress message.
     what: &'static str,
     folder: &'static str,
+    /// The binary's name in the target's `Cargo.toml`.
     name: &'static str,
     /// The arguments of `cargo test` for the test that needs no fuzzer.
     test: &'static str,
@@ -71,7 +75,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
         return Err(missing_nightly(target));
     }
     tools::require(&[&tools::CARGO_FUZZ])?;
-    let seconds = *seconds.unwrap_or(&60);
+    let seconds = seconds.copied().unwrap_or(DEFAULT_SECONDS);
     say::step(&format!(
         "fuzzing {}: about 1 minute to build, {seconds} seconds to run",
         target.what

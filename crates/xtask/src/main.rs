@@ -42,10 +42,10 @@ use std::process::ExitCode;
 fn main() -> ExitCode {
     let (run, flags) = match args::parse(std::env::args_os().skip(1).collect()) {
         Ok(parsed) => parsed,
-        Err(answer) => {
+        Err(help_or_error) => {
             // Printing fails if the pipe is closed, as in `cargo xtask | head -1`.
-            let _ = answer.print();
-            return if answer.use_stderr() {
+            let _ = help_or_error.print();
+            return if help_or_error.use_stderr() {
                 ExitCode::from(2)
             } else {
                 ExitCode::SUCCESS

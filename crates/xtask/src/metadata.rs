@@ -91,7 +91,13 @@ impl Metadata {
         let mut seen = BTreeSet::new();
         while let Some(id) = to_visit.pop() {
             let next = self.uses.iter().filter(|edge| edge.is_normal && edge.dependent == id);
-            to_visit.extend(next.map(|edge| edge.dependency.as_str()).filter(|id| seen.insert(*id)));
+            for edge in next {
+                let dependency = edge.dependency.as_str();
+                let is_new = seen.insert(dependency);
+                if is_new {
+                    to_visit.push(dependency);
+                }
+            }
         }
         let is_seen = move |package: &&Package| seen.contains(package.id.as_str());
         self.packages.iter().filter(is_seen)
@@ -106,6 +112,7 @@ pub(crate) fn npm_libraries() -> Result<Vec<Package>, String> {
     let lock: Value = serde_json::from_slice(&lock).map_err(|error| format!("web/package-lock.json: {error}"))?;
 
     let all = lock["packages"].as_object().into_iter().flatten();
+    // The entry with an empty path is our own package.
     let libraries = all.filter(|(path, details)| !path.is_empty() && details["dev"] != true);
     let library = |(path, details): (&String, &Value)| Package {
         name: path.replace("node_modules/", ""),

@@ -20,11 +20,12 @@ pub(crate) fn run(mut command: Command) -> TaskResult {
     })
 }
 
+/// Copies `from` to standard output and to `kept`, until it ends or fails.
 fn show_and_keep(from: &mut dyn Read, kept: &mut Vec<u8>) {
     let mut buffer = [0; 4096];
     while let Ok(length @ 1..) = from.read(&mut buffer) {
         kept.extend(&buffer[..length]);
-        // A line of dots can take a minute to fill.
+        // Flush at once, because a line of dots can take a minute to fill.
         let _ = io::stdout()
             .write_all(&buffer[..length])
             .and_then(|()| io::stdout().flush());

@@ -6,7 +6,6 @@ use std::{fmt, fs};
 use crate::metadata::{Metadata, npm_libraries};
 use crate::process::{self, TaskResult};
 
-/// The name of the file.
 pub(crate) const FILE: &str = "LICENSES.txt";
 
 /// Cargo does not list the standard library.
@@ -17,10 +16,9 @@ const PUBLISHED_CURVES: &str = "The published curves in experiments-published.js
     By Diego Ongaro, from https://github.com/ongardie/dissertation, digitized from the figure and downsampled.\n\
     Licensed under CC BY 4.0: https://creativecommons.org/licenses/by/4.0/";
 
-/// How the names of files with licences begin.
-const NAMES: &[&str] = &["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NOTICE", "UNLICENSE"];
+const LICENCE_FILE_PREFIXES: &[&str] = &["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NOTICE", "UNLICENSE"];
 
-const LINE: &str = "\n\n--------------------------------------------------------------------------------\n\n";
+const SEPARATOR: &str = "\n\n--------------------------------------------------------------------------------\n\n";
 
 /// A text, and the crates that it belongs to.
 struct Notice {
@@ -47,16 +45,20 @@ pub(crate) fn write(page: &Path) -> TaskResult {
             if !license.contains("Apache-2.0") {
                 return Err(format!("`{name}` does not include its license text"));
             }
-            // Our own files, at the top, have the text.
+            // The Apache licence's text is already at the top of the file, as one of our own licences.
             texts.push(format!("By {}, licensed under {license}.", package.authors.join(", ")));
         }
         add(&name, &texts, &mut notices);
     }
 
-    let mut file = notices.iter().map(Notice::to_string).collect::<Vec<_>>().join(LINE);
-    file += LINE;
+    let mut file = notices
+        .iter()
+        .map(Notice::to_string)
+        .collect::<Vec<_>>()
+        .join(SEPARATOR);
+    file += SEPARATOR;
     file += PUBLISHED_CURVES;
-    file += LINE;
+    file += SEPARATOR;
     file += STANDARD_LIBRARY;
     fs::write(page.join(FILE), file).map_err(|error| format!("cannot write {FILE}: {error}"))
 }
@@ -68,7 +70,7 @@ fn texts(folder: &Path) -> Result<Vec<String>, String> {
     for entry in fs::read_dir(folder).map_err(problem)? {
         let path = entry.map_err(problem)?.path();
         let name = path.file_name().unwrap_or_default().to_string_lossy().to_uppercase();
-        if path.is_file() && NAMES.iter().any(|begin| name.starts_with(begin)) {
+        if path.is_file() && LICENCE_FILE_PREFIXES.iter().any(|prefix| name.starts_with(prefix)) {
             files.push(path);
         }
     }
@@ -79,6 +81,7 @@ fn texts(folder: &Path) -> Result<Vec<String>, String> {
         .collect()
 }
 
+/// Adds a package's licence texts. Packages with the same text share one notice.
 fn add(name: &str, texts: &[String], notices: &mut Vec<Notice>) {
     for text in texts {
         // Some differ only in whitespace and line endings.

@@ -19,10 +19,10 @@ const SCRIPT: &str = "<script src=\"main.js\"></script>";
 /// The tutorial's equivalent bundle, which it loads as a script when opened from disk.
 pub(crate) const FOR_TUTORIAL: &str = "learn-from-disk.js";
 
-/// Makes the file from those of the built page.
+/// Builds the single HTML file from the files of the built page.
 pub(crate) fn make(page: &Files) -> Result<Vec<u8>, String> {
-    // Links lead to this file.
-    let script = join(page, "main.js", "location.pathname")?;
+    // The links that users share point back to the HTML file itself.
+    let script = bundle(page, "main.js", "location.pathname")?;
     let licences = page.get(notices::FILE).ok_or("the page has no license file")?;
     let html = fs::read_to_string(process::root().join("web/one-file").join(NAME));
     let html = html.map_err(|error| format!("{NAME}: {error}"))?;
@@ -33,11 +33,12 @@ pub(crate) fn make(page: &Files) -> Result<Vec<u8>, String> {
 }
 
 pub(crate) fn make_for_tutorial(page: &Files) -> Result<Vec<u8>, String> {
-    join(page, "tutorial.js", &format!("{NAME:?}")).map(String::into_bytes)
+    bundle(page, "tutorial.js", &format!("{NAME:?}")).map(String::into_bytes)
 }
 
-/// Bundles a file in `web/one-file/` with its imports. `address` is an expression for the page that its links point to.
-fn join(page: &Files, first: &str, address: &str) -> Result<String, String> {
+/// Bundles a script in `web/one-file/` with its imports. `address` is a JavaScript expression for the URL that shared
+/// links point to.
+fn bundle(page: &Files, entry_point: &str, address: &str) -> Result<String, String> {
     let folder = process::root().join("target/one-file");
     let mut parts: Files = page.clone();
     parts.retain(|name, _| name.ends_with(".js"));
@@ -50,7 +51,7 @@ fn join(page: &Files, first: &str, address: &str) -> Result<String, String> {
 
     let mut esbuild = process::script("esbuild");
     esbuild.env("PATH", tools::path()).current_dir(&folder).args([
-        first,
+        entry_point,
         "--bundle",
         "--minify",
         "--charset=utf8",

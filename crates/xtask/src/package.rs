@@ -1,7 +1,8 @@
-//! `cargo xtask package`: makes the folder of the npm package `raft-playground`.
+//! `cargo xtask package`: makes the folder of the npm package `raft-playground`. It contains:
 //!
-//! It has the whole page, for sites that serve its folder; the program once more as scripts, for bundlers; and what is
-//! in `web/npm/`: the manifest, the types and a README.
+//! - the built page, for sites that serve the package's folder;
+//! - a copy of each WebAssembly file as a script, for bundlers;
+//! - the manifest, the types and the README from `web/npm/`.
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 
@@ -13,7 +14,7 @@ use crate::say;
 use crate::tools;
 
 /// The manifest's placeholder for the workspace version.
-const VERSION: &str = "0.0.0";
+const VERSION_PLACEHOLDER: &str = "0.0.0";
 
 /// The scripts' placeholder for the URL that links point to; see `web/element/links.js`.
 pub(crate) const PAGE: &str = "\"<page>\"";
@@ -48,7 +49,7 @@ pub(crate) fn make(address: Option<&str>) -> TaskResult {
         *script = text.into_bytes();
     }
     for (name, content) in files::read(&process::root().join("web/npm"))? {
-        let text = String::from_utf8_lossy(&content).replace(VERSION, env!("CARGO_PKG_VERSION"));
+        let text = String::from_utf8_lossy(&content).replace(VERSION_PLACEHOLDER, env!("CARGO_PKG_VERSION"));
         files.insert(name, text.into_bytes());
     }
     files::write(&process::root().join("target/npm"), &files)
@@ -68,6 +69,7 @@ pub(crate) fn packed_programs(page: &Files) -> Files {
 
 /// Marks imports of run-time URLs, so that bundlers leave them alone.
 fn with_marked_imports(script: &str) -> String {
+    // Mark every `import(`, and then unmark those whose argument is a string literal.
     let marked = script.replace("import(", &format!("import({NOT_BUNDLED}"));
     marked.replace(&format!("{NOT_BUNDLED}\""), "\"")
 }

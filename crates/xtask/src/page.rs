@@ -1,7 +1,9 @@
 //! `cargo xtask build`: builds the page into `dist/`.
 //!
-//! The program and the assets are built side by side, and `web/build.mjs` then makes the page from them. Trunk replaces
-//! only `program`; its hooks call the other steps.
+//! The WebAssembly program compiles on one thread. Another builds the helpers (our native build tools) and writes the
+//! assets, such as texts and examples. `web/build.mjs` then makes the page from both.
+//!
+//! The page can also be built with Trunk, which replaces only the step in `program`. Its hooks call the other steps.
 
 pub(crate) mod assets;
 pub(crate) mod bundle;

@@ -12,6 +12,9 @@ use crate::finding::timed;
 use crate::protocol::short;
 use crate::server::{Error, name};
 
+/// The `promised` index of a command that did not come from a call to `Start`.
+const NOT_PROMISED: i64 = 0;
+
 /// Mirrors `Harm` in `lab/host/protocol.go`.
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -28,9 +31,9 @@ pub(crate) struct Harm {
     /// The delivery that the offending one contradicts.
     #[serde(rename = "other")]
     pub(crate) earlier: Delivery,
-    /// Whether a skipped entry or snapshot was handed over after all.
+    /// Whether the entry or snapshot that the server skipped reached the state machine later, out of order.
     pub(crate) is_overtaken: bool,
-    /// The stack of that late delivery.
+    /// The call stack of the late delivery, if `is_overtaken` is set.
     pub(crate) late_at: Vec<String>,
     /// Whether different goroutines sent the offending delivery and the late one (or else the earlier one).
     pub(crate) senders_differ: bool,
@@ -71,7 +74,7 @@ pub(crate) struct Delivery {
     pub(crate) us: u64,
     pub(crate) index: i64,
     command: String,
-    /// The index that `Start` has returned for the command, or 0.
+    /// The index that `Start` has returned for the command, or `NOT_PROMISED`.
     promised: i64,
     #[serde(rename = "at")]
     stack: Vec<String>,
@@ -91,7 +94,8 @@ pub(crate) enum DeliveryKind {
 }
 
 impl Harm {
-    /// Why the solution cannot be tested, if the harm is a panic that need not be the solution's fault.
+    /// Returns an error if the harm is a panic that may be the test harness's fault: either none of the student's code
+    /// is on the stack, or the line relies on something that the student has added to one of the course's packages.
     pub(crate) fn as_error(&self, outline: &Outline) -> Option<Error> {
         if self.kind != HarmKind::Panic {
             return None;
@@ -161,13 +165,14 @@ impl Harm {
 }
 
 impl Delivery {
+    /// All servers first start at time 0, so any later start follows a crash.
     pub(crate) fn is_restart(&self) -> bool {
         self.kind == DeliveryKind::Start && self.us > 0
     }
 
     /// Whether the entry is applied at another index than `Start` has returned for it.
     pub(crate) fn is_misplaced(&self) -> bool {
-        self.promised != 0 && self.promised != self.index
+        self.promised != NOT_PROMISED && self.promised != self.index
     }
 
     pub(crate) fn place(&self) -> Place {
@@ -182,8 +187,8 @@ impl Delivery {
         let server = name(self.server);
         let index = self.index;
         let command = match self.promised {
-            0 if self.command == "<nil>" => deliveries::no_command().to_owned(),
-            0 => short(&self.command),
+            NOT_PROMISED if self.command == "<nil>" => deliveries::no_command().to_owned(),
+            NOT_PROMISED => short(&self.command),
             _ => format!("write {}", self.command),
         };
         let what = match self.kind {

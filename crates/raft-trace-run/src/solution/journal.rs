@@ -71,9 +71,9 @@ pub(crate) enum Field {
     SavedSnapshot,
     /// The vote in a TinyKV server's storage.
     SavedVote,
-    /// 1 once an entry of the log has not been at the index that `Start` had returned.
+    /// A flag that becomes 1 when a command is in the log at a different index than `Start` returned.
     Misplaced,
-    /// No field, but the statement that has created the server's `Raft`.
+    /// Not a field: marks the statement that created the server's `Raft`.
     Built,
     #[default]
     Other,
@@ -85,7 +85,8 @@ impl Journal {
             writes: Vec::new(),
             messages: Vec::new(),
             guess,
-            first_id: is_tinykv.into(),
+            // TinyKV numbers its servers from 1, and MIT's course from 0.
+            first_id: i64::from(is_tinykv),
         }
     }
 
@@ -123,6 +124,7 @@ impl Journal {
     pub(crate) fn life(&self, server: usize, at_us: u64) -> Vec<&Write> {
         let mut life: Vec<&Write> = Vec::new();
         for write in self.writes.iter().filter(|write| write.server == server) {
+            // A life's initial values are consecutive and share one time. Any other initial value shows a restart.
             let begins_next_life =
                 write.is_initial() && life.last().is_some_and(|last| !last.is_initial() || last.us < write.us);
             if begins_next_life {
@@ -153,8 +155,9 @@ impl Journal {
     pub(crate) fn last(&self, server: usize, at_us: u64, kind: Field) -> Option<&Write> {
         let mut writes = self.before(server, at_us).filter(|write| write.kind == kind);
         let last = writes.next()?;
-        let original = writes.take_while(|write| write.new == last.new && write.field != last.field && !write.is_first);
-        original.last().or(Some(last))
+        let earlier_copies =
+            writes.take_while(|write| write.new == last.new && write.field != last.field && !write.is_first);
+        earlier_copies.last().or(Some(last))
     }
 
     /// The writes of all servers, oldest first.
@@ -188,7 +191,7 @@ impl Journal {
 
     /// Without a guess, any list of entries counts as the log unless it is an element of a slice or a map.
     fn kind_of_list(&self, write: &Write) -> Field {
-        if write.is_to(&self.guess.log) || (self.guess.log.is_empty() && !write.is_element()) {
+        if write.is_to_guessed(&self.guess.log) || (self.guess.log.is_empty() && !write.is_element()) {
             Field::Log
         } else {
             Field::Other
@@ -198,10 +201,10 @@ impl Journal {
     /// `name` is in lowercase and has no underscores.
     fn kind_of_scalar(&self, write: &Write, name: &str) -> Field {
         let has = |part| name.contains(part);
-        if write.is_to(&self.guess.commit) || (self.guess.commit.is_empty() && has("commit")) {
+        if write.is_to_guessed(&self.guess.commit) || (self.guess.commit.is_empty() && has("commit")) {
             return Field::Commit;
         }
-        if write.is_to(&self.guess.vote) {
+        if write.is_to_guessed(&self.guess.vote) {
             return Field::Vote;
         }
         // The term in a TinyKV snapshot's metadata is not the server's term.
@@ -249,7 +252,7 @@ impl Write {
     }
 
     /// Whether the write is to a guessed field, which is given as an expression such as `rf.commitIndex+1`.
-    fn is_to(&self, guess: &str) -> bool {
+    fn is_to_guessed(&self, guess: &str) -> bool {
         guess.trim_start_matches("rf.").trim_end_matches("+1") == self.field
     }
 

@@ -1,4 +1,5 @@
-//! Describes why a solution cannot be tested even though it may be valid Go. A limit is never a finding.
+//! A limit is a reason why our tools cannot test a student's Raft (the solution), even though it may be valid Go.
+//! The Go side reports limits as JSON, while building or running. They are shown as errors, never as Raft bugs.
 
 use command_text::lab_setup as texts;
 use raft_trace_check::describe::plain;
@@ -48,23 +49,24 @@ impl Limit {
         Some(answer.limit)
     }
 
-    /// If the limit comes from the running program, the text continues a sentence that starts with a server's name.
+    /// The message for the user. For a limit that is hit at run time, the message continues a sentence that starts with
+    /// a server's name.
     pub(crate) fn describe(&self) -> String {
         let text = plain(&self.text);
         let at = match self.at.as_str() {
             "" => String::new(),
             line => texts::position(plain(line)),
         };
-        let ours = texts::our_limit();
+        let disclaimer = texts::our_limit();
         match self.kind {
             Kind::Version => texts::newer_go(&text),
-            Kind::Unsupported => texts::unsupported(&text, &at, ours),
+            Kind::Unsupported => texts::unsupported(&text, &at, disclaimer),
             Kind::Signature => texts::wrong_make(&at),
             Kind::StandIns => texts::does_not_build(indented(&self.text), texts::stand_in_advice()),
-            Kind::Rewriting => texts::rewriting_failed(ours, indented(&self.text)),
-            Kind::Hang => texts::scheduler_hangs(&at, ours),
-            Kind::Initializer => texts::initializer_waits(&at, ours),
-            Kind::Internal => texts::internal_error(&text, ours),
+            Kind::Rewriting => texts::rewriting_failed(disclaimer, indented(&self.text)),
+            Kind::Hang => texts::scheduler_hangs(&at, disclaimer),
+            Kind::Initializer => texts::initializer_waits(&at, disclaimer),
+            Kind::Internal => texts::internal_error(&text, disclaimer),
         }
     }
 }

@@ -1,4 +1,7 @@
-//! A place in the solution's code: what a server did there, and which function on the stack a report quotes.
+//! A place in a student's code: what a server did there, and which function on the call stack a report quotes.
+//!
+//! The innermost function is often not the one to show. If `AppendEntries` calls a one-line `setTerm`, the decision was
+//! made in `AppendEntries`. A `Focus` is the rule for skipping such helpers.
 
 use command_text::lab_code as texts;
 
@@ -6,6 +9,7 @@ use super::journal::Write;
 use super::source::{Frame, Outline, chain};
 use crate::server::name;
 
+// Helpers are recognized by their length.
 const SETTER_STATEMENTS_MAX: usize = 3;
 const ACCESSOR_STATEMENTS_MAX: usize = 7;
 
@@ -29,12 +33,13 @@ pub(crate) enum Focus {
     Panic,
     /// The innermost function that uses one of these fields.
     Using(Vec<String>),
-    /// The function at this position, which holds a lock. The innermost function, which waits, is quoted too.
+    /// The function at this index in the stack, which holds a lock. The innermost function, which waits, is quoted too.
     Locker(usize),
 }
 
 impl Focus {
-    /// Returns the position of the function to focus on.
+    /// Returns the index in `frames` of the function to focus on. Falls back to the rule of `Statement`, and then to
+    /// the innermost function.
     pub(crate) fn among(&self, frames: &[Frame<'_>]) -> usize {
         let longer_than = |statements| frames.iter().position(|frame| !frame.is_helper(statements));
         let preferred = match self {
@@ -43,7 +48,7 @@ impl Focus {
             Focus::Using(fields) => frames
                 .iter()
                 .position(|frame| fields.iter().any(|field| frame.function_uses(field))),
-            Focus::Locker(slot) => Some(*slot),
+            Focus::Locker(depth) => Some(*depth),
         };
         preferred.or_else(|| longer_than(SETTER_STATEMENTS_MAX)).unwrap_or(0)
     }
@@ -86,6 +91,7 @@ impl Place {
         self.stack == other.stack
     }
 
+    /// The focused line, as in `raft.go:12 in Start`. Empty if the place is unknown.
     pub(crate) fn position(&self, outline: &Outline) -> String {
         let frames = outline.frames(&self.stack);
         let frame = frames.get(self.focus.among(&frames));
@@ -105,8 +111,8 @@ impl Place {
         match (self.focus.among(&frames), &frames[..]) {
             (_, []) => String::new(),
             (0, [first, ..]) => outline.quote(first, is_marked),
-            (slot, [first, ..]) if matches!(self.focus, Focus::Locker(_)) => named(&frames[slot]) + &named(first),
-            (slot, _) => named(&frames[slot]),
+            (depth, [first, ..]) if matches!(self.focus, Focus::Locker(_)) => named(&frames[depth]) + &named(first),
+            (depth, _) => named(&frames[depth]),
         }
     }
 }

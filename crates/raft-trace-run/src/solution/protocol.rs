@@ -114,7 +114,9 @@ impl LabProcess {
     /// Advances time until a server acts, and returns the time and the server. The next [`Input::Time`] gets its
     /// answer.
     pub(crate) fn wait(&mut self, now_us: u64, until_us: u64, running: Group) -> Option<(u64, usize)> {
-        if self.next_us? > until_us {
+        // Skip the round trip to the program if no timer is set, or none is due in time.
+        let next_timer_us = self.next_us?;
+        if next_timer_us > until_us {
             return None;
         }
         match self.ask::<Reply>(format_args!("wait {now_us} {until_us} {running}")) {
@@ -131,7 +133,8 @@ impl LabProcess {
         }
     }
 
-    /// Must be called for each message that goes into the trace, in the same order.
+    /// Adds a message's fields to the journal. The journal finds them by position, so this must be called for each
+    /// message that goes into the trace, in the same order.
     pub(crate) fn note_sent(&mut self, message: &Value) {
         let fields = message.get("fields").and_then(|fields| Vec::deserialize(fields).ok());
         self.run.journal.add_message(fields.unwrap_or_default());
@@ -142,7 +145,7 @@ impl LabProcess {
         self.queue(format_args!("lose {fails_us} {}", message["key"]), fails_us);
     }
 
-    /// The calls that the server has not answered fail at once.
+    /// Crashes a server. The RPCs that it has not answered fail at once.
     pub(crate) fn crash(&mut self, server: usize, now_us: u64) {
         self.queue(format_args!("crash {now_us} {server}"), now_us);
     }
@@ -155,7 +158,7 @@ impl LabProcess {
     /// Queues a command that has no answer. Its effect counts as a timer, so that `wait` does not skip over it.
     fn queue(&mut self, command: fmt::Arguments<'_>, takes_effect_us: u64) {
         let _ = writeln!(self.queued_commands, "{command}");
-        self.next_us = Some(self.next_us.unwrap_or(u64::MAX).min(takes_effect_us));
+        self.next_us = Some(self.next_us.map_or(takes_effect_us, |us| us.min(takes_effect_us)));
     }
 
     /// Sends the queued commands and this one, and waits for the answer.
@@ -175,9 +178,11 @@ impl LabProcess {
         self.run.journal.extend(reply.writes);
 
         if let (Some(server), Some(state)) = (reply.server, &reply.state) {
+            // Set the server's bit to `is_unadmitted`.
             self.unadmitted_leaders &= !(1 << server);
             self.unadmitted_leaders |= Group::from(state.is_unadmitted) << server;
         }
+        // `sent_at` is the line of code that sent the message, which would be a hint.
         if self.run.withholds_hints {
             for message in reply.send.iter_mut().filter_map(Value::as_object_mut) {
                 message.remove("sent_at");

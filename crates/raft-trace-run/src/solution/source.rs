@@ -188,11 +188,12 @@ impl<'a> Frame<'a> {
     }
 }
 
-/// The innermost positions in one line, at least as far as the frame in this slot.
-pub(crate) fn chain(frames: &[Frame<'_>], slot: usize) -> String {
+/// Joins the innermost positions into one line, as in `raft.go:40 in persist ← raft.go:12 in Start`. Shows up to
+/// `CALLERS_MAX` frames, or more if that is needed to include `frames[focus]`.
+pub(crate) fn chain(frames: &[Frame<'_>], focus: usize) -> String {
     let positions: Vec<String> = frames
         .iter()
-        .take(CALLERS_MAX.max(slot + 1))
+        .take(CALLERS_MAX.max(focus + 1))
         .map(Frame::position)
         .collect();
     positions.join(" ← ")
@@ -230,7 +231,10 @@ mod tests {
     #[test]
     fn a_missing_line_or_file_has_no_quote() {
         let outline = outline();
-        assert!(outline.frame("raft.go:99").is_none() && outline.frame("other.go:10").is_none());
+        assert!(outline.frame("raft.go:99").is_none());
+        assert!(outline.frame("other.go:10").is_none());
+
+        // The line is known, but the outline has no path for its file.
         assert_eq!(outline.quote(&outline.frame("raft.go:10").unwrap(), true), "");
     }
 }

@@ -1,23 +1,26 @@
-//! What a survey finds out about a solution, and the script that it plays.
+//! A survey is a trial of a student's Raft (the solution) before the search for bugs. It finds the solution's election
+//! timeout, how many parts of the lab it implements, and which of its fields hold the Raft state.
 
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
 use super::Part;
-use crate::script::{FaultScript, LabConditions, NetworkFaults, ScriptStep, StepAction, StepTarget};
+use crate::script::{FaultScript, LabConditions, NO_SERVERS, NetworkFaults, ScriptStep, StepAction, StepTarget};
 
-/// The fallback for a solution that fails before its first election. The search then reports that failure.
+/// The election timeout that is assumed if a solution fails before its first election. The search reports that failure.
 pub(crate) const USUAL_TIMEOUT_US: u64 = 400_000;
 
 pub(crate) struct Survey {
     pub(crate) timeout_us: u64,
+    /// The last part of the lab to test, from A (elections) to D (snapshots).
     pub(crate) part: Part,
     /// `None` while the survey is running.
     pub(crate) guess: Option<Guess>,
 }
 
-/// Mirrors `guess` in `lab/mit/guess.go`. An empty name means that no field fits.
+/// The names of the solution's fields that seem to hold each piece of Raft state. An empty name means that no field
+/// fits. Mirrors `guess` in `lab/mit/guess.go`.
 #[derive(Clone, Default, Deserialize, Serialize)]
 pub(crate) struct Guess {
     pub(crate) log: String,
@@ -43,10 +46,11 @@ impl Default for Survey {
 
 /// A steady stream of writes, during which the leader is replaced and falls behind by more than a snapshot.
 pub(crate) fn script(timeout_us: u64, part: Part) -> FaultScript {
-    // Times are in quarters of the election timeout.
+    // Times are in quarters of the election timeout. The run lasts 80 quarters, with one write in each from 16 to 71.
+    // The leader is cut off from 30 to 64, so it misses many more writes than the 10 between two snapshots.
     let step = |quarters: u64, action| ScriptStep {
         at_us: timeout_us * quarters / 4,
-        target: StepTarget::Leaders(0),
+        target: StepTarget::Leaders(NO_SERVERS),
         action,
     };
     let mut steps = vec![step(30, StepAction::Isolate), step(64, StepAction::Heal)];

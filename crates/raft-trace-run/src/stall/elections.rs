@@ -27,7 +27,9 @@ pub(crate) fn explain_missing_leader(history: &History, healed_us: u64, timeout_
 
         for change in history.changes(event) {
             match *change {
-                Change::Role(Role::Leader) => _ = contacts.elected_us.insert(id, now_us),
+                Change::Role(Role::Leader) => {
+                    contacts.elected_us.insert(id, now_us);
+                }
                 Change::Role(Role::Candidate) if before.role == Role::Follower => {
                     if let Some(leader) = leader_of_term(&state, before.term) {
                         found.extend(contacts.explain(history, event, leader, timeout_us));
@@ -85,8 +87,11 @@ impl Contacts {
     fn explain(&self, history: &History, event: usize, leader: ServerId, timeout_us: u64) -> Option<Evidence> {
         let happened = history.events()[event];
         let since = |at_us: &u64| happened.at_us.saturating_sub(*at_us);
-        let last_us = self.sent_us.get(&(leader, happened.server));
-        let silence_us = since(last_us.max(self.elected_us.get(&leader))?);
+        // The silence began with the leader's last message or its election, whichever is later. `max` prefers any
+        // known time to `None`.
+        let last_sent_us = self.sent_us.get(&(leader, happened.server));
+        let silent_from_us = last_sent_us.max(self.elected_us.get(&leader))?;
+        let silence_us = since(silent_from_us);
 
         let (waited_us, causes) = if silence_us > timeout_us / 2 {
             // The leader has been silent. If it does send heartbeats, either they are too rare or the timeout is too
@@ -148,10 +153,11 @@ fn detect_needless_refusal(history: &History, state: &State, reply: &Message) ->
     let voter = state.server(from);
     let candidate = state.server(to);
     let is_refusal = (reply.kind, reply.accepts) == (MessageKind::RequestVoteReply, Some(false));
-    if !is_refusal || voter.vote != Vote::None || (candidate.role, candidate.term) != (Role::Candidate, voter.term) {
+    let campaigns_in_voters_term = candidate.role == Role::Candidate && candidate.term == voter.term;
+    if !is_refusal || voter.vote != Vote::None || !campaigns_in_voters_term {
         return None;
     }
-    // The log of a server that reports no state only looks empty.
+    // A server without a commit index reports no state, so its log is unknown rather than empty.
     if voter.commit.is_none() || candidate.commit.is_none() {
         return None;
     }

@@ -2,6 +2,8 @@
 //!
 //! A trace does not say which request a reply answers, so a request is paired with the first reply that its receiver
 //! sends back after the request has arrived. Similar pairs are then counted together.
+//!
+//! A `Flight` is a message with the indexes of two events: `sent`, and `ended` for its arrival or loss.
 
 use std::collections::BTreeMap;
 
@@ -29,8 +31,8 @@ struct Key {
     index: Option<u64>,
     is_answered: bool,
     accepts: Option<bool>,
-    /// Tells accepted entries from a heartbeat. Otherwise the entries are ignored, because a request that gets nowhere
-    /// grows with the leader's log.
+    /// Distinguishes accepted entries from a heartbeat. The number of entries is not part of the key, because a
+    /// request that keeps being rejected grows with the leader's log.
     delivers_entries: bool,
 }
 
@@ -58,7 +60,7 @@ impl Exchange {
         let recent = history
             .messages()
             .iter()
-            .filter(|flight| flight.sent >= Some(start) && is_present(flight));
+            .filter(|flight| flight.sent.is_some_and(|sent| sent >= start) && is_present(flight));
         let exchanges = count_exchanges(recent);
 
         // An exchange that has stopped is not what holds the cluster up.

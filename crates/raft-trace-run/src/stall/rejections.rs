@@ -65,9 +65,11 @@ impl<'a> RejectedRequest<'a> {
             return None;
         }
 
+        // The follower may have acknowledged the very entry that it now says it lacks.
         let accepted = || replies.iter().filter(|reply| reply.message.accepts == Some(true));
         if self.previous_index > 0
-            && let Some(reply) = accepted().find(|reply| reply.message.index >= Some(self.previous_index))
+            && let Some(reply) =
+                accepted().find(|reply| reply.message.index.is_some_and(|index| index >= self.previous_index))
         {
             return self.detect_false_acknowledgement(reply);
         }
@@ -84,6 +86,7 @@ impl<'a> RejectedRequest<'a> {
         Some(self.explain_repetition(appended, installed))
     }
 
+    /// Returns evidence if the request's prevLogTerm differs from `actual`.
     fn check_previous_term(&self, actual: u64) -> Option<Evidence> {
         let claimed = self.request.index_term?;
         (claimed != actual).then(|| Evidence {
@@ -93,6 +96,7 @@ impl<'a> RejectedRequest<'a> {
         })
     }
 
+    /// Detects that the follower sent `reply`, which acknowledges prevLogIndex, while it had a different entry there.
     fn detect_false_acknowledgement(&self, reply: &Flight) -> Option<Evidence> {
         let event = reply.sent? as usize;
         let followers_entry = self
@@ -125,6 +129,7 @@ impl<'a> RejectedRequest<'a> {
     /// The evidence when nothing more specific fits. `appended` and `installed` are the indexes of the last entry and
     /// the last snapshot that the follower has acknowledged.
     fn explain_repetition(&self, appended: Option<u64>, installed: Option<u64>) -> Evidence {
+        // This is `None` only if the follower has acknowledged neither.
         let acknowledged = appended.max(installed);
         let snapshot = self.end.server(self.follower).snapshot.max(installed.unwrap_or(0));
         let causes = if self.previous_index < snapshot {
@@ -162,6 +167,7 @@ impl<'a> RejectedRequest<'a> {
             let answered = earlier.max_by_key(|request| request.ended)?;
             Some((answered.message, sent as usize))
         });
+        // Unlike `max_by_key`, this returns the first of several equal elements.
         acknowledged.min_by_key(|(snapshot, _)| Reverse(snapshot.index))
     }
 

@@ -20,8 +20,9 @@ pub(crate) fn detect_stuck_candidate(history: &History, healed_us: u64) -> Optio
         let voter = server_ids(history).find(|&other| other != id)?;
         let requests = delivered_messages(history, &end, MessageKind::RequestVote, id, voter);
         let event = requests.last()?.sent? as usize;
-        let has_stayed = server.role == Role::Candidate && server.term? <= at_heal.server(id).term? + 1;
-        (has_stayed && requests.len() >= REPEATS_MIN).then(|| Evidence {
+        // Becoming a candidate accounts for one new term. Each further election should have added another.
+        let is_stuck_in_term = server.role == Role::Candidate && server.term? <= at_heal.server(id).term? + 1;
+        (is_stuck_in_term && requests.len() >= REPEATS_MIN).then(|| Evidence {
             event,
             what: texts::asks_in_same_term(history.name(id), requests.len()),
             causes: vec![Suspect::SameTerm],
@@ -34,12 +35,13 @@ pub(crate) fn detect_split_votes(history: &History, healed_us: u64, timeout_us: 
     // For each term, the event in which each candidate first asked for votes.
     let mut terms: BTreeMap<u64, BTreeMap<ServerId, u32>> = BTreeMap::new();
     let healed = history.position_at(healed_us);
-    let is_recent = |flight: &&Flight| flight.sent >= Some(healed as u32);
+    let is_recent = |flight: &&Flight| flight.sent.is_some_and(|sent| sent >= healed as u32);
     for &Flight { message, sent, .. } in history.messages().iter().filter(is_recent) {
         match (message.kind, message.term, message.from, sent) {
             (MessageKind::RequestVote, Some(term), Some(from), Some(sent)) => {
                 terms.entry(term).or_default().entry(from).or_insert(sent);
             }
+            // Only a leader sends this, so one of the elections had a winner.
             (MessageKind::AppendEntries, Some(term), ..) if terms.contains_key(&term) => return None,
             _ => (),
         }
@@ -108,11 +110,13 @@ fn detect_missing_commit(history: &History, end: &State, leader: ServerId) -> Op
         .collect();
     acknowledgements.sort_unstable();
 
-    // Together with the leader, this many followers are a majority.
+    // Together with the leader, this many followers are a majority. With five servers that is two, so the
+    // second-highest acknowledged index should be committed.
     let needed = history.servers().len() / 2;
     let &Acknowledgement { index, event } = acknowledgements.iter().rev().nth(needed.checked_sub(1)?)?;
     let is_from_own_term = history.entry(server.log.get(index)?).term == server.term;
-    (is_from_own_term && index > server.commit?).then(|| Evidence {
+    let commit = server.commit?;
+    (is_from_own_term && index > commit).then(|| Evidence {
         event: event as usize,
         what: texts::does_not_commit(index, history.name(leader)),
         causes: vec![Suspect::NotCommitted],

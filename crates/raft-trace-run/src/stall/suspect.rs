@@ -5,22 +5,29 @@ use command_text::stalls as texts;
 /// A bug that fits some [`Evidence`](super::Evidence).
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Suspect {
+    /// A candidate tries again without increasing its term.
     SameTerm,
+    /// Election timeouts are not randomized.
     NotRandom,
     NoHeartbeats,
     TimerNotReset,
     TimeoutTooShort,
+    /// A voter demands a log that is at least as long as its own, even if the candidate's last term is higher.
     BothTermAndLength,
     RefusesUpToDate,
     NextNotLowered,
     MatchTooHigh,
+    /// A follower rejects requests that start inside its snapshot.
     BeforeSnapshot,
+    /// A follower rejects requests that start at the beginning of the log.
     RejectsFirst,
     WrongPreviousTerm,
     KeepsConflictingLog,
     WrongSnapshotTerm,
     AcknowledgesTooMuch,
+    /// A leader does not commit an entry from its own term that a majority has.
     NotCommitted,
+    /// A follower does not adopt the leader's commit index.
     NotAdopted,
 }
 

@@ -7,14 +7,17 @@ use raft_core::Random;
 use super::Fault;
 use crate::script::{Group, NO_SERVERS, StepAction, StepTarget, Trigger};
 
+const ALL_SERVERS: Group = Group::MAX;
+
 pub(super) type StepSampler = fn(&mut Sampler) -> (StepTarget, StepAction);
 
-/// Each kind of step, and the fault that it needs.
+/// Each kind of step, and the fault that must be enabled for it. The group in `Leaders` is the target when there is no
+/// leader, so `Leaders(NO_SERVERS)` then does nothing. `Next` waits for the next server to do what the trigger names.
 pub(super) const STEP_KINDS: &[(Fault, StepSampler)] = &[
     (Fault::Crashes, |rng| (StepTarget::Servers(rng.server()), rng.crash())),
     (Fault::Crashes, |rng| (StepTarget::Leaders(NO_SERVERS), rng.crash())),
     (Fault::Crashes, |rng| (StepTarget::Servers(rng.group()), rng.restart())),
-    (Fault::Crashes, |rng| (StepTarget::Servers(Group::MAX), rng.restart())),
+    (Fault::Crashes, |rng| (StepTarget::Servers(ALL_SERVERS), rng.restart())),
     (Fault::Crashes, |rng| (StepTarget::Next(Trigger::Voted), rng.restart())),
     (Fault::Crashes, |rng| {
         (StepTarget::Next(Trigger::Appended), rng.restart())
@@ -60,6 +63,7 @@ impl Sampler {
         items[self.random.between(0, N as u64 - 1) as usize]
     }
 
+    /// A random duration in microseconds, between 1% and `percent` of the election timeout.
     fn up_to_percent(&mut self, percent: u64) -> u64 {
         self.timeout_us * self.random.between(1, percent) / 100
     }
@@ -72,6 +76,7 @@ impl Sampler {
         times.skip(1).take_while(|&at_us| at_us < end_us).collect()
     }
 
+    /// A group of one random server.
     pub(super) fn server(&mut self) -> Group {
         1 << self.random.between(0, self.servers as u64 - 1)
     }

@@ -10,7 +10,8 @@ use super::{Halt, VirtualWorld};
 use crate::protocol::short;
 use crate::server::{Answer, Input, index_of, name};
 
-/// A run lasts less than 150 election timeouts, so a server that waits for its timer never gets near this.
+/// How many elections one server may start. A run lasts less than 150 election timeouts, so a server that waits for its
+/// timer never gets near this.
 const CAMPAIGNS_MAX: u64 = 1_000;
 /// An alarm counts as postponed only if it moves by more than this.
 const ALARM_TOLERANCE_US: u64 = 1_000;
@@ -22,6 +23,7 @@ impl VirtualWorld<'_, '_> {
         let before = &self.recorder.servers[server];
         let host = &mut self.hosts[server];
         let is_candidate = answer.role.unwrap_or(before.role) == Role::Candidate;
+        // `None` is less than any term, so an answer that reports no term never counts.
         if is_candidate && answer.term > before.term {
             host.campaigns += 1;
         }
@@ -69,12 +71,13 @@ impl VirtualWorld<'_, '_> {
         // Many correct servers reset their timer when they move to a higher term, so only other refusals count.
         let before = &self.recorder.servers[server];
         let keeps_term = request["term"].as_u64().is_some_and(|term| Some(term) <= before.term);
-        // A wait of less than half an election timeout is only a tick.
+        // An alarm less than half an election timeout away is a periodic tick, not the election timer.
         let threshold_us = old_alarm_us.max(self.now_us + self.script.timeout_us / 2);
         let is_later = new_alarm_us > threshold_us + ALARM_TOLERANCE_US;
         is_refusal && keeps_term && is_later && before.role != Role::Leader
     }
 
+    /// Fails if the answer sends a message to, or votes for, a server that does not exist.
     pub(super) fn check_names(&self, answer: &Answer) -> Result<(), String> {
         let is_server = |name: &str| index_of(name).is_some_and(|index| index < self.script.servers);
         let mut messages = answer.send.iter().chain(&answer.send_early);

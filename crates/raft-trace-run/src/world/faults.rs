@@ -60,9 +60,12 @@ impl VirtualWorld<'_, '_> {
     pub(super) fn send_request(&mut self, server: usize, kind: RequestKind) -> Result<(), Halt> {
         let id = self.clients.request(self.now_us, server, kind);
         // The requests that test the recovery are not part of the story.
-        if self.now_us <= self.script.end_us && !self.merge_into_write_series(server, id) {
-            let line = self.add_story_line(texts::request(kind.text(), id, name(server)));
-            line.is_request = true;
+        if self.now_us <= self.script.end_us {
+            let is_merged = self.merge_into_write_series(server, id);
+            if !is_merged {
+                let line = self.add_story_line(texts::request(kind.text(), id, name(server)));
+                line.is_request = true;
+            }
         }
 
         let input = match kind {
@@ -111,7 +114,8 @@ impl VirtualWorld<'_, '_> {
     }
 
     fn partition(&mut self, group: Group) {
-        if self.isolate(group) {
+        let has_changed = self.isolate(group);
+        if has_changed {
             let others = self.names(self.all_servers() & !group).join(", ");
             self.end_link_faults();
             self.add_fault_to_story(group, UNTIL_RESTORED, |target| texts::partition(target, &others));
@@ -135,7 +139,8 @@ impl VirtualWorld<'_, '_> {
     }
 
     fn restore_links(&mut self) {
-        if self.set_links(|_, _| NO_SERVERS) {
+        let has_changed = self.set_links(|_, _| NO_SERVERS);
+        if has_changed {
             self.end_link_faults();
             self.add_story_line(texts::heal().to_owned());
         }
@@ -210,7 +215,8 @@ impl VirtualWorld<'_, '_> {
         let mut has_changed = false;
         for server in 0..self.script.servers {
             let new = cut(server, self.cut[server]);
-            if std::mem::replace(&mut self.cut[server], new) != new {
+            if self.cut[server] != new {
+                self.cut[server] = new;
                 has_changed = true;
                 let names = Value::from(self.names(new));
                 self.recorder

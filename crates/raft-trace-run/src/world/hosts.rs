@@ -99,7 +99,8 @@ impl ServerHost {
         if !self.is_up || self.saving.is_some() || now_us < self.paused_until_us {
             return None;
         }
-        if self.alarm_us.take_if(|at_us| *at_us <= now_us).is_some() {
+        if self.alarm_us.is_some_and(|at_us| at_us <= now_us) {
+            self.alarm_us = None;
             return Some(HostTask::local(Input::Time));
         }
         self.inbox.pop_front()
@@ -116,9 +117,10 @@ impl ServerHost {
 
 impl VirtualWorld<'_, '_> {
     pub(super) fn start(&mut self, server: usize) -> Result<(), Halt> {
-        if std::mem::replace(&mut self.hosts[server].is_up, true) {
+        if self.hosts[server].is_up {
             return Ok(());
         }
+        self.hosts[server].is_up = true;
 
         let input = Input::Start {
             server: name(server),
@@ -140,7 +142,7 @@ impl VirtualWorld<'_, '_> {
         host.paused_until_us = 0;
 
         match saving {
-            // The write may have reached the disk, although the messages after it never leave.
+            // Half of the interrupted writes still reach the disk. The messages that waited for them never leave.
             Some(mut saving) if self.rng_for(Decision::InterruptedWrite { server }).between(0, 1) == 0 => {
                 self.record_answer(server, &mut saving);
                 self.hosts[server].disk = saving.answer.save.unwrap_or_default();
@@ -257,9 +259,11 @@ impl VirtualWorld<'_, '_> {
 
     /// Writes an answer's state to the trace, at most once, and fires the script's steps that wait for such a change.
     fn record_answer(&mut self, server: usize, saving: &mut PendingSave) {
-        if std::mem::replace(&mut saving.is_recorded, true) {
+        if saving.is_recorded {
             return;
         }
+        saving.is_recorded = true;
+
         // The recorder recognizes a start by this role.
         if matches!(saving.task.input, Input::Start { .. }) {
             self.recorder.servers[server].role = Role::Down;

@@ -1,4 +1,5 @@
-//! The special cases for a course's solution: its servers keep their own timers, and a lost message makes an RPC fail.
+//! How the simulation differs for a lab, which is a student's Raft from a university course: the servers keep their own
+//! timers inside one Go program, and a lost message makes an RPC fail.
 
 use std::borrow::Cow;
 
@@ -11,7 +12,7 @@ use super::network::Link;
 use super::{Decision, Halt, VirtualWorld};
 use crate::recorder::TracedState;
 use crate::recovery::LabGoal;
-use crate::script::members;
+use crate::script::{NO_SERVERS, members};
 use crate::server::{Input, name};
 
 /// The course's network takes up to this long to fail a call to a server that cannot be reached.
@@ -24,7 +25,7 @@ pub(super) struct WriteSeries {
     server: usize,
     first_id: u64,
     /// The index of the series' line in the story.
-    slot: usize,
+    line_index: usize,
 }
 
 impl VirtualWorld<'_, '_> {
@@ -65,19 +66,19 @@ impl VirtualWorld<'_, '_> {
     /// Merges a write into the story's last line if that line is about writes to the same server, and returns whether
     /// it did. If not, the caller must add a line, which begins a new series.
     pub(super) fn merge_into_write_series(&mut self, server: usize, id: u64) -> bool {
-        let slot = self.story.len();
+        let line_index = self.story.len();
         if let Some(series) = self.write_series
             && series.server == server
-            && series.slot + 1 == slot
+            && series.line_index + 1 == line_index
         {
-            self.story[series.slot].what = texts::writes(series.first_id, id, name(server));
+            self.story[series.line_index].what = texts::writes(series.first_id, id, name(server));
             return true;
         }
         if self.script.lab.is_some() {
             self.write_series = Some(WriteSeries {
                 server,
                 first_id: id,
-                slot,
+                line_index,
             });
         }
         false
@@ -86,7 +87,11 @@ impl VirtualWorld<'_, '_> {
     /// The servers' states as the course's tests see them: a server leads only if its `GetState` says so.
     pub(super) fn admitted_states(&self) -> Cow<'_, [TracedState]> {
         let mut states = Cow::from(&self.recorder.servers);
-        let unadmitted = self.cluster.lab.as_ref().map_or(0, |lab| lab.unadmitted_leaders);
+        let unadmitted = self
+            .cluster
+            .lab
+            .as_ref()
+            .map_or(NO_SERVERS, |lab| lab.unadmitted_leaders);
         for server in members(unadmitted, self.script.servers) {
             states.to_mut()[server].role = Role::Candidate;
         }

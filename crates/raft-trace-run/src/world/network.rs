@@ -14,7 +14,8 @@ use crate::recorder::arrival_field;
 use crate::script::{FaultScript, contains};
 use crate::server::{Input, index_of, name};
 
-/// A typical server's run has about 1,000 messages, with 30 in flight at a time.
+/// Beyond these limits, the servers are flooding the network. A typical run has about 1,000 messages, with 30 in flight
+/// at a time.
 const MESSAGES_MAX: u64 = 200_000;
 const IN_FLIGHT_MAX: u64 = 5_000;
 /// A course's solution can send this many messages before the faults end, and as many again afterwards.
@@ -81,6 +82,7 @@ impl VirtualWorld<'_, '_> {
         let late_us = usual_us + (rng.between(0, 3 * self.script.timeout_us) >> rng.between(0, 3));
 
         if is_repeated {
+            // No jitter means that reordering is off, so the duplicate must not arrive late.
             let delay_us = if network.jitter_us == 0 { usual_us } else { late_us };
             self.send_packet(link, message.clone(), false, delay_us);
         }
@@ -108,12 +110,14 @@ impl VirtualWorld<'_, '_> {
         self.schedule(delay_us, ScheduledEvent::Arrive(packet));
     }
 
+    /// Gives a course's solution a new allowance of messages when the faults end.
     pub(super) fn renew_message_limit(&mut self) {
         if self.script.lab.is_some() {
             self.messages_max = self.counts.messages + LAB_MESSAGES_MAX;
         }
     }
 
+    /// Halts the run if too many messages are in flight or have been sent.
     fn check_flood(&self, from: usize, message: &Value) -> Result<(), Halt> {
         let how_many = if self.in_flight >= IN_FLIGHT_MAX {
             texts::in_flight(grouped(IN_FLIGHT_MAX))

@@ -78,6 +78,7 @@ impl Status {
 }
 
 impl StatusLine {
+    /// Returns a line of progress and restarts the interval, or `None` if the next line is not due yet.
     fn for_log(&mut self, elapsed: Duration) -> Option<String> {
         if elapsed < self.logged_at + LOG_INTERVAL {
             return None;
@@ -88,6 +89,7 @@ impl StatusLine {
 }
 
 fn replace_last_line(text: &str) {
+    // `\r` returns to the start of the line, and `\x1b[K` erases it.
     let _ = io::stderr().write_all(format!("\r\x1b[K{text}").as_bytes());
 }
 

@@ -1,5 +1,7 @@
-//! Saves a finding's trace, and next to it a file that opens the trace in a browser. A link has thousands of
-//! characters, so it is printed only on request.
+//! Saves the trace of a finding (a failure or a warning), and gives the user a way to view it in the playground's page.
+//!
+//! That is usually an HTML file next to the trace. A link that contains the trace has thousands of characters, so it is
+//! printed only on request.
 
 use std::fs;
 use std::path::Path;
@@ -49,6 +51,7 @@ impl FindingFiles<'_> {
         lines.join("\n")
     }
 
+    /// Returns a sentence that says where the report is, or why it could not be written.
     fn write_report(&self, html: &HtmlReport) -> String {
         let (Ok(sentence) | Err(sentence)) = html.write(self.title, self.text, self.trace.as_bytes());
         sentence

@@ -80,11 +80,11 @@ fn lab() -> Command {
                 .value_parser(value_parser!(PathBuf))
                 .default_value("."),
         )
-        .arg(option("part", "PART", texts::part()).value_parser(part))
+        .arg(option("part", "PART", texts::part()).value_parser(parse_part))
         .arg(switch("replay", texts::replay()))
         .arg(switch("debug", texts::debug()))
         .arg(switch("no-hints", texts::no_hints()))
-        .arg(list("fields", "FIELDS", texts::fields()).value_parser(field))
+        .arg(list("fields", "FIELDS", texts::fields()).value_parser(parse_field))
         .arg(
             list("with", "FAULTS", texts::with())
                 .value_parser(PossibleValuesParser::new(OPTIONAL_FAULTS.map(Fault::id))),
@@ -93,7 +93,7 @@ fn lab() -> Command {
 }
 
 /// The course has numbered this lab both 2 and 3, so `2A` and `3A` are accepted too.
-fn part(text: &str) -> Result<Part, &'static str> {
+fn parse_part(text: &str) -> Result<Part, &'static str> {
     match text.trim_start_matches(['2', '3']).to_ascii_uppercase().as_str() {
         "A" => Ok(Part::A),
         "B" => Ok(Part::B),
@@ -103,7 +103,8 @@ fn part(text: &str) -> Result<Part, &'static str> {
     }
 }
 
-fn field(text: &str) -> Result<(String, String), &'static str> {
+/// Parses an item of `--fields`, such as `commit=commitIndex`.
+fn parse_field(text: &str) -> Result<(String, String), &'static str> {
     match text.split_once('=') {
         Some((name, path)) if FIELDS.contains(&name) && !path.is_empty() => Ok((name.to_owned(), path.to_owned())),
         _ => Err(texts::unknown_field()),

@@ -11,7 +11,7 @@ use super::console::{cannot_read, file_name};
 use super::page;
 
 /// The finding is inserted after this tag of `web/one-file/raft-playground.html`.
-const BODY: &str = "<body>";
+const BODY_TAG: &str = "<body>";
 
 /// The start of the markup that `finding.html` adds.
 const FINDING: &str = "<details id=\"finding\"";
@@ -19,13 +19,14 @@ const FINDING: &str = "<details id=\"finding\"";
 /// A report that is ready to be written.
 pub(super) struct HtmlReport {
     file: PathBuf,
-    /// The page up to and including `BODY`.
+    /// The page up to and including `BODY_TAG`.
     head: String,
+    /// The rest of the page.
     body: String,
 }
 
 impl HtmlReport {
-    /// The report that the flags ask for, if any. Call this first, so that a mistake does not waste a search.
+    /// The report that the flags ask for, if any. Call this before the search, so that a wrong flag fails at once.
     pub(super) fn from_flags(flags: &ArgMatches, trace_file: &Path) -> Result<Option<HtmlReport>, String> {
         let page_file = flags.get_one::<PathBuf>("page-file").map(PathBuf::as_path);
         let beside_trace = page_file.map(|_| trace_file.with_extension("html"));
@@ -50,7 +51,7 @@ impl HtmlReport {
         }))
     }
 
-    /// A report with the page that a release contains.
+    /// A report based on the page that is compiled into release binaries. `None` if this binary has no page.
     pub(super) fn built_in(file: &Path) -> Option<HtmlReport> {
         let (head, body) = split(page::built_in()?)?;
         Some(HtmlReport {
@@ -82,7 +83,7 @@ impl HtmlReport {
 /// is an inline script in its body. The site's `index.html` needs other files, and an earlier report already has a
 /// trace.
 fn split(page: &str) -> Option<(&str, &str)> {
-    let (head, body) = page.split_at(page.find(BODY)? + BODY.len());
+    let (head, body) = page.split_at(page.find(BODY_TAG)? + BODY_TAG.len());
     let has_program = body.split_once("<script>")?.1.contains("raft-playground") && !head.contains("<script");
     (has_program && !body.contains(FINDING)).then_some((head, body))
 }

@@ -67,12 +67,13 @@ fn search(lab: &Lab, flags: &ArgMatches, reporter: &Reporter<'_>) -> CommandResu
         Outcome::Passed(totals) => return Ok(reporter.report_pass(&totals, &describe_totals(&totals), &options)),
         Outcome::Found(found) => found,
     };
-    let next = reporter.save_script(&found.script());
+    let next_steps = reporter.save_script(&found.script());
+    // Seed 0 is part of every search, whichever seeds the user has asked for, so it needs an explanation.
     let about_seed = match found.seed {
         0 => texts::seed_zero(),
         _ => "",
     };
-    Ok(reporter.report_failure(&found, &format!("{about_seed}{next}"), &found.details()))
+    Ok(reporter.report_failure(&found, &format!("{about_seed}{next_steps}"), &found.details()))
 }
 
 /// Warns a user who has named another lab's folder, such as `kvraft`, that its code is not tested.
@@ -80,7 +81,8 @@ fn untested_folder_warning(folder: &Path, package: &Path) -> Option<String> {
     let folder = fs::canonicalize(folder).ok()?;
     let package = fs::canonicalize(package).ok()?;
     let name = file_name(Path::new(folder.file_name()?));
-    (!package.starts_with(&folder) && !folder.starts_with(&package)).then(|| texts::only_raft(&name))
+    let is_unrelated = !package.starts_with(&folder) && !folder.starts_with(&package);
+    is_unrelated.then(|| texts::only_raft(&name))
 }
 
 fn describe_totals(totals: &Totals) -> String {

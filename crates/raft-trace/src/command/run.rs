@@ -1,4 +1,5 @@
-//! `raft-trace run`: searches the user's program.
+//! `raft-trace run`: searches for bugs in the user's Raft server by running a cluster of it under random faults. Each
+//! seed is one run. The server speaks either our JSON protocol or that of Maelstrom, Jepsen's workbench.
 
 mod first_node;
 
@@ -52,6 +53,7 @@ fn maelstrom_advice(flags: &ArgMatches) -> &'static str {
     }
 }
 
+/// Returns a function that creates one server from the program on the command line.
 fn server_factory(flags: &ArgMatches, first_node: FirstNode) -> Result<impl Fn() -> Box<dyn Server> + Sync, String> {
     let argv: Vec<OsString> = flags.get_many("program").into_iter().flatten().cloned().collect();
     let wait = Duration::from_secs(flags.get_one("wait").copied().unwrap_or_default());

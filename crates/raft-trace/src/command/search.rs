@@ -39,7 +39,8 @@ pub(super) struct Reporter<'a> {
     began: Instant,
 }
 
-/// Runs a command while its progress is shown and signals are caught. After a signal, this does not return.
+/// Runs a command while its progress is shown and signals are caught. After a signal, this ends the process instead of
+/// returning, unless the command has an error to report.
 pub(super) fn with_reporter(flags: &ArgMatches, command: impl FnOnce(&Reporter<'_>) -> CommandResult) -> CommandResult {
     let trace_file = flags.get_one::<PathBuf>("trace").expect("it has a default");
     let html = HtmlReport::from_flags(flags, trace_file)?;
@@ -171,7 +172,7 @@ impl Reporter<'_> {
         self.trace_file.with_extension("script")
     }
 
-    /// Returns a sentence for the user.
+    /// Saves a run's script of faults for `--replay`. Returns a sentence that says where it is, or why it is not saved.
     pub(super) fn save_script(&self, script: &str) -> String {
         let file = self.script_file();
         match fs::write(&file, script) {
@@ -233,7 +234,8 @@ fn watch_status_and_signals(finished: &Receiver<()>, status: &Status, signals: &
             continue;
         }
         Program::kill_all();
-        if interrupted_at.get_or_insert_with(Instant::now).elapsed() > GRACE {
+        let first_noticed = *interrupted_at.get_or_insert_with(Instant::now);
+        if first_noticed.elapsed() > GRACE {
             signals.exit();
         }
     }

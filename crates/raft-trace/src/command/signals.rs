@@ -11,6 +11,7 @@ use signal_hook::{flag, low_level};
 #[derive(Default)]
 pub(super) struct Signals {
     has_arrived: Arc<AtomicBool>,
+    /// The number of the signal that arrived last.
     number: Arc<AtomicUsize>,
 }
 
@@ -38,6 +39,7 @@ impl Signals {
     pub(super) fn exit(&self) -> ! {
         let signal = self.number.load(Ordering::SeqCst) as c_int;
         let _ = low_level::emulate_default_handler(signal);
+        // If the process is still alive, use the exit code by which shells report a signal.
         process::exit(128 + signal)
     }
 }

@@ -49,11 +49,11 @@ fn a_time_limit_still_plays_one_seed() {
 
 #[test]
 fn an_interrupt_counts_only_complete_seeds() {
-    let flag = Arc::new(AtomicBool::new(false));
-    let interrupt = |progress| flag.store(matches!(progress, Progress::Played(3)), Ordering::SeqCst);
+    let is_interrupted = Arc::new(AtomicBool::new(false));
+    let interrupt = |progress| is_interrupted.store(matches!(progress, Progress::Played(3)), Ordering::SeqCst);
     let outcome = options()
         .search(&|| Box::new(Idle))
-        .interrupted_by(Arc::clone(&flag))
+        .interrupted_by(Arc::clone(&is_interrupted))
         .on_progress(&interrupt)
         .run();
     assert_eq!(seeds_passed(outcome.unwrap()), 3);

@@ -36,11 +36,11 @@ fn folder_with_server(name: &str) -> PathBuf {
 }
 
 /// Sends a signal to the command as soon as a server hangs, and returns the command's output.
-fn interrupt(folder: &Path, words: &str, signal: Signal) -> String {
+fn interrupt(folder: &Path, arguments: &str, signal: Signal) -> String {
     let created = Command::new("mkfifo").arg(folder.join("alive")).status();
     assert!(created.unwrap().success());
 
-    let child = command(folder, words).stdout(Stdio::piped()).spawn().unwrap();
+    let child = command(folder, arguments).stdout(Stdio::piped()).spawn().unwrap();
     let mut alive = BufReader::new(File::open(folder.join("alive")).unwrap());
     // This returns once the server hangs.
     alive.read_line(&mut String::new()).unwrap();
@@ -73,9 +73,9 @@ fn sigterm_ends_the_servers_and_says_how_far_it_got() {
 #[test]
 fn ctrl_c_during_shrinking_keeps_the_finding() {
     let folder = folder_with_server("sigint");
-    let words = format!("{RUN} --html out.html --page-file page.html -- sh server.sh raft-failure.jsonl");
+    let arguments = format!("{RUN} --html out.html --page-file page.html -- sh server.sh raft-failure.jsonl");
 
-    let text = interrupt(&folder, &words, Signal::INT);
+    let text = interrupt(&folder, &arguments, Signal::INT);
 
     assert!(text.starts_with("Seed 1 fails. Saved its trace"), "{text}");
     assert!(
@@ -108,8 +108,13 @@ fn a_report_ends_with_its_finding_and_names_a_picture() {
 
 #[test]
 fn a_link_is_printed_on_request() {
-    let words = format!("{RUN} --page https://example.org/ -- sh server.sh missing");
+    let arguments = format!("{RUN} --page https://example.org/ -- sh server.sh missing");
     let folder = folder_with_server("link");
-    expect(&folder, &words, exit::FINDING, "View it: https://example.org/#trace=");
+    expect(
+        &folder,
+        &arguments,
+        exit::FINDING,
+        "View it: https://example.org/#trace=",
+    );
     assert!(!folder.join("raft-failure.html").exists());
 }

@@ -7,7 +7,7 @@ use raft_trace::run::{Answer, Failure, Input, Options, Outcome, Server, search};
 use super::planted::find;
 use super::server::{Bug, Raft};
 
-/// The report names this cause, alone or among the possible ones.
+/// Plants the bug in a correct server, and expects the report to name this cause, alone or among the possible ones.
 fn check(bug: Bug, cause: &str) {
     let report = find(bug).to_string();
     let headings = [
@@ -82,23 +82,33 @@ fn messages_to_different_servers_can_come_in_any_order() {
 }
 
 /// A correct server whose first election begins after a millisecond, because its clock starts almost at its timeout.
-struct Hurried(Raft, u64);
+struct Hurried {
+    raft: Raft,
+    /// How far the server's clock jumps ahead after its start.
+    ahead_us: u64,
+}
 
 impl Server for Hurried {
     fn call(&mut self, now_us: u64, input: &Input) -> Result<Answer, Failure> {
         let is_start = matches!(input, Input::Start { .. });
-        let mut answer = self.0.call(now_us + if is_start { 0 } else { self.1 }, input)?;
+        let clock_us = if is_start { now_us } else { now_us + self.ahead_us };
+        let mut answer = self.raft.call(clock_us, input)?;
         if is_start {
-            self.1 = answer.wake_us.unwrap() - now_us - 1_000;
+            self.ahead_us = answer.wake_us.unwrap() - now_us - 1_000;
         }
-        answer.wake_us = answer.wake_us.map(|us| us.saturating_sub(self.1));
+        answer.wake_us = answer.wake_us.map(|us| us.saturating_sub(self.ahead_us));
         Ok(answer)
     }
 }
 
 #[test]
 fn a_hurried_first_election_is_not_taken_for_the_timeout() {
-    let make = || Box::new(Hurried(Raft::new(None), 0)) as Box<dyn Server>;
+    let make = || {
+        Box::new(Hurried {
+            raft: Raft::new(None),
+            ahead_us: 0,
+        }) as Box<dyn Server>
+    };
     let options = Options {
         seeds: 1..21,
         ..Options::default()

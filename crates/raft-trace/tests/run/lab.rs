@@ -20,8 +20,8 @@ use crate::exit;
 fn check_correct(project: &Project, introduction: &str) {
     let before = project.files();
     let seeds = seeds(30);
-    let words = format!("--from {} --seeds {}", seeds.start, seeds.end - seeds.start);
-    let text = project.expect(&words, exit::SUCCESS, "Nothing found");
+    let flags = format!("--from {} --seeds {}", seeds.start, seeds.end - seeds.start);
+    let text = project.expect(&flags, exit::SUCCESS, "Nothing found");
     assert!(text.contains(introduction) && !text.contains("Warning"), "{text}");
     assert!(!text.contains("commits: 0.") && !text.contains("crashes: 0,"), "{text}");
     assert!(project.files() == before, "the solution's files have changed");
@@ -148,8 +148,8 @@ fn no_hints_withholds_causes_and_lines_in_a_lab() {
     project.edit("raft.go", "rf.persist() // the vote", "");
 
     // The saved script remembers the flag, so even a plain replay gives no hints.
-    for words in ["--no-hints --seeds 1000", "--no-hints --replay", "--replay"] {
-        let text = project.expect(words, exit::FINDING, "voted twice");
+    for flags in ["--no-hints --seeds 1000", "--no-hints --replay", "--replay"] {
+        let text = project.expect(flags, exit::FINDING, "voted twice");
         assert!(!text.contains("cause") && !text.contains(".go:"), "{text}");
         let trace = project.read("raft-failure.jsonl");
         let report = raft_trace::report(&raft_trace::read(trace.as_bytes()).unwrap()).text;
@@ -204,7 +204,7 @@ fn a_failure_repeats_and_replays_in_a_lab() {
     project.edit("raft.go", " /* figure 8 */", rule);
     project.expect("--replay", exit::SUCCESS, "passes now");
 
-    // A script with more than 90 servers is refused.
+    // A damaged script is refused. The inserted digit turns 3 servers into 93, for example.
     project.write("raft-failure.script", &script.replace("\"servers\":", "\"servers\":9"));
     project.expect("--replay", exit::ERROR, "The saved script is damaged");
 }
@@ -294,6 +294,7 @@ fn errors_name_the_students_line_in_a_lab() {
         &format!("does not build:\n  {}:", project.position("replicas := one")),
     );
 
+    // A second copy of the package makes the parent folder ambiguous.
     project.write("../raft/raft.go", &project.read("raft.go"));
     project.expect("..", exit::ERROR, "There are several Raft packages. Choose one:");
 }

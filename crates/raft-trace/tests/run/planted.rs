@@ -20,7 +20,7 @@ fn find_with(bug: Bug, options: &Options) -> Found {
     }
 }
 
-/// Searches in 1,000 seeds.
+/// Plants the bug in a correct server, and expects a finding within 1,000 seeds.
 pub(super) fn find(bug: Bug) -> Found {
     let first = seeds(0).start;
     let began = Instant::now();
@@ -43,7 +43,8 @@ fn history(found: &Found) -> History {
     trace.runs.remove(0).history
 }
 
-/// The trace shows the finding by itself, and the report names one of these rules.
+/// Finds the bug. Its saved trace must show the same violation, the report must blame one of `rules`, and shrinking
+/// must have shortened the script.
 fn check_blame(bug: Bug, rules: &[Rule]) {
     let found = find(bug);
     let violation = raft_trace::check(&history(&found)).remove(0);

@@ -356,7 +356,7 @@ impl Raft {
         if ok {
             self.vote = Some(candidate.to_string());
         }
-        if ok || self.role != Role::Leader && self.has(Bug::RefusalResetsTimer) {
+        if ok || (self.role != Role::Leader && self.has(Bug::RefusalResetsTimer)) {
             self.reset_timer();
         }
         self.send(candidate, "RequestVoteReply", json!({ "ok": ok }));
@@ -433,7 +433,7 @@ impl Raft {
     fn install(&mut self, snapshot: Snapshot) {
         let Snapshot { index, term, register } = snapshot;
         let is_known = index <= self.commit || self.term_at(index) == Some(term);
-        if !is_known || self.has(Bug::SnapshotOverNewerEntries) && index >= self.snapshot.index {
+        if !is_known || (self.has(Bug::SnapshotOverNewerEntries) && index >= self.snapshot.index) {
             self.snapshot = snapshot;
             self.log = Vec::new();
             self.commit = index;
@@ -481,6 +481,7 @@ impl Raft {
         while self.applied < self.commit.min(self.last_index()) {
             let LogEntry { request, .. } = self.log[(self.applied - self.snapshot.index) as usize];
             self.applied += 1;
+            // A read is stored as a negative number, and leaves the register alone.
             if let Ok(written) = u64::try_from(request) {
                 self.register = Some(written);
             }

@@ -72,7 +72,7 @@ fn every_command_in_the_manual_is_accepted() {
     let documented = commands_in("docs");
     assert!(documented.len() > 30, "{documented:?}");
     for line in documented.iter().filter(|line| !line.starts_with("COMMAND")) {
-        // Running text names a command without its file.
+        // Prose may name a command without its required file, so only that error is allowed.
         if let Err(error) = parse(line) {
             assert_eq!(error.kind(), clap::error::ErrorKind::MissingRequiredArgument, "{line}");
         }

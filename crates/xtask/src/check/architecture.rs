@@ -90,7 +90,7 @@ const LIBRARIES: &[&str] = &[
 /// Dependencies that may be compiled into raft-core. They must build without the standard library.
 const CORE_MAY_USE: &[&str] = &[];
 
-/// Provides random numbers of the platform. Only the page may use them; everything else takes a seed.
+/// The crate for the operating system's random numbers. Only the page may use it; everything else takes a seed.
 const RANDOMNESS: &str = "getrandom";
 
 pub(super) fn problems(metadata: &Metadata) -> Vec<String> {
@@ -154,7 +154,7 @@ mod tests {
     use super::*;
     use crate::metadata::DependencyEdge;
 
-    /// Each line is "package: dependency, dev-dependency*".
+    /// Each line is a package and its dependencies, as in `raft-sim: raft-core, proptest*`. `*` marks a dev-dependency.
     fn workspace(lines: &[&str]) -> Metadata {
         let mut metadata = Metadata {
             packages: Vec::new(),

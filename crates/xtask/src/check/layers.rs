@@ -148,7 +148,8 @@ fn modules_of_crate<'a>(code: &'a str, open_braces: &mut usize) -> Vec<&'a str> 
     }
 }
 
-/// Adds the first word of each item in `crate::{…}` to `found`. Returns the rest of the line if the group ends in it.
+/// Adds the first word of each item in `crate::{…}` to `found`: `{model::{Scene, Log}, view}` gives `model` and `view`.
+/// Returns the text after the closing brace, or `None` if the group continues on the next line.
 fn read_group<'a>(code: &'a str, open_braces: &mut usize, found: &mut Vec<&'a str>) -> Option<&'a str> {
     let mut is_item_start = true;
     for (at, letter) in code.char_indices() {

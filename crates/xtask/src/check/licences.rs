@@ -23,7 +23,7 @@ const ALLOWED: &[&str] = &[
 /// Exceptions grant additional permissions, so they do no harm to an allowed licence.
 const ALLOWED_EXCEPTIONS: &[&str] = &["LLVM-exception"];
 
-/// Old manifests write `/` for OR. An unknown licence is not a mistake, but it is not allowed either.
+/// Lax, because old manifests write `/` for OR. An unknown licence parses, and is then reported as not allowed.
 const MODE: ParseMode = ParseMode {
     allow_imprecise_license_names: false,
     allow_unknown: true,
@@ -67,10 +67,10 @@ mod tests {
         })
     }
 
-    fn check(license: &str, expected: bool) {
+    fn check(license: &str, should_be_allowed: bool) {
         match problem_of(license) {
-            None => assert!(expected, "{license} is allowed"),
-            Some(problem) => assert!(!expected && problem.contains("is not allowed"), "{problem}"),
+            None => assert!(should_be_allowed, "{license} is allowed"),
+            Some(problem) => assert!(!should_be_allowed && problem.contains("is not allowed"), "{problem}"),
         }
     }
 

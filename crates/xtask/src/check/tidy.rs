@@ -88,7 +88,7 @@ fn walk(folder: &Path, files: &mut Vec<TextFile>) -> std::io::Result<()> {
         let entry = entry?;
         let name = entry.file_name();
         let kind = entry.file_type()?;
-        // In a second working tree `.git` is a file with the path of the first one.
+        // Files are skipped by name too, because `.git` is a file in a linked worktree.
         if SKIPPED.iter().any(|skipped| name == *skipped) {
             continue;
         }

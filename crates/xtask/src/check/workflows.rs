@@ -1,4 +1,5 @@
-//! Checks that the workflows in `.github` can be read. GitHub starts no job of one that cannot.
+//! Checks that each workflow in `.github` is valid YAML with the required keys. GitHub runs none of an invalid
+//! workflow's jobs, so CI itself cannot be relied on to catch this.
 
 use yaml_rust2::YamlLoader;
 

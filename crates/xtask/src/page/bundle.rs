@@ -1,4 +1,4 @@
-//! The last step of the page's build, which adds the small programs, the scripts and the licenses.
+//! The last step of the page's build. It adds the lazily loaded WebAssembly programs, the scripts and the licenses.
 
 use std::path::Path;
 
@@ -29,7 +29,7 @@ pub(crate) fn finish(profile: Profile, environment: &[Variable], page: &Path) ->
     notices::write(page)
 }
 
-/// Empty outside a repository.
+/// The current commit's short hash, or an empty string outside a repository.
 fn commit() -> String {
     let mut git = process::program("git");
     // In a container the repository often belongs to another user.
@@ -49,6 +49,7 @@ mod tests {
             process::read(process::cargo(tree).args(["--package", package])).expect("cargo runs this test")
         };
         let page = dependencies("web");
+        // The first line is the package itself.
         for dependency in dependencies("raft-experiments").lines().skip(1) {
             assert!(page.contains(dependency), "the page does not use {dependency}");
         }

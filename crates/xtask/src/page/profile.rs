@@ -29,8 +29,8 @@ impl Profile {
         format!("--locked --profile {} --target wasm32-unknown-unknown", self.name())
     }
 
-    /// Keeps the user's home folder out of a published program, whose panic messages name source files. A cargo command
-    /// that uses the profile without this variable compiles everything again.
+    /// The variable that removes the user's home folder from the source paths in a published program's panic messages.
+    /// Every cargo command for this profile must set it, or cargo recompiles everything.
     pub(crate) fn environment(self) -> Option<Variable> {
         let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
         let home = home.or_else(|| Some(std::env::home_dir()?.join(".cargo")))?;

@@ -1,4 +1,5 @@
-//! Builds the page's WebAssembly program with cargo, wasm-bindgen and wasm-opt, as `index.html` tells Trunk to.
+//! Builds the page's WebAssembly program with cargo, wasm-bindgen and wasm-opt. The page can also be built with Trunk,
+//! which reads the same settings from `index.html`; a test keeps the two in step.
 
 use std::path::{Path, PathBuf};
 
@@ -19,11 +20,12 @@ pub(super) fn compile(profile: Profile) -> Result<PathBuf, String> {
     Artifacts::build(cargo.envs(profile.environment()))?.file("web.wasm")
 }
 
-/// Returns `web_bg.wasm` and the script that starts it, `web.js`.
+/// Runs wasm-bindgen and, for the optimized page, wasm-opt, unless their inputs are unchanged. Returns `web_bg.wasm`
+/// and the script that starts it, `web.js`.
 pub(super) fn bind(profile: Profile, compiled: &Path, helpers: &Helpers) -> Result<Files, String> {
     let folder = profile.folder().join("program");
     let bindgen = helpers.path("page-bindings")?;
-    // The lock file has the version of wasm-opt.
+    // The lock file is an input because it pins the version of wasm-opt.
     let inputs = [
         compiled.to_owned(),
         bindgen.clone(),

@@ -19,6 +19,7 @@ pub(crate) struct LabRun {
     pub(crate) summary: Summary,
     pub(crate) is_tinykv: bool,
     pub(crate) has_snapshots: bool,
+    /// Whether reports only say what went wrong, and leave it to the student to find the cause.
     pub(crate) withholds_hints: bool,
     /// Whether the run is played for a report. If not, the journal is empty.
     pub(crate) has_journal: bool,
@@ -58,7 +59,7 @@ fn insert_no_hints_note(trace: &mut String) {
 fn without_guesses(line: &str) -> String {
     let mut fields: serde_json::Map<String, Value> = serde_json::from_str(line).unwrap_or_default();
     fields.retain(|key, _| !["log", "after", "snapshot", "commit"].contains(&key.as_str()));
-    // The reader would infer logs from these.
+    // The trace's reader would infer logs from a sent message's indexes, so those are removed too.
     if let Some(Value::Object(message)) = fields.get_mut("send") {
         message.retain(|key, _| !["index", "index_term", "commit"].contains(&key.as_str()));
     }

@@ -20,7 +20,7 @@ use crate::solution::survey::Guess;
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(crate) struct Summary {
-    /// The long waits among which a deadlock is looked for.
+    /// Goroutines that have been blocked for a long time, and may be part of a deadlock.
     pub(crate) waits: Vec<Wait>,
     /// Goroutines that have waited a long time for something other than a lock. Empty without a journal.
     pub(crate) idle: Vec<Wait>,
@@ -91,12 +91,13 @@ pub(super) struct State {
     pub(super) is_unadmitted: bool,
     role: String,
     term: u64,
-    /// A server's index, or -1.
+    /// The index of the server that it has voted for, or -1 for none.
     vote: i64,
     commit: u64,
     log: Option<LogChange>,
 }
 
+/// `entries` replace everything after the index `after`. `snapshot` is the last index that the snapshot covers.
 #[derive(Deserialize)]
 struct LogChange {
     snapshot: u64,
@@ -130,6 +131,8 @@ impl State {
     }
 }
 
+/// Parses a line from the program. In place of any answer, the program can report a `Limit`: a reason why it cannot
+/// test this code.
 pub(super) fn parse_answer<T: DeserializeOwned>(line: &[u8]) -> Result<T, Failure> {
     if let Some(limit) = Limit::in_answer(line) {
         return Err(Failure::Unusable(limit.describe()));

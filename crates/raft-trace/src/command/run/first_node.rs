@@ -1,4 +1,7 @@
-//! `--first-node`, and when to suggest it. Maelstrom names its nodes from `n0`, and some nodes rely on that.
+//! `--first-node`, and when to suggest it.
+//!
+//! We name Maelstrom nodes from `n1`, to match S1. Maelstrom itself starts at `n0`, and some nodes crash otherwise.
+//! After a crash, two trial runs show whether the names are the cause.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -64,17 +67,18 @@ pub(super) fn advice(
     }
 }
 
-/// A node that cannot be tested counts as crashed, because that is how the probe reports a crash.
+/// Runs a trial, and returns whether a node crashed. Errors count too, because a crash in the search's initial probe
+/// run is reported as an error.
 fn crashes(flags: &ArgMatches, options: &Options, first_node: FirstNode) -> bool {
     let Ok(make) = server_factory(flags, first_node) else {
         return true;
     };
-    let found = Arc::new(AtomicBool::new(false));
+    let stop = Arc::new(AtomicBool::new(false));
     let outcome = options
         .search(&make)
-        .interrupted_by(Arc::clone(&found))
-        // Only the kind of finding matters, so shrinking would waste time.
-        .before_shrinking(&|_| found.store(true, Ordering::Relaxed))
+        .interrupted_by(Arc::clone(&stop))
+        // Only the kind of finding matters, so stop the search before it shrinks the finding.
+        .before_shrinking(&|_| stop.store(true, Ordering::Relaxed))
         .run();
     match outcome {
         Ok(Outcome::Passed(_)) => false,

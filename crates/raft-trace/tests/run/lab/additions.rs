@@ -1,4 +1,7 @@
 //! What students add to the course's packages is kept, or refused with advice.
+//!
+//! `raft-trace lab` replaces those packages, such as `labrpc` and the tester, with its own stand-ins. Each test makes a
+//! correct Go solution use a student's addition, and expects an exit code and some text from the command.
 
 use super::projects::{Project, Style};
 use crate::exit;
@@ -26,6 +29,7 @@ fn added_helpers_are_kept_in_a_lab() {
     let text = project.expect("--seeds 10", exit::SUCCESS, "parts A to D");
     assert!(!text.contains("Warning"), "{text}");
 
+    // A real bug is still found through the helpers.
     project.edit("raft.go", "rf.persist() // the vote", "");
     project.expect("--seeds 1000", exit::FINDING, "(rule persist-vote)");
 }

@@ -1,4 +1,7 @@
-//! What passes or fails in a course's own tests does the same here.
+//! A student's Raft that passes or fails in the course's own tests does the same under `raft-trace lab`.
+//!
+//! Each test edits a correct Go solution, and expects an exit code and some text from the command. The solution's
+//! `Style` also decides which year of the course it is from.
 
 use super::projects::{Project, Style};
 use crate::exit;
@@ -13,8 +16,12 @@ fn a_repeated_entry_fails_only_where_the_tester_rejects_it_in_a_lab() {
         project.edit("raft.go", applies, &format!("{steps_back}\n{applies}"));
         project
     };
+
+    // The tester of 2020 accepts repeated entries.
     let text = repeating(Style::Polling).expect("--seeds 5", exit::SUCCESS, "Nothing found");
     assert!(!text.contains("Warning"), "{text}");
+
+    // Later testers reject them, but only in part D.
     let recent = repeating(Style::Conditions);
     recent.expect(
         "--seeds 5 --part C",
@@ -56,7 +63,8 @@ fn a_call_that_labrpc_rejects_fails_in_a_lab() {
     check("calls \"raft.RequestVote\", but labrpc knows that handler only as \"Raft.RequestVote\"");
     project.edit("raft.go", "\"raft.RequestVote\", &", "\"Raft.RequestVote\", ");
     check("passes raft.VoteArgs to the RPC RequestVote, but its handler takes *raft.VoteArgs");
-    // The labrpc of 2026 converts the arguments.
+
+    // This file marks the layout of 2026, whose labrpc converts the arguments.
     project.write("proxy.go", "package raft\n\ntype Rfproxy struct{}\n");
     project.expect("--seeds 2", exit::SUCCESS, "Nothing found");
 }
@@ -82,8 +90,8 @@ fn a_tinykv_must_read_the_conf_state_after_2a_in_a_lab() {
     let project = Project::tinykv("members");
     project.edit("raft.go", "members.Nodes...", "members.Nodes[:0]...");
     let line = project.position("config.peers");
-    for (words, code) in [("--seeds 5", 1), ("--seeds 5 --part 2A", 0)] {
-        let text = project.expect(words, code, "takes its peers only from Config.peers");
+    for (flags, code) in [("--seeds 5", exit::FINDING), ("--seeds 5 --part 2A", exit::SUCCESS)] {
+        let text = project.expect(flags, code, "takes its peers only from Config.peers");
         assert!(text.contains(&line), "{text}");
     }
 }
@@ -95,11 +103,15 @@ fn a_changed_constructor_is_refused_by_name_in_a_lab() {
     let line = project.position("func Make(");
     project.edit("raft.go", "func Make(", "func NewNode(");
     project.expect("", exit::ERROR, &format!("has named that function `NewNode` ({line})"));
+
+    // An alias with the expected name is enough.
     project.write(
         "make.go",
         "package raft\n\nvar Make = NewNode // with an ApplyMsg channel\n",
     );
     project.expect("--seeds 2", exit::SUCCESS, "Nothing found");
+
+    // A different signature is refused.
     project.edit("raft.go", "func NewNode(", "func NewNode(name string, ");
     project.expect("", exit::ERROR, "cannot call this Make (make.go:3)");
 

@@ -1,4 +1,6 @@
-//! Correct Go either runs or is refused with exit code 2. The Go module's own tests compare the two runtimes.
+//! `raft-trace lab` rewrites a student's Go code to run on a simulated scheduler. Correct code must either pass or be
+//! refused as unsupported, and never be reported as a bug. The Go module's own tests compare the simulated runtime with
+//! the real one.
 
 use std::path::Path;
 
@@ -122,7 +124,7 @@ fn our_limits_are_not_the_students_bugs_in_a_lab() {
         "func probe() {}\nfunc init() { c := make(chan int); go close(c); <-c }",
         "a package initializer waits for a goroutine or a timer (probe.go:3)",
     );
-    // The copy has a name of ours in each file.
+    // The rewritten files use the name `_sim`, so this declaration collides with it.
     check(
         "var _sim int\nfunc probe() { _sim++ }",
         "our rewritten copy does not build",

@@ -116,28 +116,28 @@ impl Project {
         self.write(name, &text.replace(from, to));
     }
 
-    /// The first line of `raft.go` that has this text.
+    /// The position, such as `raft.go:12`, of the first line of `raft.go` that has this text.
     pub(super) fn position(&self, text: &str) -> String {
-        let slot = self.read("raft.go").lines().position(|line| line.contains(text));
-        format!("raft.go:{}", slot.unwrap() + 1)
+        let index = self.read("raft.go").lines().position(|line| line.contains(text));
+        format!("raft.go:{}", index.unwrap() + 1)
     }
 
     pub(super) fn files(&self) -> BTreeMap<PathBuf, String> {
         files(&self.root)
     }
 
-    /// Runs the command without a network, and expects an exit code and some words. Returns all of its output.
-    pub(super) fn expect(&self, words: &str, code: i32, expected: &str) -> String {
+    /// Runs the command without a network, and expects an exit code and some text. Returns all of its output.
+    pub(super) fn expect(&self, flags: &str, code: i32, expected: &str) -> String {
         let mut command = Command::new(env!("CARGO_BIN_EXE_raft-trace"));
         command
             .env("LC_ALL", "C")
             .env("GOPROXY", "off")
             .current_dir(&self.package);
-        let output = command.arg("lab").args(words.split_whitespace()).output().unwrap();
+        let output = command.arg("lab").args(flags.split_whitespace()).output().unwrap();
         let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
         assert!(
             output.status.code() == Some(code) && text.contains(expected),
-            "lab {words} in {:?} should say {expected:?}: {}\n{text}",
+            "lab {flags} in {:?} should say {expected:?}: {}\n{text}",
             self.root,
             output.status
         );

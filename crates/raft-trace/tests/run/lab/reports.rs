@@ -1,40 +1,48 @@
-//! What a report must look like, with a cause and without one.
+//! Checks the report that `raft-trace lab` prints for a bug in a student's Raft. A report either proves a cause and
+//! marks the line of code at fault, or says that the cause is unknown and marks nothing.
 
 use super::projects::Project;
 use crate::exit;
 
-/// A terminal of a laptop's height.
+/// A report must fit into a laptop's terminal.
 const SCREEN_LINES: usize = 50;
+/// Precedes the line at fault in quoted code.
 const MARK: &str = "    > ";
 
-/// Expects a failure whose report has all of these words, names the cause and marks a line that has the `code`.
-pub(super) fn proven(project: &Project, flags: &str, words: &[&str], cause: &str, code: &str) -> String {
-    let text = failure(project, flags, words);
+/// Expects a failure whose report contains all `mentions`, ends with `cause` and marks a line with `marked_line` in it.
+pub(super) fn proven(project: &Project, flags: &str, mentions: &[&str], cause: &str, marked_line: &str) -> String {
+    let text = failure(project, flags, mentions);
     let conclusion = text.lines().last().unwrap();
     assert!(
         conclusion.starts_with("  The cause: ") && conclusion.contains(cause),
         "{cause}\n{text}"
     );
     let marked = text.lines().find(|line| line.starts_with(MARK));
-    assert!(marked.is_some_and(|line| line.contains(code)), "{code}\n{text}");
+    assert!(
+        marked.is_some_and(|line| line.contains(marked_line)),
+        "{marked_line}\n{text}"
+    );
     text
 }
 
-/// Expects a failure whose report has all of these words, but accuses no line.
-pub(super) fn unknown(project: &Project, flags: &str, words: &[&str]) -> String {
-    let text = failure(project, flags, words);
+/// Expects a failure whose report contains all `mentions`, but marks no line.
+pub(super) fn unknown(project: &Project, flags: &str, mentions: &[&str]) -> String {
+    let text = failure(project, flags, mentions);
     assert!(text.lines().last().unwrap().starts_with("  Cause unknown: "), "{text}");
     assert!(!text.contains(MARK) && !text.contains("The cause"), "{text}");
     text
 }
 
 /// Returns the report, without the warnings and the progress before it.
-fn failure(project: &Project, flags: &str, words: &[&str]) -> String {
+fn failure(project: &Project, flags: &str, mentions: &[&str]) -> String {
     let output = project.expect(&format!("--seeds 1000 {flags}"), exit::FINDING, "");
     let lines = output.lines().skip_while(|line| !line.starts_with("The script is in"));
     let lines: Vec<&str> = lines.filter(|line| !line.starts_with("After ")).collect();
     let text = lines.join("\n");
-    assert!(words.iter().all(|word| text.contains(word)), "{words:?}\n{text}");
+    assert!(
+        mentions.iter().all(|mention| text.contains(mention)),
+        "{mentions:?}\n{text}"
+    );
     assert!(lines.len() <= SCREEN_LINES && !text.contains("trace line"), "{text}");
     println!("{text}");
     text.trim_end().to_owned()
@@ -50,7 +58,7 @@ macro_rules! planted {
         } $check:ident {
             $(flags: $flags:literal,)?
             $(mentions: [$($mention:literal),+ $(,)?],)?
-            $(cause: $cause:literal, marked_line: $code:literal,)?
+            $(cause: $cause:literal, marked_line: $marked_line:literal,)?
         }
     )*) => {$(
         $(#[$about])*
@@ -61,7 +69,7 @@ macro_rules! planted {
             $(project.edit($file, $from, $to);)+
             let flags = concat!("" $(, $flags)?);
             let mentions = [$($($mention),+)?];
-            $crate::run::lab::reports::$check(&project, flags, &mentions $(, $cause, $code)?);
+            $crate::run::lab::reports::$check(&project, flags, &mentions $(, $cause, $marked_line)?);
         }
     )*};
     (@project TinyKv, $name:expr) => { $crate::run::lab::projects::Project::tinykv($name) };

@@ -22,12 +22,16 @@ fn a_node_that_indexes_by_its_id_passes_with_the_suggested_flag() {
     let folder = node("indexes", "init.node_ids[init.node_id.slice(1)].length");
     let text = expect(&folder, &format!("{RUN} -- node node.cjs"), exit::FINDING, ADVICE);
     assert!(text.find("TypeError").unwrap() < text.find(ADVICE).unwrap(), "{text}");
+
+    // The advice is translated.
     expect(
         &folder,
         &format!("{RUN} --lang zh -- node node.cjs"),
         exit::FINDING,
         "请加上 --first-node n0",
     );
+
+    // Following the advice fixes the crash.
     let text = expect(
         &folder,
         &format!("{RUN} --first-node n0 -- node node.cjs"),
@@ -37,6 +41,7 @@ fn a_node_that_indexes_by_its_id_passes_with_the_suggested_flag() {
     assert!(!text.contains("not checked"), "{text}");
 }
 
+/// Without `--timeout-ms`, a probe run first measures the election timeout. A crash there is an error, not a finding.
 #[test]
 fn the_flag_is_suggested_if_the_probe_crashes() {
     let folder = node("needs-n0", r#"require("assert")(init.node_ids.includes("n0"))"#);

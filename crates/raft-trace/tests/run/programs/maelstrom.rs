@@ -10,7 +10,7 @@ use crate::run::seeds;
 fn check_maelstrom(program: &str, file: &str, text: &str, log_check: &str) {
     let seeds = seeds(1);
     let folder = folder(file, file, text);
-    let words = format!(
+    let arguments = format!(
         "run --maelstrom --servers 3 --timeout-ms 300 --jobs 1 --from {}",
         seeds.start
     );
@@ -18,7 +18,7 @@ fn check_maelstrom(program: &str, file: &str, text: &str, log_check: &str) {
 
     let output = expect(
         &folder,
-        &format!("{words} --seeds {count} -- {program}"),
+        &format!("{arguments} --seeds {count} -- {program}"),
         exit::SUCCESS,
         "Nothing found",
     );
@@ -30,7 +30,7 @@ fn check_maelstrom(program: &str, file: &str, text: &str, log_check: &str) {
         fs::write(folder.join(file), changed(text, log_check, "")).unwrap();
         expect(
             &folder,
-            &format!("{words} --seeds 1000 -- {program}"),
+            &format!("{arguments} --seeds 1000 -- {program}"),
             exit::FINDING,
             "is broken",
         );
@@ -39,12 +39,14 @@ fn check_maelstrom(program: &str, file: &str, text: &str, log_check: &str) {
 
 #[test]
 fn unreadable_maelstrom_messages_reveal_no_roles() {
+    // Rename the message types, so that the command no longer recognizes them as Raft's.
     let node = include_str!("../../programs/maelstrom.cjs").replace("append_entries", "push");
     let node = changed(&node, "_ok`", "_done`");
-    let words = "run --maelstrom --servers 3 --timeout-ms 300 --seeds 1 --without partitions,pauses -- node node.cjs";
+    let arguments =
+        "run --maelstrom --servers 3 --timeout-ms 300 --seeds 1 --without partitions,pauses -- node node.cjs";
     let text = expect(
         &folder("roles", "node.cjs", &node),
-        words,
+        arguments,
         exit::FINDING,
         "roles are unknown",
     );
@@ -78,7 +80,8 @@ fn maelstrom_node_in_python() {
 #[test]
 #[ignore = "needs Python"]
 fn maelstrom_node_with_threads_in_python() {
-    // The file that is changed is the one that the threads import.
+    // `threads.py` imports the Raft in `maelstrom.py`. Put it into the folder that `check_maelstrom` will use, which is
+    // named after that file.
     folder(
         "maelstrom.py",
         "threads.py",

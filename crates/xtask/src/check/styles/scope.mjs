@@ -1,6 +1,6 @@
 // Finds the rules of a style sheet that can leak into other parts of the playground, which all share one shadow root.
 //
-// A sheet owns the class, the ID or the tag that it is named after: `role_diagram.css` owns `.role-diagram`. Each of its
+// A sheet owns the class, the ID or the tag that it is named after: `role_diagram.css` owns `.role-diagram`. All its
 // selectors must select that element or something inside it. `:where(.logs) .next` does so without adding specificity.
 //
 // The sheets in `page/` arrange the parts, so they can use what any sheet owns, and the children of the frame's boxes.
@@ -94,9 +94,9 @@ function unnested(text, rule) {
  * @returns {boolean}
  */
 function isScoped(selector, scope) {
-  // Whether the current part of the selector is a sibling of the part after it. A sibling does not contain it.
+  // In `.logs + .next`, `.logs` is only a sibling. It does not contain `.next`, so it cannot scope the rule.
   let isSibling = false;
-  // The selected element and its parent can be a box of the frame.
+  // A box of the frame only counts as the selected element or its parent: `.body > p` is scoped, but `.body p` is not.
   let boxes = scope.boxes;
   let depth = 0;
   for (const node of [...selector.nodes].reverse()) {

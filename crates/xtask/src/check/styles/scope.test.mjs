@@ -1,4 +1,5 @@
-// Which selectors the check of the style sheets accepts.
+// Tests the check that keeps each style sheet to its own part of the page. A sheet owns the class that it is named
+// after, so `logs.css` owns `.logs`. A selector leaks if it can match outside that element.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -6,6 +7,7 @@ import { test } from "node:test";
 import { leaks } from "./scope.mjs";
 import { unlistedUsers } from "./users.mjs";
 
+/** The leaks of one sheet, in a project whose only other sheet owns `.puzzle`. */
 const check = (path, css) =>
   leaks([
     { path: "guide/puzzle.css", css: "" },

@@ -1,7 +1,7 @@
-// Finds markup that takes the style of another part by accident, by using the class or the tag that a sheet is named after.
+// Finds markup that accidentally takes another part's style, by using the class or tag that a sheet is named after.
 //
-// The module beside a sheet can use its name: `x.rs` and `x/` for `x.css`, and the folder's `mod.rs`. A sheet lists any other
-// module in a comment, `/* Used in: time/branches.rs, guide/details/ */`. Everybody can use the sheets in `ui/`.
+// The module beside a sheet can use its name: `x.rs` and `x/` for `x.css`, and the folder's `mod.rs`. A sheet lists
+// any other module in a comment, `/* Used in: time/branches.rs, guide/details/ */`. Sheets in `ui/` are shared.
 
 import { isLayout, nameOf } from "./scope.mjs";
 
@@ -28,9 +28,9 @@ export function unlistedUsers(sheets, sources) {
       ...listed,
     ];
     const selectors = css.replace(/\/\*.*?\*\//gs, "");
-    const [isClass, isTag] = ["\\.", "(^|[,(])\\s*"].map((before) =>
-      new RegExp(`${before}${name}(?![\\w-])`, "m").test(selectors),
-    );
+    // The sheet can select its name as a class (`.name`), or as a tag at the start of a selector.
+    const isClass = new RegExp(`\\.${name}(?![\\w-])`, "m").test(selectors);
+    const isTag = new RegExp(`(^|[,(])\\s*${name}(?![\\w-])`, "m").test(selectors);
     return views
       .filter((view) => (isClass && view.classes.has(name)) || (isTag && view.tags.has(name)))
       .filter((view) => !allowed.some((start) => view.path.startsWith(start)))
@@ -45,9 +45,10 @@ export function unlistedUsers(sheets, sources) {
  * @param {string} code
  */
 function namesIn(code) {
-  const other =
+  // Comments, attributes other than `class`, the first argument of calls that take a name, and the key "class" itself.
+  const notClasses =
     /^\s*\/\/.*|\b(?!class=)[\w-]+="[^"]*"|(?:popover::\w+|menu\w*|Share|_attribute)\(\s*"[^"]*"|\("class",/gm;
-  const markup = code.replace(other, "");
+  const markup = code.replace(notClasses, "");
   return {
     classes: new Set([...markup.matchAll(/"([a-z -]+)"/g)].flatMap(([, words]) => words.split(" "))),
     tags: new Set([...markup.matchAll(/<([a-z]+)[\s>]/g)].map(([, tag]) => tag)),
