@@ -2,9 +2,13 @@
 //
 //     node serve.mjs <page> <port> <source>...
 //
-// The two programs exchange lines. This one prints "build" when the watcher is ready and whenever sources have changed. It reads
-// a line whenever the page has changed, and answers the first with "listening". It exits when its input closes, so it never
-// outlives `cargo xtask`.
+// This script and `cargo xtask` exchange lines over standard input and output:
+//
+// - The script prints "build" when the watcher is ready, and whenever sources have changed.
+// - `cargo xtask` sends a line whenever the built page has changed, and the script reloads the open tabs.
+// - The first such line also starts the server, and the script prints "listening".
+//
+// The script exits when its input closes, so it never outlives `cargo xtask`.
 
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
@@ -22,11 +26,12 @@ const [page, port, ...sources] = process.argv.slice(2);
 const IGNORED = /^(node_modules|target|tests|\..+|.+~)$/;
 // Saving several files at once should start only one build.
 const SETTLE_MS = 100;
-// A WebSocket, because event streams in six tabs would use up the browser's connections to this server.
-const RELOAD = `<script type="module">
-  function connect(isAgain) {
+// Reloads a tab after a build or a restart of the server. It uses a WebSocket, because event streams in six tabs would
+// use up the browser's connections to this server.
+const RELOAD_SCRIPT = `<script type="module">
+  function connect(isReconnect) {
     const socket = new WebSocket(location.origin.replace("http", "ws"));
-    socket.onopen = () => isAgain && location.reload();
+    socket.onopen = () => isReconnect && location.reload();
     socket.onmessage = () => location.reload();
     socket.onclose = () => setTimeout(connect, 3000, true);
   }
@@ -34,7 +39,7 @@ const RELOAD = `<script type="module">
 </script>`;
 
 /** @type {NodeJS.Timeout | undefined} */
-let settling;
+let buildTimer;
 watch(sources, { ignoreInitial: true, ignored: (path) => IGNORED.test(basename(path)) })
   .on("ready", requestBuild)
   .on("all", requestBuild)
@@ -54,8 +59,8 @@ for await (const _ of createInterface({ input: process.stdin })) {
 process.exit();
 
 function requestBuild() {
-  clearTimeout(settling);
-  settling = setTimeout(() => console.log("build"), SETTLE_MS);
+  clearTimeout(buildTimer);
+  buildTimer = setTimeout(() => console.log("build"), SETTLE_MS);
 }
 
 async function listen() {
@@ -74,6 +79,6 @@ async function answer(request, response) {
   if (html)
     response
       .writeHead(200, { "content-type": "text/html; charset=utf-8", "cache-control": "no-cache" })
-      .end(html + RELOAD);
+      .end(html + RELOAD_SCRIPT);
   else sendFile(request, response);
 }

@@ -1,4 +1,5 @@
-// The figure about two majorities. Group A is fixed, and the reader moves servers into and out of group B.
+// The tutorial's figure that shows why any two majorities share a server. Group A is fixed, and the reader moves
+// servers into and out of group B. The SVG's origin is the middle of the ring of servers.
 
 import { fillPlaceholders, joinNames, queryAll, sentencesOf } from "./parts.js";
 import { noteDone } from "./progress.js";
@@ -6,8 +7,9 @@ import { noteDone } from "./progress.js";
 /** @typedef {{ x: number, y: number }} Point */
 
 /** The distance from a server's center to the outline of group B. */
-const REACH = 42;
+const OUTLINE_RADIUS = 42;
 
+/** Turns each server into a checkbox for group B, and redraws the figure whenever one is toggled. */
 export function followMajorities() {
   for (const figure of queryAll(document, ".majorities")) {
     figure.querySelector("svg")?.setAttribute("role", "group");
@@ -53,7 +55,8 @@ function draw(figure) {
 }
 
 /**
- * The average of the centers. A lone server would hide the label, so it then moves halfway to the ring's middle.
+ * Where group B's label goes: at the average of its servers' centers. A lone server would cover that point, so its
+ * label goes halfway between the server and the origin.
  * @param {Point[]} centers
  */
 function labelPosition(centers) {
@@ -65,6 +68,7 @@ function labelPosition(centers) {
 }
 
 /**
+ * Reads a server's position from its `transform="translate(x y)"`.
  * @param {HTMLElement} server
  * @returns {Point}
  */
@@ -81,8 +85,8 @@ function outline(centers) {
   if (centers.length === 0) return "";
   if (centers.length === 1) {
     const [{ x, y }] = centers;
-    const top = `${x} ${y - REACH}`;
-    const bottom = `${x} ${y + REACH}`;
+    const top = `${x} ${y - OUTLINE_RADIUS}`;
+    const bottom = `${x} ${y + OUTLINE_RADIUS}`;
     return `M${top}${arcTo(bottom)}${arcTo(top)}Z`;
   }
 
@@ -94,11 +98,11 @@ function outline(centers) {
 }
 
 /**
- * The line between two centers, moved outward at a right angle by `REACH`.
+ * The line between two centers, moved outward at a right angle by `OUTLINE_RADIUS`.
  * @type {(from: Point, to: Point) => { start: string, end: string }}
  */
 function sideBetween(from, to) {
-  const scale = REACH / Math.hypot(to.x - from.x, to.y - from.y);
+  const scale = OUTLINE_RADIUS / Math.hypot(to.x - from.x, to.y - from.y);
   const shiftX = (to.y - from.y) * scale;
   const shiftY = (from.x - to.x) * scale;
   return { start: `${from.x + shiftX} ${from.y + shiftY}`, end: `${to.x + shiftX} ${to.y + shiftY}` };
@@ -108,4 +112,4 @@ function sideBetween(from, to) {
  * A short clockwise arc in an SVG path.
  * @param {string} point
  */
-const arcTo = (point) => `A${REACH} ${REACH} 0 0 1 ${point}`;
+const arcTo = (point) => `A${OUTLINE_RADIUS} ${OUTLINE_RADIUS} 0 0 1 ${point}`;

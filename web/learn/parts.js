@@ -1,4 +1,5 @@
-// Finds the parts of the tutorial.
+// DOM helpers for the tutorial's scripts. The tutorial is a series of scenes: each `.scene` holds a text, a figure and
+// an exercise. Sentences that a script shows are `<span>`s in the article's `<template>`s.
 
 /** @typedef {import("../npm/index.js").RaftPlaygroundElement} Playground */
 
@@ -10,7 +11,7 @@ export const queryAll = (root, selector) =>
   /** @type {HTMLElement[]} */ ([...(root?.querySelectorAll(selector) ?? [])]);
 
 /**
- * The scene of an element: a text, its figure and its exercise.
+ * The scene that contains an element.
  * @param {EventTarget | null} part
  */
 export const sceneOf = (part) => (part instanceof Element ? part.closest(".scene") : null);
@@ -34,7 +35,7 @@ export const fillPlaceholders = (sentence, values) =>
   sentence?.textContent?.replace(/\{(\w+)\}/g, (_, name) => String(values[name] ?? "")) ?? "";
 
 /**
- * Evaluates each element's `data-if` condition.
+ * Evaluates each element's `data-if` condition against the playground's cluster.
  * @param {Playground} playground
  * @param {HTMLElement[]} parts
  */

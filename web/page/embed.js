@@ -7,13 +7,14 @@
 import { originOf } from "../element/link-parser.js";
 import { METHODS } from "../element/methods.js";
 
-// The playground shrinks to fit a lower frame, down to this share of its preferred height. Below that, the frame
+// The playground shrinks to fit a shorter frame, down to this share of its preferred height. Below that, the frame
 // scrolls.
-const SHRINK_MIN = 0.68;
+const HEIGHT_SHARE_MIN = 0.68;
 
 const element = /** @type {import("../element/element.js").RaftPlayground} */ (
   document.createElement("raft-playground")
 );
+// A URL that was copied from HTML source may still have its ampersands escaped.
 const query = new URLSearchParams(location.search.replace(/&amp;/g, "&"));
 const elementClass = /** @type {{ observedAttributes: string[] }} */ (
   /** @type {unknown} */ (customElements.get("raft-playground"))
@@ -55,7 +56,7 @@ function keepReportingHeight() {
 function fitIntoFrame() {
   element.style.height = "";
   const preferred = Math.ceil(element.getBoundingClientRect().height);
-  if (innerHeight < preferred && innerHeight >= SHRINK_MIN * preferred) element.style.height = `${innerHeight}px`;
+  if (innerHeight < preferred && innerHeight >= HEIGHT_SHARE_MIN * preferred) element.style.height = `${innerHeight}px`;
   return preferred;
 }
 
@@ -64,14 +65,17 @@ function fitIntoFrame() {
  * @param {string} origin
  */
 function mayControl(origin) {
-  const named = query.getAll("origin").some((address) => originOf(address) === origin);
-  return origin === "null" ? location.protocol === "file:" : named || origin === location.origin;
+  const isListed = query.getAll("origin").some((address) => originOf(address) === origin);
+  // A page opened from a file has the origin "null". Accept that only if this frame is a local file too.
+  if (origin === "null") return location.protocol === "file:";
+  return isListed || origin === location.origin;
 }
 
 /** @param {{ method: string, args: unknown[] }} call */
 async function callMethod({ method, args }) {
   await element.ready;
   if (method === "ready") return undefined;
+  // Methods such as `setAttribute` may only touch the playground's own attributes.
   const isAllowed = METHODS.includes(method) && (!method.endsWith("Attribute") || attributes.includes(String(args[0])));
   if (!isAllowed) throw new TypeError(`${method}(${args[0]}) is not available in a frame.`);
   return Reflect.get(element, method).apply(element, args);
@@ -80,6 +84,7 @@ async function callMethod({ method, args }) {
 /** @param {MessageEvent} message */
 function onConnectRequest({ source, origin, data }) {
   if (source !== parent || !data?.raftPlayground?.connect || parentPort) return;
+  // The origin "null" cannot be named as a target.
   const targetOrigin = origin === "null" ? "*" : origin;
   if (!mayControl(origin)) {
     const refused = `${origin} is not allowed to control this playground: add origin=${origin} to the frame's URL.`;

@@ -36,42 +36,43 @@ impl App {
         // Applying the action consumes it, so classify it first.
         let can_start_playback = matches!(action, Action::WriteNext | Action::ReadNext | Action::Toggle { .. });
         let closes_outage = matches!(action, Action::CloseExample) && self.drawing.scene.example.is_none();
-        let leaves_address = changes_cluster || closes_outage || matches!(action, Action::OpenOutage(_));
-        // A click on a server focuses it first.
+        let outdates_link = changes_cluster || closes_outage || matches!(action, Action::OpenOutage(_));
+        // A click selects a server before crashing it, so selecting must not clear `awaits_play`.
         let only_selects = matches!(action, Action::Mark { .. } | Action::Select(_));
         let resumes_playback = self.note_action(&action);
 
         self.act(action);
-        if resumes_playback || self.awaits_play && can_start_playback {
+        if resumes_playback || (self.awaits_play && can_start_playback) {
             self.session.get_mut().update(Action::Play);
         }
-        self.awaits_play &= only_selects;
+        if !only_selects {
+            self.awaits_play = false;
+        }
 
         if let Some(tab) = tab {
             self.panels.tab = tab;
         }
-        self.sync_options_to_address(script, leaves_address);
+        self.sync_options_to_address(script, outdates_link);
         self.refresh_and_paint(ctx, pace)
     }
 
     /// If an action leaves what is on screen, remembers the way back and gives up what is still loading. This must run
     /// before the action is applied.
     fn prepare_to_leave(&mut self, script: &ElementScript, action: &Action) {
-        // An example or an outage sets the reader's own cluster aside, together with its tab.
+        // An example or an outage sets the user's own cluster aside, together with its tab.
         let sets_cluster_aside = matches!(action, Action::OpenExample { .. } | Action::OpenOutage(_));
         if sets_cluster_aside && !self.drawing.scene.is_away && self.panels.tab != Tab::Example {
             self.panels.home_tab = self.panels.tab;
         }
         // The editor reopens its draft after every change, which must not add to the browser's history.
-        if sets_cluster_aside && !self.panels.is_editing
-            || matches!(action, Action::CloseExample | Action::Reset { .. })
-        {
+        let opens_outside_editor = sets_cluster_aside && !self.panels.is_editing;
+        if opens_outside_editor || matches!(action, Action::CloseExample | Action::Reset { .. }) {
             self.announce_leaving(script);
         }
         if action.replaces_cluster() {
             self.abandon_opening(script);
         }
-        // The reader has settled for the cluster that stands in for an example that failed to load.
+        // An example failed to load, and the user is working with the cluster on screen instead. Stop waiting for it.
         if action.changes_cluster() && self.examples.has_failed_to_open() {
             self.loading_visit = None;
         }

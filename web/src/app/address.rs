@@ -1,4 +1,7 @@
-//! Keeps the page's URL in sync with the cluster's seed and options, or with the open example.
+//! Keeps the page's address (its URL) in sync with the cluster's seed and options, or with the open example.
+//!
+//! The element's script writes the address. This module remembers what it has reported to the script, so that it only
+//! needs to report changes.
 
 use std::cell::Cell;
 
@@ -38,7 +41,12 @@ impl App {
             script.report_setting("state", "");
         }
 
-        let writes_all = has_changed && self.address.is_overridden.take();
+        // Without the linked recording, the seed and options apply again. If it overrode them, rewrite them all.
+        let writes_all = if has_changed {
+            self.address.is_overridden.take()
+        } else {
+            false
+        };
         let session = self.session.get_mut();
         let mut seed = session.seed().to_string();
         let mut options = session.options();
@@ -74,9 +82,10 @@ impl App {
             return format!("{id}&{proof}");
         }
 
-        // A link to an answer that is shared while the example is starting must open at the first caption.
+        // A stop is the moment at which a caption appears, and needs no time in its link. An example that shows an
+        // answer but has not reached its first stop yet is linked to that stop.
         let open = self.drawing.scene.example.as_ref();
-        let is_at_stop = open.is_some_and(|open| open.is_at_stop || open.reached == 0 && open.answer.is_some());
+        let is_at_stop = open.is_some_and(|open| open.is_at_stop || (open.reached == 0 && open.answer.is_some()));
         if is_at_stop {
             address.clone()
         } else if session.shows_example() {
@@ -91,6 +100,8 @@ impl App {
         let open = self.drawing.scene.example.as_ref();
         let open = open.filter(|open| !open.has_left && !open.example.id.is_empty());
         let address = open.map_or("", |open| &open.address);
+
+        // The tour's step is also a setting of its own. Steps count from 1, even before the first caption is reached.
         if let Some(tour) = open
             && &*tour.example.id == TOUR
             && tour.reached.max(1) != self.panels.tour_step

@@ -12,7 +12,7 @@ use crate::ui::{Intent, dom};
 pub(super) struct Alerts {
     /// Error messages about anything that could not be read or loaded.
     pub(super) problems: Rc<[Text]>,
-    /// The latest of those messages that said why the requested content did not open.
+    /// Why the last attempt to open something failed. Equal to `problems` while that failure is on screen.
     pub(super) opening_problems: Rc<[Text]>,
     /// Whether a newer build has been published, so that the page offers to reload.
     pub(super) is_outdated: bool,

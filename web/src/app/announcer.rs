@@ -36,7 +36,10 @@ impl Announcer {
                 self.queue.push(sentence);
             }
         }
-        self.pause.is_none() && self.announce_queued()
+        if self.pause.is_some() {
+            return false;
+        }
+        self.announce_queued()
     }
 
     /// Ends the pause. Returns whether there is a new text.
@@ -45,6 +48,7 @@ impl Announcer {
         self.announce_queued()
     }
 
+    /// Moves the next few sentences into the live region and starts a pause. Returns `false` if none are queued.
     fn announce_queued(&mut self) -> bool {
         if self.queue.is_empty() {
             return false;

@@ -39,7 +39,9 @@ impl App {
         self.panels.classroom = Some(Rc::new(classroom));
 
         match navigation {
-            Some(Navigation::Act(action)) => drop(self.on_intent(ctx, Intent::Act(action))),
+            Some(Navigation::Act(action)) => {
+                self.on_intent(ctx, Intent::Act(action));
+            }
             Some(Navigation::Open(target)) => self.open_target(ctx, target),
             None => {}
         }
@@ -63,7 +65,7 @@ impl App {
         match intent {
             LessonIntent::Forward => return self.follow_remote(classroom, Direction::Forward),
             LessonIntent::Backward => return self.follow_remote(classroom, Direction::Backward),
-            LessonIntent::TogglePointer => classroom.is_pointing ^= true,
+            LessonIntent::TogglePointer => classroom.is_pointing = !classroom.is_pointing,
             LessonIntent::LinkOpened(link) => self.open_lesson_in(ctx, classroom, &link),
             LessonIntent::Returned(text) => {
                 let visit = self.begin_restoring(text)?;
@@ -115,6 +117,7 @@ impl App {
                 ctx.link().send_message(Msg::Refresh);
             }
             LessonIntent::ResumeExperiment => {
+                // An experiment is a history that the user has branched off from an example.
                 let experiment = classroom.experiment.take()?;
                 // If the experiment's example failed to load, the open one is another example that the user chose.
                 if open?.example.id != experiment.example_id {
@@ -156,7 +159,9 @@ impl App {
     fn follow_remote(&mut self, classroom: &mut Classroom, direction: Direction) -> Option<Navigation> {
         let root = self.root.element()?;
         let is_lecture = self.appearance.is_lecture;
-        if std::mem::take(&mut classroom.lacks_full_screen) && is_lecture {
+        // Browsers only enter full screen in response to user input, such as this key press.
+        let lacked_full_screen = std::mem::take(&mut classroom.lacks_full_screen);
+        if lacked_full_screen && is_lecture {
             frame::set_full_screen(&root, true);
         }
 
@@ -176,8 +181,11 @@ impl App {
                 self.panels.tab = Tab::Example;
             }
             let is_reading_caption = !has_left && !open.is_some_and(|open| open.is_running);
-            if is_lecture && is_reading_caption && remote::scroll_page(&root, direction) {
-                return None;
+            if is_lecture && is_reading_caption {
+                let has_scrolled = remote::scroll_page(&root, direction);
+                if has_scrolled {
+                    return None;
+                }
             }
             remote::scroll_to_top(&root);
         }
@@ -226,7 +234,8 @@ impl App {
         self.abandon_opening(&ctx.props().script);
         self.reset_playback();
         let mut problem = None;
-        if !self.session.get_mut().return_home_to(code) {
+        let has_returned = self.session.get_mut().return_home_to(code);
+        if !has_returned {
             let before = self.session.get_mut().set_aside();
             problem = self.open(code, Some(ctx.link())).problem;
             self.session.get_mut().keep_for_undo(before);

@@ -109,7 +109,7 @@ impl Drawing {
         !(last_us..=last_us + ROUNDING_US_MAX).contains(&us)
     }
 
-    /// Called before every render, whatever caused it.
+    /// Enters [`Phase::Rendering`] at the pace that the current phase implies. Called before every render.
     pub(super) fn begin_render(&mut self) {
         self.phase = Phase::Rendering(match self.phase {
             Phase::Rendering(pace) => pace,
@@ -152,10 +152,11 @@ impl App {
         let mut scene = self.next_scene(pace);
         self.ui.locale = self.locale_for(&scene);
         let has_new_look = self.appearance.derive_for_scene(&scene);
-        // The scene's example may be what asks for the diagram.
+        // Whether the sequence diagram is shown depends on the scene's example. If that changes, fetch the scene again.
         let tab = self.appearance.shown_tab(&self.panels, &scene);
         let shows_sequence = self.appearance.shows_sequence(tab, &scene);
-        if self.player().show_sequence(shows_sequence) {
+        let has_toggled_sequence = self.player().show_sequence(shows_sequence);
+        if has_toggled_sequence {
             scene = self.next_scene(Pace::Whole);
         }
 

@@ -27,6 +27,7 @@ pub(super) struct Editor {
     job: Job,
     /// The last draft that could be played.
     draft: Option<Draft>,
+    /// The line last reported to the editor as being played.
     marked_line: Option<usize>,
 }
 
@@ -62,6 +63,7 @@ struct Outcome<'a> {
 impl App {
     /// Asks the script to open the editor with the example's source, or with a scenario that reproduces the cluster.
     pub(super) fn ask_for_editor(&self, script: &ElementScript, is_example: bool) {
+        // The script gets either an example's ID or a scenario's source. The other string is empty.
         let id = match &self.drawing.scene.example {
             // An example with its rule switched back on has no source of its own.
             Some(open) if is_example && !open.example.has_rule_on() => &*open.example.id,
@@ -115,6 +117,7 @@ impl App {
         match ScenarioRun::of_draft(&scenario.text, lang) {
             Ok(run) => spawn_local(async move {
                 let played = scenarios::run(run, scenario.id.clone(), lang, &mut runner).await;
+                // A cancelled job has no result.
                 if let Some(played) = played.transpose() {
                     runner.finish(super::Msg::Editor(Msg::Played(scenario, line, played)));
                 }
@@ -184,7 +187,8 @@ impl App {
             Some(line) if self.drawing.scene.trace.is_none() => line,
             _ => 0,
         };
-        if self.editor.marked_line.replace(line) != Some(line) {
+        if self.editor.marked_line != Some(line) {
+            self.editor.marked_line = Some(line);
             script.notify("line", &line);
         }
     }

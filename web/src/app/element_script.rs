@@ -1,4 +1,5 @@
-//! Notifications from the program to the element's script. `Notice` in `web.d.ts` lists them.
+//! Notifications from the WebAssembly program to *the script*, which is the custom element's JavaScript. `Notice` in
+//! `web.d.ts` lists them.
 
 use playground_text::{Lang, Locale, controls};
 use raft_playground::model::MarkKind;
@@ -72,6 +73,7 @@ impl ChangeEvent {
         }
     }
 
+    /// The event for a change that was found by comparing two scenes.
     pub(crate) fn between_scenes(change: &SceneChange, at_us: u64, locale: Locale) -> ChangeEvent {
         ChangeEvent {
             kind: change.kind,

@@ -53,14 +53,15 @@ pub(crate) enum Msg {
     Play(Option<UserScenario>, Position),
     /// The scenario has been played. There is no position if it was only replayed in another language.
     Played(Box<PlayedExample>, Option<Position>),
+    /// Opens the built-in example with this ID.
     Open(String, Position),
-    /// A scenario file is about to be played.
+    /// Sets the note for the scenario file that is about to be played, such as which encoding was guessed.
     FileNote(Option<Text>),
 }
 
 /// Where to open an example.
 pub(crate) struct Position {
-    /// The index of the stop.
+    /// The index of the stop, which is the moment at which a caption appears. Stop 0 is a link's step 1.
     pub(crate) stop: usize,
     /// A time between two stops.
     pub(crate) us: Option<u64>,
@@ -99,11 +100,11 @@ impl Examples {
 
     /// Returns whether the caller should request this language's example file, and if so marks it as loading.
     pub(crate) fn begin_loading(&mut self, lang: Lang) -> bool {
-        let needs = self.library(lang).is_none() && self.state != Loading::Running;
-        if needs {
+        let should_load = self.library(lang).is_none() && self.state != Loading::Running;
+        if should_load {
             self.state = Loading::Running;
         }
-        needs
+        should_load
     }
 
     pub(crate) fn finish_loading(&mut self, lang: Lang, library: Option<Library>) {
@@ -120,6 +121,7 @@ impl Examples {
     }
 
     /// The user's scenario with this ID, if it needs to be replayed in another language.
+    /// Records `to` as its language, so that it is replayed only once.
     pub(crate) fn scenario_to_translate(&mut self, id: &str, to: Lang) -> Option<UserScenario> {
         let (scenario, lang) = self.scenario.as_mut()?;
         if *scenario.id != *id || *lang == to {

@@ -31,6 +31,7 @@ pub(super) async fn identify(file: JsValue, runner: JobRunner<Msg>) {
             let _ = method.call2(&file, &text.into(), &guessed_encoding.into());
         }
         Ok((OpenedFile::Trace, _)) => {
+            // A trace is read from the file itself, so no text is passed.
             call_method(&file, "other", "");
         }
         Err(why) => runner.finish(Msg::Failed(why)),

@@ -46,23 +46,22 @@ enum LoopState {
     Requested(i32),
     /// A frame has begun, and [`Frames::request_next`] has not been called yet.
     InFrame,
-    Resting {
-        _timer: Timeout,
-    },
+    /// Skipping frames until the timer requests the next one.
+    Resting { _timer: Timeout },
 }
 
 impl Frames {
     /// Creates a stopped loop. `on_frame` must lead to a call of [`Frames::request_next`].
     pub(crate) fn new(on_frame: Callback<Elapsed>) -> Frames {
-        Frames(Rc::new_cyclic(|shared: &Weak<FrameLoop>| {
-            let shared = shared.clone();
+        Frames(Rc::new_cyclic(|frame_loop: &Weak<FrameLoop>| {
+            let frame_loop = frame_loop.clone();
             let on_frame = Closure::new(move |now_ms: f64| {
-                let Some(shared) = shared.upgrade() else { return };
-                shared.state.set(LoopState::InFrame);
-                let last_ms = shared.last_ms.replace(Some(now_ms));
+                let Some(frame_loop) = frame_loop.upgrade() else { return };
+                frame_loop.state.set(LoopState::InFrame);
+                let last_ms = frame_loop.last_ms.replace(Some(now_ms));
                 let elapsed_ms = last_ms.map_or(0.0, |last| (now_ms - last).max(0.0));
                 let us = (elapsed_ms * 1_000.0) as u64;
-                let frames = shared.frames.replace(1);
+                let frames = frame_loop.frames.replace(1);
                 on_frame.emit(Elapsed { us, frames });
             });
             FrameLoop {
@@ -77,9 +76,10 @@ impl Frames {
 
     /// Calls back when the browser is idle, unless such a call is pending.
     pub(crate) fn request_idle(&self, then: &Callback<()>) {
-        let shared = Rc::clone(&self.0);
-        if !shared.is_idle_requested.replace(true) {
-            when_idle(then.reform(move |()| shared.is_idle_requested.set(false)));
+        let frame_loop = Rc::clone(&self.0);
+        if !frame_loop.is_idle_requested.get() {
+            frame_loop.is_idle_requested.set(true);
+            when_idle(then.reform(move |()| frame_loop.is_idle_requested.set(false)));
         }
     }
 
@@ -105,10 +105,10 @@ impl Frames {
     pub(crate) fn request_next(&self, can_rest: bool) {
         match self.0.state.take() {
             LoopState::InFrame if can_rest => {
-                let shared = Rc::downgrade(&self.0);
+                let frame_loop = Rc::downgrade(&self.0);
                 let _timer = Timeout::new(REST_MS, move || {
-                    if let Some(shared) = shared.upgrade() {
-                        shared.request();
+                    if let Some(frame_loop) = frame_loop.upgrade() {
+                        frame_loop.request();
                     }
                 });
                 self.0.frames.set(FRAMES_PER_REST);
@@ -141,7 +141,7 @@ fn when_idle(then: Callback<()>) {
     let window = web_sys::window().expect("a page has a window");
     let request = js_sys::Reflect::get(&window, &"requestIdleCallback".into()).unwrap_or_default();
     let Ok(request) = request.dyn_into::<js_sys::Function>() else {
-        // Safari lacks `requestIdleCallback`.
+        // Safari lacks `requestIdleCallback`, so a short delay has to do.
         Timeout::new(TIMEOUT_MS / 4, move || then.emit(())).forget();
         return;
     };

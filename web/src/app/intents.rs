@@ -76,8 +76,8 @@ impl App {
                 self.refresh(ctx, Pace::Whole);
             }
             Intent::StartOver => script.notify("start-over", &()),
-            Intent::ToggleLineDrawing => self.partitioning.is_drawing_mode ^= true,
-            // `side` has one bit for each server.
+            Intent::ToggleLineDrawing => self.partitioning.is_drawing_mode = !self.partitioning.is_drawing_mode,
+            // Moves the server to the partition's other side. `side` has one bit for each server.
             Intent::ChooseSide(server) => self.partitioning.side ^= 1 << server,
             Intent::LogsFocused(index) => {
                 self.panels.pointed_index = index;
@@ -142,6 +142,7 @@ impl App {
         ctx.link().send_message(Msg::Resized);
     }
 
+    /// Rebuilds the legend from the symbols in the current scene and the latest messages.
     fn fill_legend(&mut self) {
         self.panels.legend_signs = Rc::default();
         let latest = match self.drawing.scene.trace {
@@ -151,7 +152,7 @@ impl App {
         legend::add(&mut self.panels.legend_signs, &self.drawing.scene, &latest);
     }
 
-    /// Tells the element's script to share something of this kind, and gives it what it needs for that.
+    /// Asks the element's script to share a link, a trace or an image. The content sent along depends on the `kind`.
     fn share(&mut self, ctx: &Context<App>, kind: &str) {
         let content = match kind {
             "trace" => {
@@ -159,6 +160,7 @@ impl App {
                 trace::write(&recording, until)
             }
             "clip" | "strip" | "element" => {
+                // These open a dialog. Pause for it, and tell the script whether playback was running.
                 let state = if self.drawing.scene.playing { "playing" } else { "" };
                 self.act(Action::Pause);
                 self.refresh(ctx, Pace::Whole);

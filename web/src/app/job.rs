@@ -48,6 +48,7 @@ impl Job {
     }
 
     pub(super) fn cancel(&self) {
+        // Swapping in an empty slot drops the one that the runner refers to.
         self.0.take();
     }
 
@@ -60,9 +61,10 @@ impl Job {
     }
 }
 
-/// The handle through which a running job yields, reports progress and delivers its result, both as an `M`.
+/// The handle through which a running job yields to the browser. It sends its progress and its result to the app as
+/// messages of type `M`.
 pub(super) struct JobRunner<M> {
-    /// Dropped when the job is cancelled.
+    /// The slot for the progress text. It can no longer be upgraded once the job is cancelled.
     progress: Weak<ProgressText>,
     send: Callback<M>,
     yield_at_ms: f64,

@@ -26,7 +26,7 @@ pub(super) enum Focus {
 }
 
 pub(super) enum KeyCommand {
-    /// Crashes or restarts the focused server, or cuts or heals the focused link.
+    /// Crashes or restarts the focused server, or cuts, heals or selects the focused link.
     Press(Action),
     FocusServer(u64),
     /// Moves the focus around the ring by this many servers.
@@ -44,26 +44,30 @@ pub(super) enum KeyCommand {
 /// What a key does. The focused element's own keys come first, then the shortcuts, then the servers' numbers.
 /// `by_tab` is whether the element was focused with Tab, in which case Space presses it.
 pub(super) fn command_for(key: &str, focus: Focus, by_tab: bool) -> Option<KeyCommand> {
-    let is_press = matches!(key, "Enter" | "x" | "X") || key == " " && by_tab;
+    let is_space_press = key == " " && by_tab;
+    let is_press = matches!(key, "Enter" | "x" | "X") || is_space_press;
     let step = match key {
         "ArrowRight" | "ArrowDown" => 1,
         "ArrowLeft" | "ArrowUp" => -1,
         _ => 0,
     };
+    let is_arrow = step != 0;
+
     match focus {
+        // Space presses a server however it was focused.
         Focus::Server(server) if is_press || key == " " => return Some(KeyCommand::Press(Action::Toggle { server })),
-        Focus::Server(_) if step != 0 => return Some(KeyCommand::FocusNextServer(step)),
+        Focus::Server(_) if is_arrow => return Some(KeyCommand::FocusNextServer(step)),
         Focus::Link(a, b) if is_press => return Some(KeyCommand::Press(Action::ToggleLink { a, b })),
         Focus::Link(a, b) if matches!(key, "m" | "M" | "ContextMenu") => {
             return Some(KeyCommand::Press(Action::Select(Selection::Link(a, b))));
         }
-        Focus::Link(..) if step != 0 => return Some(KeyCommand::FocusNextLink(step)),
+        Focus::Link(..) if is_arrow => return Some(KeyCommand::FocusNextLink(step)),
         Focus::Entry if matches!(key, "ArrowLeft" | "ArrowRight") => {
             return Some(KeyCommand::FocusNextEntry { columns: step, rows: 0 });
         }
-        Focus::Entry if step != 0 => return Some(KeyCommand::FocusNextEntry { columns: 0, rows: step }),
+        Focus::Entry if is_arrow => return Some(KeyCommand::FocusNextEntry { columns: 0, rows: step }),
         // Let the browser turn the key press into a click.
-        Focus::Button | Focus::Entry if key == " " && by_tab => return None,
+        Focus::Button | Focus::Entry if is_space_press => return None,
         Focus::Button | Focus::Entry | Focus::Slider if key == "Enter" => return None,
         // These keys scroll long text.
         Focus::Slider if matches!(key, "PageUp" | "PageDown") => return None,
@@ -93,7 +97,8 @@ pub(super) fn key_of(event: &KeyboardEvent) -> Option<String> {
     }
     // Some layouts need AltGr (reported as Ctrl+Alt) or Option to type brackets.
     let is_bracket = matches!(&*key, "[" | "]") && !meta && (alt || !ctrl);
-    (is_bracket || !(ctrl || alt || meta)).then_some(key)
+    let has_modifier = ctrl || alt || meta;
+    (is_bracket || !has_modifier).then_some(key)
 }
 
 impl KeyCommand {

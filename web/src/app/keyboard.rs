@@ -109,6 +109,7 @@ fn closing_action(scene: &Scene) -> Action {
     }
 }
 
+/// Whether the user is in the mode for drawing a partition line across the ring.
 fn is_drawing_line(scope: &Scope<App>) -> bool {
     scope
         .get_component()
@@ -140,7 +141,8 @@ fn target_server(target: &Element, scope: &Scope<App>) -> Option<u64> {
     })
 }
 
-/// Moves the focus to a server, which selects it. `choose` gets the focused server and the number of servers.
+/// Moves the focus to a server, which selects it. `choose` returns that server's ID, given the focused server's ID
+/// (1 if none is focused) and the number of servers.
 fn focus_server(target: &Element, choose: impl FnOnce(u64, u64) -> u64) {
     let Ok(Some(root)) = target.closest(".playground") else {
         return;

@@ -57,10 +57,13 @@ impl App {
             }
         }
 
-        // The whole page suggests other examples, but a figure with its own script needs none.
+        // The full playground needs the library to suggest other examples. A figure with its own scenario does not.
         let suggests_others = self.appearance.show == PartSet::ALL && self.examples.state != Loading::Failed;
-        if (needs_library || has_arrived || suggests_others) && self.examples.begin_loading(self.ui.locale.lang) {
-            script.ask_for_examples(self.ui.locale.lang);
+        if needs_library || has_arrived || suggests_others {
+            let should_request = self.examples.begin_loading(self.ui.locale.lang);
+            if should_request {
+                script.ask_for_examples(self.ui.locale.lang);
+            }
         }
         match self.examples.take_pending(self.ui.locale.lang) {
             Some(Ok((example, position))) => open_example(ctx, example, position),

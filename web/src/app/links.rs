@@ -1,4 +1,5 @@
-//! Opens a link's code: a short history immediately, a long one as a job.
+//! Opens a link's *code*, the text form of a recorded history, by replaying it. A short history is replayed at once;
+//! a long one continues as a background job.
 
 use playground_text::Text;
 use raft_playground::session::{LinkReplay, Replay, Session, link_problem};
@@ -18,7 +19,8 @@ pub(crate) struct OpenedLink {
     pub(crate) problem: Option<Text>,
 }
 
-/// Without a runner, the whole history is replayed synchronously.
+/// Replays `code` and replaces `session` with the result. A long replay continues on the `runner` instead, and delivers
+/// its session later, in [`Msg::Replayed`]. Without a runner, the whole history is replayed synchronously.
 pub(super) fn open(session: &mut Session, code: &str, runner: Option<JobRunner<Msg>>) -> OpenedLink {
     let mut link = match LinkReplay::new(code) {
         Ok(link) => link,
@@ -31,17 +33,19 @@ pub(super) fn open(session: &mut Session, code: &str, runner: Option<JobRunner<M
         }
     };
 
-    let pieces = match runner {
+    // Each `advance` replays one batch of steps, and returns the session once the history is complete.
+    let advances_max = match runner {
         Some(_) => STEPS_AT_ONCE / LinkReplay::STEPS,
         None => u64::MAX,
     };
     let mut replay = None;
-    if let Some((opened, outcome)) = (0..pieces).find_map(|_| link.advance()) {
+    let finished = (0..advances_max).find_map(|_| link.advance());
+    if let Some((opened, outcome)) = finished {
         session.replace_with(opened);
         replay = Some(outcome);
     } else if let Some(runner) = runner {
         runner.show_progress(link.progress());
-        spawn_local(finish(link, runner));
+        spawn_local(finish_in_background(link, runner));
     }
     OpenedLink {
         is_valid: true,
@@ -50,7 +54,7 @@ pub(super) fn open(session: &mut Session, code: &str, runner: Option<JobRunner<M
     }
 }
 
-async fn finish(mut link: LinkReplay, mut runner: JobRunner<Msg>) {
+async fn finish_in_background(mut link: LinkReplay, mut runner: JobRunner<Msg>) {
     while runner.checkpoint(|| link.progress()).await {
         if let Some((session, replay)) = link.advance() {
             return runner.finish(Msg::Replayed(Box::new(session), replay.problem()));

@@ -114,12 +114,14 @@ impl App {
                 self.catch_up(ctx);
                 return false;
             }
-            Msg::RenderNextPart => return self.drawing.phase == Phase::Behind && self.refresh(ctx, Pace::CatchingUp),
+            Msg::RenderNextPart if self.drawing.phase == Phase::Behind => return self.refresh(ctx, Pace::CatchingUp),
+            Msg::RenderNextPart => return false,
             Msg::LogsRendered(scene) => {
                 self.after_logs_render(&scene);
                 return false;
             }
             Msg::Play => {
+                // Time normally stops off screen. The script's request overrides that until the playground is seen.
                 self.viewport.is_asked_to_play = !self.viewport.is_on_screen;
                 return self.refresh_and_paint(ctx, Pace::Whole);
             }

@@ -117,7 +117,7 @@ pub(crate) struct App {
     editor: editor::Editor,
     alerts: Alerts,
     due_notices: DueNotices,
-    /// The visit that the page is returning to, while its content is still loading.
+    /// The saved state that the page is restoring after Back or a reload, while its content is still loading.
     loading_visit: Option<Rc<str>>,
 
     // How the page presents it.
@@ -287,7 +287,7 @@ impl App {
             .script
             .notify("shown", &PageLanguage::of(self.ui.locale.lang));
         if !self.alerts.problems.is_empty() {
-            // The content still opens, with defaults for these attributes.
+            // Report the invalid attributes. The content still opens, with their default values.
             ctx.props()
                 .script
                 .notify("ignored", &self.join_problems(&self.alerts.problems));
@@ -319,7 +319,7 @@ impl App {
         self.job.is_running() || self.examples.has_pending()
     }
 
-    /// Like [`App::cancel_opening`], when the reader has chosen something else. The script may be waiting.
+    /// Cancels what is loading because the user has chosen something else, and tells the script to stop waiting for it.
     fn abandon_opening(&self, script: &ElementScript) {
         if self.is_opening() {
             script.notify("abandoned", &());

@@ -1,4 +1,4 @@
-//! The place in an element where playgrounds are mounted, one after another.
+//! The root of the Yew application. It holds at most one playground at a time, and outlives it.
 //!
 //! Yew never removes the listeners on an application's root, so the root is kept and reused by the next element.
 
@@ -51,7 +51,8 @@ impl PlaygroundHandle {
     }
 
     pub(crate) fn mark_running(&self, app: &Scope<App>) {
-        if let MountState::Waiting(messages) = self.0.replace(MountState::Running(app.clone())) {
+        let previous = self.0.replace(MountState::Running(app.clone()));
+        if let MountState::Waiting(messages) = previous {
             app.send_message_batch(messages);
         }
     }

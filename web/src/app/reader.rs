@@ -1,5 +1,7 @@
-//! What the reader of an embed has done. In a figure, a click on a server must have consequences, so it starts
-//! playback.
+//! Tracks whether the reader has changed or paused the cluster, to decide whether an action starts playback.
+//!
+//! In a figure embedded in an article, crashing a server would show no consequences while time is stopped. Such an
+//! intervention therefore starts playback, unless the reader has paused on purpose.
 
 use raft_playground::model::example::ExampleKind;
 use raft_playground::model::{PartSet, Scene};
@@ -17,6 +19,7 @@ pub(super) struct Reader {
 }
 
 impl Reader {
+    /// The state after `action`. `scene` is from before the action, so toggling a playing scene pauses it.
     fn after(self, action: &Action, scene: &Scene) -> Reader {
         Reader {
             has_acted: self.has_acted || action.is_intervention(),
@@ -31,7 +34,7 @@ impl Reader {
 }
 
 impl App {
-    /// Notes an action of the reader's. Returns whether playback should go on after it.
+    /// Records an action that is about to be applied. Returns whether playback should start after it.
     pub(super) fn note_action(&self, action: &Action) -> bool {
         let scene = &self.drawing.scene;
         self.reader.update(|reader| reader.after(action, scene));

@@ -28,7 +28,7 @@ impl App {
         });
 
         let has_lesson_changed = self.update_lesson_progress();
-        let has_new_lights = self.update_lights();
+        let has_new_rule_highlights = self.update_lights();
         let mut spoken = self.player().announcements(self.appearance.layers);
         let notices = self.player().notices();
         let now_us = self.now().us;
@@ -52,9 +52,9 @@ impl App {
 
         let announced = notices.into_iter().filter(|notice| notice.kind != MarkKind::Committed);
         spoken.extend(announced.map(|notice| notice.text));
-        let has_new_signs = self.extend_open_legend(root.as_ref());
+        let has_new_symbols = self.extend_open_legend(root.as_ref());
         let has_announcement = self.announcer.say(&spoken, locale);
-        has_announcement || has_new_signs || has_lesson_changed || has_new_lights
+        has_announcement || has_new_symbols || has_lesson_changed || has_new_rule_highlights
     }
 
     /// Tells the host page about events in the cluster (`notices`) and about other differences between two scenes.
@@ -89,7 +89,7 @@ impl App {
     pub(super) fn before_render(&mut self) {
         let Drawing { picture, scene, .. } = &mut self.drawing;
         *picture = picture.updated(scene, self.appearance.ring_size, self.appearance.layers, self.ui.locale);
-        // The user may have switched to the figure's tab.
+        // The user may have switched to the Rules tab, whose clauses light up as servers follow them.
         self.update_lights();
         self.panels.focus.remember_focus(self.root.element().as_ref());
     }
@@ -98,7 +98,9 @@ impl App {
     pub(super) fn after_logs_render(&mut self, scene: &Scene) {
         let root = self.root.element();
         let highlighted = self.drawing.picture.pointed_at(scene).first_index();
-        if root.is_some_and(|root| self.panels.log_scroll.after_render(&root, &scene.logs, highlighted)) {
+        let Some(root) = root else { return };
+        let needs_measuring = self.panels.log_scroll.after_render(&root, &scene.logs, highlighted);
+        if needs_measuring {
             self.ui.send(Intent::LogsScrolled);
         }
     }

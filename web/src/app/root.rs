@@ -14,6 +14,7 @@ use crate::ui::{Intent, dom};
 
 pub(super) struct Root {
     node: NodeRef,
+    /// Tracks whether the focus last moved by Tab.
     origin: Rc<FocusOrigin>,
     long_press: Rc<LongPress>,
     pub(super) message_drag: MessageDrag,
@@ -34,12 +35,13 @@ impl Root {
         self.node.cast()
     }
 
-    /// `on_key` also learns whether the focused element was reached with Tab.
+    /// Wraps `content` in the root element. `on_key` gets each key press, and
+    /// whether the focused element was reached with Tab.
     pub(super) fn view(&self, page: &Page, content: Html, on_key: impl Fn(&KeyboardEvent, bool) + 'static) -> Html {
         let Root { origin, long_press, .. } = self;
         let locale = page.ui.locale;
         let is_embedded = !page.appearance.is_full_page;
-        let on_key = listener(origin, move |origin, event| {
+        let on_key_down = listener(origin, move |origin, event| {
             let by_tab = origin.by_tab();
             origin.on_key(event);
             on_key(event, by_tab);
@@ -64,7 +66,7 @@ impl Root {
                 aria-label={label}
                 aria-description={enter.clone()}
                 data-enter={enter}
-                onkeydown={on_key}
+                onkeydown={on_key_down}
                 onclick={on_click}
                 onmousedown={listener(origin, |origin, _| origin.on_press())}
                 onfocusin={listener(origin, FocusOrigin::on_focus)}
@@ -79,6 +81,7 @@ impl Root {
     }
 }
 
+/// An event callback that passes shared `state` to its handler.
 fn listener<S: 'static, E>(state: &Rc<S>, handle: impl Fn(&S, &E) + 'static) -> Callback<E> {
     let state = Rc::clone(state);
     Callback::from(move |event| handle(&state, &event))

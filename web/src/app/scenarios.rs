@@ -18,7 +18,7 @@ pub(super) async fn play(
     mut runner: JobRunner<Msg>,
 ) {
     let played = match ScenarioRun::with_names(&scenario.text, locale.names) {
-        Ok(script) => run(script, scenario.id, locale.lang, &mut runner).await,
+        Ok(scenario_run) => run(scenario_run, scenario.id, locale.lang, &mut runner).await,
         Err(mistake) => Err(mistake),
     };
     match played {
@@ -28,19 +28,20 @@ pub(super) async fn play(
     }
 }
 
-/// Returns `Ok(None)` if the job is cancelled.
+/// Plays a parsed scenario to its end and gives the example this `id`. Returns `Ok(None)` if the job is cancelled.
 pub(super) async fn run(
-    mut script: ScenarioRun,
+    mut scenario_run: ScenarioRun,
     id: Rc<str>,
     lang: Lang,
     runner: &mut JobRunner<Msg>,
 ) -> Result<Option<Box<PlayedExample>>, Text> {
-    while script.advance() {
-        if !runner.checkpoint(|| script.progress()).await {
+    while scenario_run.advance() {
+        let is_cancelled = !runner.checkpoint(|| scenario_run.progress()).await;
+        if is_cancelled {
             return Ok(None);
         }
     }
-    let mut played = script.finish(lang)?;
+    let mut played = scenario_run.finish(lang)?;
     played.example.id = id;
     Ok(Some(Box::new(played)))
 }

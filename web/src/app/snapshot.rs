@@ -103,6 +103,7 @@ struct ClientSnapshot {
     id: u64,
     /// The pending request: `x=8` for a write, or just the key for a read.
     waits_for: Option<String>,
+    /// The server that the pending request was last sent to.
     asked: Option<u64>,
     tries: u64,
     queued: u64,
@@ -122,6 +123,7 @@ pub(crate) fn snapshot(app: &App) -> JsValue {
     let progress = app.panels.current_lesson();
     let task = progress.and_then(|progress| homework_suffix(progress.lesson()));
     let hand_in = app.panels.hand_in(app.scene()).and_then(|hand_in| hand_in.suffix());
+    // Concatenate the two link suffixes. The result is `None` if both are missing.
     snapshot.task = task.into_iter().chain(hand_in).reduce(|task, hand_in| task + &hand_in);
     to_js(&snapshot)
 }

@@ -17,7 +17,7 @@ pub(super) struct Startup {
     pub(super) job: Job,
     /// The error messages about invalid attributes.
     pub(super) problems: Rc<[Text]>,
-    /// Whether the page has opened paused on the first steps.
+    /// Whether the page has opened paused on the "first steps" panel for new visitors.
     pub(super) awaits_play: bool,
 }
 
@@ -50,8 +50,8 @@ impl Startup {
     }
 }
 
-/// The session that a playground starts with. The full page without parameters shows a fixed opening, or only its
-/// result if the user prefers reduced motion. Any other playground gets the cluster that its attributes describe.
+/// The session that a playground starts with. The full page without parameters plays a fixed introduction, or shows
+/// only its result if the user prefers reduced motion. Otherwise, the attributes describe the cluster.
 fn first_session(options: &Options, reduced_motion: bool) -> Session {
     let mut session = if !options.is_plain_address {
         Session::with_config(options.config.clone(), options.seed)

@@ -19,7 +19,7 @@ use crate::page::frame;
 /// What an image is for, which decides its size, arrangement and theme.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Purpose {
-    /// The ring as it is on screen, with the logs below.
+    /// Requested by JavaScript: the ring as it is on screen, with the logs below.
     Script,
     Slide,
     /// Always in the light theme. An embed prints as a figure, with its caption.
@@ -41,13 +41,13 @@ impl App {
     fn clip_look(&self) -> Look {
         let appearance = &self.appearance;
         let scene = &self.drawing.scene;
-        // The full page shows every part, so there the example's choice counts.
+        // The full page shows every part, so its clip uses the parts that the example asks for.
         let (show, arrangement) = match scene.presentation().show {
             Some(show) if appearance.is_full_page => (show, Arrangement::of(show)),
             _ if Arrangement::of(appearance.show) == Arrangement::LogsOnly => (appearance.show, Arrangement::LogsOnly),
             _ => (appearance.show, Arrangement::RingOnly),
         };
-        // `appearance.layers` may be one caption's own, but a clip spans several captions.
+        // `appearance.layers` may apply to the current caption only. A clip spans several, so it uses the example's.
         let layers = if appearance.stop_picture != StopPicture::Sequence {
             scene.presentation().layers.unwrap_or(Layers::DEFAULT)
         } else {
@@ -64,7 +64,8 @@ impl App {
         }
     }
 
-    /// A figure that shows a sequence diagram by its example's choice has room for all of it, up to a limit.
+    /// Makes a figure tall enough for its whole sequence diagram, within limits. This applies only if the example,
+    /// rather than the element's attributes, asks for the diagram.
     pub(super) fn fit_sequence(&self, root: &web_sys::Element) {
         const HEIGHT_MIN: f64 = 180.0;
         const HEIGHT_MAX: f64 = 720.0;
@@ -72,8 +73,8 @@ impl App {
         if self.drawing.scene.example.as_ref().is_some_and(|open| open.has_left) {
             return;
         }
-        let is_chosen = self.appearance.show.has(PartSet::SEQUENCE) && !self.appearance.has_own_parts();
-        let height = if is_chosen {
+        let is_chosen_by_example = self.appearance.show.has(PartSet::SEQUENCE) && !self.appearance.has_own_parts();
+        let height = if is_chosen_by_example {
             let (mut clip, look, _) = self.clip();
             clip.sequence_height(&look)
         } else {

@@ -1,4 +1,7 @@
-//! Reads a trace in chunks.
+//! Reads a trace, the event log of any Raft implementation, as a background job.
+//!
+//! The bytes come from a JavaScript `TraceSource`: `open` returns the size, if known, and `next` returns each chunk.
+//! An [`Opening`] parses the chunks in small pieces, between which the job can yield or be cancelled.
 
 use js_sys::{Function, Promise, Reflect, Uint8Array};
 use playground_text::{Text, trace as words};
@@ -36,6 +39,7 @@ async fn parse_chunks(source: &JsValue, runner: &mut JobRunner<Msg>) -> Result<O
         let why = why.dyn_ref::<js_sys::Error>().map(|why| String::from(why.message()));
         words::not_read(&name, &why.unwrap_or_default())
     };
+    // Traces from other sites are refused.
     if get("isElsewhere").is_truthy() {
         return Err(words::elsewhere(&name));
     }
@@ -57,6 +61,7 @@ async fn parse_chunks(source: &JsValue, runner: &mut JobRunner<Msg>) -> Result<O
         }
     }
 
+    // The whole file has been read. Process its events, again in small steps.
     while opening.advance() {
         if !runner.checkpoint(|| opening.progress()).await {
             return Ok(None);

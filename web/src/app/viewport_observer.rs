@@ -44,7 +44,7 @@ pub(crate) struct ViewportObserver {
     on_visibility: Closure<dyn FnMut()>,
     /// Escape exits full screen, which does not always resize the window.
     on_full_screen: Closure<dyn FnMut()>,
-    sizes: Option<ResizeObserver>,
+    resize_observer: Option<ResizeObserver>,
     on_size: Closure<dyn FnMut(Vec<ResizeObserverEntry>)>,
     /// The elements whose sizes are observed.
     observed: Vec<Element>,
@@ -54,7 +54,7 @@ impl ViewportObserver {
     pub(crate) fn new(on_change: &Callback<ViewportChange>) -> ViewportObserver {
         let on_screen = on_change.reform(ViewportChange::OnScreen);
         let on_visibility = on_change.reform(|()| ViewportChange::Visibility);
-        let on_frame = on_change.reform(|()| ViewportChange::FrameSize);
+        let on_frame_size = on_change.reform(|()| ViewportChange::FrameSize);
         let on_resize = on_change.reform(size_change_of);
         ViewportObserver {
             is_on_screen: false,
@@ -68,8 +68,8 @@ impl ViewportObserver {
             }),
             document: None,
             on_visibility: Closure::new(move || on_visibility.emit(())),
-            on_full_screen: Closure::new(move || on_frame.emit(())),
-            sizes: None,
+            on_full_screen: Closure::new(move || on_frame_size.emit(())),
+            resize_observer: None,
             on_size: Closure::new(move |entries: Vec<ResizeObserverEntry>| {
                 for changed in entries.iter().map(ResizeObserverEntry::target) {
                     on_resize.emit(changed);
@@ -93,7 +93,7 @@ impl ViewportObserver {
         if let Some(observer) = &self.intersection {
             observer.observe(root);
         }
-        self.sizes = ResizeObserver::new(self.on_size.as_ref().unchecked_ref()).ok();
+        self.resize_observer = ResizeObserver::new(self.on_size.as_ref().unchecked_ref()).ok();
         if let Some(document) = &self.document {
             for (event, listener) in self.document_events() {
                 let _ = document.add_event_listener_with_callback(event, listener);
@@ -113,17 +113,19 @@ impl ViewportObserver {
 
     /// Observes the parts that currently exist: the logs and the event list come and go with their tabs.
     pub(crate) fn observe_parts(&mut self, root: &Element) {
-        let Some(sizes) = &self.sizes else { return };
+        let Some(resize_observer) = &self.resize_observer else {
+            return;
+        };
         let mut parts = vec![root.clone()];
         for selector in [".picture", ".story .scroller", ".sequence", logs::SCROLLER] {
             parts.extend(dom::find(root, selector));
         }
         if parts != self.observed {
             for old in self.observed.iter().filter(|old| !parts.contains(old)) {
-                sizes.unobserve(old);
+                resize_observer.unobserve(old);
             }
             for new in parts.iter().filter(|new| !self.observed.contains(new)) {
-                sizes.observe(new);
+                resize_observer.observe(new);
             }
             self.observed = parts;
         }
@@ -133,8 +135,8 @@ impl ViewportObserver {
         if let Some(observer) = self.intersection.take() {
             observer.disconnect();
         }
-        if let Some(sizes) = self.sizes.take() {
-            sizes.disconnect();
+        if let Some(resize_observer) = self.resize_observer.take() {
+            resize_observer.disconnect();
         }
         self.observed.clear();
         if let Some(document) = self.document.take() {

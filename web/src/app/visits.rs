@@ -44,8 +44,10 @@ impl App {
                 classroom.progress = None;
                 self.report_problems(ctx, Rc::new([error.problem()]));
             }
-            // Homework is tied to its cluster, but a lesson can be left for a link and resumed.
-            None => drop(classroom.progress.take_if(|progress| progress.lesson().is_homework())),
+            // The link has no lesson. That ends homework, which is tied to its cluster. A lesson can be resumed later.
+            None => {
+                classroom.progress.take_if(|progress| progress.lesson().is_homework());
+            }
         }
     }
 
@@ -77,12 +79,13 @@ impl App {
 
     pub(crate) fn store_visit(&self) {
         // If the write fails, an older visit must not be restored instead.
-        if VISIT.write(&self.visit()).is_none() {
+        let is_stored = VISIT.write(&self.visit()).is_some();
+        if !is_stored {
             VISIT.remove();
         }
     }
 
-    /// Reads a visit, which remains the page's state until its content has loaded.
+    /// Parses a visit and keeps its text, which [`App::visit`] returns until the visit's content has loaded.
     pub(super) fn begin_restoring(&mut self, text: Rc<str>) -> Option<Visit> {
         let visit = Visit::read(&text)?;
         self.loading_visit = Some(text);

@@ -1,4 +1,4 @@
-//! Applies an attribute that changes while the playground runs. `page/options.rs` reads those that it starts with.
+//! Applies an attribute that changes while the playground runs. `page/options.rs` reads the initial attributes.
 
 use playground_text::{Lang, Text};
 use raft_playground::model::zones::parse_zones;
@@ -71,14 +71,14 @@ impl Playground {
         is_valid
     }
 
-    /// Returns whether the open example has this step.
+    /// Goes to a step of the open example, and returns whether it exists. A *stop* is a step's zero-based index.
     fn go_to_step(&self, step: &str) -> bool {
         let open = self.with_app(|app| app.read(|_, scene, _| scene.example.clone()));
         let Some(open) = open.flatten() else { return false };
         let stop = open.example.parse_step(step);
         let is_valid = stop.is_ok();
         match stop {
-            // `AttributeChanged` would clear the message about a failed expectation.
+            // Send no `AttributeChanged` here: it would clear the message about a scenario's failed expectation.
             Ok(stop) => self.act(Action::GoToStop(stop)),
             Err(problem) => self.send(Msg::AttributeChanged(AttributeChange::Problem(problem))),
         }
@@ -86,7 +86,7 @@ impl Playground {
     }
 }
 
-/// The script passes an empty value for an attribute that has been removed.
+/// Parses `value`, or returns `default` if it is empty, which is how the script reports a removed attribute.
 fn parse_or<T>(value: &str, parse: fn(&str) -> Result<T, Text>, default: T) -> Result<T, Text> {
     if value.is_empty() { Ok(default) } else { parse(value) }
 }

@@ -1,7 +1,8 @@
 //! The API that the scripts in `web/clips/` call.
 //!
 //! A [`Clip`] holds its own copy of the history, so drawing never disturbs the playground. For an animation, the script
-//! calls [`Clip::plan`] and then [`Clip::frame`] for each frame. A strip or a poster takes a single call.
+//! calls [`Clip::plan`] and then [`Clip::frame`] for each frame. A *strip* (one image of numbered stills) or a
+//! *poster* (one still) takes a single call.
 
 use js_sys::Reflect;
 use playground_text::{Lang, Text, share};
@@ -15,6 +16,9 @@ use wasm_bindgen::prelude::*;
 use super::Playground;
 use crate::app::App;
 use crate::app::element_script::to_js;
+
+/// The index of the caption at which a figure opens.
+const FIRST_CAPTION: usize = 0;
 
 #[wasm_bindgen]
 impl Playground {
@@ -41,7 +45,7 @@ pub struct Clip {
     /// The playground's appearance, which a clip's options can override.
     look: Look,
     lang: Lang,
-    /// The most recently planned clip.
+    /// The animation that `plan` last prepared.
     film: Option<Film>,
 }
 
@@ -76,6 +80,7 @@ impl Clip {
                 Arrangement::LogsBelow => "ring logs",
                 Arrangement::RingOnly | Arrangement::Slide => "ring",
             },
+            // A layer is visible if hiding it changes the set.
             optional: Layers::OPTIONAL
                 .into_iter()
                 .filter(|name| layers.without(name) != Some(layers))
@@ -123,13 +128,13 @@ impl Clip {
     /// Fails if an option is invalid.
     pub fn poster(&mut self, options: &JsValue) -> Result<String, JsError> {
         let (_, look) = self.parse_options(options).map_err(|problem| self.error(&problem))?;
-        Ok(self.clip.poster(Some(0), &look).to_string())
+        Ok(self.clip.poster(Some(FIRST_CAPTION), &look).to_string())
     }
 
-    /// Returns the sentence that stands for a figure, and its time in microseconds. For an example, it is the first
-    /// caption.
+    /// Returns the description of a figure's opening moment, and that moment's time in microseconds. An example is
+    /// described by its first caption.
     pub fn opening(&mut self) -> JsValue {
-        let poster = self.clip.choose_poster(Some(0), &self.look);
+        let poster = self.clip.choose_poster(Some(FIRST_CAPTION), &self.look);
         to_js(&(poster.description(), poster.now_us as f64))
     }
 

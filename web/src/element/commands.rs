@@ -52,6 +52,7 @@ impl Playground {
     }
 
     /// Partitions the network. `groups` holds each server's group, or a negative number for an isolated server.
+    /// For example, `[0, 0, 1, 1, -1]` splits five servers into {S1, S2}, {S3, S4} and S5 alone.
     pub fn partition(&self, groups: &[i32]) {
         let last_group = groups.iter().copied().max().unwrap_or_default();
         let groups = (0..=last_group).map(|group| members_of(group, groups)).collect();
@@ -81,7 +82,7 @@ impl Playground {
         };
         answer.map_err(|problem| {
             let error = JsError::new(&self.localize(&problem));
-            // Only scripts evaluate conditions, and readers need not see a script's mistakes.
+            // Show the error on the page too, except for a condition ("holds"), which only concerns the calling script.
             if kind != "holds" {
                 self.send(Msg::AttributeChanged(AttributeChange::Problem(problem)));
             }

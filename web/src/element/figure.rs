@@ -55,7 +55,7 @@ struct RequestedImage {
     step: Option<u64>,
 }
 
-/// A scenario with this line in its header, instead of any other with the same heading.
+/// Returns the scenario with the line `heading: value` in its header, replacing any line with the same heading.
 #[wasm_bindgen(js_name = withHeading)]
 pub fn script_with_heading(text: &str, heading: &str, value: &str) -> String {
     with_heading(text, heading, value)
@@ -95,6 +95,7 @@ impl Figure {
             }
         };
         let played = run.finish(self.options.lang);
+        // A scenario that parses is refused only if it exceeds a limit. Other failures are in `played.failure`.
         self.exceeds_limit = played.is_err();
         let played = played.map_err(|why| self.error(&why))?;
 
@@ -141,7 +142,7 @@ impl Figure {
         Ok(())
     }
 
-    /// Opens the scenario or the example at a step, if there is one.
+    /// Opens the scenario or the example at a step. Does nothing if neither has been loaded.
     pub fn open(&mut self, step: &str) -> Result<(), JsError> {
         let Some(example) = self.example.clone() else {
             return Ok(());
@@ -164,6 +165,7 @@ impl Figure {
         let look = self.look();
         if look.is_sequence {
             let scene = self.session.scene();
+            // `reached` counts the captions shown so far, so the current one's index is one less.
             let stop = scene.example.as_ref().and_then(|open| open.reached.checked_sub(1));
             let sequence = self.clip().sequence(stop, &look);
             return self.svg_and_alt_text(sequence);

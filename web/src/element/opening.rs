@@ -18,7 +18,8 @@ impl Playground {
     /// Fails if the code is invalid, leaving the playground unchanged.
     #[wasm_bindgen(js_name = setState)]
     pub fn open(&self, code: &str) -> Result<bool, JsError> {
-        self.open_code(code, false)
+        let may_take_time = false;
+        self.open_code(code, may_take_time)
     }
 
     /// Opens a code and shows any problem with it. If `may_take_time` is set, a long history is replayed as a job.
@@ -82,6 +83,7 @@ impl Playground {
     /// Shows why the script could not load the requested file.
     #[wasm_bindgen(js_name = notOpened)]
     pub fn not_opened(&self, why: &str) {
+        // `why` is already worded. `trace::name` only wraps it in a `Text`.
         self.send(Msg::Failed(playground_text::trace::name(why)));
     }
 

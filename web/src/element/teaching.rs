@@ -1,4 +1,7 @@
 //! The API that the editor and the class list in `web/teaching/` call.
+//!
+//! A *draft* is the scenario text in the editor. The *class list* grades the links that students hand in. A *notice* is
+//! a callback to the element's script.
 
 use playground_text::Lang;
 use raft_playground::model::library::Library;
@@ -13,7 +16,7 @@ use crate::ui::Intent;
 
 #[wasm_bindgen]
 impl Playground {
-    /// Pauses playback and sends the `class` notice.
+    /// Pauses playback and sends the `class` notice, which asks the script to open the class list.
     #[wasm_bindgen(js_name = openClass)]
     pub fn open_class(&self) {
         self.send(Msg::User(Intent::OpenClass));

@@ -1,4 +1,4 @@
-//! The words below a figure: an example's caption, or else the latest news.
+//! The text below a figure: the open example's current caption, or else a headline about the cluster's state.
 //!
 //! All captions are rendered on top of each other, so that the box is as tall as the longest one at every step. The
 //! style sheet normally shows only the current caption.
@@ -60,7 +60,8 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
-/// One for each stop. A scenario without captions has only its description, if that.
+/// Renders the caption of each [`Stop`], a moment at which the example pauses. A scenario without captions shows its
+/// description instead, and the result is empty if it has neither.
 fn render_captions(open: &OpenExample, Props { guess, ui, .. }: &Props) -> Vec<Html> {
     let example = &open.example;
     if !example.has_captions() && example.text.is_empty() {
@@ -72,8 +73,8 @@ fn render_captions(open: &OpenExample, Props { guess, ui, .. }: &Props) -> Vec<H
         html! {
             <>
                 { for text.lines().map(|line| html! { <p>{ prose(line, ui.locale) }</p> }) }
-                if let Some((all, _)) = stop.choices() {
-                    { prediction::choices(all, pending_guess, ExerciseInput::Choose, ui) }
+                if let Some((choices, _)) = stop.choices() {
+                    { prediction::choices(choices, pending_guess, ExerciseInput::Choose, ui) }
                 }
             </>
         }

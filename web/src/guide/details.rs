@@ -66,7 +66,8 @@ pub(crate) fn scroll_to_stage(root: &Element) {
     };
     let bottom_of = |selector| dom::find(&panel, selector).map_or(0.0, |part| part.get_bounding_client_rect().bottom());
 
-    if stage.get_attribute("aria-current").is_none() {
+    let has_next_stage = stage.get_attribute("aria-current").is_some();
+    if !has_next_stage {
         // If space is tight, the write's outcome takes priority over its stages.
         panel.set_scroll_top(0);
         let room = panel.get_bounding_client_rect().bottom() - bottom_of(".fate");
@@ -75,14 +76,14 @@ pub(crate) fn scroll_to_stage(root: &Element) {
         }
     }
 
-    let below = stage.get_bounding_client_rect().bottom() - panel.get_bounding_client_rect().bottom();
+    let hidden_below = stage.get_bounding_client_rect().bottom() - panel.get_bounding_client_rect().bottom();
     // The sticky parts at the top would cover the stage.
     let top = f64::max(bottom_of(".heading"), bottom_of(".fate"));
-    let above = top - stage.get_bounding_client_rect().top();
-    let distance = if below > 0.0 {
-        round_to_stage(&panel, top, below + MARGIN_PX)
+    let hidden_above = top - stage.get_bounding_client_rect().top();
+    let distance = if hidden_below > 0.0 {
+        round_to_stage(&panel, top, hidden_below + MARGIN_PX)
     } else {
-        -f64::max(above, 0.0)
+        -f64::max(hidden_above, 0.0)
     };
     dom::scroll_down(&panel, distance);
 }
@@ -94,8 +95,8 @@ fn round_to_stage(panel: &Element, top: f64, distance: f64) -> f64 {
         return distance;
     };
     let stages = (0..stages.length()).filter_map(|index| stages.item(index)?.dyn_into::<Element>().ok());
-    let mut above = stages.map(|stage| stage.get_bounding_client_rect().top() - top - GAP_PX);
-    above.find(|&above| above >= distance).unwrap_or(distance)
+    let mut offsets = stages.map(|stage| stage.get_bounding_client_rect().top() - top - GAP_PX);
+    offsets.find(|&offset| offset >= distance).unwrap_or(distance)
 }
 
 fn heading(props: &Props, title: Html, buttons: Html) -> Html {

@@ -140,10 +140,11 @@ fn caption(props: &Props) -> Html {
 
     // What the caption points at. The table of outcomes includes the logs, so it replaces the entries.
     let entries: &[u64] = if shows_outcomes { &[] } else { &stop.entries };
+    let is_log_table_visible = logs.is_none();
     let look_at = if open.is_tour() || shows_outcomes {
         None
     } else {
-        describe_targets(stop, entries, logs.is_none())
+        describe_targets(stop, entries, is_log_table_visible)
     };
     let is_about_entries = open.is_tour() || !entries.is_empty();
     let shown_logs = if is_about_entries { logs.as_ref() } else { None };
@@ -196,6 +197,7 @@ pub(crate) fn verdict(open: &OpenExample, guess: Option<usize>, locale: Locale) 
     if open.is_running {
         return None;
     }
+    // The question was asked at the previous stop.
     let previous_stop = open.example.stops.get(open.reached.checked_sub(2)?)?;
     let (choices, right) = previous_stop.choices()?;
     Some(prediction::verdict(choices, guess?, right, locale))
@@ -253,21 +255,21 @@ fn outcomes_table(example: &Example, locale: Locale) -> Html {
 }
 
 /// "Look at S1, S3 and entries 3 and 4 in the logs." If the logs are hidden, the entries are shown below this text.
-fn describe_targets(stop: &Stop, entries: &[u64], has_logs: bool) -> Option<Text> {
+fn describe_targets(stop: &Stop, entries: &[u64], is_log_table_visible: bool) -> Option<Text> {
     let servers = stop.servers.iter().map(|&server| story::server(server));
     let clients = stop.clients.iter().map(|&client| words::client(client));
-    let entries = name_entries(entries, has_logs);
+    let entries = name_entries(entries, is_log_table_visible);
     let targets: Vec<Text> = servers.chain(clients).chain(entries).collect();
     (!targets.is_empty()).then(|| words::look_at(targets))
 }
 
-fn name_entries(indexes: &[u64], has_logs: bool) -> Option<Text> {
+fn name_entries(indexes: &[u64], is_log_table_visible: bool) -> Option<Text> {
     let list = || -> Vec<Text> { indexes.iter().map(|&index| words::index(index)).collect() };
     match *indexes {
         [] => None,
-        [index] if has_logs => Some(words::entry(index)),
+        [index] if is_log_table_visible => Some(words::entry(index)),
         [index] => Some(words::entry_below(index)),
-        _ if has_logs => Some(words::entries(list())),
+        _ if is_log_table_visible => Some(words::entries(list())),
         _ => Some(words::entries_below(list())),
     }
 }

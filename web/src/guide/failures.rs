@@ -37,7 +37,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let copy_button = html! {
         <button class="ask" onclick={ui.click(Intent::Share("table"))}>{ words::copy_link().text(locale) }</button>
     };
-    let method = words::method(
+    let methodology = words::method(
         config.disk.write_us_min,
         config.disk.write_us_max,
         Zones::INNER_ROUND_TRIP_US,
@@ -63,7 +63,7 @@ pub(crate) fn view(props: &Props) -> Html {
             { outage_table(table, ui) }
             <p class="remark">{ words::no_prediction().text(locale) }</p>
             <>{ for table.notes().iter().map(|note| html! { <p class="remark">{ note.text(locale) }</p> }) }</>
-            <p class="hint">{ method.text(locale) }</p>
+            <p class="hint">{ methodology.text(locale) }</p>
         </section>
     }
 }
@@ -127,8 +127,8 @@ fn timeout_warning(table: &FailureTable, ShortTimeout { slowest_us, better_us }:
     }
 }
 
-/// The whole row is clickable. The button inside is for keyboard users, and its click bubbles up to the row. The key
-/// keeps a pressed row in place when zones are added or removed.
+/// One outage's row, all of which is clickable. The button inside is for keyboard users, and its click bubbles up.
+/// Yew's `key` keeps a pressed row in place when zones are added or removed.
 fn outage_row(nth: usize, row: &FailureRow, zones: &Zones, ui: &Ui) -> Html {
     // `server` is set if one more server fails in addition to the zone.
     let (name, server) = match row.outage {
@@ -150,7 +150,7 @@ fn outage_row(nth: usize, row: &FailureRow, zones: &Zones, ui: &Ui) -> Html {
         <tr key={nth} class={server.map(|_| "further")} onclick={ui.click(Action::OpenOutage(row.outage))}>
             <th scope="row">
                 <button class="ask">
-                    // The row above names the zone.
+                    // With a further failed server, only screen readers get the zone's name: the row above shows it.
                     <span class={server.map(|_| "unseen")}>{ name.text(locale) }{ " " }</span>
                     { server.map(|server| words::and_server(server).text(locale)) }
                 </button>

@@ -1,5 +1,5 @@
-//! The figure of the rules: each clause has a switch and lights up when it applies. Below the clauses are the lines of
-//! `raft-core` that ran.
+//! Raft's rules, as in the paper's figure 2: each clause has a switch and lights up when it applies. Below the clauses
+//! are the lines of `raft-core` that ran.
 //!
 //! Nothing here is a live region, and the switches' names never change: the announcer reports what happens.
 //!
@@ -36,8 +36,8 @@ pub(crate) struct Props {
 pub(crate) fn view(props: &Props) -> Html {
     let locale = props.ui.locale;
     let quoted = props.lights.quoted.as_ref().map(|quote| quote.act.clause);
-    let row = |&clause: &Clause| {
-        let row = FigureRow {
+    let clause_part = |&clause: &Clause| {
+        let row_props = ClauseProps {
             clause,
             light: props.lights.of(clause).cloned(),
             is_quoted: quoted == Some(clause),
@@ -46,7 +46,7 @@ pub(crate) fn view(props: &Props) -> Html {
             is_readonly: props.is_readonly,
             ui: props.ui.clone(),
         };
-        Part::new(self::row, row).html()
+        Part::new(clause_row, row_props).html()
     };
     html! {
         <section class="figure" role={props.is_in_tab.then_some("tabpanel")} aria-label={words::title().text(locale)}>
@@ -55,7 +55,7 @@ pub(crate) fn view(props: &Props) -> Html {
                     { for FIGURE.iter().map(|(heading, clauses)| html! {
                         <div role="group" aria-label={heading().text(locale)}>
                             <h2 aria-hidden="true">{ heading().text(locale) }</h2>
-                            { for clauses.iter().map(row) }
+                            { for clauses.iter().map(clause_part) }
                         </div>
                     }) }
                 </div>
@@ -68,7 +68,7 @@ pub(crate) fn view(props: &Props) -> Html {
 }
 
 #[derive(PartialEq)]
-struct FigureRow {
+struct ClauseProps {
     clause: Clause,
     light: Option<Light>,
     is_quoted: bool,
@@ -78,8 +78,8 @@ struct FigureRow {
     ui: Ui,
 }
 
-fn row(row: &FigureRow) -> Html {
-    let FigureRow { clause, is_on, .. } = *row;
+fn clause_row(row: &ClauseProps) -> Html {
+    let ClauseProps { clause, is_on, .. } = *row;
     let ui = &row.ui;
     let rule = clause.rule();
     let is_locked = row.refusal.is_some() || row.is_readonly;
@@ -97,7 +97,7 @@ fn row(row: &FigureRow) -> Html {
         Some(rule) => ui.click(Action::Do(Command::SetRule { rule, on: !is_on })),
         None => ui.click(point()),
     };
-    // A click leaves the focus here, but the reader wants to see the active clause.
+    // Only keyboard focus quotes this clause. The focus left by a click must not hide the active clause's source.
     let on_focus = ui.on_some(move |event: FocusEvent| dom::closest(&event, ".clause:focus-visible").map(|_| point()));
 
     let class = classes!(

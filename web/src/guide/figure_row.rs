@@ -30,6 +30,7 @@ pub(crate) struct Props {
 #[derive(PartialEq)]
 pub(crate) enum Prompt {
     Nothing,
+    /// Invites the reader to click a server to crash it.
     Crash,
     CrashOrRestart,
     /// What came of the reader's action, in a figure that has no caption to say so.
@@ -168,7 +169,7 @@ fn step_buttons(open: &OpenExample, ui: &Ui) -> Html {
     };
     // On the way to a caption, Back returns to the one that was just left.
     let step = open.reached + usize::from(open.is_running);
-    // Steps count from 1 and stops from 0, so the previous step's stop is `step - 2`.
+    // Steps count from 1, but `GoToStop` takes an index: from step 3, Back goes to step 2, whose index is 1.
     let back = step.checked_sub(2).map(|stop| ui.click(Action::GoToStop(stop)));
     html! {
         <div class="buttons">

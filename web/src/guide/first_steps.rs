@@ -26,7 +26,7 @@ pub(crate) struct Props {
     /// Shown instead of the steps, until the user has done something.
     invitation: Option<Text>,
     /// Whether the crash key would crash the leader.
-    is_leader_marked: bool,
+    shortcut_targets_leader: bool,
     /// The step at which the user left the tour.
     tour_step: usize,
     ui: Ui,
@@ -50,7 +50,7 @@ impl Props {
             is_any_down: !scene.situation.down.is_empty(),
             done: scene.first_steps.map(|step| step.is_done),
             invitation: is_inviting(scene).then(|| invitation(scene)),
-            is_leader_marked: scene.marked.is_none_or(|marked| scene.leaders.first() == Some(&marked)),
+            shortcut_targets_leader: scene.marked.is_none_or(|marked| scene.leaders.first() == Some(&marked)),
             tour_step,
             ui,
         }
@@ -123,10 +123,10 @@ fn step_item(props: &Props, index: usize) -> Html {
     let locale = props.ui.locale;
     // A finished step can still have an instruction, such as to heal the network, and that must not look done.
     let is_done = props.done[index] && props.instructions[index].is_none();
-    let (label, other_way) = match (&props.instructions[index], index) {
+    let (label, shortcut) = match (&props.instructions[index], index) {
         (Some(instruction), _) => (instruction.clone(), None),
         (None, WRITE_STEP) => (words::write(), WRITE.shortcut()),
-        (None, CRASH_STEP) if props.is_leader_marked => (words::crash_leader(), TOGGLE_SERVER.shortcut()),
+        (None, CRASH_STEP) if props.shortcut_targets_leader => (words::crash_leader(), TOGGLE_SERVER.shortcut()),
         (None, CRASH_STEP) => (words::crash_leader(), None),
         (None, PARTITION_STEP) if props.is_any_down && !is_done => (words::restart_and_cut_off(), None),
         (None, PARTITION_STEP) => (words::cut_off_leader(), PARTITION.shortcut()),
@@ -137,8 +137,8 @@ fn step_item(props: &Props, index: usize) -> Html {
             <button class={is_done.then_some("done")} onclick={props.ui.click(Action::TakeFirstStep(index))}>
                 { goals::tick(is_done, locale) }
                 <span>{ label.text(locale) }</span>
-                if let Some(other_way) = other_way {
-                    <small>{ other_way }</small>
+                if let Some(shortcut) = shortcut {
+                    <small>{ shortcut }</small>
                 }
             </button>
         </li>
@@ -164,9 +164,9 @@ fn next_instruction(FirstStep { is_done, stage }: FirstStep) -> Option<Text> {
 
 /// The action that the first steps suggest next.
 pub(crate) fn hint(scene: &Scene) -> Option<Hint> {
-    let newest = scene.leaders.first().copied();
-    if newest.is_none() && !scene.playing && scene.first_steps.iter().all(|step| !step.is_done) {
+    let newest_leader = scene.leaders.first().copied();
+    if newest_leader.is_none() && !scene.playing && scene.first_steps.iter().all(|step| !step.is_done) {
         return Some(Hint::Play);
     }
-    scene.first_steps.iter().find_map(|step| step.hint(newest))
+    scene.first_steps.iter().find_map(|step| step.hint(newest_leader))
 }

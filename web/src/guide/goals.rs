@@ -29,10 +29,11 @@ pub(crate) fn tick(is_met: bool, locale: Locale) -> Html {
 
 /// A caption's goals, with the progress toward each.
 pub(crate) fn list(goals: &[Rc<str>], percents: &[u8], locale: Locale) -> Html {
-    let goal = |(words, &percent): (&Rc<str>, &u8)| {
+    let goal = |(text, &percent): (&Rc<str>, &u8)| {
+        let is_met = percent == 100;
         html! {
-            <li class={(percent == 100).then_some("met")}>
-                { tick(percent == 100, locale) }<span>{ prose(words, locale) }</span>
+            <li class={is_met.then_some("met")}>
+                { tick(is_met, locale) }<span>{ prose(text, locale) }</span>
                 if (1..100).contains(&percent) {
                     <small>{ practice::percent(percent.into()).text(locale) }</small>
                 }
@@ -48,7 +49,7 @@ pub(crate) fn list(goals: &[Rc<str>], percents: &[u8], locale: Locale) -> Html {
     }
 }
 
-/// Scrolls a puzzle's panel until the first open goal is in sight, or the result once there is none.
+/// Scrolls a puzzle's panel to its first unmet goal. Once all are met, scrolls to the top, where the result is.
 pub(crate) fn scroll_to_open_goal(root: &Element) {
     let Some(panel) = dom::find(root, ".puzzle .said") else {
         return;

@@ -17,7 +17,7 @@ pub(crate) fn summary(hand_in: &HandIn, ui: &Ui) -> Html {
     } else {
         words::change_hand_in()
     };
-    let between = if hand_in.name.is_empty() || hand_in.answer.is_empty() {
+    let separator = if hand_in.name.is_empty() || hand_in.answer.is_empty() {
         " "
     } else {
         " · "
@@ -26,7 +26,7 @@ pub(crate) fn summary(hand_in: &HandIn, ui: &Ui) -> Html {
         <p class="hand-in">
             if !hand_in.is_empty() {
                 <b>{ hand_in.name.to_string() }</b>
-                { between }
+                { separator }
                 <span>{ hand_in.answer.to_string() }</span>
             }
             <button class="ask" popovertarget="hand-in">{ label.text(ui.locale) }</button>
@@ -34,6 +34,7 @@ pub(crate) fn summary(hand_in: &HandIn, ui: &Ui) -> Html {
     }
 }
 
+/// The popover in which the student types a name and an answer, and copies the link to hand in.
 pub(crate) fn form((hand_in, share_status, ui): &(HandIn, ShareStatus, Ui)) -> Html {
     let on_input = |edit: fn(Rc<str>) -> LessonIntent| {
         ui.on_some(move |event: InputEvent| Some(edit(dom::typed_text(&event)?.into())))

@@ -36,7 +36,7 @@ pub(crate) fn view(props: &Props) -> Html {
         let count = words::nth_of(progress.nth() as u64 + 1, lesson.moments.len() as u64);
         (words::lesson(), count, words::close())
     };
-    // An example shows its own title.
+    // An untitled moment uses the lesson's title. Its example's title already appears in the guide below.
     let title = match &*moment.title {
         "" if is_homework => lesson.title.to_string(),
         "" => lesson.name(props.library.as_deref(), ui.locale.lang),
@@ -110,7 +110,7 @@ fn progress_bar(props: &Props) -> Html {
     }
 }
 
-/// The link contains the task and everything the student has done.
+/// The buttons that hand in and restart homework. Handing in copies a link with the task and the student's work.
 fn homework_buttons(props: &Props) -> Html {
     let ui = &props.ui;
     html! {

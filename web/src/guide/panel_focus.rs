@@ -44,8 +44,8 @@ pub(crate) fn has_details(scene: &Scene) -> bool {
     scene.details.is_some() || scene.selection == Selection::Guarantees || scene.branch_list.is_some()
 }
 
-/// Whether the open panel should take the focus. The user opens these panels to act, and their buttons are far from the
-/// ring.
+/// Whether the open panel should take the focus. These panels are opened for their buttons, which are many Tab
+/// presses away from the ring.
 fn takes_focus(scene: &Scene) -> bool {
     matches!(
         scene.details.as_deref(),
@@ -68,6 +68,7 @@ impl PanelFocus {
         let focused = root.and_then(focused);
         let is_in = |area| focused.as_ref().is_some_and(|element| dom::is_inside(element, area));
         let is_in_panel = is_in(PANEL);
+        // The panel is closing. Move the focus back only if it was moved in and is still there.
         if !is_open {
             self.is_move_pending = self.has_moved_in && is_in_panel;
             self.has_moved_in = false;
@@ -88,7 +89,8 @@ impl PanelFocus {
     }
 
     pub(crate) fn after_render(&mut self, root: &Element, scene: &Scene) {
-        if std::mem::take(&mut self.is_move_pending) {
+        if self.is_move_pending {
+            self.is_move_pending = false;
             if has_panel(scene) {
                 self.enter_panel(root, scene);
             } else if let Some(opener) = self.opener.take() {
@@ -111,11 +113,11 @@ impl PanelFocus {
             return;
         }
         let panel = || dom::find(root, PANEL).or_else(|| dom::find(root, "[role=tabpanel]"));
-        let near = part.filter(|part| part.is_connected()).or_else(panel);
-        if let Some(near) = &near {
-            let _ = near.set_attribute("tabindex", "-1");
+        let fallback = part.filter(|part| part.is_connected()).or_else(panel);
+        if let Some(fallback) = &fallback {
+            let _ = fallback.set_attribute("tabindex", "-1");
         }
-        focus_without_scrolling(near.as_ref().unwrap_or(root));
+        focus_without_scrolling(fallback.as_ref().unwrap_or(root));
     }
 
     /// Focuses a panel that has opened, if it takes the focus or hides its opener.

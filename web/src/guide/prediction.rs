@@ -31,17 +31,18 @@ pub(crate) fn choices(
     }
 }
 
-/// Tells the user whether the guess was right.
+/// Tells the user whether the guess was right. `guess` and `right` are indexes into `options`.
 pub(crate) fn verdict(options: &[impl AsRef<str>], guess: usize, right: usize, locale: Locale) -> Html {
     let choice = |nth: usize| plain(options[nth].as_ref(), locale.names);
-    let (class, sign, words) = if guess == right {
+    let (class, sign, message) = if guess == right {
         ("guess right", "✓ ", words::right(&choice(guess)))
     } else {
         ("guess", "✗ ", words::wrong(&choice(guess), &choice(right)))
     };
-    html! { <p {class}><span aria-hidden="true">{ sign }</span>{ words.text(locale) }</p> }
+    html! { <p {class}><span aria-hidden="true">{ sign }</span>{ message.text(locale) }</p> }
 }
 
+/// The panel that asks what the cluster will do next, and then explains the answer.
 pub(crate) fn view((prediction, ui): &(Prediction, Ui)) -> Html {
     let options: Vec<String> = prediction.choices.iter().map(|choice| choice.text(ui.locale)).collect();
     let question = prediction.question.text(ui.locale);

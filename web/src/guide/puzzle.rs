@@ -1,8 +1,8 @@
 //! A puzzle in progress: its task, goals, moves and hint, and the explanation once it is solved. The model solution is
 //! shown like any other example.
 //!
-//! A puzzle is an example whose first stop states the task and whose last stop explains the solution. Going to stop 0
-//! starts again, and going to the next stop shows the model solution.
+//! A puzzle is an example, which is a history with captions at its *stops*. The first stop states the task, and the
+//! last explains the solution. Going to stop 0 starts again, and going to the next stop shows the model solution.
 //!
 //! The session judges the user's [`Attempt`]; this module only shows the result. An attempt is open, solved or void,
 //! which means that it does not count. An attempt that came from a link gets different feedback, because it may be
@@ -58,7 +58,10 @@ pub(crate) fn view(props: &Props) -> Html {
     let is_solved = matches!(attempt.outcome, AttemptResult::Solved { .. });
     let class = classes!("example", "puzzle", is_solved.then_some("solved"));
     let can_hand_in = is_solved || !puzzle.has_solution;
-    let work = props.hand_in.as_ref().filter(|work| can_hand_in || !work.is_empty());
+    let submission = props
+        .hand_in
+        .as_ref()
+        .filter(|submission| can_hand_in || !submission.is_empty());
 
     html! {
         <section {class} role="tabpanel" aria-label={words::puzzle().text(locale)}>
@@ -73,8 +76,8 @@ pub(crate) fn view(props: &Props) -> Html {
                 if !is_solved {
                     <p class="may">{ allowed_moves(&attempt.allowed, locale) }</p>
                 }
-                if let Some(work) = work {
-                    { hand_in::summary(work, ui) }
+                if let Some(submission) = submission {
+                    { hand_in::summary(submission, ui) }
                 }
             </div>
             // Outside the scrolling area, so that it is always visible.
@@ -132,7 +135,8 @@ fn result_or_hint(props: &Props, puzzle: &Puzzle, explanation: &Stop) -> Html {
     }
 }
 
-/// Moves can contain commas and "or", so they are joined here and passed on as a single item.
+/// The sentence that lists the allowed moves. A move can itself contain commas and "or", so the moves are joined here
+/// and passed to the template as a single item.
 fn allowed_moves(moves: &[Text], locale: Locale) -> String {
     // In Chinese, "、" separates the items of a list, so a list of such lists needs semicolons.
     let has_inner_list = moves.iter().any(|allowed| allowed.text(locale).contains('、'));
@@ -196,10 +200,12 @@ fn feedback(props: &Props) -> Html {
 }
 
 fn are_all_solved(props: &Props) -> bool {
-    let mut all = props.library.iter().flat_map(|library| library.puzzles());
-    all.all(|puzzle| props.solved.moves(&puzzle.id).is_some())
+    let mut puzzles = props.library.iter().flat_map(|library| library.puzzles());
+    puzzles.all(|puzzle| props.solved.moves(&puzzle.id).is_some())
 }
 
+/// The buttons for the attempt's current state.
+///
 /// The first button keeps its element, and therefore the focus, when "Hint" is replaced by the solution button.
 fn buttons(props: &Props, puzzle: &Puzzle) -> Vec<Html> {
     let Props { attempt, ui, .. } = props;

@@ -3,7 +3,7 @@
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
-/// Selectors for the texts that a class reads, in reading order.
+/// Selectors for the texts that the audience reads (the teacher's note and the example's caption), in reading order.
 const TEXTS: [&str; 2] = [".lesson > .words-of-author", ".example > .said"];
 /// Overflow smaller than this is just a margin.
 const UNREAD_PX_MIN: i32 = 12;
@@ -22,16 +22,16 @@ fn texts(root: &Element) -> impl Iterator<Item = Element> {
 /// Scrolls an overflowing text by most of a page, since a remote cannot scroll. Returns whether anything moved.
 pub(crate) fn scroll_page(root: &Element, direction: Direction) -> bool {
     for text in texts(root) {
-        let before = text.scroll_top();
+        let old_scroll_top = text.scroll_top();
         let height = text.client_height();
         // A fifth of the page stays in sight, so that readers keep their place.
         let distance = height * 4 / 5;
         if direction == Direction::Backward {
-            text.set_scroll_top(before - distance);
-        } else if text.scroll_height() - height - before >= UNREAD_PX_MIN {
-            text.set_scroll_top(before + distance);
+            text.set_scroll_top(old_scroll_top - distance);
+        } else if text.scroll_height() - height - old_scroll_top >= UNREAD_PX_MIN {
+            text.set_scroll_top(old_scroll_top + distance);
         }
-        if text.scroll_top() != before {
+        if text.scroll_top() != old_scroll_top {
             return true;
         }
     }

@@ -74,20 +74,20 @@ pub(crate) struct Props {
 
 pub(crate) fn view(props: &Props) -> Html {
     let Props { story, lines, ui, .. } = props;
-    let left_out = story.len() - lines;
-    let on_seen = ui.on_some(|event: Event| dom::closest(&event, ".scroller").map(Intent::StoryScrolled));
-    let on_focus = on_seen.reform(|event: FocusEvent| event.into());
+    let unrendered_lines = story.len() - lines;
+    let on_viewport_change = ui.on_some(|event: Event| dom::closest(&event, ".scroller").map(Intent::StoryScrolled));
+    let on_focus = on_viewport_change.reform(|event: FocusEvent| event.into());
     html! {
         <section class="story" role="tabpanel" aria-label={controls::what_happened().text(ui.locale)}>
-            if let Some(count) = props.quorum {
-                { quorum_banner(count, ui.locale) }
+            if let Some(quorum) = props.quorum {
+                { quorum_banner(quorum, ui.locale) }
             }
             <ol
                 class="scroller"
                 tabindex="0"
                 role="list"
                 aria-label={controls::what_happened().text(ui.locale)}
-                onscroll={on_seen}
+                onscroll={on_viewport_change}
                 onfocusin={on_focus.clone()}
                 onfocusout={on_focus}
                 onkeydown={|event: KeyboardEvent| on_key(&event)}
@@ -97,9 +97,9 @@ pub(crate) fn view(props: &Props) -> Html {
                 if story.is_empty() && props.is_new {
                     <li class="nothing">{ controls::nothing_happened().text(ui.locale) }</li>
                 }
-                if left_out > 0 {
+                if unrendered_lines > 0 {
                     <li class="left-out" aria-hidden="true">
-                        <svg width="1" height={(left_out * LINE_HEIGHT_PX_TYPICAL).to_string()} />
+                        <svg width="1" height={(unrendered_lines * LINE_HEIGHT_PX_TYPICAL).to_string()} />
                     </li>
                 }
             </ol>
@@ -122,7 +122,7 @@ fn line(index: usize, props: &Props) -> Html {
     Part::new(item, item_props).keyed(props.keys.key(number))
 }
 
-/// Without a majority, the list is all retries, none of which says why the cluster is stuck.
+/// Says whether the cluster has a majority. Without one, the events are all retries, which don't say why it is stuck.
 fn quorum_banner(quorum: Quorum, locale: Locale) -> Html {
     let [verdict, detail] = quorum.summary().map(|text| text.text(locale));
     html! { <p class={classes!("quorum", (!quorum.is_met()).then_some("lost"))}><b>{ verdict }</b>{ detail }</p> }

@@ -93,20 +93,20 @@ pub(crate) fn verdict((properties, ui): &(Rc<[Property]>, Ui)) -> Html {
         return Html::default();
     }
     let violated = properties.iter().find(|property| property.violation.is_some());
-    let (sign, words) = match violated {
+    let (sign, message) = match violated {
         None => ("✓ ", words::all_hold(properties.len() as u64)),
         Some(property) => ("✗ ", words::is_violated(property.name.clone())),
     };
-    let words = words.text(ui.locale);
+    let label = message.text(ui.locale);
     let on_click = ui.click(Action::Select(Selection::Guarantees));
     html! {
         <button
             class={classes!("verdict", violated.map(|_| "violated"))}
-            title={words.clone()}
-            aria-label={words.clone()}
+            title={label.clone()}
+            aria-label={label.clone()}
             onclick={on_click}
         >
-            { sign }<span>{ words }</span>
+            { sign }<span>{ label }</span>
         </button>
     }
 }
@@ -116,8 +116,11 @@ fn on_key(event: &KeyboardEvent) {
     if dom::has_modifier(event) {
         return;
     }
-    let list = dom::closest(event, "[role=tablist]");
-    if list.is_some_and(|list| crate::ui::popover::move_focus(&list, &event.key())) {
+    let Some(list) = dom::closest(event, "[role=tablist]") else {
+        return;
+    };
+    let has_moved = crate::ui::popover::move_focus(&list, &event.key());
+    if has_moved {
         dom::consume(event);
     }
 }

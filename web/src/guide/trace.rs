@@ -50,6 +50,7 @@ pub(crate) fn violations((trace, ui): &(TraceHandle, Ui)) -> Html {
         <section class="broken" role="tabpanel" aria-label={words::guarantees().text(locale)}>
             if let Some((first, others)) = trace.broken.split_first() {
                 { explanation(first, ui) }
+                // The consequences of the first violation, then the unrelated violations.
                 { other_violations(others, true, ui) }
                 { other_violations(others, false, ui) }
             } else {
@@ -102,7 +103,7 @@ fn explanation(violation: &TraceViolation, ui: &Ui) -> Html {
             <p><b>{ violation.name.text(locale) }</b>{ " " }{ violation.meaning.text(locale) }</p>
             if !violation.steps.is_empty() {
                 <h3>{ words::what_led_to_it().text(locale) }</h3>
-                <ol role="list">{ for violation.steps.iter().map(|step| self::step(step, ui)) }</ol>
+                <ol role="list">{ for violation.steps.iter().map(|step| cause_item(step, ui)) }</ol>
             }
             if let Some(usually) = &violation.usually {
                 <p class="look">
@@ -119,7 +120,7 @@ fn explanation(violation: &TraceViolation, ui: &Ui) -> Html {
 }
 
 /// A button that seeks to one of the causes.
-fn step(step: &TraceCause, ui: &Ui) -> Html {
+fn cause_item(step: &TraceCause, ui: &Ui) -> Html {
     let locale = ui.locale;
     let event = step.event;
     let [name, rest] = step.what.name_and_rest(locale);

@@ -62,13 +62,14 @@ impl Viewport {
         let is_near_end = to_end_px <= SPARE_AT_END * column_px;
         let at_end = is_near_end || end_px.is_some_and(|end_px| left_px >= end_px);
 
-        // The entries have the room between the row headings and the state machines, which do not scroll. A long way
-        // to the end does not count, because the table scrolls there as soon as the new columns are rendered.
+        // The entries get the width between the sticky row headings and state machines. Near the end, add the few
+        // pixels left to scroll. A longer distance is ignored, because the table is about to jump to the end.
         let overhang_px = if is_near_end { to_end_px } else { 0 };
         let entries_px = width_px + overhang_px - width_of(".corner")? - width_of("th.state")?;
         // Round up, because the first column may be partly visible.
         let partly_visible = (entries_px + column_px - 1).max(0) / column_px;
-        // The filler after the last column shows no entry, and nor does less than half of the first column.
+        // Count the columns whose entries can be read: leave out the empty filler at the end, and count the first
+        // column only if at least half of it is visible.
         let readable = if left_px > 0 {
             (entries_px - width_of(".filler")? + column_px / 2) / column_px
         } else {
@@ -86,6 +87,8 @@ impl Viewport {
                 hidden: 0,
             });
         }
+
+        // With 10 columns hidden and room for 9, for example, skip 1 step (4 columns) and render 6 steps (24 columns).
         let hidden = left_px / column_px;
         let skipped_steps = hidden / STEP - 1;
         let rendered_steps = width_px / column_px / STEP + SPARE_STEPS;
@@ -151,7 +154,7 @@ pub(super) struct Extent {
 }
 
 impl Extent {
-    /// The spare column is an empty one for the longest log's next entry.
+    /// The extent that covers all logs. `has_spare_column` adds an empty column for the longest log's next entry.
     pub(super) fn of(logs: &[LogRow], has_spare_column: bool) -> Extent {
         // A snapshot takes at least the column of its last index.
         let first_column = |row: &LogRow| row.first_index - u64::from(row.snapshot_term.is_some());

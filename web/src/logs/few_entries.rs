@@ -12,6 +12,7 @@ const LATEST_SHOWN: u64 = 3;
 /// With more servers than this, a phone only has room for the terms.
 const SERVERS_WITH_VALUES: usize = 6;
 
+/// A table with a column for each server and a row for each index. Returns `None` if all logs are empty.
 pub(crate) fn view(logs: &Rc<[LogRow]>, highlighted: &[u64], locale: Locale) -> Option<Html> {
     let last = logs.iter().map(LogRow::last_index).max().unwrap_or_default();
     if last == 0 {
@@ -39,18 +40,21 @@ pub(crate) fn view(logs: &Rc<[LogRow]>, highlighted: &[u64], locale: Locale) -> 
 }
 
 /// The entries at one index. To save space, a term they all share is shown once, beside the index.
-fn index_row(logs: &[LogRow], index: u64, is_lit: bool, locale: Locale) -> Html {
+fn index_row(logs: &[LogRow], index: u64, is_highlighted: bool, locale: Locale) -> Html {
     let mut terms = logs.iter().filter_map(|row| Some(row.entry(index)?.term));
-    let common = terms.next().filter(|&first| terms.all(|term| term == first));
+    let shared_term = terms.next().filter(|&first| terms.all(|term| term == first));
     html! {
-        <tr class={is_lit.then_some("lit")} data-index={index.to_string()}>
-            <th scope="row">{ index }if let Some(term) = common { { " " }<small class="of-term">{ term }</small> }</th>
-            { for logs.iter().map(|row| html! { <td>{ entry_view(row, index, common.is_none(), locale) }</td> }) }
+        <tr class={is_highlighted.then_some("lit")} data-index={index.to_string()}>
+            <th scope="row">
+                { index }
+                if let Some(term) = shared_term { { " " }<small class="of-term">{ term }</small> }
+            </th>
+            { for logs.iter().map(|row| html! { <td>{ entry_view(row, index, shared_term.is_none(), locale) }</td> }) }
         </tr>
     }
 }
 
-fn entry_view(row: &LogRow, index: u64, has_term: bool, locale: Locale) -> Option<Html> {
+fn entry_view(row: &LogRow, index: u64, shows_term: bool, locale: Locale) -> Option<Html> {
     let entry = row.entry(index)?;
     let (state, class) = if entry.committed {
         (words::committed(), "committed")
@@ -60,7 +64,7 @@ fn entry_view(row: &LogRow, index: u64, has_term: bool, locale: Locale) -> Optio
     let title = words::entry_facts(index, row.entries.name(index), entry.term, state).text(locale);
     Some(html! {
         <span class={classes!("entry", term_class(entry.term), class)} role="img" aria-label={title.clone()} {title}>
-            { super::label::view(&entry, locale) }if has_term { <small class="of-term">{ entry.term }</small> }
+            { super::label::view(&entry, locale) }if shows_term { <small class="of-term">{ entry.term }</small> }
         </span>
     })
 }

@@ -86,7 +86,7 @@ pub(super) fn scroll_focus_into_view(root: &Element) {
     let bounds_of = |selector: &str| Some(dom::find(&scroller, selector)?.get_bounding_client_rect());
     // Measure the column header: Yew renders the headers first, and the entries are misaligned until their rows follow.
     let column = bounds_of(&format!("th[data-column='{index}']"));
-    let (Some(head), Some(column), Some(state)) = (bounds_of(".corner"), column, bounds_of("th.state")) else {
+    let (Some(row_heading), Some(column), Some(state)) = (bounds_of(".corner"), column, bounds_of("th.state")) else {
         return;
     };
     // A figure may hide the state machine.
@@ -96,14 +96,15 @@ pub(super) fn scroll_focus_into_view(root: &Element) {
         scroller.get_bounding_client_rect().right()
     };
 
-    let covered_left = head.right() - column.left();
+    let covered_left = row_heading.right() - column.left();
     let covered_right = column.right() - right_edge;
-    let by = if covered_right > 0.0 {
+    let distance = if covered_right > 0.0 {
         covered_right
     } else {
         -covered_left.max(0.0)
     };
-    scroller.set_scroll_left(scroller.scroll_left() + (by / dom::scale(&scroller)) as i32);
+    // Bounding boxes include the page's scaling, but scroll offsets do not.
+    scroller.set_scroll_left(scroller.scroll_left() + (distance / dom::scale(&scroller)) as i32);
 }
 
 /// The scroll-to-end button disappears at the end. If it had the focus, the table gets it.

@@ -78,8 +78,8 @@ impl LogScroll {
         let stays_at_end = end_px.is_some_and(|end_px| scroller.scroll_left() >= end_px);
         self.viewport = Viewport::measure(&scroller, end_px).unwrap_or(before);
         if stays_at_end {
-            // A narrower window moves the end further right. A user who scrolls back slowly is not pulled forward
-            // again.
+            // Follow the end, which moves right when the window narrows. `at_end` is not enough here: it also holds
+            // near the end, and would pull back a user who is slowly scrolling away.
             scroll_to_end(&scroller);
         }
         self.left_px = scroller.scroll_left();
@@ -118,14 +118,16 @@ impl LogScroll {
         if let Some(focused) = self.focused.take() {
             focused.restore(root);
         }
-        if std::mem::take(&mut self.has_focus_moved) {
+        if self.has_focus_moved {
+            self.has_focus_moved = false;
             scroll_focus_into_view(root);
         }
 
         let scroller = self.attach_scroller(root);
         let has_spare_column = true;
         let extent = Extent::of(logs, has_spare_column);
-        let has_new_extent = std::mem::replace(&mut self.extent, extent) != extent;
+        let has_new_extent = self.extent != extent;
+        self.extent = extent;
 
         // A changed highlight decides where to scroll. Otherwise, the table follows the growing logs.
         if let Some(scroller) = &scroller
@@ -144,12 +146,13 @@ impl LogScroll {
             scroll_to_end(&scroller);
             self.end_px = Some(scroller.scroll_left());
         }
-        // The column width may have changed.
-        std::mem::take(&mut self.needs_measuring) || has_new_extent
+        let needs_measuring = std::mem::take(&mut self.needs_measuring);
+        // New entries may have changed the column width.
+        needs_measuring || has_new_extent
     }
 }
 
-/// Scrolls to the end, but no further than keeps the `nth` column in sight, along with the one before it.
+/// Scrolls so that the `nth` column is the second one in sight, as far as possible. `None` scrolls to the end.
 fn scroll_to_column(scroller: &Element, nth: Option<u64>) {
     let width = dom::find(scroller, "th.index").map_or(0.0, |column| dom::layout_size(&column).0);
     match nth {

@@ -40,6 +40,7 @@ pub(crate) struct Props {
     /// What the author has chosen to hide, such as rows or pointers.
     pub(crate) omissions: Omissions,
     pub(crate) style: TableStyle,
+    /// Where the leader has moved a follower's nextIndex back after a rejection.
     pub(crate) steps_back: Vec<StepBack>,
     pub(crate) selection: Selection,
     /// The server that shortcuts apply to.
@@ -108,7 +109,7 @@ pub(crate) fn view(props: &Props) -> Html {
 
 fn header(props: &Props, indexes: &[u64]) -> Html {
     let Props { columns, ui, .. } = props;
-    let term_key = if props.is_terms_only {
+    let term_legend = if props.is_terms_only {
         logs::numbers_are_terms()
     } else {
         controls::term_key()
@@ -123,7 +124,7 @@ fn header(props: &Props, indexes: &[u64]) -> Html {
             <th class="corner">
                 <span>{ logs::index_axis().text(ui.locale) }</span>
                 if props.layers.has(Layers::KEY) || !props.is_terms_only {
-                    <small aria-hidden="true">{ term_key.text(ui.locale) }</small>
+                    <small aria-hidden="true">{ term_legend.text(ui.locale) }</small>
                 }
             </th>
             { spacer(columns.before) }

@@ -89,7 +89,9 @@ fn pointers_in_view(row: &LogRow, server: &ServerView, props: &Props) -> Vec<Poi
         props.layers,
         props.omissions,
     );
-    pointers.retain(|pointer| first_visible <= 1 || pointer.from.unwrap_or(pointer.index) > first_visible);
+    let shows_log_start = first_visible <= 1;
+    // A pointer that has moved back leaves a trail, whose right end is at `from`.
+    pointers.retain(|pointer| shows_log_start || pointer.from.unwrap_or(pointer.index) > first_visible);
     pointers
 }
 
@@ -152,7 +154,7 @@ fn heading(props: &RowProps, on_select: Callback<MouseEvent>) -> Html {
             <span class={name_class}>{ name }</span>
             <span class="role">{ title }</span>
             if let Some(note) = &props.note { <span class="remark">{ note }</span> }
-            // Otherwise the row would look empty.
+            // A log that has scrolled out of sight would look empty, so say where it ends.
             if let Some(last) = props.ends_before {
                 <span class="ends">{ "← " }{ logs::ends_at(last).text(ui.locale) }</span>
             }

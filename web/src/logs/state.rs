@@ -1,4 +1,4 @@
-//! A server's state machine, at the end of its row.
+//! A server's state machine, shown as key-value pairs at the end of its row in the log table.
 
 use playground_text::{Locale, logs};
 use raft_playground::layout;
@@ -10,9 +10,10 @@ const PAIRS_MAX: usize = 4;
 const PAIRS_MAX_PHONE: usize = 1;
 /// The maximum total width of the pairs, in em.
 const PAIRS_EMS_MAX: f64 = 14.5;
-/// The gap after a pair, and the width of the count of omitted pairs.
+/// The gap after each pair.
 const GAP_EMS: f64 = 0.8;
-const MORE_EMS: f64 = 2.0;
+/// The width of a count such as "+3".
+const OMITTED_COUNT_EMS: f64 = 2.0;
 
 /// A key and its value, as text.
 struct Pair {
@@ -24,6 +25,7 @@ struct Pair {
 /// As many pairs as fit, followed by a count of the others.
 pub(super) fn view(row: &LogRow, locale: Locale) -> Html {
     if row.crashed {
+        // A crash loses the state machine. The tooltip says how it will be rebuilt; index 0 means no snapshot.
         let after_restart = match row.snapshot_index {
             0 => logs::rebuilt_from_log(),
             last => logs::rebuilt_from_snapshot(last),
@@ -70,7 +72,7 @@ fn omitted_count(pairs: &[Pair], shown: usize, class: &'static str) -> Option<Ht
 
 /// Whether the first `shown` pairs fit into their column.
 fn fits_column(pairs: &[Pair], shown: usize) -> bool {
-    let count_ems = if shown < pairs.len() { MORE_EMS } else { 0.0 };
+    let count_ems = if shown < pairs.len() { OMITTED_COUNT_EMS } else { 0.0 };
     let widths = pairs.iter().take(shown).map(|pair| layout::ems(&pair.text) + GAP_EMS);
     widths.sum::<f64>() + count_ems <= PAIRS_EMS_MAX
 }

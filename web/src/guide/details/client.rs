@@ -9,12 +9,12 @@ use super::Props;
 pub(super) fn view(details: &ClientDetails, props: &Props) -> Html {
     let locale = props.ui.locale;
     let client = &details.client;
-    let server = |server: u64| story::server(server).text(locale);
+    let server_name = |server: u64| story::server(server).text(locale);
     let mut facts = Vec::new();
     match &client.call {
         Some(call) => {
             facts.push((words::waits_for(), call.label.to_string()));
-            facts.push((words::last_asked(), server(call.asked)));
+            facts.push((words::last_asked(), server_name(call.asked)));
             facts.push((words::tries(), call.tries.to_string()));
         }
         None => facts.push((words::waits_for(), words::nothing().text(locale))),
@@ -22,16 +22,16 @@ pub(super) fn view(details: &ClientDetails, props: &Props) -> Html {
     if client.queued > 0 {
         facts.push((words::queued(), client.queued.to_string()));
     }
-    let believes = details.known_leader.map_or_else(|| "—".to_owned(), server);
-    facts.push((words::believed_leader(), believes));
+    let believed_leader = details.known_leader.map_or_else(|| "—".to_owned(), server_name);
+    facts.push((words::believed_leader(), believed_leader));
 
     let title = story::client(client.id).text(locale);
-    let whose = if client.is_own {
+    let client_kind = if client.is_own {
         ring::own_client()
     } else {
         ring::automatic_client()
     };
-    let heading = html! { <>{ &title }<span class="way-of">{ " · " }{ whose.text(locale) }</span></> };
+    let heading = html! { <>{ &title }<span class="way-of">{ " · " }{ client_kind.text(locale) }</span></> };
     html! {
         <section class="panel details client-details" aria-label={title}>
             { super::heading(props, heading, Html::default()) }

@@ -13,7 +13,8 @@ pub(super) fn view(details: &LinkDetails, props: &Props) -> Html {
     let ui = &props.ui;
     let link = details.link;
     let sliders = network_sliders::view(details.settings.iter(), Some((link.a, link.b)), ui);
-    let no_dials = props.practice.as_ref().and_then(|practice| practice.no_dials.as_ref());
+    // A puzzle can lock the sliders. `limited` then disables them and gives this reason.
+    let why_locked = props.practice.as_ref().and_then(|practice| practice.no_dials.as_ref());
     let title = cluster::link(link.a, link.b).text(ui.locale);
     html! {
         <section class="panel details link-details" aria-label={title.clone()}>
@@ -23,7 +24,7 @@ pub(super) fn view(details: &LinkDetails, props: &Props) -> Html {
                 { direction(NodeId(link.b), NodeId(link.a), link.cut_b_to_a, props) }
             </ul>
             <h3>{ words::both_directions().text(ui.locale) }</h3>
-            { limited(no_dials, ui.locale, sliders) }
+            { limited(why_locked, ui.locale, sliders) }
         </section>
     }
 }
@@ -31,7 +32,7 @@ pub(super) fn view(details: &LinkDetails, props: &Props) -> Html {
 /// One direction of the link, with the button that cuts or heals it.
 fn direction(from: NodeId, to: NodeId, is_cut: bool, props: &Props) -> Html {
     let ui = &props.ui;
-    let (state, label, full_label) = if is_cut {
+    let (state, label, accessible_label) = if is_cut {
         (cluster::link_cut(), words::heal(), words::heal_direction(from.0, to.0))
     } else {
         (cluster::link_works(), words::cut(), words::cut_direction(from.0, to.0))
@@ -48,7 +49,7 @@ fn direction(from: NodeId, to: NodeId, is_cut: bool, props: &Props) -> Html {
             <b>{ words::direction(from.0, to.0).text(ui.locale) }</b>
             <span class={if is_cut { "is-cut" } else { "" }}>{ state.text(ui.locale) }</span>
             <button
-                aria-label={full_label.text(ui.locale)}
+                aria-label={accessible_label.text(ui.locale)}
                 aria-disabled={why_not.is_some().then_some("true")}
                 title={why_not}
                 onclick={on_click}

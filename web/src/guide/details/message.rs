@@ -24,11 +24,11 @@ pub(super) fn view(details: &MessageDetails, props: &Props) -> Html {
     let title = details.title.text(locale);
     let heading = html! { <>{ &title }<span class="way-of">{ " " }{ &sender }{ " → " }{ &receiver }</span></> };
     let badge = match message.kind {
-        // The legend's sample is a made-up write. The real entries are listed below.
+        // No badge: the legend's picture shows a made-up write, which would contradict this message's entries.
         MessageKind::Entries(_) => Html::default(),
         kind => legend::picture(Sign::Message(kind), locale),
     };
-    let (nth, of) = details.nth;
+    let (nth, total) = details.nth;
     let arrow = |name: Text, sign, back| ui.icon_button(&name, "icon", sign, Action::NextMessage { back }.into());
 
     html! {
@@ -37,12 +37,12 @@ pub(super) fn view(details: &MessageDetails, props: &Props) -> Html {
             // Above the text, so that the buttons can be reached without scrolling.
             { fault_buttons(MessageId(message.id), props) }
             if !details.copies.is_empty() {
-                <p class="copies">{ for details.copies.iter().map(|copy| copy_button(copy, ui)) }</p>
+                <p class="copies">{ for details.copies.iter().map(|copy| duplicate_button(copy, ui)) }</p>
             }
             <div class="facts">
                 <p class="said">{ message.text.text(locale) }</p>
                 { arrow(words::previous_message(), "‹", true) }
-                <span class="nth">{ words::nth(nth, of).text(locale) }</span>
+                <span class="nth">{ words::nth(nth, total).text(locale) }</span>
                 { arrow(words::next_message(), "›", false) }
             </div>
             <p class="why">
@@ -63,6 +63,7 @@ pub(super) fn view(details: &MessageDetails, props: &Props) -> Html {
     }
 }
 
+/// The buttons that drop, duplicate or delay the message. All are disabled if the open puzzle forbids dropping it.
 fn fault_buttons(message: MessageId, props: &Props) -> Html {
     let fault = |label: Text, command| button("", &label, Action::Do(command), &props.ui);
     let delay = |ms: u64| {
@@ -80,31 +81,31 @@ fn fault_buttons(message: MessageId, props: &Props) -> Html {
 }
 
 /// Says when a duplicate of the message arrives or is lost. A click selects the duplicate.
-fn copy_button(copy: &MessageView, ui: &Ui) -> Html {
-    let fate = if copy.lost {
+fn duplicate_button(copy: &MessageView, ui: &Ui) -> Html {
+    let outcome = if copy.lost {
         words::copy_is_lost()
     } else {
         words::copy_arrives()
     };
-    let fate = fate.text(ui.locale);
+    let outcome = outcome.text(ui.locale);
     let time = controls::seconds(copy.ends_us()).text(ui.locale);
     let on_click = ui.click(Action::Select(Selection::Message(copy.id)));
     html! {
         <span key={copy.id}>
-            { &fate }
-            <button class="ask" aria-label={format!("{fate} {time}")} onclick={on_click}>{ time }</button>
+            { &outcome }
+            <button class="ask" aria-label={format!("{outcome} {time}")} onclick={on_click}>{ time }</button>
         </span>
     }
 }
 
 /// The message's fields, followed by the times at which its flight begins and ends.
 fn fields(MessageDetails { message, fields, .. }: &MessageDetails, locale: Locale) -> Html {
-    let fate = if message.lost {
+    let outcome = if message.lost {
         words::is_lost()
     } else {
         words::arrives()
     };
-    let times = [(words::sent(), message.sent_us), (fate, message.ends_us())];
+    let times = [(words::sent(), message.sent_us), (outcome, message.ends_us())];
     html! {
         <dl>
             { for fields.iter().map(|field| html! {

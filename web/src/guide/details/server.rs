@@ -1,6 +1,6 @@
 //! A server: its role diagram, its state, and the button that opens its menu.
 
-use playground_text::{Locale, controls, logs, ring, server as words, story as names};
+use playground_text::{Locale, controls, logs, ring, server as words, story};
 use raft_playground::model::details::{Field, FieldName, FieldSection, ServerDetails};
 use raft_playground::model::{Role, Sign};
 use raft_playground::session::Action;
@@ -12,13 +12,13 @@ use crate::menus::menu;
 use crate::ring::legend;
 use crate::ui::dom;
 
-/// The number of sections from figure 2 that all servers have. They come first.
+/// The number of sections from the paper's figure 2 that all servers have. They come first.
 const COMMON_SECTIONS: usize = 2;
 
 pub(super) fn view(details: &ServerDetails, props: &Props) -> Html {
     let ui = &props.ui;
     let locale = ui.locale;
-    let name = names::server(details.id).text(locale);
+    let name = story::server(details.id).text(locale);
     let term = logs::term(details.term).text(locale);
     let heading = html! { <><b>{ &name }</b>{ " " }{ details.title.text(locale) }{ " · " }{ term }</> };
     let on_menu = |event: MouseEvent| {
@@ -95,14 +95,14 @@ fn votes_section(details: &ServerDetails, props: &Props) -> Html {
     };
     let votes = details.votes.iter().map(|mark| {
         let voter = mark.from;
-        let words = mark.words(details.role).text(locale);
+        let vote = mark.words(details.role).text(locale);
         let ask = controls::why().text(locale);
         let on_click = props.ui.click(Action::SelectVote { candidate, voter });
         html! {
             <li key={voter}>
                 { legend::picture(Sign::Vote(mark.state), locale) }
-                { &words }
-                <button class="ask" aria-label={format!("{words}: {ask}")} onclick={on_click}>{ ask }</button>
+                { &vote }
+                <button class="ask" aria-label={format!("{vote}: {ask}")} onclick={on_click}>{ ask }</button>
             </li>
         }
     });
@@ -142,7 +142,7 @@ fn followers_section(details: &ServerDetails, locale: Locale) -> Html {
                 </tr></thead>
                 <tbody>{ for details.peers.iter().map(|peer| html! {
                     <tr>
-                        <th scope="row">{ names::server(peer.server).text(locale) }</th>
+                        <th scope="row">{ story::server(peer.server).text(locale) }</th>
                         <td>{ peer.next_index }</td>
                         <td>{ peer.match_index }</td>
                         <td>{ peer.state.text(locale) }</td>

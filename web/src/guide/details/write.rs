@@ -72,6 +72,7 @@ fn stage_item(stage: &WriteStage, number: u64, props: &Props) -> Html {
         _ => "later",
     };
     let what = stage.what.text(locale);
+    // A finished stage shows its notes, joined by semicolons.
     let notes = if stage.done.is_some() {
         stage.notes.iter().cloned().reduce(situations::semicolon)
     } else {

@@ -1,7 +1,7 @@
 //! The buttons below an example's caption.
 //!
-//! `open.reached` counts the stops reached so far, while `Action::GoToStop` takes an index. The current stop's index is
-//! therefore `reached - 1`, and the previous one's is `reached - 2`.
+//! A *stop* is a moment at which the example pauses and shows a caption. `open.reached` counts the stops reached so
+//! far, while `Action::GoToStop` takes an index: `reached - 1` for the current stop, `reached - 2` for the one before.
 
 use std::rc::Rc;
 
@@ -19,6 +19,7 @@ pub(super) fn view(props: &Props) -> Html {
     let Props { open, ui, .. } = props;
     let reached = open.reached;
     let stops = open.example.stops.len();
+    // The reader has taken over the cluster, so only offer the way back.
     if open.has_left {
         let stop = reached.saturating_sub(1);
         return html! {
