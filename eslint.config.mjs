@@ -1,4 +1,5 @@
-// The rules for all JavaScript of this repository. `cargo xtask check` applies them; `npx eslint --fix` mends what it can.
+// The rules for all JavaScript of this repository. `cargo xtask check` applies them.
+// `npx eslint --fix` fixes what it can.
 
 import js from "@eslint/js";
 import { defineConfig, globalIgnores } from "eslint/config";

@@ -84,7 +84,10 @@ function choosePlural(format, value) {
   return value === 1 ? one : many;
 }
 
-/** In Chinese, the page puts a space where a Chinese character meets a Latin letter or a digit of another piece. */
+/**
+ * Joins a text's pieces into a string, or into a pattern if any piece is one. In Chinese, the page puts a space where a
+ * Chinese character meets a Latin letter or a digit of another piece.
+ */
 function join(pieces, lang) {
   if (pieces.some((piece) => piece instanceof RegExp)) {
     return new RegExp(pieces.map(sourceOf).join(lang === "zh" ? " ?" : ""));
@@ -93,6 +96,7 @@ function join(pieces, lang) {
   return pieces.reduce((text, piece) => text + (needsSpace(text.slice(-1) + piece.slice(0, 1)) ? " " : "") + piece);
 }
 
+/** The source of a regular expression that matches this text or pattern, and can be concatenated with others. */
 function sourceOf(part) {
   if (!(part instanceof RegExp)) return part.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
   return part.source.includes("|") ? `(?:${part.source})` : part.source;

@@ -80,7 +80,7 @@ async function click(selector) {
   });
 }
 
-/** Clicks while Yew has put off its work, which it does for a moment after every long render. */
+/** Clicks while Yew, the UI framework, has put off its work, which it does for a moment after every long render. */
 async function clickDuringLongRender(...selectors) {
   // Make every render look long, and capture the timer with which Yew would continue as `resume`.
   await runInPage(() => {
@@ -144,8 +144,8 @@ function startDriver(display) {
 
 /** Lets the driver start the browser, and returns the session's ID. */
 async function startSession() {
-  const folders = readdirSync(LIBRARIES).map((folder) => `${LIBRARIES}/${folder}/${BROWSER}`);
-  const binary = folders.find((file) => existsSync(file));
+  const candidates = readdirSync(LIBRARIES).map((folder) => `${LIBRARIES}/${folder}/${BROWSER}`);
+  const binary = candidates.find((file) => existsSync(file));
   assert.ok(binary, `${BROWSER} is not below ${LIBRARIES}`);
   const capabilities = { alwaysMatch: { "webkitgtk:browserOptions": { binary, args: ["--automation"] } } };
   await retryUntil(() => callDriver("GET", "/status").catch(() => undefined), "the driver listens");
@@ -200,10 +200,9 @@ test("in WebKit the page starts, plays, writes, and a click crashes the leader",
     const { data } = copy.getImageData(0, 0, canvas.width, canvas.height);
     return data.filter((value) => value > 0).length > 1_000;
   });
-  assert.equal(
-    await runInPage(() => document.documentElement.scrollHeight > document.documentElement.clientHeight),
-    false,
-  );
+
+  const scrolls = await runInPage(() => document.documentElement.scrollHeight > document.documentElement.clientHeight);
+  assert.equal(scrolls, false);
 });
 
 test("in WebKit a paused ring and its SVG export show the timers", async () => {
@@ -251,6 +250,7 @@ test("in WebKit copying, choosing a file and opening a tab happen during the cli
   await clickDuringLongRender("#share li button", "#share li button");
   assert.equal(await waitInPage(({ shadowRoot }) => shadowRoot.querySelector("#share .shared").textContent), "Copied.");
 
+  // This button opens the file chooser.
   await clickDuringLongRender("#share .files button:nth-of-type(3)");
   assert.deepEqual(await waitInPage(() => globalThis.calls[2] && globalThis.calls), [
     "copy during click",

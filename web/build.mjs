@@ -210,7 +210,7 @@ async function addCommand() {
 }
 
 /**
- * Draws the picture's own mark at the start of each element with a `data-sign`.
+ * Inserts a "sign", a small drawing of one of the playground's symbols, at the start of each element with `data-sign`.
  * @param {string} html
  */
 function insertSigns(html) {
@@ -368,7 +368,10 @@ function takeInput(name) {
   return content;
 }
 
-/** @type {(name: string, content: string | Uint8Array) => void} */
+/**
+ * Adds a file with its content's hash in its name: `page.css` as `page-HASH.css`, `web_bg.wasm` as `web-HASH_bg.wasm`.
+ * @type {(name: string, content: string | Uint8Array) => void}
+ */
 function addHashed(name, content) {
   addFile(name, content, name.replace(/(_bg)?\.\w+$/, `-${hash(content)}$&`));
 }

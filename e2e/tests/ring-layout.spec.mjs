@@ -128,7 +128,7 @@ test("the legend names the last messages, and adds new signs without moving the 
   await expect(heartbeat).toBeVisible();
   await expect(signs.getByText(t("ring.legend_request"))).toHaveCount(0);
 
-  // Finds and measures in one step: when a sign is added, each element takes the content of its neighbour.
+  // Find and measure the legend's item in one call, because adding an item shifts the contents of the other elements.
   const bounds = () =>
     signs.evaluate(
       (legend, name) =>

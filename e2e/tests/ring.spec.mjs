@@ -1,4 +1,4 @@
-// The ring's links and the ways to cut them: clicks, lines, menus, sliders and keys.
+// The network links in the ring of servers, and the ways to cut them: clicks, lines, menus, sliders and keys.
 
 import { containing, inOrder, t } from "../texts.mjs";
 import { Playground, createTouchDrag, expect, test } from "./playground.mjs";
@@ -18,7 +18,7 @@ test("clicking a link cuts or heals it, and its details control each direction @
   await page.mouse.click(x, y);
   await expect(link(playground, 1, 2)).toHaveAccessibleName(`${t("cluster.link", 1, 2)}, ${t("cluster.link_cut")}`);
   await expect(cutLinks(playground)).toHaveCount(1);
-  // The story stays visible.
+  // No details open, so the list of events (the "story") stays visible.
   await expect(playground.host.locator(".details")).toHaveCount(0);
   await expect(playground.story().first()).toContainText("S1");
 
@@ -105,6 +105,7 @@ test("a network slider applies its value once, on release", async ({ page }) => 
   const lost = playground.host.locator("#settings").getByLabel(t("cluster.loss"));
   await lost.focus();
   await page.keyboard.press("End");
+  // These texts take the loss in parts per million.
   await expect(lost).toHaveAttribute("aria-valuetext", t("cluster.percent", 1_000_000));
   await expect(playground.story().first()).toContainText(t("story.all_links_set", t("story.loss", 1_000_000)));
 
@@ -196,7 +197,7 @@ test.describe("touch", () => {
 
     await chooseDrawLine();
     await swipe();
-    // Below the first server, between the two sides.
+    // The line starts below S1 and separates the two servers on the left from the two on the right.
     await expect.poll(() => cutLinks(playground).count()).toBeGreaterThanOrEqual(4);
     await expect(hint).toHaveCount(0);
 

@@ -1,12 +1,12 @@
-// A long-running script: the page stays responsive, shows the progress, and can cancel the script. A huge one is
-// refused.
+// Scenario scripts that are slow or huge. While a slow script is simulated, in slices, the page stays responsive,
+// shows the progress and offers to cancel. A huge script is refused.
 
 import { deflateRawSync } from "node:zlib";
 
 import { t } from "../texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 
-const BUSY = `title: Nine servers for an hour
+const SLOW_SCRIPT = `title: Nine servers for an hour
 servers: 9
 workload: 16 clients every 10 ms, 8 keys
 
@@ -27,14 +27,17 @@ test("a long script keeps the page responsive and can be cancelled", async ({ pa
       else postMessage.call(this, message);
     };
   });
-  await page.evaluate((hash) => (location.hash = hash), link(BUSY));
+  await page.evaluate((hash) => (location.hash = hash), link(SLOW_SCRIPT));
   const progress = playground.host.locator(".reading");
+  // The script is at line 6, at any second of 3600.
   await expect(progress).toContainText(t("examples.playing", 6, /\d+/, 3600));
 
+  // The page's original cluster can still be played.
   const { nowUs } = await playground.snapshot();
   await playground.button(t("controls.play")).click();
   await expect.poll(async () => (await playground.snapshot()).nowUs).toBeGreaterThan(nowUs);
 
+  // After cancelling, the original five servers stay, even when the held-back message arrives.
   await progress.getByRole("button", { name: t("examples.cancel") }).click();
   await expect(progress).toHaveCount(0);
   await page.evaluate(() => globalThis.resume());

@@ -15,6 +15,7 @@ test.describe("on a laptop", () => {
     await playground.hurry();
     await expect(playground.host.locator("td.state")).toHaveText(Array(5).fill("x=1"));
 
+    // S2 misses the next write, y=2.
     await playground.call("pause");
     await playground.call("command", "--do=isolate S2");
     await playground.writeButton().click();
@@ -37,6 +38,8 @@ test.describe("on a laptop", () => {
         await expect(playground.host.locator(part).first()).toBeInViewport({ ratio: 0.99 });
       }
       await expect(playground.host.locator(absentPicture)).toHaveCount(0);
+
+      // In an embed, the picture replaces `.stage`, which holds the ring.
       const embed = await Playground.open(page, `embed.html?example=${example}`);
       await expect(embed.host.locator(picture)).toBeVisible();
       await expect(embed.host.locator(".stage")).toHaveCount(0);

@@ -101,7 +101,7 @@ test("a click on an arrow shows its fields and its flight, and closing returns t
   const arrow = row(playground, APPEND);
   const details = playground.host.locator(".details");
 
-  // The part of a broadcast before a receiver stands for the message to it.
+  // A broadcast is one arrow. The segment that ends at a receiver selects the message to that receiver.
   await arrow.locator("[data-sent]").last().click();
   await expect(arrow).toHaveClass(/\bselected\b/);
   await expect(arrow).toContainText(/prevLogIndex\s1/);
@@ -132,7 +132,7 @@ test("the keyboard moves between rows and selects one, and axe finds nothing @fi
   for (const key of ["ArrowDown", "ArrowDown", "ArrowUp"]) await page.keyboard.press(key);
   const request = row(playground, "RequestVote");
   await expect(request).toBeFocused();
-  expect(await nowUs(playground), "the keys do not move the cursor").toBe(5_000_000);
+  expect(await nowUs(playground), "the keys do not move the cursor").toBe(OPENED_AT_US);
 
   await page.keyboard.press("Enter");
   await expect(playground.host.locator(".details")).toContainText("lastLogIndex");
@@ -257,6 +257,8 @@ isolated("an image tells the whole story, and keeps its size when it comes alive
   const below = page.locator("#below");
   const before = await image.boundingBox();
   const belowBefore = await below.boundingBox();
+
+  // Let the program load, so that a live figure replaces the image.
   release();
   const figure = new Playground(page.locator("raft-playground"));
   await expect(image).toBeHidden();

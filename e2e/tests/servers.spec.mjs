@@ -46,7 +46,7 @@ test("the keyboard opens, navigates and closes the menu", async ({ page }) => {
 test("a menu at the edge of a phone screen is fully visible", async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   const { playground } = await openWithLeader(page);
-  // At the top, at the right, below and at the left.
+  // The servers at the top, right, bottom and left of the ring.
   for (const server of [1, 2, 3, 5]) {
     await playground.shape(server).focus();
     await page.keyboard.press("m");
@@ -80,6 +80,8 @@ test("an incompatible option is disabled with an explanation", async ({ page }) 
   const lease = playground.host.getByRole("switch", { name: startingWith(t("cluster.lease_reads")) });
   await expect(lease).toHaveAttribute("aria-disabled", "true");
   await expect(lease).toContainText(t("cluster.lease_without_check_quorum"));
+
+  // Once the option that it depends on is on, it can be switched on too.
   await playground.host.getByRole("switch", { name: startingWith(t("cluster.check_quorum")) }).click();
   await lease.click();
   await expect(lease).toHaveAttribute("aria-checked", "true");

@@ -4,7 +4,7 @@ import { ANY, t, zh } from "../texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 import { timersIn } from "./timers.mjs";
 
-/** The model article, with one of its playgrounds running. */
+/** Opens the sample page `article.html`, and waits until the playground with this ID is ready. */
 async function openArticle(page, { id = "one", folder = "" } = {}) {
   await page.goto(`${folder}article.html`);
   const playground = new Playground(page.locator(`#${id}`));
@@ -39,6 +39,7 @@ test("command buttons and links need no script, and a live sentence stays up to 
   await expect(sentence).toContainText("5 of 5");
   expect(new URL(page.url()).hash).toBe("");
 
+  // The sentence also follows jumps in time: past the next election, then back to before the first.
   await playground.call("command", "--seek=2s --pause");
   await expect(sentence).toContainText(/S\d is the leader/);
   await playground.set("layers", "all");
@@ -155,7 +156,7 @@ test("the page keeps scrolling at the end of a list", async ({ page }) => {
 test("a page can control an iframe that allows its origin", async ({ page, watch, baseURL }) => {
   watch.expects(/left the origin|is not allowed to control/);
   const { origin, port } = new URL(baseURL);
-  // A page that the test itself fulfils may not frame another origin on this machine.
+  // Start from a real page, because one that `page.route` serves may not embed another local origin.
   await page.goto("embed.html");
   await page.addScriptTag({ url: "frame.js", type: "module" });
   await page.locator("body").evaluate(

@@ -69,6 +69,8 @@ isolated(
 
     await framed.button(t("controls.play")).click();
     await expect.poll(() => page.evaluate(() => globalThis.moved.snapshot().nowUs)).toBeGreaterThan(1_000_000);
+
+    // Removing the iframe detaches the element. Back in the main page, the element resumes where it was.
     const isConnected = await page.evaluate(() => {
       document.querySelector("iframe").remove();
       return globalThis.moved.isConnected;

@@ -1,9 +1,9 @@
-// Time travel: the slider by mouse and keyboard, stepping, the story, and changing the past.
+// Time travel: the slider by mouse and keyboard, stepping, the "story" (the list of events), and changing the past.
 
 import { ANY, t } from "../texts.mjs";
 import { expect, measurable, Playground, test } from "./playground.mjs";
 
-/** Two seconds with a write in each, paused at the end. */
+/** Writes x=old at 1 s and x=new at 1.5 s, and pauses at 2 s. */
 async function openWithTwoWrites(page) {
   const playground = await Playground.openPaused(page);
   await playground.host.evaluate((element) => {
@@ -17,7 +17,7 @@ async function openWithTwoWrites(page) {
   return playground;
 }
 
-/** What all servers have in their state machines. */
+/** Expects all five state machines to show this text. */
 const expectStates = (playground, text) => expect(playground.host.locator("td.state")).toHaveText(Array(5).fill(text));
 
 test("dragging the slider rewinds and restores the state @firefox", async ({ page }) => {
@@ -128,7 +128,7 @@ test("the step buttons move one event forward and back", async ({ page }) => {
 
 test("clicking a story line jumps to its moment", async ({ page }) => {
   const playground = await openWithTwoWrites(page);
-  // As far back as the story has room for; scrolling draws the rest.
+  // The story renders only the lines that fit until it is focused or scrolled.
   await playground.host.locator(".story .scroller").focus();
   const line = playground
     .story()
@@ -236,7 +236,7 @@ test("acting in the past starts a new branch, and the old branch can be restored
   await expect(playground.label(leader)).toContainText(t("ring.crashed"));
   await expect.poll(() => playground.host.evaluate(({ said }) => said)).toContain(t("controls.new_branch"));
 
-  // Here the second write never comes.
+  // The new branch lacks the write of x=new.
   await playground.call("seek", 2_000_000);
   const follower = (leader % 5) + 1;
   await expect(playground.state(follower)).toHaveText("x=old");
@@ -280,10 +280,12 @@ test("the story renders only visible lines until it is scrolled, and the focus s
   await expect(line).toHaveText(lineText, { useInnerText: true });
   await expect(line.locator(".when")).toBeFocused();
 
+  // Without the focus and back at the top, the extra lines are removed again.
   await line.locator(".when").blur();
   await scroller.evaluate((scroller) => scroller.scrollTo(0, 0));
   await expect(lines).toHaveCount(initialCount);
 
+  // The keyboard can reach the end of the list.
   await scroller.focus();
   await expect.poll(() => lines.count()).toBeGreaterThan(40);
   await page.keyboard.press("End");

@@ -1,4 +1,5 @@
-// Traces from other programs: every way to open one, reading without blocking the page, viewing and closing.
+// Traces, the event logs of other Raft implementations: every way to open one, reading without blocking the page,
+// viewing and closing.
 
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
@@ -179,6 +180,7 @@ isolated("a trace saved from the simulation can be opened", async ({ page }) => 
 
 isolated("a trace that is too long for a link needs its file", async ({ page }) => {
   const playground = await Playground.openPaused(page);
+  // Random bytes do not compress, so they exceed a link's limit.
   const note = JSON.stringify({ t: 1, server: "S1", event: randomBytes(20_000).toString("base64") });
   await chooseFile(page, playground, { name: "long.jsonl", buffer: Buffer.from(`${note}\n`) });
   await expect(playground.host.getByText("long.jsonl")).toBeVisible();

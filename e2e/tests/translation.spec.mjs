@@ -27,7 +27,7 @@ for (const kind of TRANSLATORS) {
     const both = await openHost(page, elementHtml('show="all"').repeat(2));
     const [original, translated] = both;
     await translated.host.evaluate(keepTranslating, kind);
-    // As on a slow machine, Yew often yields in the middle of a render, and the translator runs in between.
+    // Make every render look slow, so that Yew (the UI framework) yields midway and the translator runs in between.
     await page.evaluate(() => {
       let ms = Date.now();
       Date.now = () => (ms += 5);
@@ -35,8 +35,10 @@ for (const kind of TRANSLATORS) {
     for (const [name, step] of Object.entries(STEPS)) {
       for (const playground of both) await step(playground);
       await expect(async () => {
-        const [one, other] = await Promise.all(both.map(({ host }) => host.locator(".body").textContent()));
-        expect(other.toUpperCase(), name).toBe(one.toUpperCase());
+        const [originalText, translatedText] = await Promise.all(
+          both.map(({ host }) => host.locator(".body").textContent()),
+        );
+        expect(translatedText.toUpperCase(), name).toBe(originalText.toUpperCase());
       }).toPass({ timeout: 15_000 });
     }
     const caption = await original.host.locator(".example [aria-live]").textContent();
@@ -47,6 +49,7 @@ for (const kind of TRANSLATORS) {
 isolated("playback leaves unchanged translations alone, and the clock runs", async ({ page }) => {
   const [playground] = await openHost(page, elementHtml('show="all"'));
   await playground.host.evaluate(keepTranslating, "replacing");
+  // The translator puts its text in a `<font>`. That very element must survive the renders during playback.
   const title = await playground.host.locator("header .title > font").evaluateHandle((font) => font);
   await playground.call("play");
   await expect.poll(() => playground.seconds()).toBeGreaterThan(0.62);

@@ -9,6 +9,7 @@ import { t, zh } from "../texts.mjs";
 import { elementHtml, serveHost } from "./hosts.mjs";
 import { expect, isolated } from "./playground.mjs";
 
+/** For each feature that the elements need, a function that removes it. They run before the page's own scripts. */
 const REMOVALS = {
   "constructable style sheets": () => {
     delete ShadowRoot.prototype.adoptedStyleSheets;
@@ -66,6 +67,7 @@ isolated("the scripts that check the browser use no syntax after ES2017, except 
     const script = readFileSync(join(pageFolder, name), "utf8");
     const compileFor = (target) =>
       transformSync(script, { target, supported: { "dynamic-import": true, "import-meta": true } }).code;
+    // If the script had newer syntax, esbuild would rewrite it for ES2017 and the outputs would differ.
     expect(compileFor("es2017"), name).toBe(compileFor("esnext"));
   }
 });

@@ -5,10 +5,10 @@ import { expect } from "@playwright/test";
 /**
  * Fails unless each enabled control is inside the viewport or its scroll area, is the top element at its own center,
  * and shows its whole label. It retries, because parts of the page are drawn one after the other. `where` is a page, or
- * a locator for one part of a page.
+ * a locator for one part of a page. `stepName` identifies the test's step in the failure message.
  */
-export async function expectUsable(where, stop) {
-  await expect.poll(() => where.evaluate(unusableControls), { message: `controls at “${stop}”` }).toEqual([]);
+export async function expectUsable(where, stepName) {
+  await expect.poll(() => where.evaluate(unusableControls), { message: `controls at “${stepName}”` }).toEqual([]);
 }
 
 /**
@@ -140,7 +140,7 @@ export function unusableControls(part = document) {
 
   function placementProblem(control) {
     const box = boxOf(control);
-    // The box of a horizontal link has no height.
+    // An SVG control needs only one dimension, because a horizontal line between two servers has no height.
     if (
       Math.max(box.width, box.height) < 2 ||
       (control instanceof HTMLElement && Math.min(box.width, box.height) < 2)

@@ -152,6 +152,7 @@ test("shortcuts act on the server selected by number, whichever details are open
   await playground.label(1).click();
   await expect(details(playground)).toContainText("S1");
 
+  // "3" selects S3, and "n" opens a message's details. "m" must still open S3's menu.
   await page.keyboard.press("3");
   await expect(playground.row(3)).toHaveClass(/\bselected\b/);
   await page.keyboard.press("n");

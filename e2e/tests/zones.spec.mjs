@@ -61,6 +61,7 @@ test("both comparisons fit a phone, cite the same sources and open real examples
     await page.goto(address);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
     links.push(await page.locator("td a").evaluateAll((all) => all.map((link) => link.getAttribute("href"))));
+    // Every cell cites a source, and every cell about Raft links to an example.
     await expect(page.locator("tbody td:not(:has(small a))")).toHaveCount(0);
     await expect(page.locator("td[data-name=Raft]:not(:has(.example))")).toHaveCount(0);
   }

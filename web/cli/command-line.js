@@ -1,4 +1,4 @@
-// Reads and checks the command line, and describes it.
+// Parses and validates the arguments of the `raft-playground` command, and formats its help.
 
 import { extname } from "node:path";
 import { parseArgs } from "node:util";
@@ -38,6 +38,7 @@ const OPTIONS = {
 const COPY_OPTIONS = ["lang", "help", "version"];
 const CHOICES = {
   theme: ["auto", "light", "dark"],
+  // The build has one file of texts per language, such as `texts.zh.js`.
   lang: Object.keys(NAMES).flatMap((name) => /^texts\.(.+)\.js$/.exec(name)?.[1] ?? []),
 };
 

@@ -11,7 +11,7 @@ import { contentOf, packaged, replaceFile } from "./files.js";
 import { Refusal } from "./refusal.js";
 import { words } from "./words.js";
 
-// Generators don't publish a hidden file.
+// The name starts with a dot so that static site generators don't publish the manifest.
 const MANIFEST = ".raft-playground.json";
 const NAMES_SHOWN_MAX = 5;
 
@@ -71,7 +71,7 @@ function readSiteFiles() {
 }
 
 /**
- * A damaged manifest vouches for no file.
+ * The hash of each file that the previous `copy` wrote, by name. A missing or damaged manifest counts as empty.
  * @param {string} folder
  * @returns {Record<string, string | undefined>}
  */

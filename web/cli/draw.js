@@ -1,4 +1,4 @@
-// Reads a script and draws it, with the page's own program and without a browser.
+// Reads a `.raft` script and draws it as SVG, by running the page's WebAssembly module (the "program") in Node.
 
 import { createReadStream, readFileSync } from "node:fs";
 import { Readable } from "node:stream";
@@ -13,12 +13,12 @@ import { words } from "./words.js";
 
 /** @type {Promise<typeof import("../element/web.js")> | undefined} */
 let program;
-/** The languages whose texts the program has. */
+/** The languages whose texts have been installed in the program. */
 const languages = new Set();
 
 /**
  * @param {string} file
- * @param {string} output
+ * @param {string} output Where the caller will write the image. Here, it only decides the default theme and language.
  * @param {import("./command-line.js").Flags} flags
  */
 export async function draw(file, output, flags) {
@@ -30,10 +30,10 @@ export async function draw(file, output, flags) {
     throw unreadable(name, reason, reason instanceof RangeError ? TOO_LARGE : FAILED);
   });
 
-  // A figure's image follows its site and its script. A poster or a picture for a converter is light and English.
+  // By default, a `.raft.svg` has its site's theme and its script's language. Any other image is light and in English.
   const isFigure = /\.raft\.svg$/i.test(output);
   const { theme = isFigure ? "auto" : "light", lang = isFigure ? languageOf(script) : "en" } = flags;
-  const image = new ScriptImage(await programIn(lang), script, { theme, lang }, words);
+  const image = new ScriptImage(await programWithTexts(lang), script, { theme, lang }, words);
   try {
     const { failure, note } = image.play();
     if (note) console.error(`${name}: ${note}`);
@@ -47,7 +47,7 @@ export async function draw(file, output, flags) {
 }
 
 /**
- * A script is Chinese unless it has a title without Chinese characters.
+ * Guesses Chinese if the script's title has a Chinese character. If there is no title, the whole script is searched.
  * @param {string} script
  */
 function languageOf(script) {
@@ -56,7 +56,7 @@ function languageOf(script) {
 }
 
 /** @param {string} lang */
-async function programIn(lang) {
+async function programWithTexts(lang) {
   program ??= loadProgram();
   const web = await program;
   if (!languages.has(lang)) web.installTexts(lang, (await import(packaged(NAMES[`texts.${lang}.js`]).href)).default);

@@ -7,7 +7,7 @@ import { Refusal, describe } from "./refusal.js";
 import { words } from "./words.js";
 
 /**
- * A file of the package.
+ * The URL of a file that is shipped next to this script in the npm package.
  * @param {string} name
  */
 export const packaged = (name) => new URL(name, import.meta.url);
@@ -30,7 +30,7 @@ export const unreadable = (path, reason, exitCode) =>
   new Refusal(words("script_not_read", path, describe(reason)), exitCode);
 
 /**
- * What the system knows about a path, or undefined if it cannot say. Reading the file then reports why.
+ * A path's `stat`, or undefined after any error. The error is reported later, when the file is read.
  * @param {string} path
  */
 export function statusOf(path) {
@@ -51,7 +51,7 @@ export function scriptsUnder(folder) {
   try {
     entries = readdirSync(folder, { withFileTypes: true });
   } catch (reason) {
-    // A generator may be deleting its output at this moment.
+    // A static site generator may be deleting its output at this moment.
     if (/** @type {NodeJS.ErrnoException} */ (reason).code === "ENOENT") return [];
     throw unreadable(folder, reason);
   }
@@ -66,7 +66,7 @@ export function scriptsUnder(folder) {
 }
 
 /**
- * Leaves the old file alone unless the new one is complete.
+ * Writes a file atomically, by renaming a temporary file. After a failure, the old file is intact.
  * @param {string} path
  * @param {string | Uint8Array} content
  */

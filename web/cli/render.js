@@ -63,7 +63,7 @@ async function updateImage(script, flags) {
   try {
     const { svg } = await draw(script, output, flags);
     const old = contentOf(output)?.toString();
-    // Git may have changed the last line's ending. An untouched file also spares the generator a rebuild.
+    // Rewriting an unchanged image would make the site rebuild. Ignore the final newline, which Git may have converted.
     if (old?.trimEnd() === svg.trimEnd()) return "current";
     if (flags.check) {
       report(new Refusal(words(old === undefined ? "missing" : "stale", output)));
@@ -74,6 +74,7 @@ async function updateImage(script, flags) {
     return "written";
   } catch (reason) {
     if (!(reason instanceof Refusal)) throw reason;
+    // A new `Refusal` has the default exit code, whichever way this script failed.
     report(new Refusal(reason.message));
     return "failed";
   }
@@ -102,7 +103,7 @@ async function watch(path, findScripts, flags) {
 }
 
 /**
- * Changes whenever the file is saved. It is empty while an editor is replacing the file.
+ * A string that changes whenever the file is saved. It is empty while an editor is replacing the file.
  * @param {string} path
  */
 function versionOf(path) {

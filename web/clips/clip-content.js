@@ -135,7 +135,7 @@ export class ClipContent {
       showOutcome = () => (signal.aborted ? this.#showStatus(this.#words("cancelled")) : this.#fail(reason));
     }
 
-    // Closing the dialog has freed the clip.
+    // If the dialog was closed in the meantime, the clip has been freed and cannot be previewed.
     if (!this.#buttons.closest("dialog")?.open) return;
     this.#inputs.disabled = this.#pauseButton.disabled = false;
     this.#update();
@@ -143,7 +143,7 @@ export class ClipContent {
     if (focused instanceof HTMLElement) focused.focus();
   }
 
-  /** Don't await anything first: Safari only allows copying during the click. */
+  /** Nothing may be awaited before `writeText`, because Safari only allows copying during the click. */
   async #copyMarkdown() {
     const { name, alternative, link } = this.#describeFile();
     const text = markdown(alternative, name, link);

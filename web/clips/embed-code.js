@@ -1,4 +1,4 @@
-// Writes the HTML that embeds a figure.
+// Writes the HTML that an author pastes into a page to embed a playground as a figure.
 
 /** @typedef {Awaited<ReturnType<typeof import("../element/clips.js").embeddingOf>>} Figure */
 
@@ -6,19 +6,25 @@
 const escaped = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
 
 /**
+ * The tag that loads the playground, followed by a `<raft-playground>` with the figure's attributes and scenario.
  * @param {Figure} figure
- * @param {Record<string, string>} look Further attributes.
- * @param {string} fallback HTML.
+ * @param {Record<string, string>} extraAttributes These override the figure's attributes.
+ * @param {string} fallback The HTML that readers see if the playground does not run.
  */
-export function embedCode({ scriptAddress, attributes, script = "" }, look, fallback) {
+export function embedCode({ scriptAddress, attributes, script = "" }, extraAttributes, fallback) {
   // In Markdown, a blank line would end the block of HTML.
   const lines = script.split(/\r\n?|\n/).filter((line) => line.trim());
-  // Nothing can be escaped inside a script element. The single-file build puts this code in one, hence the parentheses.
-  const needsAttribute = /<(\/script|!--)/i.test(script);
-  const all = Object.entries({ ...attributes, ...look, ...(needsAttribute && { scenario: lines.join("\n") }) });
-  const written = all.map(([name, value]) => (value ? `${name}="${escaped(value)}"` : name));
 
-  const code = [scriptTag(scriptAddress), `<raft-playground ${written.join(" ")}>`];
+  // A scenario normally goes into a script element, where a closing tag or the start of an HTML comment cannot be
+  // escaped. A scenario that contains either goes into an attribute instead. The pattern must not spell them out,
+  // because the single-file build puts this very code into a script element.
+  const needsAttribute = /<(\/script|!--)/i.test(script);
+  const allAttributes = { ...attributes, ...extraAttributes, ...(needsAttribute && { scenario: lines.join("\n") }) };
+  const attributesHtml = Object.entries(allAttributes).map(([name, value]) =>
+    value ? `${name}="${escaped(value)}"` : name,
+  );
+
+  const code = [scriptTag(scriptAddress), `<raft-playground ${attributesHtml.join(" ")}>`];
   if (script && !needsAttribute) {
     code.push('  <script type="text/x-raft">', ...lines.map((line) => `    ${line}`), "  </script>");
   }
@@ -30,7 +36,8 @@ export function embedCode({ scriptAddress, attributes, script = "" }, look, fall
 export const scriptTag = (address) => `<script type="module" src="${escaped(address)}"></script>`;
 
 /**
- * The poster takes exactly the live figure's place, even before the script has loaded.
+ * The `<img>` for a "poster", the still image that is shown until the playground starts. Its inline style gives it
+ * exactly the live figure's size, even before the playground's script has loaded.
  * @type {(name: string, svg: string, caption: string) => string}
  */
 export function posterTag(name, svg, caption) {

@@ -124,14 +124,15 @@ export class FigureContent {
     this.#saveButton.disabled = this.#copyButton.disabled = this.#preview.canvas.hidden = hasFailed;
   }
 
-  /** The moment of the figure, if it is not the cursor's. A cluster in which nothing has happened yet skips ahead. */
+  /** The figure's start time, or undefined for the current time. A cluster without any events yet skips ahead. */
   get #skipToUs() {
     const { atUs } = this.#opening;
     return this.#figure.attributes.state && atUs !== this.#figure.nowUs ? atUs : undefined;
   }
 
   /**
-   * The choices go into the script, so that `render` draws the same image from it.
+   * Draws the image and shows its Markdown. The author's choices are written into the image's scenario, so that
+   * `raft-playground render` draws the same image from that scenario.
    * @type {(show: Choices["show"], isStrip: boolean) => void}
    */
   #showImage(show, isStrip) {
@@ -186,7 +187,7 @@ export class FigureContent {
     this.#showStatus(this.#words("saved", name, Math.ceil(new Blob([svg]).size / 1_000)));
   }
 
-  /** Don't await anything first: Safari only allows copying during the click. */
+  /** Nothing may be awaited before `writeText`, because Safari only allows copying during the click. */
   async #copy() {
     const name = this.#file?.name;
     try {

@@ -132,6 +132,7 @@ const sliderRow = (name, input) =>
   );
 
 /**
+ * A fieldset of radio buttons or checkboxes. The values in `chosen` start out checked.
  * @param {string} legend
  * @param {"radio" | "checkbox"} type
  * @param {string} name

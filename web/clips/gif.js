@@ -1,5 +1,5 @@
-// Encodes a planned clip as a GIF. All frames share one palette, so that no color flickers, and each frame holds only
-// the pixels that have changed.
+// Encodes a clip, a series of SVG frames, as an animated GIF. All frames share one palette, so that no color flickers,
+// and each frame holds only the pixels that have changed.
 
 import { GIFEncoder, nearestColorIndex, quantize } from "gifenc/dist/gifenc.esm.js";
 
@@ -18,7 +18,7 @@ const TOLERANCE = 8;
 
 /**
  * @param {import("../element/web.js").Clip} clip
- * @param {ReturnType<import("../element/web.js").Clip["plan"]>} plan The clip's latest plan.
+ * @param {ReturnType<import("../element/web.js").Clip["plan"]>} plan The size and frame delays from `clip.plan`.
  * @param {{ signal?: AbortSignal, onProgress?: (share: number) => void }} [job]
  */
 export async function encode(clip, [width, height, delays], { signal, onProgress } = {}) {
@@ -85,7 +85,7 @@ function createFrameDiffer(palette, pixelCount) {
   };
 }
 
-/** Unlike a timer, a message is not delayed in a hidden tab. */
+/** Yields to the event loop. It uses a message, because a timer would be delayed in a hidden tab. */
 const nextTask = () =>
   new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();

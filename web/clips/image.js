@@ -1,4 +1,6 @@
-// Draws a script as the image that carries it. The command and the Share dialog both do so here, and get the same file.
+// Draws a `.raft` script as an SVG image, and embeds the script in that image so that a page can play it later. The
+// image shows either one step of the script or a "strip" of numbered stills. `raft-playground render` and the Share
+// dialog both use this module, so they produce the same file.
 
 import { withSource } from "../element/image-file.js";
 import { parseScenarioFile } from "../element/scenario.js";
@@ -8,7 +10,7 @@ import { parseScenarioFile } from "../element/scenario.js";
  * @typedef {{ step?: string, strip?: boolean }} Choice
  */
 
-/** A script that has been played. Errors are worded for its author. */
+/** Call `play`, then `draw`, and finally `free`. Error messages are meant for the script's author. */
 export class ScriptImage {
   #figure;
   #script;
@@ -18,11 +20,11 @@ export class ScriptImage {
   /**
    * @param {typeof import("../element/web.js")} web
    * @param {string} script
-   * @param {{ theme: string, lang: string }} look
+   * @param {{ theme: string, lang: string }} appearance
    * @param {import("../element/words.js").Words} words of the topic `render`
    */
   constructor(web, script, { theme, lang }, words) {
-    // A checkout on Windows gives the same image.
+    // Normalize line endings, so that a checkout on Windows gives the same image.
     this.#script = script.replace(/\r\n?/g, "\n");
     this.#lang = lang;
     this.#words = words;
@@ -63,7 +65,7 @@ export class ScriptImage {
     try {
       drawn = step === "strip" ? this.#figure.strip() : this.#figure.poster();
     } catch (reason) {
-      // The program's own advice is about a clip's range.
+      // Pass a crash on. Reword other errors, whose advice is about a time range that cannot be chosen here.
       throw reason instanceof WebAssembly.RuntimeError ? reason : refusal("long_strip", stillsMax);
     }
 
@@ -76,25 +78,26 @@ export class ScriptImage {
   }
 
   /**
-   * What to draw, and how to refuse it in the words in which it was asked for.
+   * Decides which step to draw: `choice` overrides the script's `image:` line, which overrides the step saved in its
+   * first line. `refusal` builds an error that quotes the flag or line that decided, such as `--step 9`.
    * @param {Choice} choice
    * @returns {{ step: number | "strip", refusal: (text: string, limit: number) => Error }}
    */
   #request({ step, strip }) {
     const { asked, steps, isSequence } = this.outline;
     // A sequence diagram up to its last step already shows all of them.
-    const all = isSequence ? steps : "strip";
+    const allSteps = isSequence ? steps : "strip";
     /** @type {(written: string, line?: number) => (text: string, limit: number) => Error} */
     const refusalOf = (written, line) => (text, limit) => {
       const why = this.#words(text, written, limit);
       return new Error(line ? this.#words("in_line", line, why) : why);
     };
 
-    if (strip) return { step: all, refusal: refusalOf("--strip") };
+    if (strip) return { step: allSteps, refusal: refusalOf("--strip") };
     if (step !== undefined) return { step: Number(step), refusal: refusalOf(`--step ${step}`) };
     if (asked) {
       const value = asked.step === null ? "strip" : `step ${asked.step}`;
-      return { step: asked.step ?? all, refusal: refusalOf(`image: ${value}`, asked.line) };
+      return { step: asked.step ?? allSteps, refusal: refusalOf(`image: ${value}`, asked.line) };
     }
     const saved = isSequence ? steps : parseScenarioFile(this.#script).step;
     return { step: saved, refusal: refusalOf(this.#script.split("\n", 1)[0], 1) };

@@ -1,5 +1,8 @@
 // Names a saved picture and writes the Markdown that shows it.
 
+// A file name ends in a hash of this many base-36 digits, as in `raft-split-vote-0k3z.gif`.
+const HASH_DIGITS = 4;
+
 /**
  * The same choices always give the same name, and different choices give a different one. Otherwise the browser would
  * rename a second file, and the Markdown would no longer match it.
@@ -11,11 +14,14 @@
 export function fileName(fragment, choices, extension, kind = extension === "gif" ? "clip" : "steps") {
   const example = /^example=([a-z\d-]+)&/.exec(fragment)?.[1] ?? kind;
   let hash = 0;
-  for (const letter of JSON.stringify([fragment, choices])) hash = (hash * 31 + letter.charCodeAt(0)) % 36 ** 4;
-  return `raft-${example}-${hash.toString(36).padStart(4, "0")}.${extension}`;
+  for (const letter of JSON.stringify([fragment, choices])) {
+    hash = (hash * 31 + letter.charCodeAt(0)) % 36 ** HASH_DIGITS;
+  }
+  return `raft-${example}-${hash.toString(36).padStart(HASH_DIGITS, "0")}.${extension}`;
 }
 
 /**
+ * A Markdown image, optionally inside a link. Characters that Markdown would interpret are escaped.
  * @param {string} alternative The alt text, which may contain anything that a user has typed.
  * @param {string} name
  * @param {string} link Empty if there is no link.

@@ -1,7 +1,11 @@
-// Shows a strip or plays a planned clip in a loop. It skips frames if it falls behind.
+// The export dialog's preview: a canvas that shows one SVG image, or plays a clip (a series of SVG frames) in a loop.
+// Playback skips frames if it falls behind.
 
 import { imageOf } from "../element/raster.js";
 import { html } from "../experiments/dom.js";
+
+// Canvas pixels per CSS pixel.
+const PIXEL_RATIO_MAX = 2;
 
 export class Preview {
   canvas = html("canvas", { role: "img" });
@@ -25,7 +29,7 @@ export class Preview {
 
   /**
    * @param {import("../element/web.js").Clip} clip
-   * @param {number[]} delays The frame delays from the clip's latest plan.
+   * @param {number[]} delays How long each frame is shown, in milliseconds, from the latest call of `clip.plan`.
    */
   play(clip, delays) {
     this.#loop(clip, delays, this.#replaceJob()).catch(this.#onError);
@@ -60,7 +64,7 @@ export class Preview {
   async #draw(svg, signal) {
     const image = await imageOf(svg);
     if (signal.aborted) return;
-    const scale = Math.min(devicePixelRatio, 2);
+    const scale = Math.min(devicePixelRatio, PIXEL_RATIO_MAX);
     const { width, height } = Object.assign(this.canvas, { width: image.width * scale, height: image.height * scale });
     this.canvas.getContext("2d")?.drawImage(image, 0, 0, width, height);
   }

@@ -64,7 +64,8 @@ export function isLinkedFigure(element) {
 }
 
 /**
- * An element's number in links, from 1. Elements that replace images don't count: they appear in any order.
+ * An element's position among the page's playgrounds, from 1, as in `&figure=2`. Elements that replace images are
+ * created in no fixed order, so they are not counted and get 0.
  * @param {Element} element
  */
 export const figureNumber = (element) =>

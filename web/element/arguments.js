@@ -16,7 +16,7 @@ export function checkRule(id, on) {
 }
 
 /**
- * @param {string} name
+ * @param {string} name Which argument of `write` this is: "key" or "value".
  * @param {string} text
  * @param {number} lengthMin
  * @param {number} lengthMax
@@ -31,7 +31,7 @@ export function checkText(name, text, lengthMin, lengthMax) {
 }
 
 /**
- * @param {string} call
+ * @param {string} call The method's signature for the error message, such as `crash(server)`.
  * @param {number} server
  * @param {import("./web.js").Snapshot} snapshot
  */

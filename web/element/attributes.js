@@ -16,6 +16,7 @@ import { updateTheme } from "./theme.js";
  * @property {Handler} [onEarlyChange] Applies a change before the playground has started.
  */
 
+// Shared by the attributes that configure a new cluster, that name content to open, and that only change the display.
 const CLUSTER = { isOption: true, choosesHistory: true, onChange: startNewCluster };
 const CONTENT = { choosesHistory: true, onChange: reopen };
 const APPEARANCE = { isOption: true, onChange: passValue };

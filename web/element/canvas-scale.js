@@ -1,4 +1,5 @@
-// Notices when an element may cover a different number of screen pixels although its layout has not changed.
+// Notices when an element may cover a different number of screen pixels although its layout has not changed, as
+// when an ancestor is scaled or the window moves to another screen. A canvas must then be resized to stay sharp.
 
 import { watchSurroundings, withAncestors } from "./surroundings.js";
 
@@ -13,6 +14,7 @@ export function watchScale(element, onChange) {
   const controller = new AbortController();
   const { signal } = controller;
   const boxes = withAncestors(element);
+  // The ID of the requested animation frame, or 0 if no check is scheduled.
   let frame = 0;
 
   const check = () => {
@@ -34,14 +36,14 @@ export function watchScale(element, onChange) {
   };
 
   watchSurroundings(element, schedule, signal);
-  const size = new ResizeObserver(schedule);
-  size.observe(element);
+  const sizeObserver = new ResizeObserver(schedule);
+  sizeObserver.observe(element);
   view.addEventListener("resize", schedule, { signal });
   watchDensity();
 
   return () => {
     controller.abort();
-    size.disconnect();
+    sizeObserver.disconnect();
     view.cancelAnimationFrame(frame);
   };
 }

@@ -49,13 +49,14 @@ export function loadChoice(name) {
  */
 function saveInUrl(name, value) {
   if (name === "state" && !linkedRecording()) return;
+  // Closing an example must not clear a fragment that holds something else.
   if (name === "example" && !value && !linkedExample()) return;
 
   const address = new URL(location.href);
   if (name !== "state" && name !== "example") address.search = String(queryOptions());
   const isRecording = name === "state" || name === "recording";
 
-  // The table belongs to the recording or example that the URL was opened with.
+  // `?failure-table` applies only to the recording or example that the URL was opened with.
   const isOtherExample = name === "example" && value.split("&")[0] !== linkedExample()?.id;
   if ((isRecording || isOtherExample) && address.searchParams.has("failure-table")) {
     address.searchParams.delete("failure-table");

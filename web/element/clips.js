@@ -48,7 +48,7 @@ export async function embeddingOf({ element, opener }) {
   const firstStep = isPuzzle ? id : `${id}&step=1`;
   const embedded = { ...describeEmbedding(element, id ? firstStep : ""), nowUs: element.snapshot().nowUs };
 
-  // Only a link can carry a task.
+  // A teacher's task cannot be spelled out in attributes, so its link is embedded unchanged.
   if (!id || embedded.hasTask) return { ...embedded, script: undefined };
   const script = exampleOrigin(id) === "custom" ? await unpack(id) : undefined;
 
@@ -73,7 +73,7 @@ export async function imageOf(instance, { attributes, hasTask }) {
   const [id] = opener.example.split("&");
   const [web, source] = await Promise.all([loadProgram(), id && sourceOf(id)]);
   const { names, example } = element.snapshot();
-  /** @param {number} [untilUs] The end of a script that has to be written, if it is not the cursor. */
+  /** @param {number} [untilUs] Where a generated script ends. The default is the current time. */
   const script = (untilUs) => {
     const text = source || instance.requirePlayground().script(untilUs);
     const needsNames = names.length > 0 && (attributes.names || !source);

@@ -19,8 +19,9 @@ export const CLUSTER_COMMANDS = {
   "restart-all": (element) => allServers(element).forEach((server) => element.restart(server)),
   partition: (element, groups) => element.partition(groups.split("/").map((group) => parseServers(element, group))),
   async "isolate-leader"(element) {
-    const alone = await seekToLeader(element);
-    element.partition([allServers(element).filter((server) => server !== alone)]);
+    const isolated = await seekToLeader(element);
+    // A server that is in no group can reach nobody.
+    element.partition([allServers(element).filter((server) => server !== isolated)]);
   },
   heal: (element) => element.heal(),
   write(element, pair) {
@@ -76,7 +77,7 @@ function parseRules(list) {
 }
 
 /**
- * Advances time until there is a leader.
+ * Advances time until there is a leader, and returns its ID. If none is elected in time, rewinds and throws `NoLeader`.
  * @param {Element} element
  */
 async function seekToLeader(element) {

@@ -69,7 +69,11 @@ export async function runCommands(instance, words) {
 
   for (const [nth, command] of commands.entries()) {
     const isHidden = nth < lastSkip;
-    if (isHidden && command === "--reset" && instance.opener.tryRewind()) continue;
+    if (isHidden && command === "--reset") {
+      // Unlike a full reset, rewinding is synchronous.
+      const hasRewound = instance.opener.tryRewind();
+      if (hasRewound) continue;
+    }
     signal.throwIfAborted();
 
     let result;
@@ -96,7 +100,7 @@ export async function runCommands(instance, words) {
 /** @param {string} command For example, `--heal` or `--crash=2`. */
 function parseCommand(command) {
   const [, name = "", value] = /^--([a-z-]+)(?:=(.+))?$/.exec(command) ?? [];
-  const table = [CONTROL_COMMANDS, CLUSTER_COMMANDS].find((table) => Object.hasOwn(table, name));
+  const table = [CONTROL_COMMANDS, CLUSTER_COMMANDS].find((commands) => Object.hasOwn(commands, name));
   const needsValue = table?.[name].length === 2;
   if (!table || needsValue !== Boolean(value)) throw new TypeError(`"${command}" is not a command.`);
   return { name, value };

@@ -97,6 +97,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   }
 
   /**
+   * Submits a client's write. Returns whether the cluster has a leader at this moment.
    * @param {string} key
    * @param {string} value
    */
@@ -115,6 +116,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   partition(groups) {
     const snapshot = this.snapshot();
     checkGroups(groups, snapshot);
+    // The index of each server's group, or -1 for an isolated server.
     const groupOfServer = snapshot.servers.map(({ id }) => groups.findIndex((group) => group.includes(id)));
     this.#lifecycle.runOrQueue((playground) => playground.partition(Int32Array.from(groupOfServer)));
   }

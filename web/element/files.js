@@ -8,7 +8,7 @@ import { SHORT_FILE_BYTES_MAX, forgetClosedTrace, openTraceBlob, openTraceLink, 
 
 /** @typedef {import("./opener.js").Opener} Opener */
 
-// More than the largest script needs inside its image.
+// How much of an image is searched for its scenario. This is enough for the largest scenario.
 const IMAGE_BYTES_MAX = 20_000_000;
 // Enough of a file to guess its type.
 const BEGINNING_BYTES = 4_096;
@@ -36,6 +36,7 @@ export async function openFile(file, opener) {
     decode: (label) => new TextDecoder(label, { fatal: true }).decode(buffer),
     scenario: (text) => opener.openScenario(text),
     other(text, encoding) {
+      // Each of these opens the text and returns true if it recognizes the format.
       if (openTraceLink(text, opener)) return;
       if (opener.tryOpenClassList({ text, guessed: encoding ? { bytes, encoding } : undefined })) return;
       if (opener.tryOpenLink(text)) return;
@@ -73,15 +74,19 @@ async function isScenario(file) {
  */
 export function attachFileListeners(opener, traceUrl) {
   /**
+   * Listens to the window, but ignores events while the element is out of the document.
    * @template {keyof WindowEventMap} Name
    * @param {Name} name
    * @param {(event: WindowEventMap[Name]) => unknown} act
    * @param {AddEventListenerOptions} [options]
    */
   const on = (name, act, options) => addEventListener(name, (event) => opener.isInPage() && act(event), options);
-  const openClass = () => location.hash === "#class" && opener.openClass();
-  on("hashchange", openClass);
-  openClass();
+
+  const openClassIfLinked = () => {
+    if (location.hash === "#class") opener.openClass();
+  };
+  on("hashchange", openClassIfLinked);
+  openClassIfLinked();
 
   on("dragover", (event) => {
     if (event.dataTransfer?.types.includes("Files")) event.preventDefault();

@@ -23,10 +23,10 @@ export function connect(frame) {
   /** @type {Map<number, Call>} */
   const pendingCalls = new Map();
   let lastId = 0;
-  let port = handshake(frame, onMessage, (next) => {
+  let port = handshake(frame, onMessage, (portAfterReload) => {
     for (const { reject } of pendingCalls.values()) reject(new Error("The frame was reloaded."));
     pendingCalls.clear();
-    port = next;
+    port = portAfterReload;
   });
 
   /** @param {MessageEvent} message */

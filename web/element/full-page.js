@@ -1,4 +1,5 @@
-// Behaviour specific to the full page: it follows its URL, handles all keys and files, and draws in a worker.
+// What an element does only if it is the whole page rather than part of an article: it follows the URL, handles all
+// key presses and dropped files, and draws in a worker.
 
 import { linkedExample, linkedRecording, linksToTable, queryOptions } from "./address.js";
 import { attachFileListeners } from "./files.js";
@@ -46,6 +47,7 @@ function forwardKey({ element, mount }, event) {
   if (wasHandled) event.preventDefault();
 }
 
+/** Whether the scenario editor was open in this tab before a reload. */
 function wasEditing() {
   try {
     return sessionStorage.getItem(OPEN_DRAFT) !== null;
@@ -62,9 +64,9 @@ function renderInWorker(instance) {
   const { playground, mount } = instance;
   try {
     const worker = startWorker("canvas-worker.js", "raft-playground");
+    // The worker's first message means that it is ready.
     worker.onmessage = () => {
-      // The worker's next message means that it has drawn a frame. Until then, the page keeps its own canvas up to
-      // date.
+      // Its second message means that it has drawn a frame, so the page's own canvas can go. Until then, both draw.
       worker.onmessage = () => {
         mount?.querySelectorAll(".motion > :not(:last-child)").forEach((canvas) => canvas.remove());
         instance.renderer = undefined;

@@ -42,7 +42,10 @@ function storeVisit(visit) {
   }
 }
 
-/** @param {"pushState" | "replaceState"} method */
+/**
+ * Gives a random name to a new entry (`pushState`) or to the current one (`replaceState`).
+ * @param {"pushState" | "replaceState"} method
+ */
 function nameEntry(method) {
   currentEntry = crypto.getRandomValues(new Uint32Array(2)).join("-");
   try {
@@ -63,12 +66,16 @@ export function followHistory(instance) {
   currentEntry = entryName() ?? "";
   if (!currentEntry) nameEntry("replaceState");
   for (const name of ["click", "keydown", "paste", "drop", "change"]) {
-    addEventListener(name, () => (hasActed = true), true);
+    addEventListener(name, () => (hasActed = true), { capture: true });
   }
 
   addEventListener("pagehide", () => leaveEntry(instance));
   addEventListener("popstate", (event) => switchEntry(instance, event));
-  addEventListener("hashchange", (event) => isRestored && event.stopImmediatePropagation(), true);
+
+  const suppressIfRestored = (/** @type {Event} */ event) => {
+    if (isRestored) event.stopImmediatePropagation();
+  };
+  addEventListener("hashchange", suppressIfRestored, { capture: true });
 }
 
 /** @param {Lifecycle} instance */

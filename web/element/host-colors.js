@@ -36,6 +36,7 @@ export function colorBehind(element) {
       if (lightness(color) !== undefined) return color;
       node = node.assignedSlot ?? node.parentNode;
     } else {
+      // Continue from a shadow root to its host. The document has no host, which ends the search.
       node = /** @type {Partial<ShadowRoot>} */ (node).host ?? null;
     }
   }

@@ -9,7 +9,7 @@ import { LiveImage } from "./live-image.js";
 
 // Generators rename `a.raft.svg`, as in `a.raft.D3jb.svg`, `a.raft-61d0.svg` and `a.raft1.svg`, or inline it.
 const FIGURE_ADDRESS = /^data:image\/svg\+xml|^(?!data:).*\.raft[^/]*\.svg\b/i;
-// A click on these already has a meaning.
+// An image inside one of these stays an image, because a click on it already has a meaning.
 const INTERACTIVE =
   "a[href], button, summary, [contenteditable]:not([contenteditable=false]), raft-playground, .raft-figure";
 // A narrower image is a thumbnail.
@@ -71,7 +71,7 @@ function imagesIn(node) {
 }
 
 /**
- * After a failure, the image stays, and is tried again when the reader comes back to it.
+ * Replaces an image with a live figure. After a failure, the image stays and is retried when the reader comes back.
  * @param {HTMLImageElement} image
  */
 async function bringToLife(image) {
@@ -85,8 +85,10 @@ async function bringToLife(image) {
   figures.add(figure);
   try {
     await waitUntilLoaded(image);
-    const source = image.naturalWidth && image.width >= WIDTH_MIN && sourceIn(await fetchText(image.src));
+    const isUsable = image.naturalWidth > 0 && image.width >= WIDTH_MIN;
+    const source = isUsable && sourceIn(await fetchText(image.src));
     if (source) await waitForHydration(holder);
+    // `followChanges` may have removed the figure during any of these waits.
     if (source && figures.has(figure)) await figure.start(source);
     else removeFigure(figure);
   } catch (reason) {

@@ -15,7 +15,7 @@ export function listenToInvokers(playgroundOf) {
     const invoker = event.composedPath().find((node) => node instanceof Element && node.matches(INVOKERS));
     if (!(invoker instanceof Element)) return;
     const isLink = invoker instanceof HTMLAnchorElement;
-    const [id, words] = isLink ? inLink(invoker) : inButton(invoker);
+    const [id, words] = isLink ? idAndCommandOfLink(invoker) : idAndCommandOfButton(invoker);
     if (!id || !words) return;
 
     const root = /** @type {Document | ShadowRoot} */ (invoker.getRootNode());
@@ -37,16 +37,16 @@ export function listenToInvokers(playgroundOf) {
 }
 
 /** @param {Element} button */
-function inButton(button) {
+function idAndCommandOfButton(button) {
   return [button.getAttribute("commandfor"), button.getAttribute("command")];
 }
 
 /** @param {HTMLAnchorElement} link */
-function inLink({ hash, host, pathname }) {
+function idAndCommandOfLink({ hash, host, pathname }) {
   const isHere = host === location.host && pathname === location.pathname;
   const text = percentDecode(hash);
   if (!isHere || !text) return [];
-  // The ID itself can contain `--`.
+  // The ID itself can contain `--`, so take the longest ID that exists: for `#a--b--heal`, prefer `a--b` to `a`.
   const splits = [...text.matchAll(/--/g)].map(({ index }) => [text.slice(1, index), text.slice(index)]);
   return splits.filter(([id]) => document.getElementById(id)).pop() ?? [];
 }

@@ -9,8 +9,9 @@ import { instances } from "./sheets.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
-// The storage key of the history entry that the reader left. The saved visit is only restored there. The URL won't do,
-// because a playing example can change it after a reload has begun. Releases up to `f6458532` stored the URL.
+// The storage key for the name of the history entry that the reader left last. The saved visit is only restored in that
+// entry. A URL cannot identify the entry, because a playing example can change the URL after a reload has begun.
+// Releases up to `f6458532` did store the URL, so `wasLeftLast` accepts both.
 const LEFT_AT_KEY = "raft-playground-left-at";
 const LINK_ATTRIBUTES = ["state", "example", "puzzle"];
 
@@ -32,6 +33,7 @@ globalThis.addEventListener?.("hashchange", () => {
     if (isLinkedFigure(element)) {
       element.ready.then(
         () => openFigure(element, opener),
+        // An element that fails to start shows the error itself.
         () => {},
       );
     }
@@ -82,7 +84,9 @@ const linkInAttributes = (element) => LINK_ATTRIBUTES.map((name) => element.getA
  */
 function followPage(instance) {
   const { element } = instance;
-  addEventListener("hashchange", ({ newURL }) => element.isConnected && instance.opener.openLesson(newURL));
+  addEventListener("hashchange", ({ newURL }) => {
+    if (element.isConnected) instance.opener.openLesson(newURL);
+  });
   const leave = () => {
     if (element.isConnected) instance.playground?.storeVisit();
     try {
@@ -93,7 +97,9 @@ function followPage(instance) {
   };
   addEventListener("pagehide", leave);
   // A browser can discard a hidden tab without firing `pagehide`.
-  document.addEventListener("visibilitychange", () => document.hidden && leave());
+  document.addEventListener("visibilitychange", () => {
+    if (document.hidden) leave();
+  });
 }
 
 /** Whether the page was loaded by a reload, Back or Forward. */

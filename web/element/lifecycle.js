@@ -296,13 +296,16 @@ export class Lifecycle {
   onFirstFrame() {
     if (this.#stage !== "starting") return;
     this.#stage = "opening";
-    if (this.isPage && attachPageListeners(this)) this.#awaitsContent = true;
+    if (this.isPage) {
+      const isOpeningTrace = attachPageListeners(this);
+      if (isOpeningTrace) this.#awaitsContent = true;
+    }
     if (!this.#awaitsContent) this.onContentSettled();
   }
 
   /** Called when a slow operation starts. Until the element is ready, only the operation's progress is shown. */
   onBusy() {
-    this.#awaitsContent ||= this.#stage === "starting";
+    if (this.#stage === "starting") this.#awaitsContent = true;
     this.mount?.classList.toggle("opening", this.#awaitsContent);
     if (this.#stage === "opening" && !this.shadow.poster) this.#reveal();
   }

@@ -43,7 +43,7 @@ export function parseTarget(id, link) {
 }
 
 /**
- * The parameter name for a target in a link. Only examples have steps.
+ * Tells an example (`split-vote&step=2`) from a puzzle (`a-tie`), which has no step. Links use the result as the key.
  * @param {string} target
  */
 export const targetKind = (target) => (target.includes("&step=") ? "example" : "puzzle");

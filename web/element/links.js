@@ -10,15 +10,15 @@ import { folder } from "./loader.js";
 /** @typedef {import("./element.js").RaftPlayground} Element */
 
 // `cargo xtask package --page` replaces this with a URL, and `cargo xtask site` with the single-file build's path.
-const GIVEN_PAGE = "<page>";
+const CONFIGURED_PAGE = "<page>";
 
 /** In the single-file build, the page doubles as the frame, and there is no script to link to. */
-const isOneFile = GIVEN_PAGE.startsWith("/");
+const isOneFile = CONFIGURED_PAGE.startsWith("/");
 
-/** The page that links point to. A bundle may have none. */
+/** The URL of the full playground, which links point to. A site that bundles our scripts itself may have none. */
 export function pageAddress() {
-  const isGiven = !GIVEN_PAGE.startsWith("<");
-  return folderFromMeta() ?? (isGiven ? new URL(GIVEN_PAGE, location.href).href : folder);
+  const isPlaceholder = CONFIGURED_PAGE.startsWith("<");
+  return folderFromMeta() ?? (isPlaceholder ? folder : new URL(CONFIGURED_PAGE, location.href).href);
 }
 
 const thisPage = () => location.href.split("#")[0];

@@ -38,7 +38,7 @@ export class LiveImage {
   #isUsed = false;
   /** The pending animation frame for `#fit`, or 0. */
   #fitRequest = 0;
-  // Resizing a box inside its own observer is reported as an error.
+  // `#fit` waits for the next frame, because resizing a box inside its own observer is reported as an error.
   #resizeObserver = new ResizeObserver(() => (this.#fitRequest ||= requestAnimationFrame(() => this.#fit())));
 
   /**
@@ -83,7 +83,7 @@ export class LiveImage {
     const box = this.#box;
     const element = this.#element;
     let problem = "";
-    // Nobody sees this element yet, so its errors are not the page's.
+    // The element is still hidden, so keep its errors from the page's listeners.
     const onError = (/** @type {Event} */ event) => {
       event.stopPropagation();
       problem ||= /** @type {CustomEvent} */ (event).detail.message;
@@ -100,9 +100,9 @@ export class LiveImage {
     const { image } = this;
     const box = this.#box;
     const element = this.#element;
-    // After a line break, the element removes an indentation from all lines alike.
+    // If the script starts indented, add a line break, so that the element strips that indentation from every line.
     element.setAttribute("scenario", /^[ \t]/.test(script) ? `\n${script}` : script);
-    // A strip's figure has no poster that would make it wait at its first caption.
+    // An element that contains an image waits at step 1 by default. A strip is outside it, so the step must be set.
     if (step !== 1) element.setAttribute("step", step === "strip" ? "1" : String(step));
     // English is the default rather than the author's choice, so such a figure follows the page.
     const language = lang === "en" ? image.closest("[lang]")?.getAttribute("lang") : lang;

@@ -125,5 +125,6 @@ async function isOutdated() {
   const response = entry && (await fetch(entry, { cache: "reload" }).catch(() => undefined));
   if (!response || !response.ok || !response.headers.get("content-type")?.includes("javascript")) return false;
   const script = await response.text().catch(() => undefined);
-  return Object.values(NAMES).some((file) => script?.includes(file) === false);
+  if (script === undefined) return false;
+  return Object.values(NAMES).some((file) => !script.includes(file));
 }

@@ -1,4 +1,4 @@
-// Handles the program's notices to its element; see `Notice` in `web.d.ts`.
+// Handles the "notices" that the WebAssembly program sends to its element; see `Notice` in `web.d.ts`.
 //
 // A notice is a name and a detail. It either reports progress, which moves the element through its life cycle, or asks
 // for something that the scripts provide, such as a download or the editor. Any other notice becomes a `raft-` event.

@@ -65,7 +65,7 @@ export class Opener {
     return wordsOf(this.#instance.locale.lang, loadingTexts);
   }
 
-  /** A full-page element that has been replaced leaves the URL and files to its successor. */
+  /** Whether the element is in the document. Once removed, it must ignore URL changes and dropped files. */
   isInPage() {
     return this.#instance.element.isConnected;
   }
@@ -96,7 +96,8 @@ export class Opener {
 
     this.resetOutcome = new Promise((resolve) => (this.#resolveReset = resolve));
     const wanted = requestedContent(element);
-    if (this.#openFirstOf(wanted)) return;
+    const isOpening = this.#openFirstOf(wanted);
+    if (isOpening) return;
 
     // Nothing has to be loaded: the cluster starts from a recording or a seed.
     const code = wanted.code ?? element.getAttribute("state");
@@ -126,7 +127,10 @@ export class Opener {
     const asksForScenario = (src || scenario) && !example;
     const isResetPending = Boolean(this.#resolveReset);
     if (!asksForScenario || isResetPending || !mount?.querySelector(".article")) return false;
-    if (!playground?.change("step", "1")) return false;
+    if (!playground) return false;
+
+    const hasRewound = playground.change("step", "1");
+    if (!hasRewound) return false;
 
     playground.change("highlight", element.getAttribute("highlight") ?? "");
     this.goToStart();
@@ -207,15 +211,17 @@ export class Opener {
     const urlAsksForTable = isPage && (location.hash ? linksToTable() : queryOptions().has("zones"));
     if (urlAsksForTable || element.hasAttribute("failure-table")) playground?.change("failure-table", "true");
 
-    // A figure that is a file or has a poster holds still at its first caption, instead of playing up to it.
+    // A figure with a `src` or a placeholder image starts paused at its first caption, instead of playing up to it.
     const isStill = (element.hasAttribute("src") || this.#instance.shadow.poster) && !element.hasAttribute("autoplay");
     const step = element.getAttribute("step");
     if (step) playground?.change("step", step);
     else if (isStill && playground?.snapshot().playing) playground.change("step", "1");
 
     const at = element.getAttribute("at");
+    if (!at) return;
+    const hasMoved = playground?.change("at", at);
     // Otherwise an example would keep playing to its next caption.
-    if (at && playground?.change("at", at) && !element.hasAttribute("autoplay")) playground.pause();
+    if (hasMoved && !element.hasAttribute("autoplay")) playground?.pause();
   }
 
   /**

@@ -86,6 +86,7 @@ export function requestedContent(element) {
  * @param {string} text
  */
 function stripIndentation(text) {
+  // If the text starts with a line break, the first line after it decides how much to strip from every line.
   const [, indentation] = /^\s*\n([ \t]*)/.exec(text) ?? ["", ""];
   return text.replaceAll(`\n${indentation}`, "\n").trim();
 }

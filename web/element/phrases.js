@@ -1,10 +1,12 @@
-// Runs scenario instructions and evaluates conditions on a live cluster.
+// Applies a "phrase" to a live cluster. A phrase is one instruction or condition in the scenario language, such as
+// `crash S1` or `S1 leads`.
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
 /**
+ * Passes a phrase to the playground and returns its answer. Throws `BadPhrase` if the playground rejects the phrase.
  * @param {Lifecycle} instance
- * @param {import("./web.js").PhraseKind} kind
+ * @param {import("./web.js").PhraseKind} kind What to do with the phrase: `do` runs it, for example.
  * @param {string} text
  */
 export function ask(instance, kind, text) {
@@ -27,20 +29,22 @@ export class BadPhrase extends Error {}
  */
 export async function playUntil(instance, goal, signal) {
   ask(instance, "until", goal);
-  const over = new AbortController();
+
+  // Removes both listeners below, however the wait ends.
+  const cleanup = new AbortController();
   try {
     await new Promise((resolve, reject) => {
       signal.throwIfAborted();
-      signal.addEventListener("abort", () => reject(signal.reason), { signal: over.signal });
-      const look = (/** @type {Event} */ event) => {
+      signal.addEventListener("abort", () => reject(signal.reason), { signal: cleanup.signal });
+      const onChange = (/** @type {Event} */ event) => {
         const { kind } = /** @type {CustomEvent} */ (event).detail;
         if (kind === "reached") resolve(true);
         if (kind === "interrupted") reject(new DOMException("The cluster was changed.", "AbortError"));
       };
-      instance.element.addEventListener("raft-change", look, { signal: over.signal });
+      instance.element.addEventListener("raft-change", onChange, { signal: cleanup.signal });
       instance.element.play();
     });
   } finally {
-    over.abort();
+    cleanup.abort();
   }
 }

@@ -1,7 +1,7 @@
 // In print, each playground is replaced by a picture with its caption.
 //
-// A browser does not wait for downloads before it prints. So an element that has neither started nor a poster fetches
-// what it needs in advance, and draws its picture when the reader prints.
+// A browser does not wait for downloads before it prints. So if an element has not started and has no poster (an image
+// from its author), it fetches what it needs in advance, and draws its picture when the reader prints.
 
 import { loadScript } from "./loader.js";
 import { requestedContent } from "./options.js";
@@ -35,7 +35,7 @@ export async function prepareToPrint(instance) {
     // Let the script that has added the element add its content too.
     await Promise.resolve();
   }
-  // An author who writes `loading="lazy"` wants no download on this element's account.
+  // A lazy element must not trigger the program's download, so wait until something else does.
   if (element.getAttribute("loading") === "lazy") await programRequested;
   if (instance.isReady || instance.shadow.poster || !element.isConnected) return;
 

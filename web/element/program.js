@@ -1,4 +1,4 @@
-// Loads and starts the program, once for all elements on the page.
+// Loads and starts the "program", the playground's WebAssembly module, once for all elements on the page.
 
 import { fetchWasm, loadScript } from "./loader.js";
 import { instances, setRules } from "./sheets.js";
@@ -20,12 +20,12 @@ export let panicMessage;
 export const panicTexts = {};
 
 /** @type {(value?: unknown) => void} */
-let onRequest;
+let resolveProgramRequested;
 /** Resolves once any element has asked for the program. */
-export const programRequested = new Promise((resolve) => (onRequest = resolve));
+export const programRequested = new Promise((resolve) => (resolveProgramRequested = resolve));
 
 export function loadProgram() {
-  onRequest();
+  resolveProgramRequested();
   program ??= instantiateProgram();
   // After a failure, the next call tries again.
   program.catch(() => (program = undefined));

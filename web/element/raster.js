@@ -15,7 +15,7 @@ export class ImagesBlocked extends Error {
 }
 
 /**
- * Unlike `decode()`, the `load` event also fires in a hidden tab.
+ * Loads an image. It waits for the `load` event, because `decode()` may not finish in a hidden tab.
  * @param {string} src
  * @returns {Promise<HTMLImageElement>}
  */

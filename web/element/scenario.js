@@ -1,4 +1,5 @@
-// User-written examples: the scenario's text is compressed into the link.
+// Packs a user's scenario (a `.raft` script) into an example ID, so that a link can carry it. The ID is `s1.` followed
+// by the deflated text in base64url. This module also reads and writes the first line of a saved scenario.
 
 // The format version of packed scenarios.
 const VERSION = "s1.";
@@ -16,6 +17,7 @@ const OPENING_STEP = /^# Opens at step (\d+)\.\r?\n/;
 export const exampleOrigin = (id) => (id.includes(".") ? "custom" : "built-in");
 
 /**
+ * Compresses or decompresses `content`. Throws as soon as the output exceeds `BYTES_MAX`.
  * @param {BlobPart} content
  * @param {GenericTransformStream} transform
  */

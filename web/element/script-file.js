@@ -1,4 +1,4 @@
-// Reads a figure's `.raft` file, for the `src` attribute and for the command.
+// Reads a figure's `.raft` file, for the `src` attribute and for `raft-playground render`.
 
 import { originOf } from "./link-parser.js";
 
@@ -12,7 +12,8 @@ const MB_MAX = 2;
 export const tooLarge = (words) => new RangeError(words("too_large", MB_MAX));
 
 /**
- * A build should not depend on a guess, so only UTF-8, and UTF-16 with a byte order mark, are accepted.
+ * Reads a scenario in UTF-8, or in UTF-16 with a byte order mark. Other encodings are refused, because a site's build
+ * should not depend on a guess.
  * @param {ReadableStream<Uint8Array<ArrayBuffer>>} stream
  * @param {import("./words.js").Words} words of the topic `loading`
  */
@@ -49,13 +50,14 @@ function encodingOf([first, second]) {
  * @param {import("./words.js").Words} words
  */
 export async function downloadScript(src, words) {
+  // An invalid URL passes this check, and `fetch` reports it.
   if ((originOf(src, document.baseURI) ?? location.origin) !== location.origin) {
     throw new Error(words("script_elsewhere", src));
   }
   try {
-    const answer = await fetch(src);
-    if (!answer.ok) throw new Error(`${answer.status} ${answer.statusText}`);
-    return await readScript(answer.body ?? new Blob().stream(), words);
+    const response = await fetch(src);
+    if (!response.ok) throw new Error(`${response.status} ${response.statusText}`);
+    return await readScript(response.body ?? new Blob().stream(), words);
   } catch (cause) {
     throw new Error(words("script_not_read", src, /** @type {Error} */ (cause).message), { cause });
   }

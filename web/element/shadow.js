@@ -54,6 +54,7 @@ export class Shadow {
   /** Reserves the height that the poster has in an article's column, even if the page scales it down. */
   #measurePoster() {
     const { poster } = this;
+    // An unknown length is `NaN`, which fails the comparison below and reserves a height of 0.
     const { width, height } = poster ? sizeOf(poster) : { width: NaN, height: NaN };
     this.#sizedBox.classList.toggle("with-poster", poster?.complete === false || height > 0);
     const heightInColumn = height * Math.min(1, COLUMN_WIDTH / width);
@@ -134,6 +135,7 @@ export class Shadow {
  */
 function sizeOf(image) {
   const [width, height] = ["width", "height"].map((name) => Number(image.getAttribute(name)));
+  // A missing attribute is 0, and the ratio is `NaN` until the file has loaded. `||` skips both.
   const ratio = image.naturalHeight / image.naturalWidth;
   const knownWidth = width || height / ratio || image.naturalWidth || NaN;
   return { width: knownWidth, height: height || knownWidth * ratio };

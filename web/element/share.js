@@ -1,5 +1,5 @@
-// Runs the Share menu's commands. Don't await anything first: Safari only allows copying, opening a tab and picking a
-// file during the click.
+// Runs the Share menu's commands. Nothing may be awaited before copying, opening a tab or picking a file, because
+// Safari only allows those during the click.
 
 import { openClipDialog } from "./clips.js";
 import { openFile } from "./files.js";
@@ -42,12 +42,14 @@ async function copyText({ element, playground, opener }, kind, detail) {
   const isTrace = kind === "link" && opener.hasTrace;
   const text = isTrace ? embeddedTraceLink(opener) || traceLink(opener) : SHARED_TEXTS[kind](element, detail);
   if (!text) {
+    // The trace is too long for a link.
     playground?.shared("", 0);
     return;
   }
   try {
     await navigator.clipboard.writeText(text);
-    playground?.shared(undefined, kind === "link" || kind === "lesson" ? text.length : 0);
+    const linkLength = kind === "link" || kind === "lesson" ? text.length : 0;
+    playground?.shared(undefined, linkLength);
   } catch {
     playground?.shared(text, text.length);
   }

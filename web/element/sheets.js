@@ -1,4 +1,5 @@
-// The style sheets shared by all elements: the boxes that reserve their space, and the program's CSS.
+// The two style sheets that all <raft-playground> elements in a document share. The first reserves each element's space
+// and is available at once. The second styles the playground itself, and is empty until its CSS has been downloaded.
 
 import { FIGURE_SIZES } from "./built.js";
 import heightRules from "./height.css";
@@ -10,12 +11,16 @@ import shadowRules from "./shadow.css";
  * @type {Set<import("./lifecycle.js").Lifecycle>}
  */
 export const instances = new Set();
+/** The playground's CSS, once it has been downloaded. */
 let rules = "";
-/** @type {WeakMap<Document, { sheets: CSSStyleSheet[], rules: string }>} */
+/**
+ * Each document's two sheets, and the CSS that its second sheet currently holds.
+ * @type {WeakMap<Document, { sheets: CSSStyleSheet[], rules: string }>}
+ */
 const styles = new WeakMap();
 
 /**
- * The shared style sheets for a document. A constructed sheet only works in the document that created it.
+ * Creates or updates a document's sheets, and returns them. A constructed sheet only works in its own document.
  * @param {Document} document
  */
 export function sheetsOf(document) {
@@ -27,7 +32,7 @@ export function sheetsOf(document) {
     style.sheets[0].replaceSync(HOST_RULES + FIGURE_SIZES + heightRules + shadowRules);
     styles.set(document, style);
     // Elements get no `disconnectedCallback` when their frame or window closes.
-    if (view !== window) view.addEventListener("pagehide", () => removeFrom(document));
+    if (view !== window) view.addEventListener("pagehide", () => removeElementsFrom(document));
   }
   if (style.rules !== rules) style.sheets[1].replaceSync(rules);
   style.rules = rules;
@@ -35,11 +40,14 @@ export function sheetsOf(document) {
 }
 
 /** @param {Document} document */
-function removeFrom(document) {
+function removeElementsFrom(document) {
   for (const { element } of [...instances]) if (element.ownerDocument === document) element.remove();
 }
 
-/** @param {string} loaded */
+/**
+ * Applies the playground's CSS in every document that has an element.
+ * @param {string} loaded
+ */
 export function setRules(loaded) {
   rules = loaded;
   for (const { element } of instances) sheetsOf(element.ownerDocument);

@@ -1,4 +1,7 @@
 // Loads the editor and the class list (`web/teaching/`) when they are first opened, and connects them to the program.
+//
+// The editor is for writing scenarios, and the class list grades students' links. Each is a "tool": a script that fills
+// an empty element, its "box", which the WebAssembly program has rendered for it.
 
 import { fragmentLink } from "./links.js";
 import { LoadError, loadScript } from "./loader.js";
@@ -63,6 +66,7 @@ export async function openClass(instance, file) {
 }
 
 /**
+ * Calls `open` with a tool's box, and tells the reader if the tool's files cannot be loaded.
  * @param {Lifecycle} instance
  * @param {string} selector Selects the element that the tool fills.
  * @param {(box: Element, playground: import("./web.js").Playground) => Promise<void>} open
@@ -73,6 +77,7 @@ export async function withTool({ mount, playground }, selector, open) {
   leaveToScript(box);
   try {
     await open(box, playground);
+    // Clear any earlier failure.
     playground.report("", "");
   } catch (reason) {
     if (!(reason instanceof LoadError)) throw reason;

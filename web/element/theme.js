@@ -5,7 +5,7 @@ import { watchSurroundings } from "./surroundings.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
-// A page's script may add its rules some time after it has marked the theme, and in a way that nothing can observe.
+// Each change is checked again after this delay, because a page may add its theme's CSS later, without any event.
 const SYNC_AGAIN_MS = 600;
 
 /** @param {HTMLElement} element */

@@ -13,6 +13,7 @@ export const SHORT_FILE_BYTES_MAX = 2_000_000;
 // limit.
 const TRACE_LINK = /(?:#|%23)trace(?:=|%3D)([\w-]*)/i;
 
+// The most characters that an encoded trace can take in a link.
 export const CODE_LEN_MAX = 16_000;
 
 /** @type {(name: string, trace: Blob, opener: Opener) => void} */
@@ -26,7 +27,9 @@ export function openTraceBlob(name, trace, opener) {
  * @param {Opener} opener
  */
 export function openTraceUrl(traceUrl, opener) {
-  if (openTraceLink(traceUrl, opener)) return;
+  const wasEmbedded = openTraceLink(traceUrl, opener);
+  if (wasEmbedded) return;
+
   const name = traceUrl.split(/[?#]/)[0].split("/").pop() || traceUrl;
   const isElsewhere = (originOf(traceUrl, document.baseURI) ?? location.origin) !== location.origin;
   opener.openTrace({ ...traceSource(name, opener, () => fetchTrace(traceUrl), traceUrl), isElsewhere });

@@ -1,4 +1,4 @@
-// Lets a browser translate the page while Yew keeps rendering it.
+// Lets a browser translate the page while Yew, the Rust UI framework, keeps rendering it.
 //
 // Yew holds on to the text nodes that it has created, and translators replace, merge or rewrite them. Yew would then
 // update a node that nobody sees, or panic when it inserts something before that node. So before each render, the
@@ -94,7 +94,7 @@ class Original {
   /** @type {Node[]} */
   #children;
   /**
-   * Yew's text for each node that now has another.
+   * Yew's text for each node whose text has been translated or emptied.
    * @type {Map<Node, string | null>}
    */
   #texts = new Map();

@@ -7,7 +7,10 @@ import { formatCount, formatTime } from "./numbers.js";
 
 /** @import { Control, Settings, Words } from "./types.js" */
 
-/** @param {Control} control */
+/**
+ * The attribute that sets a control: `timeout-min` for `timeoutMin`.
+ * @param {Control} control
+ */
 export const attributeOf = ({ name }) => name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 
 export class Controls {
@@ -68,7 +71,7 @@ export class Controls {
    */
   #set(name, value) {
     const settings = { ...this.settings, [name]: value };
-    // A setting that follows this one moves by the same amount.
+    // A setting that follows this one moves by the same amount, as the maximum timeout does with the minimum.
     for (const other of this.#controls) if (other.follows === name) settings[other.name] += value - this.settings[name];
 
     this.settings = settings;

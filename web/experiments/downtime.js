@@ -232,10 +232,11 @@ function formatStatistic(run, name, words) {
  * @returns {Point[]}
  */
 function points({ trials, trialUsMax }) {
-  const sorted = [...trials].sort((one, other) => (one.us ?? trialUsMax + 1) - (other.us ?? trialUsMax + 1));
+  const neverUs = trialUsMax + 1;
+  const sorted = [...trials].sort((one, other) => (one.us ?? neverUs) - (other.us ?? neverUs));
   let elected = 0;
   return sorted.map((trial) => {
-    elected += Number(trial.us !== null);
+    if (trial.us !== null) elected += 1;
     return { trial, at: [(trial.us ?? trialUsMax) / 1_000, elected / trials.length] };
   });
 }
@@ -246,6 +247,7 @@ function points({ trials, trialUsMax }) {
  */
 function stepCurve(run) {
   const all = points(run);
+  // Leaderless trials sort last, so if the first is one, all are. The curve is then a flat line at zero.
   const neverElected = all[0].trial.us === null;
   /** @type {Pair[]} */
   const line = neverElected ? [[run.settings.timeoutMin, 0]] : [];

@@ -81,7 +81,7 @@ export function layOutLabels(curves, area, lastChoices) {
 
   /** @type {(LabelBox | undefined)[]} */
   const labelBoxes = [];
-  // The reader's own runs come last in the plot, but their labels are placed first.
+  // The solid curves, which are the reader's own runs, get their labels before the dashed ones.
   const labeled = [...curves.entries()].filter(([, curve]) => curve.label.length > 0);
   labeled.sort(([, one], [, other]) => Number(one.isDashed ?? false) - Number(other.isDashed ?? false));
   for (const [nth, { id, label, note }] of labeled) {
@@ -168,17 +168,17 @@ function listCandidates(points, label, cost) {
   const height = label.length * LINE_PX;
 
   /** @type {Candidate[]} */
-  const all = [];
+  const candidates = [];
   for (const along of CURVE_FRACTIONS) {
     const start = points[Math.floor(along * points.length)];
     for (const [dx, dy] of DIRECTIONS) {
       for (const gap of GAPS_PX) {
         const labelBox = boxBeside(start, { dx, dy, gap }, { lines: label, width, height });
-        all.push({ labelBox, start, cost: cost + gap + COSTS.offCentre * Math.abs(along - PREFERRED_FRACTION) });
+        candidates.push({ labelBox, start, cost: cost + gap + COSTS.offCentre * Math.abs(along - PREFERRED_FRACTION) });
       }
     }
   }
-  return all;
+  return candidates;
 }
 
 /**

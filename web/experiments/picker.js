@@ -48,7 +48,8 @@ export class Picker {
     this.element.addEventListener("pointerdown", ({ pointerType }) => (isMouse = pointerType === "mouse"));
     // A finger hides the point it taps, so a tap only selects; the button opens the trial.
     this.element.addEventListener("click", (event) => {
-      if (this.#chooseNear(event, REACH_PX) && isMouse) owner.onOpen();
+      const hasChosen = this.#chooseNear(event, REACH_PX);
+      if (hasChosen && isMouse) owner.onOpen();
     });
 
     new ResizeObserver(() => this.#draw()).observe(this.element);
@@ -96,7 +97,7 @@ export class Picker {
       tabindex: 0,
       "aria-valuemin": 1,
       "aria-valuemax": points?.length,
-      "aria-valuenow": this.#chosenIndex() + 1 || 1,
+      "aria-valuenow": Math.max(this.#chosenIndex(), 0) + 1,
     };
     element.setAttribute("role", points ? "slider" : "img");
     for (const [name, value] of Object.entries(slider)) {

@@ -38,7 +38,7 @@ const DARK = { paper: "#1b1e24", ink: "#eceff3" };
  */
 export async function* pictures(program, published, readTopic) {
   for (const [experiment, changes] of PICTURES) {
-    const initial = Object.fromEntries(experiment.controls.map(({ name, initial }) => [name, initial]));
+    const initial = Object.fromEntries(experiment.controls.map((control) => [control.name, control.initial]));
     const runs = await runExperiment(
       program,
       experiment,
@@ -68,6 +68,7 @@ async function runExperiment(program, experiment, settingsOfRuns) {
   for (const settings of settingsOfRuns) {
     runs = withNewRun(runs, settings);
     const run = runs[runs.length - 1];
+    // Nothing has to stay responsive during a build, so the time slice is unlimited.
     for await (const report of reports(program, experiment.job(run.settings), Infinity)) addReport(run, report);
   }
   return runs;

@@ -1,4 +1,4 @@
-// Executes a run without blocking the page: in a worker, or in short slices if workers are forbidden.
+// Runs an experiment's trials without blocking the page: in a worker, or in short slices if workers are forbidden.
 
 import { fetchWasm, startWorker } from "../element/loader.js";
 import { reports } from "./program.js";
@@ -21,13 +21,17 @@ let hasWorkers = true;
  */
 export async function runJob(job, onReport, signal) {
   program ??= compile();
+  // After a failure, the next call tries again.
   program.catch(() => (program = undefined));
   const compiled = await program;
   if (signal.aborted) return;
 
-  if (hasWorkers) hasWorkers = await runInWorker(compiled, job, onReport, signal);
-  if (hasWorkers) return;
+  if (hasWorkers) {
+    hasWorkers = await runInWorker(compiled, job, onReport, signal);
+    if (hasWorkers) return;
+  }
 
+  // Fall back to the main thread, and yield after each slice.
   for await (const report of reports(compiled, job, SLICE_MS)) {
     if (signal.aborted) return;
     onReport(report);
@@ -36,20 +40,20 @@ export async function runJob(job, onReport, signal) {
 }
 
 async function compile() {
-  const answer = await fetchWasm("experiments.wasm");
+  const response = await fetchWasm("experiments.wasm");
   // Streaming would fail where a server sends the wrong MIME type.
-  return WebAssembly.compile(await answer.arrayBuffer());
+  return WebAssembly.compile(await response.arrayBuffer());
 }
 
 /**
- * Returns whether a worker could be started.
- * @param {WebAssembly.Module} program
+ * Runs the job in a worker until it ends or is aborted. Resolves to false if no worker could be started.
+ * @param {WebAssembly.Module} compiled
  * @param {Job} job
  * @param {(report: Report) => void} onReport
  * @param {AbortSignal} signal
  * @returns {Promise<boolean>}
  */
-async function runInWorker(program, job, onReport, signal) {
+async function runInWorker(compiled, job, onReport, signal) {
   const worker = tryWorker();
   if (!worker) return false;
   return new Promise((resolve, reject) => {
@@ -63,7 +67,7 @@ async function runInWorker(program, job, onReport, signal) {
         if (data.isLast) resolve(true);
       }
     };
-    worker.postMessage({ program, job });
+    worker.postMessage({ program: compiled, job });
   }).finally(() => worker.terminate());
 }
 

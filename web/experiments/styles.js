@@ -1,5 +1,5 @@
-// A figure's style sheet. It has no background and derives all colors from the page's text color, so it fits any theme
-// and prints well.
+// The style sheet of <raft-experiment>. It has no background and mixes its colors with the page's text color, so it
+// fits any theme and prints well.
 
 import { HUES } from "./chart.js";
 

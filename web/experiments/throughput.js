@@ -158,7 +158,7 @@ function meanThroughputs({ trials, trialUsMax }) {
 }
 
 /**
- * The lowest loss rate at which throughput drops below half.
+ * The lowest loss rate at which throughput drops below half of its lossless value, or null if it never does.
  * @param {Pair[]} line
  */
 function findHalvingLoss(line) {
@@ -179,13 +179,15 @@ function lossAxis(words, isNarrow) {
   /** @type {Axis["ticks"]} */
   const ticks = [];
   for (let loss = 0; loss <= LOSS_PERCENT_MAX; loss += 10) {
-    ticks.push([loss, isNarrow && loss % 20 ? "" : words("percent", formatCount(loss))]);
+    const hasLabel = !isNarrow || loss % 20 === 0;
+    ticks.push([loss, hasLabel ? words("percent", formatCount(loss)) : ""]);
   }
   return { title: words("x_axis"), min: 0, max: LOSS_PERCENT_MAX, ticks };
 }
 
 /**
- * An axis from zero to a round number. Its step is 1, 2 or 5 times a power of ten.
+ * An axis from zero to a round number. Its step is 1, 2 or 5 times a power of ten, and the smallest that needs at
+ * most `AXIS_STEPS_MAX` steps. For example, a highest value of 130 gives the ticks 0, 50, 100 and 150.
  * @param {number} highest
  * @param {Words} words
  * @returns {Axis}

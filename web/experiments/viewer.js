@@ -1,4 +1,5 @@
-// Replays a trial in the <raft-playground> named by `for`, or in a new one below the chart.
+// Replays one simulated trial of a <raft-experiment>. The replay runs in the <raft-playground> that the experiment's
+// `for` attribute names, or else in a new one below the chart.
 
 import { button, html, renderMarkup } from "./dom.js";
 
@@ -6,6 +7,9 @@ import { button, html, renderMarkup } from "./dom.js";
 
 // These attributes would override `state` or seek away from its moment.
 const CONFLICTING_ATTRIBUTES = ["example", "puzzle", "scenario", "trace", "at"];
+
+// The share of a new playground that should be on screen before it plays.
+const VISIBLE_SHARE_MIN = 0.4;
 
 // Some browsers never refetch a URL that has failed, so each retry changes the query.
 let failedLoads = 0;
@@ -16,7 +20,7 @@ export class Viewer {
   #lang;
   #words;
   /**
-   * The element that gets the focus back when the cluster is closed.
+   * The element that gets the focus back when the replay is closed.
    * @type {HTMLElement | undefined}
    */
   #opener;
@@ -107,7 +111,7 @@ function playWhenVisible(element) {
       observer.disconnect();
       playground.play();
     },
-    { threshold: 0.4 },
+    { threshold: VISIBLE_SHARE_MIN },
   );
   // The playground reports its own errors.
   playground.ready.then(

@@ -1,4 +1,4 @@
-// The exercises. None has an answer key: a guess is right if its condition is true after the cluster has run.
+// The tutorial's exercises. None has an answer key: a guess is right if its condition holds after the cluster has run.
 //
 // An `.exercise` says in its attributes how it is judged:
 //
@@ -22,8 +22,8 @@ export function attachExerciseListeners() {
     }
   }
 
-  for (const exercise of queryAll(document, ".exercise[data-needs]")) offer(exercise, false);
-  document.addEventListener("raft-change", updateOffers);
+  for (const exercise of queryAll(document, ".exercise[data-needs]")) setChoicesEnabled(exercise, false);
+  document.addEventListener("raft-change", updateUnansweredGuesses);
 
   // A section without an exercise is done once the reader has run one of its commands.
   for (const word of queryAll(document, "section:not(:has(.exercise)) .text [commandfor]")) {
@@ -43,12 +43,13 @@ export function attachExerciseListeners() {
  * Opens or closes the unanswered guesses of a figure that has changed.
  * @param {Event} event
  */
-async function updateOffers({ target }) {
+async function updateUnansweredGuesses({ target }) {
   for (const exercise of queryAll(sceneOf(target), ".exercise[data-needs]:not([data-turn])")) {
     const isReady = await playgroundOf(exercise)
       ?.holds(exercise.dataset.needs ?? "")
       .catch(() => true);
-    if (!exercise.dataset.turn) offer(exercise, Boolean(isReady));
+    // The reader may have guessed during the wait.
+    if (!exercise.dataset.turn) setChoicesEnabled(exercise, Boolean(isReady));
   }
 }
 
@@ -66,7 +67,7 @@ async function judgeGoal({ target }) {
  * @param {HTMLElement} exercise
  * @param {boolean} isReady
  */
-function offer(exercise, isReady) {
+function setChoicesEnabled(exercise, isReady) {
   for (const choice of queryAll(exercise, ":scope > button")) choice.toggleAttribute("disabled", !isReady);
   showVerdict(exercise, isReady ? "open" : "early");
 }
@@ -118,9 +119,14 @@ async function guess(exercise, choices, chosen) {
  * @param {Record<string, unknown>} detail
  */
 function judgeEvent(exercise, detail) {
-  const { figure, atMost } = exercise.dataset;
-  const value = figure ? Math.round(Number(detail[figure] ?? Infinity)) : 0;
-  if (!figure || value <= Number(atMost)) showVerdict(exercise, "solved");
+  const { figure: limitedField, atMost } = exercise.dataset;
+  if (!limitedField) {
+    showVerdict(exercise, "solved");
+    return;
+  }
+
+  const value = Math.round(Number(detail[limitedField] ?? Infinity));
+  if (value <= Number(atMost)) showVerdict(exercise, "solved");
   else if (exercise.dataset.verdict !== "solved") {
     showVerdict(exercise, "not-yet", { value: Number.isFinite(value) ? value : "∞" });
   }

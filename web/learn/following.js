@@ -1,5 +1,5 @@
-// Keeps text in sync with its figure: shows the first sentence whose condition holds, and highlights the stages
-// reached.
+// Keeps the tutorial's text in sync with its live figures. A "scene" is one figure with its text. The figure's caption
+// shows the first sentence whose condition holds. If the text lists numbered "stages", those reached are highlighted.
 //
 // Sentences and stages have their condition in `data-if`, in the scenario language. A figure's own sentences come
 // first, followed by the page's general ones in `#usual`.
