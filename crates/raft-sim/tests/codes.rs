@@ -100,12 +100,17 @@ fn golden_codes_hold_every_command() {
         }
     }
     let missing: Vec<_> = (0..KINDS).filter(|&kind| !seen[kind]).collect();
-    assert_eq!(missing, [0; 0], "no golden code holds a command of these kinds");
+    assert!(
+        missing.is_empty(),
+        "no golden code holds a command of these kinds: {missing:?}"
+    );
 }
 
+/// The number of variants of `Command`.
 const KINDS: usize = 34;
 
-/// Adding a command breaks this match on purpose: it also needs a code in `codes.txt` and a line in `strategies`.
+/// Numbers the variants of `Command`. A new variant breaks this match on purpose, as a reminder to add a code to
+/// `codes.txt` and a line to `strategies`.
 fn kind(command: &Command) -> usize {
     match command {
         Command::Crash { .. } => 0,
@@ -172,7 +177,8 @@ proptest! {
 fn a_code_detects_a_different_history() {
     let hash = TraceHash(0x1234_5678_9abc_def0);
     let code = Code::new(typical_code().recording, Moment::default(), hash);
-    assert_eq!((code.engine, code.trace), (ENGINE, 0x1234));
+    assert_eq!(code.engine, ENGINE);
+    assert_eq!(code.trace, 0x1234, "a code keeps the hash's top 16 bits");
     assert!(code.matches(hash));
     assert!(!code.matches(TraceHash(0x1235_5678_9abc_def0)));
 }

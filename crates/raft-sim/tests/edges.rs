@@ -63,7 +63,7 @@ fn a_new_server_has_the_current_faults() {
     let mut watched = Watched::new(three_servers(), 1);
     let alone = watched.follower();
     let id = NodeId(4);
-    let together: Vec<NodeId> = (1..=3).map(NodeId).filter(|&id| id != alone).collect();
+    let together: Vec<NodeId> = (1..=3).map(NodeId).filter(|&other| other != alone).collect();
     let disk = DiskConfig {
         write_us_min: 50_000,
         write_us_max: 60_000,
@@ -279,10 +279,8 @@ fn only_a_leader_changes_the_members() {
 
     let refused = watched.events.last().unwrap();
     let why = Refusal::NotLeader { leader: Some(leader) };
-    assert_eq!(
-        (refused.server, &refused.kind),
-        (Some(server), &EventKind::Refused { why })
-    );
+    assert_eq!(refused.server, Some(server));
+    assert_eq!(refused.kind, EventKind::Refused { why });
     assert_eq!(watched.world.servers().len(), 3);
 }
 

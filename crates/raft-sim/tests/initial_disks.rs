@@ -57,7 +57,7 @@ const FIGURE_7: [&str; 7] = [
     "1 1 1 2 2 2 3 3 3 3 3",
 ];
 
-/// The stages (a) to (e).
+/// The stages (a) to (e) of the Raft paper's figure 8.
 const FIGURE_8: [[&str; 5]; 5] = [
     ["1 2", "1 2", "1 @2", "1", "1"],
     ["1 2", "1 2", "1 @3 >5", "1 @3 >5", "1 3 >5"],
@@ -86,6 +86,7 @@ fn campaign(config: Config, server: u64) -> World {
 
 #[test]
 fn the_figures_are_accepted_with_their_committed_entries() {
+    // Counts the entries in S1's log that are committed from the start.
     let committed = |disks: &[&str]| {
         let config = cluster(disks);
         assert_eq!(config.check(), Ok(()), "{disks:?}");
@@ -106,7 +107,8 @@ fn unreachable_disks_are_refused_with_the_reason() {
         let Err(ConfigError::InitialDisk(error)) = config.check() else {
             panic!("not refused");
         };
-        assert_eq!((error.server.0, error.to_string().as_str()), (server, message));
+        assert_eq!(error.to_string(), message);
+        assert_eq!(error.server.0, server, "{message}");
     }
 
     let mut config = cluster(&["1", "1"]);
@@ -188,6 +190,7 @@ fn only_a_server_with_the_right_log_can_have_led() {
 
 #[test]
 fn implied_votes_prevent_a_second_leader_of_a_term() {
+    // S1 has an entry from term 2, so S2 must have voted for S1 in that term and cannot vote for S3.
     let world = campaign(cluster(&["1 2", "1 @2", "1"]), 3);
     assert_eq!(world.voted_for(NodeId(2)), Some(NodeId(1)));
     assert_eq!(world.leader(), None);
@@ -247,7 +250,8 @@ fn an_erased_disk_is_empty() {
     world.command(&Command::EraseDisk { server }, &mut ());
     world.command(&Command::Restart { server }, &mut ());
     let node = world.server(server).unwrap().node().unwrap();
-    assert_eq!((node.current_term(), node.log().last_index()), (Term(0), Index(0)));
+    assert_eq!(node.current_term(), Term(0));
+    assert_eq!(node.log().last_index(), Index(0));
 }
 
 #[test]

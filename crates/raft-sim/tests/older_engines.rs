@@ -1,10 +1,11 @@
-//! Codes from older engines: commands run at the same times, even if the history now has a different number of
-//! steps.
+//! Converting a *code* (a recording as text in a link) from an older *engine* (a version of the simulator). Its
+//! commands must run at the same times, even if the history now has a different number of steps.
 
 use raft_sim::{Code, Command, ENGINE, Instant, Moment, Timeline};
 
 use crate::drawn;
 
+/// The moment at which a conversion stops: one hour, far beyond these histories.
 const END: Moment = Moment {
     step: 2_000_000,
     at: Instant(3_600_000_000),
@@ -22,12 +23,12 @@ fn conversion_preserves_an_unchanged_history() {
         let (recording, moment) = drawn::history(seed);
         let mut timeline = Timeline::replay(recording.clone());
         timeline.seek(moment);
-        let now = Code::new(recording, moment, timeline.world().trace_hash());
+        let current = Code::new(recording, moment, timeline.world().trace_hash());
         let older = Code {
             engine: ENGINE - 1,
-            ..now.clone()
+            ..current.clone()
         };
-        assert_eq!(older.for_this_engine(END), now, "seed {seed}");
+        assert_eq!(older.for_this_engine(END), current, "seed {seed}");
     }
 }
 
@@ -37,9 +38,13 @@ fn conversion_keeps_command_times() {
     for line in include_str!("older_engines.txt").lines() {
         let older = Code::decode(line).expect("old codes must always decode");
         let code = older.clone().for_this_engine(END);
+
+        // Converting a few steps at a time gives the same code as converting all at once.
         let mut conversion = raft_sim::Conversion::new(older.clone(), END);
         let in_pieces = std::iter::repeat_with(|| conversion.advance(7)).flatten().next();
         assert_eq!(in_pieces.as_ref(), Some(&code));
+
+        // The commands and the moment to show keep their times.
         assert_eq!(timed_commands(&code), timed_commands(&older), "{line}");
         let mut timeline = Timeline::replay(code.recording.clone());
         timeline.seek(code.moment);

@@ -1,8 +1,11 @@
-//! The same recording has the same trace hash: natively, and in browsers (through the page, in `e2e/`).
+//! Determinism: a recording always gives the same *trace hash*, a hash of all its events. This file checks that
+//! natively, and `e2e/` checks it in browsers.
 //!
-//! `same_bits.txt` has a thousand recordings as codes, each with the trace hash at its moment, and
-//! `released_hashes.txt` the hashes that they had in the last release. `violations.txt` has one for each property that
-//! a scenario violates. If a change gives recordings another history,
+//! - `same_bits.txt` has a thousand lines, each with a hash and a *code*: a recording and a moment, as in a link.
+//! - `violations.txt` has such a line for each property that a scenario violates.
+//! - `released_hashes.txt` has the hashes that the thousand recordings had in the last release.
+//!
+//! If a change to the simulator is meant to alter histories,
 //! `UPDATE_GOLDENFILES=1 cargo test -p raft-sim -p raft-scenario --test integration same_bits::` writes the files
 //! again, and the commit message must mention it.
 

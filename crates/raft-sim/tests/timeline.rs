@@ -83,9 +83,9 @@ fn random_navigation_matches_a_direct_replay() {
             assert_eq!(state(&timeline), state(&expected), "seed {seed}, step {step}");
         }
 
-        let mut milestones = Timeline::replay(timeline.recording().clone());
-        milestones.seek(timeline.end());
-        assert_eq!(timeline.milestones(), milestones.milestones(), "seed {seed}");
+        let mut replayed = Timeline::replay(timeline.recording().clone());
+        replayed.seek(timeline.end());
+        assert_eq!(timeline.milestones(), replayed.milestones(), "seed {seed}");
     }
 }
 
@@ -146,11 +146,13 @@ fn impossible_requests_change_nothing() {
     timeline.advance_to(Instant(SECOND));
     let servers = format!("{:?}", timeline.world().servers());
 
+    // The cluster has only S1 to S5.
     for server in [0, 6, u64::MAX].map(NodeId) {
         timeline.record(Command::Crash { server });
         timeline.record(Command::Restart { server });
         timeline.record(write(1).to(server));
     }
+    // S1 is already running.
     timeline.record(Command::Restart { server: NodeId(1) });
     assert_eq!(format!("{:?}", timeline.world().servers()), servers);
 }
@@ -159,6 +161,8 @@ fn impossible_requests_change_nothing() {
 fn every_event_can_be_looked_up_and_jumped_to() {
     let mut timeline = Timeline::new(with_workload(), 3);
     timeline.record(Command::Crash { server: NodeId(2) });
+
+    // A separate world plays the same history and collects all its events for comparison.
     let mut world = World::new(with_workload(), 3);
     let mut events = Vec::new();
     world.command(&Command::Crash { server: NodeId(2) }, &mut events);

@@ -1,4 +1,4 @@
-//! What the world does to its servers, and the events that it emits.
+//! Tests of `World`, the simulated cluster: replication, crashes, message loss and the events that it emits.
 
 use raft_core::{Body, Reason, Refusal, Role};
 use raft_sim::{ClientId, Command, Config, Event, EventId, EventKind, Instant, Links, NodeId, Packet, Server, World};
@@ -73,12 +73,10 @@ fn a_crash_loses_writes_that_are_not_durable() {
     world.command(&Command::Crash { server: leader }, &mut events);
     let crashed = world.server(leader).unwrap();
     let crash = *crashed.crash().unwrap();
-    assert_eq!(
-        (crash.had, crash.kept.next()),
-        (had, had),
-        "the write was still on its way to the disk"
-    );
-    assert!(crashed.node().is_none() && crashed.state().is_none());
+    assert_eq!(crash.had, had);
+    assert_eq!(crash.kept.next(), had, "the write was still on its way to the disk");
+    assert!(crashed.node().is_none());
+    assert!(crashed.state().is_none());
 
     world.command(&Command::Restart { server: leader }, &mut events);
     let node = world.node_of(leader).unwrap();
@@ -190,7 +188,7 @@ fn causes_precede_effects_and_end_outside() {
     world.advance_to(Instant(2 * SECOND), &mut events);
 
     let first = events[0].id.0;
-    let event = |id: EventId| {
+    let event_by_id = |id: EventId| {
         id.0.checked_sub(first)
             .map(|index| &events[usize::try_from(index).unwrap()])
     };
@@ -204,7 +202,7 @@ fn causes_precede_effects_and_end_outside() {
         .rev()
         .find(|event| matches!(event.kind, EventKind::Because(Reason::MajorityMatched { .. })));
     let mut chain = vec![commit.unwrap()];
-    while let Some(cause) = chain.last().unwrap().cause.and_then(event) {
+    while let Some(cause) = chain.last().unwrap().cause.and_then(event_by_id) {
         chain.push(cause);
     }
 
@@ -281,7 +279,7 @@ fn crash_undoes_a_truncation_that_is_not_durable() {
 
 #[test]
 fn a_refused_client_pauses_for_an_election_timeout_except_in_old_histories() {
-    // In old histories, the pause is just over a quarter of the client's timeout.
+    // `former_leaders_answer` is off in old links. There the pause is just over a quarter of the client's timeout.
     for (former_leaders_answer, pause_us) in [(true, 300_000), (false, 5 * SECOND + 1)] {
         let config = Config {
             client_timeout_us: 20 * SECOND,

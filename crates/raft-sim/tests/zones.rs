@@ -1,4 +1,7 @@
-//! Zones: their text form, their links and learners, and codes that contain them.
+//! Tests of *zones*: groups of servers that are close together, as in one data center.
+//!
+//! `2+2+1@2,30,80` means three zones with 2, 2 and 1 voters. The round trips between the pairs of zones (1 and 2, 1 and
+//! 3, 2 and 3) take 2, 30 and 80 ms. `east:2/1L` is a named zone with two voters and one learner.
 
 use raft_sim::{Code, Command, Config, ConfigError, Instant, NodeId, Timeline, World, Zones, ZonesError};
 
@@ -10,7 +13,7 @@ fn config(zones: &str) -> Config {
 
 #[test]
 fn zones_are_read_as_people_write_them() {
-    for (written, normal) in [
+    for (written, canonical) in [
         ("", ""),
         ("3", "3"),
         ("3+2", "3+2"),
@@ -30,8 +33,8 @@ fn zones_are_read_as_people_write_them() {
         ("北京：２＋上海：2、西安：1＠2，30，30", "北京:2+上海:2+西安:1@2,30,30"),
     ] {
         let zones: Zones = written.parse().expect(written);
-        assert_eq!(zones.to_string(), normal);
-        assert_eq!(normal.parse(), Ok(zones));
+        assert_eq!(zones.to_string(), canonical);
+        assert_eq!(canonical.parse(), Ok(zones));
     }
 }
 
@@ -61,11 +64,13 @@ fn errors_say_which_zone_is_wrong() {
     ] {
         assert_eq!(written.parse::<Zones>(), Err(error), "{written}");
     }
-    let other = Config {
+
+    // The zones must add up to the number of servers.
+    let mismatched = Config {
         servers: 4,
         ..config("3+2")
     };
-    assert_eq!(other.check(), Err(ConfigError::Zones(ZonesError::OtherServers)));
+    assert_eq!(mismatched.check(), Err(ConfigError::Zones(ZonesError::OtherServers)));
 }
 
 #[test]
@@ -87,6 +92,8 @@ fn learners_get_the_log_but_never_lead() {
     world.advance_to(Instant(1_000_000), &mut ());
     assert_eq!(world.leader(), Some(NodeId(1)));
     assert!(world.running_nodes().all(|node| node.commit_index().0 == 1));
+
+    // S1 is the only voter, so no server can take over.
     world.command(&Command::Crash { server: NodeId(1) }, &mut ());
     world.advance_to(Instant(30_000_000), &mut ());
     assert_eq!(world.leader(), None);

@@ -39,7 +39,7 @@ pub(crate) struct Builder {
     events_added: usize,
     history: History,
     state: State,
-    /// These tables map the file's IDs to the run's IDs.
+    /// This table and the next three map the file's IDs to the run's IDs.
     servers: Vec<Option<ServerId>>,
     entries: Vec<u32>,
     members: HashMap<u32, u32>,
@@ -50,7 +50,7 @@ pub(crate) struct Builder {
     infers_terms: bool,
     /// For each server, whether the trace has reported its log, even an empty one.
     has_log: Vec<bool>,
-    /// The messages that have not arrived yet, by their key, oldest first.
+    /// The messages that have not arrived yet, oldest first, by a hash of their ID or content.
     in_flight: HashMap<u64, VecDeque<MessageId>>,
     /// The event in which each server last started.
     started_at: Vec<u32>,
@@ -356,7 +356,8 @@ impl Builder {
     }
 }
 
-/// Whether a line has a log that, counted from index 1, ends before its snapshot.
+/// Whether a line lists a compacted log without saying where it starts. For example, three entries beside a snapshot
+/// at index 10 cannot be the entries 1 to 3.
 fn lacks_log_start(statements: &Statements, record: usize) -> bool {
     statements.facts_of(record).windows(2).any(|pair| match *pair {
         [Claim::Snapshot(index), Claim::Log(slot)] => {

@@ -47,7 +47,7 @@ impl CauseChain {
 /// Fills in each violation's `led_to`, `rule` and `follows_from`. The violations must be in the order in which they
 /// happened.
 pub(crate) fn explain(history: &History, violations: &mut [Violation]) {
-    // After a snapshot, logs can differ although no follower has appended without comparing.
+    // A Log Matching violation suggests that a follower skipped the consistency check, unless a snapshot caused it.
     let has_snapshot = |event: u32| installs_snapshot(history.changes(event as usize));
     let logs_differ = violations
         .iter()
@@ -134,7 +134,8 @@ fn installs_snapshot(changes: &[Change]) -> bool {
 fn leads_to(first: &Violation, later: &Violation) -> bool {
     let spoils_logs = first.guarantee == Guarantee::ElectionSafety || first.guarantee.is_about_logs();
     let needs_logs = later.guarantee == Guarantee::CommitsNeverFall || later.guarantee.is_about_logs();
-    first.rule.is_some() && first.rule == later.rule || spoils_logs && needs_logs
+    let blames_same_rule = first.rule.is_some() && first.rule == later.rule;
+    blames_same_rule || (spoils_logs && needs_logs)
 }
 
 /// The event in which the server wrote the entry that the step `holding` refers to.

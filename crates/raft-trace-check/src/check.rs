@@ -35,7 +35,7 @@ pub fn check(history: &History) -> Vec<Violation> {
 #[must_use]
 pub fn verdict(history: &History) -> Verdict {
     let mut checker = Checker::new(history);
-    while checker.advance(history, usize::MAX) {}
+    checker.advance(history, history.events().len());
     checker.verdict(history)
 }
 
@@ -133,7 +133,8 @@ impl Checker {
         }
         cause::explain(history, &mut violations);
 
-        // A follower that commits a wrong entry lacks one of two checks, and only the requests could show which.
+        // A follower that commits a wrong entry has either skipped the consistency check or committed beyond the
+        // entries that it has checked. Only the requests could show which.
         let wrong_commit = violations
             .first()
             .filter(|violation| violation.rule == Some(Rule::BoundCommitByMatch));
@@ -206,8 +207,11 @@ impl Checker {
     }
 
     fn check_commit_never_falls(&mut self, event: u32, id: ServerId, changes: &[Change], history: &History) {
-        if let Some(&Change::Commit(to)) = changes.iter().rfind(|change| matches!(change, Change::Commit(_)))
-            && let Some(from) = self.record_mut(id).commit.replace(to)
+        let Some(&Change::Commit(to)) = changes.iter().rfind(|change| matches!(change, Change::Commit(_))) else {
+            return;
+        };
+        let previous = self.record_mut(id).commit.replace(to);
+        if let Some(from) = previous
             && to < from
         {
             if self.may_have_restarted(id, changes, history) {

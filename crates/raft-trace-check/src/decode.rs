@@ -18,7 +18,7 @@ const LAYERS_MAX: u8 = 3;
 /// Compressed bytes are unpacked this many at a time, because they can grow a thousandfold.
 const PACKED_PIECE_LEN: usize = 1_024;
 
-/// The first bytes of formats that have to be unpacked first.
+/// The first bytes of formats that the user has to unpack. This includes gzip only beyond `LAYERS_MAX` layers.
 const ARCHIVES: [(&[u8], &str); 6] = [
     (b"PK\x03\x04", "ZIP"),
     (b"7z\xbc\xaf", "7z"),
@@ -73,6 +73,7 @@ impl Decoder {
         }
     }
 
+    /// Decodes the file's next bytes and passes the text to `out`.
     pub(crate) fn push(&mut self, bytes: &[u8], out: TextSink<'_>) -> Result<(), TooLarge> {
         self.bytes = self.bytes.saturating_add(bytes.len());
         if self.bytes > self.bytes_max {
@@ -142,6 +143,7 @@ impl Decoder {
     fn detect_format(&mut self, out: TextSink<'_>) -> Result<(), TooLarge> {
         let start = mem::take(&mut self.undecoded);
         self.format = match start[..] {
+            // The magic number of gzip.
             [0x1f, 0x8b, ..] if self.layer < LAYERS_MAX => {
                 let content = Decoder {
                     layer: self.layer + 1,

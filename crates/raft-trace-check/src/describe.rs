@@ -147,6 +147,7 @@ pub fn skipped(skipped: &Skipped) -> Text {
         Problem::OtherQuotes => words::other_quotes(),
         Problem::NotUtf8 => words::not_utf_8(),
         Problem::AfterEnd => words::after_end(),
+        // `tac` is the Unix command that reverses a file's lines.
         Problem::NewestFirst => words::newest_first("tac"),
         Problem::Damaged => words::damaged(),
         Problem::Archive(kind) => return words::archive(kind),
@@ -218,7 +219,7 @@ pub fn summary(history: &History) -> Text {
     words::summary(servers, events, &seconds(end_us))
 }
 
-/// Times under ten seconds include milliseconds.
+/// Formats microseconds as seconds, with three decimals below ten seconds: `1.500`, but `12`.
 fn seconds(us: u64) -> String {
     let whole = grouped(us / 1_000_000);
     match us {

@@ -95,10 +95,14 @@ fn is_within_reach(history: &History, mistake: &Mistake, violation: &Violation) 
         Guarantee::ElectionSafety | Guarantee::OneVotePerTerm
     );
     match &mistake.reach {
+        // The server became a term's second leader by never stepping down.
         Reach::Leadership(_) if is_about_votes && has_stayed_leader(history, mistake, violation) => true,
+        // Any other violation about votes must be in the mistake's term.
         Reach::SecondVote(term) | Reach::Leadership(term) if is_about_votes => Some(*term) == contested_term,
+        // A wrong claim to a term can damage logs only if the server did lead that term.
         Reach::Leadership(term) => has_led(history, history.events()[mistake.event as usize].server, *term),
         Reach::Entries(reached) => {
+            // The two ranges of entries must overlap.
             indexes(violation).is_none_or(|range| range.start() <= reached.end() && reached.start() <= range.end())
         }
         Reach::SecondVote(_) | Reach::Refusals => false,
@@ -122,6 +126,7 @@ fn has_stayed_leader(history: &History, mistake: &Mistake, violation: &Violation
 pub fn indexes(violation: &Violation) -> Option<RangeInclusive<u64>> {
     Some(match violation.contradiction.last()?.fact {
         Fact::Committed { index, .. } | Fact::Lacks { index } => index..=index,
+        // Log Matching compares an entry and the one before it.
         Fact::Has { index, .. } => index.saturating_sub(1)..=index,
         Fact::Removed { first, last } => first..=last,
         Fact::CommitFell { from, to } => to.saturating_add(1)..=from,

@@ -10,7 +10,7 @@ use crate::json::{self, JsonValue, Malformed};
 use crate::native::read_servers;
 use crate::statement::{Claim, Statements};
 
-/// Each server's state in its last line. Only changes become facts.
+/// Remembers each server's last state, so that only the fields that change are recorded as facts (`Claim`s).
 #[derive(Debug, Default)]
 pub(crate) struct EtcdReader {
     last: BTreeMap<ServerId, Status>,
@@ -24,6 +24,7 @@ struct Status {
     term: u64,
     vote: String,
     commit: u64,
+    /// The log's last index.
     log: u64,
     members: Members,
 }
@@ -63,19 +64,19 @@ impl EtcdReader {
 
         // Skip the lines of a server that is still loading. The first line after them is its start.
         let last = self.last.remove(&server);
-        let starts = last.as_ref().is_some_and(|last| last.is_loading);
+        let was_loading = last.as_ref().is_some_and(|last| last.is_loading);
         statements.is_etcd = true;
-        current.is_loading = fields.name == "InitState" || starts && fields.name == "ApplyConfChange";
+        current.is_loading = fields.name == "InitState" || (was_loading && fields.name == "ApplyConfChange");
         if current.is_loading {
             self.last.insert(server, current);
             return Ok(true);
         }
-        if starts {
+        if was_loading {
             statements.facts.push(Claim::Started);
         }
 
         // After a start, every field counts as changed.
-        let last = if starts { None } else { last };
+        let last = if was_loading { None } else { last };
         add_changes(&fields, last.as_ref(), &current, statements)?;
         self.last.insert(server, current);
         statements.end_record(at_ns, line, server);
@@ -105,7 +106,7 @@ fn add_changes(
     }
 
     let has_new_log = last.is_none_or(|last| last.log != current.log);
-    let mut log = has_new_log.then_some(Claim::LastIndex(current.log));
+    let mut length_fact = has_new_log.then_some(Claim::LastIndex(current.log));
     if let Some(text) = fields.msg {
         let message = read_message(text, statements)?;
         let fact = if fields.name.starts_with("Send") {
@@ -116,7 +117,7 @@ fn add_changes(
         // A leader appends entries before it sends them, so the log's length comes first. A follower's
         // acknowledgement explains its new length, so there the message comes first.
         if message.kind != MessageKind::AppendEntriesReply {
-            statements.facts.extend(log.take());
+            statements.facts.extend(length_fact.take());
         }
         // Servers also send replies to themselves, which never cross the network.
         if message.from != message.to {
@@ -124,7 +125,7 @@ fn add_changes(
             statements.facts.push(fact(message));
         }
     }
-    statements.facts.extend(log);
+    statements.facts.extend(length_fact);
 
     if last.is_none_or(|last| last.commit != current.commit) {
         statements.facts.push(Claim::Commit(current.commit));

@@ -1,5 +1,5 @@
-//! Decides whether a leading entry of term 0 is a placeholder at index 0, as in most 6.5840 solutions, or entry 1, as
-//! in PySyncObj. The run's other indexes are the evidence.
+//! Decides whether a leading entry of term 0 is a placeholder at index 0, as in most solutions to MIT's 6.5840
+//! labs, or entry 1, as in PySyncObj. The run's other indexes are the evidence.
 //!
 //! The two readings number the entries differently, so each index in the trace is tested against both. A *proof* is an
 //! index that Raft fixes: a candidate's last index, or a leader's new commit index. A *hint* is a commit index at the
@@ -45,6 +45,7 @@ pub(crate) fn is_placeholder(statements: &Statements, order: &Order) -> Option<b
             // A leader commits up to an entry of its own term. In term 0, there is no other entry to commit.
             if known.role == Some(Role::Leader) || known.term == Some(0) {
                 let has_own_term = |offset| known.term.is_some() && statements.term_in(log, offset) == known.term;
+                // Entry `index` is at that offset in the list if a placeholder comes first, and otherwise one earlier.
                 proofs += score(has_own_term(index), has_own_term(index - 1));
             }
         }

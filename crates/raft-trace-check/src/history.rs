@@ -260,9 +260,10 @@ impl History {
     /// What changed in an event.
     #[must_use]
     pub fn changes(&self, event: usize) -> &[Change] {
+        // An event's changes start where the previous event's changes end.
         let end = |event: &Event| event.changes_end as usize;
-        let start = event.checked_sub(1).and_then(|before| self.events.get(before));
-        let range = start.map_or(0, end)..self.events.get(event).map_or(0, end);
+        let previous = event.checked_sub(1).and_then(|before| self.events.get(before));
+        let range = previous.map_or(0, end)..self.events.get(event).map_or(0, end);
         self.changes.get(range).unwrap_or_default()
     }
 
@@ -451,7 +452,7 @@ impl State {
                 server.snapshot = index;
                 // A snapshot beyond the commit index can come from the leader, and replace entries that conflict with
                 // it.
-                let may_be_installed = server.role != Role::Leader && Some(index) > server.commit;
+                let may_be_installed = server.role != Role::Leader && server.commit.is_none_or(|commit| index > commit);
                 if may_be_installed || index > server.log.last_index() {
                     server.log.begin_after(index);
                 }

@@ -2,7 +2,7 @@
 //!
 //! Programs write traces with `printf`, so this accepts what `serde_json` rejects: trailing commas, leading zeros, and
 //! strings with control characters, unknown escapes or bytes that are not UTF-8. Nested values stay text until their
-//! parts are needed, so a mistake in one spares the other fields. `docs/contributing/decisions.md` has the comparison.
+//! parts are needed, so a mistake in one spares the other fields. `docs/contributing/decisions.md` says more.
 
 use std::borrow::Cow;
 
@@ -247,7 +247,7 @@ impl<'a> Scanner<'a> {
         }
     }
 
-    /// Returns whether the string has escapes.
+    /// Moves from a string's opening quote past its closing one. Returns whether the string has escapes.
     fn skip_string(&mut self) -> Result<bool, Malformed> {
         let mut has_escapes = false;
         self.at += 1;

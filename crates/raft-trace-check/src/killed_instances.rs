@@ -1,7 +1,8 @@
 //! Finds the lines that killed servers wrote.
 //!
-//! The 6.5840 tests cannot stop a server. They disconnect it and start another instance with the same name. The old
-//! instance can still time out, and then reports itself as a candidate with its old log and commit index.
+//! The tests of MIT's course 6.5840 cannot stop a server. To *kill* it, they disconnect it and start another instance
+//! with the same name. The old instance can still time out, and then writes a *candidacy*: a line in which it is a
+//! candidate, with its old log and commit index.
 //!
 //! So each candidacy after a restart is tested twice. It is attributed to a killed instance only if it conflicts with
 //! the running instance's state, and also matches the last state of a killed one.
@@ -87,6 +88,7 @@ fn rate_conflict(
     reported: &ReportedState,
     later: &[ReportedState],
 ) -> Conflict {
+    // Look past further candidacies that simply continue this one.
     let next = later
         .iter()
         .find(|next| next.role != reported.role || goes_back(reported, next));
@@ -122,6 +124,7 @@ fn has_full_state(reported: &ReportedState) -> bool {
     reported.term.is_some() && reported.commit.is_some() && reported.log.is_some()
 }
 
+/// Whether the term or the commit index falls. It cannot fall from an unknown value, since `None` compares lowest.
 fn goes_back(earlier: &ReportedState, later: &ReportedState) -> bool {
     later.term < earlier.term || later.commit < earlier.commit
 }

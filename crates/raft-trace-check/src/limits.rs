@@ -25,7 +25,7 @@ pub struct Limits {
     pub events: usize,
     /// The number of runs.
     pub runs: usize,
-    /// The estimated memory for what the lines state, and again for the histories that are built from that.
+    /// The estimated memory. It applies separately to the parsed lines and to the histories built from them.
     pub memory_bytes: usize,
 }
 
@@ -58,7 +58,7 @@ impl Default for Limits {
     }
 }
 
-/// The one of the [`Limits`] that a file exceeds.
+/// Which of the [`Limits`] a file exceeds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "the limits are described in `Limits`")]
 pub enum TooLarge {

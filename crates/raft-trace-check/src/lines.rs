@@ -21,7 +21,7 @@ pub(crate) struct Lines {
     pub(crate) count: u32,
     /// The beginning of a line whose end has not been read yet.
     partial_line: Vec<u8>,
-    /// In a file with line feeds, editors do not count a carriage return as the end of a line.
+    /// Whether a line feed has been seen. From then on a carriage return ends no line, as in editors.
     has_line_feeds: bool,
     /// Whether the last line ended in a carriage return, so that a line feed right after it ends no further line.
     follows_return: bool,
@@ -34,6 +34,7 @@ pub(crate) struct Lines {
 struct OpenObject {
     text: Vec<u8>,
     line: u32,
+    /// How many braces are still open.
     depth: i64,
 }
 
@@ -48,7 +49,7 @@ impl Lines {
     pub(crate) fn push(&mut self, mut bytes: &[u8], out: LineSink<'_>) -> Result<(), TooLarge> {
         while let Some(end) = bytes
             .iter()
-            .position(|&byte| byte == b'\n' || byte == b'\r' && !self.has_line_feeds)
+            .position(|&byte| byte == b'\n' || (byte == b'\r' && !self.has_line_feeds))
         {
             self.check_len(end)?;
             let is_feed = bytes[end] == b'\n';
@@ -152,6 +153,7 @@ fn brace_balance(line: &[u8]) -> i64 {
     let mut bytes = line.iter();
     while let Some(byte) = bytes.next() {
         match byte {
+            // Skip the escaped byte, which may be a quote.
             b'\\' => drop(bytes.next()),
             b'"' => is_in_string = !is_in_string,
             b'{' if !is_in_string => depth += 1,

@@ -1,9 +1,9 @@
-//! A server's log. Copies share unchanged chunks, because every keyframe holds a copy of every server's log.
+//! A server's log. A history saves a copy of every log every few thousand events, so copies share unchanged chunks.
 
 use std::sync::Arc;
 
-/// How many entries are copied when a shared log changes.
-const CHUNK: usize = 512;
+/// The number of entries in a full chunk, and so the most that are copied when a shared log changes.
+const CHUNK_LEN: usize = 512;
 
 /// An index into the history's table of entries. Two log entries can share an ID if the trace does not distinguish
 /// them.
@@ -15,7 +15,7 @@ pub struct EntryId(pub u32);
 pub struct Log {
     /// The index before the first known entry.
     base: u64,
-    /// Every chunk except the last has `CHUNK` entries.
+    /// Every chunk except the last has `CHUNK_LEN` entries.
     chunks: Vec<Arc<Vec<EntryId>>>,
 }
 
@@ -26,7 +26,7 @@ impl Log {
         self.base
     }
 
-    /// The index of the last entry; zero if there is none.
+    /// The index of the last entry; the base if there is none.
     #[must_use]
     pub fn last_index(&self) -> u64 {
         self.base + self.len() as u64
@@ -34,14 +34,14 @@ impl Log {
 
     fn len(&self) -> usize {
         let last = self.chunks.last().map_or(0, |chunk| chunk.len());
-        self.chunks.len().saturating_sub(1) * CHUNK + last
+        self.chunks.len().saturating_sub(1) * CHUNK_LEN + last
     }
 
     /// The entry at an index.
     #[must_use]
     pub fn get(&self, index: u64) -> Option<EntryId> {
         let offset = usize::try_from(index.checked_sub(self.base + 1)?).ok()?;
-        self.chunks.get(offset / CHUNK)?.get(offset % CHUNK).copied()
+        self.chunks.get(offset / CHUNK_LEN)?.get(offset % CHUNK_LEN).copied()
     }
 
     /// The entries from an index on, each with its index.
@@ -61,7 +61,7 @@ impl Log {
 
     pub(crate) fn push(&mut self, entry: EntryId) {
         match self.chunks.last_mut() {
-            Some(chunk) if chunk.len() < CHUNK => Arc::make_mut(chunk).push(entry),
+            Some(chunk) if chunk.len() < CHUNK_LEN => Arc::make_mut(chunk).push(entry),
             _ => self.chunks.push(Arc::new(vec![entry])),
         }
     }
@@ -69,9 +69,10 @@ impl Log {
     /// Removes the entries after an index.
     pub(crate) fn truncate(&mut self, last: u64) {
         let len = last.saturating_sub(self.base).min(self.len() as u64) as usize;
-        self.chunks.truncate(len.div_ceil(CHUNK));
+        self.chunks.truncate(len.div_ceil(CHUNK_LEN));
         if let Some(chunk) = self.chunks.last_mut() {
-            let rest = len - (len - 1) / CHUNK * CHUNK;
+            // How many entries stay in the last chunk: 1 of 513, but 512 of 1,024.
+            let rest = len - (len - 1) / CHUNK_LEN * CHUNK_LEN;
             if rest < chunk.len() {
                 Arc::make_mut(chunk).truncate(rest);
             }
@@ -107,6 +108,7 @@ mod tests {
         let mut plain: Vec<u32> = Vec::new();
         let mut copies = Vec::new();
         for round in 0..60_u32 {
+            // The primes scatter the lengths over the first few chunks.
             let keep = (round as usize * 389) % (plain.len() + 1);
             log.truncate(keep as u64);
             plain.truncate(keep);
@@ -130,9 +132,15 @@ mod tests {
         let mut log = Log::default();
         log.push(EntryId(1));
         log.reset(10);
-        assert_eq!((log.base(), log.last_index(), log.get(10)), (10, 10, None));
+        assert_eq!(log.base(), 10);
+        assert_eq!(log.last_index(), 10);
+        assert_eq!(log.get(10), None);
+
         log.push(EntryId(2));
-        assert_eq!((log.last_index(), log.get(11)), (11, Some(EntryId(2))));
+        assert_eq!(log.last_index(), 11);
+        assert_eq!(log.get(11), Some(EntryId(2)));
+
+        // Truncation stops at the base.
         log.truncate(3);
         assert_eq!(log.last_index(), 10);
     }

@@ -52,7 +52,8 @@ pub enum Reach {
 /// The first mistake that a history shows, even if no guarantee was broken. `names` has one name for each server.
 #[must_use]
 pub fn first_mistake(history: &History, names: &[Rc<str>]) -> Option<Mistake> {
-    find(history, names, u32::MAX, Scope::Everything, &|_| true)
+    const UNTIL_THE_END: u32 = u32::MAX;
+    find(history, names, UNTIL_THE_END, Scope::Everything, &|_| true)
 }
 
 /// The kinds of mistakes that can explain a failure.
@@ -106,6 +107,7 @@ pub fn find(
     None
 }
 
+/// A replay of the history in search of a mistake.
 struct Scan<'a> {
     history: &'a History,
     names: &'a [Rc<str>],
@@ -160,7 +162,7 @@ impl<'a> Scan<'a> {
         let starts = self.changes().contains(&Change::Started);
         let was_starting = std::mem::replace(&mut self.record_mut().is_starting, starts);
         let server = self.server();
-        let is_restoring = starts || server.role == Role::Down || was_starting && !self.history.restates_votes;
+        let is_restoring = starts || server.role == Role::Down || (was_starting && !self.history.restates_votes);
         let before = Before {
             role: server.role,
             term: server.term,

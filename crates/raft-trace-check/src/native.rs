@@ -1,4 +1,4 @@
-//! Reads a line of the format in `docs/traces.md`.
+//! Reads a line of the *native* format: this project's own JSON lines, described in `docs/traces.md`.
 //!
 //! A line is read in two passes. The first collects its fields in [`NativeFields`], in whatever order they come. The
 //! second turns them into [`Claim`]s in a fixed order: what the server received, its new state, and then what it sent.
@@ -273,13 +273,13 @@ fn is_nobody(vote: &JsonValue<'_>) -> bool {
     *vote == JsonValue::Null || matches!(vote.as_name(), Some("" | "-1"))
 }
 
-/// Rust prints an `Option` as `Some(2)`.
+/// Turns `Some(2)`, as Rust prints an `Option`, into `2`.
 fn without_some(name: &str) -> &str {
     let inner = name.strip_prefix("Some(").and_then(|rest| rest.strip_suffix(')'));
     inner.map_or(name, |inner| inner.trim_matches('"'))
 }
 
-/// Go capitalizes a struct's exported fields.
+/// Lowercases a field's name, because Go capitalizes a struct's exported fields.
 fn lower_case(key: &str) -> Cow<'_, str> {
     if key.bytes().any(|letter| letter.is_ascii_uppercase()) {
         Cow::Owned(key.to_ascii_lowercase())
@@ -323,7 +323,7 @@ pub(crate) fn read_servers(value: &JsonValue<'_>, statements: &mut Statements) -
     servers
 }
 
-/// An entry is its term, or an object with `term` and `value`.
+/// Reads a list of entries that follow the index `after`. Each is a bare term, or an object with `term` and `value`.
 fn read_entries(text: &[u8], after: u64, statements: &mut Statements, problems: &mut Vec<Problem>) -> StatedEntries {
     let start = statements.items.len();
     let mut first_index = None;
@@ -339,7 +339,8 @@ fn read_entries(text: &[u8], after: u64, statements: &mut Statements, problems: 
             first_index = index;
         }
         // `null` before entry 1 is a placeholder.
-        if !(is_first && after == 0 && item == JsonValue::Null) {
+        let is_placeholder = is_first && after == 0 && item == JsonValue::Null;
+        if !is_placeholder {
             is_wrong |= entry.is_none();
             let entry = entry.unwrap_or_else(|| statements.unknown_entry());
             statements.items.push(entry);
@@ -356,7 +357,7 @@ fn read_entries(text: &[u8], after: u64, statements: &mut Statements, problems: 
     }
 }
 
-/// Some programs give their placeholder the term -1.
+/// Reads an entry's term. Some programs give the placeholder before entry 1 the term -1, which is read as 0.
 fn entry_term(value: &JsonValue<'_>) -> Option<u64> {
     value.as_u64().or((*value == JsonValue::Number("-1")).then_some(0))
 }
@@ -395,15 +396,19 @@ mod tests {
             let (line, _) = read(text.as_bytes(), None, 1, &mut statements, &mut problems).unwrap();
             (line, statements.facts, problems)
         };
-        assert_eq!(
-            line(r#"{"t":1,"server":0}"#),
-            (ParsedLine::Statement(None), vec![], vec![])
-        );
+        let (parsed, facts, problems) = line(r#"{"t":1,"server":0}"#);
+        assert_eq!(parsed, ParsedLine::Statement(None));
+        assert_eq!(facts, vec![]);
+        assert_eq!(problems, vec![]);
+
+        // Without a server or a readable time, the line is not an event.
         assert_eq!(line(r#"{"t":1}"#).0, ParsedLine::Foreign(Some(1_000_000_000)));
         assert_eq!(
             line(r#"{"server":"a","t":"soon"}"#).0,
             ParsedLine::Unread(Problem::WrongTime)
         );
+
+        // Any other bad field is reported, and the rest of the line still counts.
         let (_, facts, problems) =
             line(r#"{"t":1,"server":0,"vote":-1,"role":"boss","Term":3,"color":"red","commit":null}"#);
         assert_eq!(facts, [Claim::Term(3), Claim::Vote(None)]);

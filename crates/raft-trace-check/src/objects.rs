@@ -128,11 +128,13 @@ impl Objects {
     /// Reads every object in a text, which can span several lines.
     fn read_text(&mut self, text: &[u8], mut origin: Origin) -> Result<(), TooLarge> {
         if object_start(text).is_none() {
-            if !self.read_quoted(text, origin)? {
+            let has_quoted_events = self.read_quoted(text, origin)?;
+            if !has_quoted_events {
                 self.read_other_output(&String::from_utf8_lossy(text), origin.line);
             }
             return Ok(());
         }
+        // An error without a length is only a character that is cut off at the end.
         if str::from_utf8(text).is_err_and(|error| error.error_len().is_some()) {
             self.skip(Problem::NotUtf8, origin.line);
         }
@@ -268,7 +270,9 @@ impl Objects {
             ParsedLine::Unread(problem) => self.skip(problem, origin.line),
             ParsedLine::Foreign(at_ns) => {
                 let origin = Origin { at_ns, ..origin };
-                if self.read_etcd(text, origin)?.is_none() && !self.read_wrapped(text, origin)? {
+                // Try etcd's format, and then look for events inside the object.
+                let is_read = self.read_etcd(text, origin)?.is_some() || self.read_wrapped(text, origin)?;
+                if !is_read {
                     let problem = field_aliases::find(text).map_or(Problem::Lacks("server"), Problem::OtherNames);
                     self.skip(problem, origin.line);
                 }
@@ -283,6 +287,7 @@ impl Objects {
         let mut at_ns = origin.at_ns;
         let len = json::fields(text, |key, value| match (key, value) {
             ("event", JsonValue::Object(text)) => event = Some(text),
+            // An object with etcd's node ID is itself the event.
             ("nid", _) => event = event.or(Some(text)),
             ("ts" | "time" | "t", value) => at_ns = time::in_any_unit(&value).map(|(at_ns, _)| at_ns),
             _ => (),

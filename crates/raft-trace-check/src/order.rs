@@ -131,7 +131,8 @@ fn offsets_by_messages(statements: &Statements, positions: &[u32]) -> Vec<i64> {
     let shortest = shortest_delays(statements, positions);
 
     // Spread the offsets along the links that have messages in both directions. A measured delay is the true delay plus
-    // the receiver's lead, so that lead is between `-back` and `there`.
+    // the receiver's lead, so that lead is between `-back` and `there`. If messages seem to take 12 ms there and -8 ms
+    // back, the receiver's clock is 8 to 12 ms ahead.
     let mut offsets: Vec<Option<i64>> = vec![None; servers];
     let mut reached = Vec::new();
     for first in 0..servers {

@@ -5,8 +5,9 @@ use playground_text::{Text, trace as words};
 /// Only this many lines at the start of a file are examined.
 pub(crate) const LINES_MAX: u32 = 2_000;
 
-/// A line belongs to a kind of log if it contains a marker from each of that kind's groups.
-const MARKS: [(OtherLog, &[&[&str]]); 9] = [
+/// A line belongs to a kind of log if it contains a marker from each of that kind's groups. For example, a
+/// Maelstrom line needs one spelling of `src` and one of `dest`. The first matching row wins.
+const MARKERS: [(OtherLog, &[&[&str]]); 9] = [
     (OtherLog::Maelstrom, &[&["\"src\"", ":src "], &["\"dest\"", ":dest "]]),
     (OtherLog::Jepsen, &[&[":invoke", "\"invoke\""]]),
     (
@@ -74,8 +75,8 @@ pub(crate) enum OtherLog {
 
 impl OtherLog {
     pub(crate) fn of(line: &str) -> Option<OtherLog> {
-        let has_any = |marks: &&[&str]| marks.iter().any(|mark| line.contains(mark));
-        let found = MARKS.iter().find(|(_, groups)| groups.iter().all(has_any));
+        let has_any = |group: &&[&str]| group.iter().any(|marker| line.contains(marker));
+        let found = MARKERS.iter().find(|(_, groups)| groups.iter().all(has_any));
         let found = found.map(|&(kind, _)| kind);
         found.or_else(|| is_debug_print(line).then_some(OtherLog::Course))
     }
@@ -97,6 +98,7 @@ impl OtherLog {
 /// package.
 fn is_debug_print(line: &str) -> bool {
     let date = line.split(' ').next().unwrap_or_default();
+    // As in 2024/02/29.
     let is_date = date.split('/').map(str::len).eq([4, 2, 2]);
     let line = line.to_lowercase();
     let words = ["appendentries", "requestvote", "election", "vote", "leader"];

@@ -1,4 +1,4 @@
-//! What could not be read in a file.
+//! The reasons why a line of a trace cannot be read, and a count of the affected lines for the report.
 
 /// How many lines are listed for each kind of problem.
 const LISTED_LINES_MAX: usize = 5;
@@ -67,13 +67,14 @@ impl Skipped {
 /// Records a problem in a line. Beyond [`PROBLEMS_MAX`] kinds, new problems with field names are merged.
 pub(crate) fn record(known: &mut Vec<Skipped>, problem: Problem, line: u32) {
     let is_new = known.iter().all(|skipped| skipped.problem != problem);
+    let must_merge = is_new && known.len() >= PROBLEMS_MAX;
     let problem = match problem {
-        _ if !is_new || known.len() < PROBLEMS_MAX => problem,
-        Problem::UnknownField(_) => Problem::UnknownField("…".to_string()),
-        Problem::OtherNames(_) => Problem::Lacks("server"),
+        Problem::UnknownField(_) if must_merge => Problem::UnknownField("…".to_string()),
+        Problem::OtherNames(_) if must_merge => Problem::Lacks("server"),
         _ => problem,
     };
     match known.iter_mut().find(|skipped| skipped.problem == problem) {
+        // This line is already listed.
         Some(skipped) if skipped.lines.last() == Some(&line) => (),
         Some(skipped) => {
             skipped.count += 1;

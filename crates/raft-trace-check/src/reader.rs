@@ -1,4 +1,7 @@
-//! Reads a file in pieces of any size: bytes become lines, lines become statements, and these become the runs.
+//! Reads a trace file incrementally, in two stages.
+//!
+//! A [`Reader`] takes bytes in pieces of any size, and parses the lines into *statements*: the facts that they state. A
+//! [`Loading`] then builds a history for each *run*, which is the life of one cluster.
 
 use playground_text::Text;
 
@@ -103,6 +106,7 @@ impl Reader {
     #[must_use]
     pub fn finish(self) -> Trace {
         let mut loading = self.load();
+        // Even without a limit on events, each call only begins or completes one run.
         while loading.advance(usize::MAX) {}
         loading.finish()
     }

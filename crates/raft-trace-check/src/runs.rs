@@ -98,7 +98,7 @@ impl RunMarkers {
 /// Assigns each record to a run, by the markers or else by guessing. Leaves out the records of killed servers.
 pub(crate) fn split(statements: &Statements, RunMarkers { runs, mut switches, .. }: RunMarkers) -> Vec<RunLines> {
     let records = &statements.records;
-    // Interleaved tests have several live servers with the same name.
+    // Look for killed instances only if the runs are sequential: interleaved tests have live servers of the same name.
     let is_from_killed = if switches.is_sorted_by_key(|switch| switch.run) {
         killed_instances::find(statements)
     } else {
@@ -135,10 +135,10 @@ pub(crate) fn split(statements: &Statements, RunMarkers { runs, mut switches, ..
 /// `n + 1`, because part 0 holds the records before the first switch.
 fn assign_records(statements: &Statements, switches: Vec<RunSwitch>, is_from_killed: &[bool], parts: &mut [RunLines]) {
     let mut switches = switches.into_iter().peekable();
-    let mut part = 0;
+    let mut part: usize = 0;
     // The part in which each server last started. It advances when the server does anything but campaign in a later
     // part.
-    let mut started_in = vec![None; statements.servers.len()];
+    let mut start_parts: Vec<Option<usize>> = vec![None; statements.servers.len()];
     let mut is_new_cluster = vec![false; parts.len()];
     for (position, record) in statements.records.iter().enumerate() {
         while let Some(RunSwitch { run, .. }) = switches.next_if(|switch| switch.record <= position) {
@@ -146,10 +146,10 @@ fn assign_records(statements: &Statements, switches: Vec<RunSwitch>, is_from_kil
         }
 
         let line = statements.reported(position);
-        let started_in = &mut started_in[usize::from(record.server.0)];
+        let started_in = &mut start_parts[usize::from(record.server.0)];
         is_new_cluster[part] |= line.starts && line.term == Some(0);
-        if line.starts || started_in.is_some() && line.role != Some(Role::Candidate) {
-            *started_in = Some(part).max(*started_in);
+        if line.starts || (started_in.is_some() && line.role != Some(Role::Candidate)) {
+            *started_in = Some(part.max(started_in.unwrap_or(part)));
         }
 
         // A server that last started before this cluster did is left over from an earlier test.

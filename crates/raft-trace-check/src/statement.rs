@@ -99,6 +99,7 @@ pub(crate) struct Statements {
     pub(crate) items: Vec<EntryId>,
     pub(crate) messages: Vec<ReportedMessage>,
     pub(crate) members: Vec<Members>,
+    /// Each *cut* lists the servers that one server's messages cannot reach.
     pub(crate) cuts: Vec<Vec<ServerId>>,
     pub(crate) notes: Vec<String>,
     /// Whether etcd's library wrote the lines.
@@ -151,6 +152,7 @@ impl Statements {
         &self.facts[start as usize..self.records[record].facts_end as usize]
     }
 
+    /// Gathers a record's facts into the server state that its line reports.
     pub(crate) fn reported(&self, record: usize) -> ReportedState {
         let mut reported = ReportedState::default();
         for &fact in self.facts_of(record) {
@@ -252,6 +254,8 @@ impl Statements {
         id
     }
 
+    /// Adds a message and returns its index in `messages`.
+    ///
     /// `id` is the trace's ID for the message. Without one, messages are matched by content.
     pub(crate) fn message(&mut self, message: Message, id: Option<&str>, entries: Option<StatedEntries>) -> u32 {
         let mut hasher = DefaultHasher::new();

@@ -1,4 +1,5 @@
-//! The two notes with which a test says where it has failed, and that its trace must give no hints.
+//! Recognizes two special *notes* (free text in a line's `event` field) that a test can write into its trace. One marks
+//! where the test failed. The other asks that the failure's cause be hidden from the student.
 
 use crate::history::{Change, History};
 use crate::{Guarantee, Verdict, Violation};
@@ -6,13 +7,14 @@ use crate::{Guarantee, Verdict, Violation};
 /// A trace with this `event` is shown without causes, so that a course can give its students the picture but no hints.
 pub const NO_HINTS: &str = "no hints";
 
-/// The start of an `event` that records a test's failure. Panics and deadlocks break no guarantee.
+/// The prefix of an `event` that records a test's failure. Without it, the checker would miss failures that break no
+/// Raft guarantee, such as panics and deadlocks.
 pub const TEST_FAILED: &str = "test failed: ";
 
 /// Where the test that recorded a trace has failed.
 #[derive(Clone, Copy, Debug)]
 pub struct TestFailure<'a> {
-    /// The note's index in the history.
+    /// The index of the event that has the note.
     pub event: u32,
     /// What went wrong.
     pub headline: &'a str,

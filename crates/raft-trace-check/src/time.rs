@@ -15,8 +15,10 @@ pub(crate) fn read(value: &JsonValue<'_>, unit_ns: i64) -> Option<i64> {
     }
 }
 
-/// Reads a time that should be in seconds, and returns the unit it actually has. A Unix time in a finer unit, read as
-/// seconds, would be after 2262.
+/// Reads a time that should be in seconds, and returns it in nanoseconds together with the unit it actually has.
+///
+/// The unit is the coarsest one that does not overflow. Nanoseconds in an `i64` end in the year 2262, so the Unix time
+/// `1700000000000` is too large for seconds and is read as milliseconds.
 pub(crate) fn in_any_unit(value: &JsonValue<'_>) -> Option<(i64, &'static str)> {
     let units = [(NS_PER_S, "s"), (1_000_000, "ms"), (1_000, "us"), (1, "ns")];
     units
@@ -50,8 +52,10 @@ fn parse_decimal(digits: &str, unit_ns: i64) -> Option<i64> {
     let (sign, unsigned) = digits.strip_prefix('-').map_or((1, digits), |rest| (-1, rest));
     let (whole, rest) = leading_digits(unsigned);
     let (fraction, rest) = rest.strip_prefix('.').map_or(("", rest), leading_digits);
+    if whole.is_empty() {
+        return None;
+    }
     let exponent: i16 = match rest.as_bytes() {
-        _ if whole.is_empty() => return None,
         [] => 0,
         [b'e' | b'E', ..] => rest[1..].parse().ok()?,
         _ => return None,

@@ -6,6 +6,7 @@ use crate::doubt::Doubt;
 use crate::history::{ServerId, Vote};
 use crate::log::EntryId;
 
+/// Declares `Guarantee`, its list `ALL` and its `id` method from one table.
 macro_rules! guarantees {
     ($($(#[$doc:meta])* $name:ident = $id:literal,)*) => {
         /// What Raft guarantees. The first five are those of the paper's figure 3.
@@ -121,7 +122,7 @@ pub enum Fact {
     AcknowledgedWithout {
         index: u64,
     },
-    /// `had` of the `voters` had the entry when it was committed, or granted their vote.
+    /// The server committed an entry or became leader with the support of only `had` out of `voters` servers.
     Counted {
         had: u32,
         voters: u32,

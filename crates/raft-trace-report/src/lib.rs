@@ -1,6 +1,8 @@
 //! Lays out the verdict on a trace for a terminal.
 //!
-//! This is not part of `raft-trace-check`, because the page uses that crate and must not contain the command's catalog.
+//! This is not part of `raft-trace-check`, because the page uses that crate and must not contain the command's texts.
+//! Below, `texts` are those command-only strings. `words` are shared with the page, and `shown` formats them in the
+//! user's language.
 
 use std::rc::Rc;
 
@@ -86,9 +88,9 @@ fn verdict_lines(
     known_cause: impl Fn(&Violation) -> Option<String>,
 ) -> Vec<String> {
     let mut lines = Vec::new();
-    let all = &verdict.violations;
-    for first in all.iter().filter(|violation| violation.follows_from.is_none()) {
-        add_violation(history, first, all, known_cause(first), &mut lines);
+    let violations = &verdict.violations;
+    for first in violations.iter().filter(|violation| violation.follows_from.is_none()) {
+        add_violation(history, first, violations, known_cause(first), &mut lines);
     }
     lines.extend(verdict.doubts.iter().map(|doubt| indented(&describe::doubt(doubt))));
     lines
@@ -98,7 +100,7 @@ fn verdict_lines(
 fn add_violation(
     history: &History,
     violation: &Violation,
-    all: &[Violation],
+    all_violations: &[Violation],
     known_cause: Option<String>,
     lines: &mut Vec<String>,
 ) {
@@ -108,7 +110,7 @@ fn add_violation(
     let headline = shown(&describe::headline(&names, violation));
     lines.extend([String::new(), texts::broken(&guarantee, &headline)]);
 
-    let diagnosis = diagnose(history, &names, violation, all);
+    let diagnosis = diagnose(history, &names, violation, all_violations);
     let steps = diagnosis.steps.iter();
     lines.extend(steps.map(|(event, what)| step_line(history, *event as usize, &shown(what))));
     let causes: Vec<String> = diagnosis.causes.iter().map(cause_text).collect();
@@ -117,7 +119,7 @@ fn add_violation(
         _ => conclusion(&causes, diagnosis.shows_mistake),
     });
 
-    for later in all
+    for later in all_violations
         .iter()
         .filter(|other| other.follows_from == Some(violation.guarantee))
     {

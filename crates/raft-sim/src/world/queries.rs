@@ -31,7 +31,8 @@ impl World {
     #[must_use]
     pub fn entry_on_disk(&self, server: NodeId, index: Index) -> Option<&Entry<kv::Command>> {
         let disk = self.server(server)?.disk();
-        // If an earlier write is still in progress, the disk is further behind.
+        // With several unfinished writes at or before this index, the entry that was just replaced may itself not have
+        // reached the disk, so there is no reliable answer.
         let suffixes = disk.writes().filter_map(|(_, write, _)| write.suffix.as_ref());
         let pending = suffixes.filter(|suffix| suffix.first_index <= index).count();
         if pending > 1 {
@@ -40,7 +41,7 @@ impl World {
         disk.stable().log.get(index)
     }
 
-    /// The last entry on a server's disk.
+    /// The index of the last entry on a server's disk; 0 if the log is empty or there is no such server.
     #[must_use]
     pub fn last_durable(&self, server: NodeId) -> Index {
         let disk = self.server(server).map(Server::disk);

@@ -1,4 +1,4 @@
-//! The servers' side of a call: passes requests to the node and replies when it has a result.
+//! How a server handles a client's request: it passes the request to its Raft node and replies with the result.
 //!
 //! A write waits in the server's `writes` until an entry is applied at its index, and a read waits in `reads` until the
 //! node confirms or refuses it. Throughout, `pos` is the server's position in `World::servers`.
@@ -12,6 +12,7 @@ use crate::server::{WaitingRead, WaitingWrite};
 use crate::{EventId, EventKind, Observer, Packet, kv};
 
 impl World {
+    /// Proposes a write or starts a read. `delivered` is the event in which the request arrived.
     pub(super) fn handle_request(
         &mut self,
         pos: usize,
@@ -76,6 +77,7 @@ impl World {
             return;
         }
         let leader = running.node.leader();
+        // Writes at earlier indexes can no longer be answered, so they are dropped without a reply.
         let answered: Vec<_> = running
             .writes
             .extract_if(.., |write| write.index <= index)
@@ -118,12 +120,12 @@ impl World {
         observer: &mut dyn Observer,
     ) {
         let running = self.servers[pos].running.as_mut().expect("the server is running");
-        let Some(read) = running.reads.iter().position(|read| read.id == id) else {
+        let Some(read_pos) = running.reads.iter().position(|read| read.id == id) else {
             return;
         };
         let WaitingRead {
             key, client, serial, ..
-        } = running.reads.remove(read);
+        } = running.reads.remove(read_pos);
         let result = ready.map(|()| kv::Answer::Value(running.state.get(&key).cloned()));
         self.reply(
             pos,
@@ -135,7 +137,7 @@ impl World {
         );
     }
 
-    /// Sends a reply to a client.
+    /// Sends a reply to a client. Returns the `Answered` event.
     pub(super) fn reply(
         &mut self,
         pos: usize,

@@ -1,4 +1,7 @@
-//! Timers that a command makes expire, and election timers that wait for such a command.
+//! Lets a script decide which server times out, and when.
+//!
+//! The `TimeOut` command *forces* a server's timer to expire now. While a server's timeouts are *manual*, an election
+//! timer that expires without that command is postponed. `pos` is a server's position in `World::servers`.
 
 use std::sync::Arc;
 
@@ -8,12 +11,13 @@ use super::World;
 use crate::{EventId, ManualTimeout, kv};
 
 impl World {
-    /// Replaces [`Config::manual_timeouts`](crate::Config::manual_timeouts), for a script that only learns while it
-    /// runs when they end. To be replayable, the history so far must be the same with the new list.
+    /// Replaces [`Config::manual_timeouts`](crate::Config::manual_timeouts). A script needs this when it cannot know
+    /// in advance how long timeouts stay manual. The new list must not change the history so far, or a replay differs.
     pub fn set_manual_timeouts(&mut self, timeouts: Vec<ManualTimeout>) {
         Arc::make_mut(&mut self.config).manual_timeouts = timeouts;
     }
 
+    /// Forces a running server's timer to expire, by moving its clock forward to the deadline.
     pub(super) fn time_out(&mut self, server: NodeId, cause: EventId) {
         let Some(pos) = self.position(server) else { return };
         let server = &mut self.servers[pos];
@@ -45,6 +49,7 @@ impl World {
         has_election_timer && is_due && deadline != running.forced_deadline
     }
 
+    /// Restarts an expired election timer instead of starting an election.
     pub(super) fn postpone_timeout(&mut self, pos: usize) {
         let server = &mut self.servers[pos];
         let running = server.running.as_mut().expect("only a running server has a timer");

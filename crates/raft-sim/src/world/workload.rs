@@ -1,4 +1,4 @@
-//! The workload: clients that make calls automatically, at regular intervals.
+//! The workload: clients that make *calls* (reads and writes) automatically, at regular intervals.
 
 use raft_core::NodeId;
 use raft_core::session::ClientId;
@@ -45,26 +45,29 @@ impl World {
         self.enqueue_call(client, call, observer);
     }
 
+    /// Chooses a read, a compare-and-set or a put, in the workload's proportions. Every write has a unique value.
     fn draw_operation(&mut self, workload: &Workload) -> Operation {
         self.workload_calls += 1;
-        let key = if workload.clients == 1 {
+        // A single client cycles through the keys. Several clients choose them at random.
+        let key_index = if workload.clients == 1 {
             self.workload_calls % workload.keys
         } else {
             self.random.between(0, workload.keys - 1)
         };
-        let key = usize::try_from(key).map_or(KEYS[0], |key| KEYS[key]).into();
+        let key = usize::try_from(key_index).map_or(KEYS[0], |index| KEYS[index]).into();
         let value = self.workload_calls.to_string().into();
 
-        let percent = if workload.reads_percent + workload.compare_and_sets_percent > 0 {
+        // With 30% reads and 10% compare-and-sets, a roll of 0..30 reads, 30..40 compares and sets, and the rest puts.
+        let roll = if workload.reads_percent + workload.compare_and_sets_percent > 0 {
             self.random.between(0, 99)
         } else {
-            // A workload of only puts uses up no random number.
+            // A workload of only puts uses up no random number. This roll is beyond both ranges.
             100
         };
-        if percent < workload.reads_percent {
+        if roll < workload.reads_percent {
             let mode = workload.read_mode;
             Operation::Read { key, mode }
-        } else if percent < workload.reads_percent + workload.compare_and_sets_percent {
+        } else if roll < workload.reads_percent + workload.compare_and_sets_percent {
             // Expect the value that some server currently has, so that the comparison often succeeds.
             let server = self.random_server();
             let state = self.server(server).and_then(Server::state);

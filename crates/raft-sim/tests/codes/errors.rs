@@ -1,4 +1,4 @@
-//! Decoding rejects an invalid code, and says what is wrong and where.
+//! Decoding rejects an invalid *code* (a recording as text in a link), and says what is wrong and where.
 
 use raft_core::Settings;
 use raft_sim::{Code, CodeError, CodeProblem, CodeSection, Command, ConfigError, Instant, Moment};
@@ -14,17 +14,23 @@ fn error_in(section: CodeSection, problem: CodeProblem) -> Result<Code, CodeErro
 
 #[test]
 fn invalid_codes_are_rejected_with_a_reason() {
+    // The version is missing or unknown.
     assert_eq!(Code::decode(""), Err(CodeError::NoVersion));
     assert_eq!(Code::decode("1.AAAA"), Err(CodeError::NoVersion));
     assert_eq!(Code::decode("vx.AAAA"), Err(CodeError::NoVersion));
     assert_eq!(Code::decode("v2.AAAA"), Err(CodeError::UnknownVersion { version: 2 }));
+
+    // The rest is not base64url. A single letter has only six bits, less than a byte.
     assert_eq!(
         Code::decode("v1.AA+A"),
         Err(CodeError::NotALetter { nth: 6, found: '+' })
     );
     assert_eq!(Code::decode("v1.A"), Err(CodeError::Torn));
+
+    // The content is missing. `AQ` is the byte that announces deflated content.
     assert_eq!(Code::decode("v1."), error_in(CodeSection::Head, CodeProblem::EndsEarly));
     assert_eq!(Code::decode("v1.AQ"), Err(CodeError::Damaged));
+
     let bytes = Code::LEN_MAX + 1;
     assert_eq!(Code::decode(&"x".repeat(bytes)), Err(CodeError::TooLong { bytes }));
 }
@@ -35,7 +41,7 @@ fn extended_and_truncated_codes_are_rejected() {
     let more = format!("{text}AAAA");
     assert_eq!(Code::decode(&more), error_in(CodeSection::End, CodeProblem::GoesOn));
 
-    for end in 4..text.len() {
+    for end in "v1.A".len()..text.len() {
         let error = Code::decode(&text[..end]).expect_err("the code is truncated");
         let is_cut_off = matches!(
             error,
@@ -56,7 +62,7 @@ fn decode_changed(change: fn(&mut Code)) -> Result<Code, CodeError> {
     Code::decode(&code.encode())
 }
 
-/// `nth` counts from 1.
+/// The result of decoding a code whose `nth` command is invalid. `nth` counts from 1, so `commands[4]` is number 5.
 fn error_in_command(nth: u64, problem: CodeProblem) -> Result<Code, CodeError> {
     error_in(CodeSection::Command { nth }, problem)
 }

@@ -1,4 +1,4 @@
-//! The codes of typical sessions must be short enough to share as links.
+//! A *code* is a recording as text in a link. The codes of typical sessions must be short enough to share.
 
 use raft_core::Random;
 use raft_sim::{ClientId, Code, Command, Config, Instant, Moment, NodeId, Recording, TraceHash};
@@ -43,7 +43,7 @@ const LECTURE: Pace = Pace {
 impl Pace {
     /// Draws the moment of the command after the one at `last`.
     fn next_moment(self, last: Moment, random: &mut Random) -> Moment {
-        // Gaps have a long tail, approximately like a logistic distribution.
+        // Users sometimes pause for longer: half a gap is added up to four times, each with a chance of one in three.
         let tail = (0..4).take_while(|_| random.between(0, 2) == 0).count() as u64;
         let gap_us = self.gap_us * tail / 2 + random.between(20_000, self.gap_us * 7 / 5);
 
@@ -52,6 +52,7 @@ impl Pace {
         let step = last.step + 1 + random.between(steps * 9 / 10, steps * 11 / 10 + 20);
 
         let mut at = last.at.after_us(gap_us);
+        // One command in twenty comes so shortly before a step that its time cannot be rounded up.
         let next_step_is_near = random.between(0, 19) == 0;
         if self.rounds_times && !next_step_is_near {
             at = Instant(at.0.next_multiple_of(100));
@@ -181,6 +182,7 @@ fn repetitive_recordings_are_deflated() {
 
     let text = code.encode();
 
+    // Deflated content starts with the byte 1, whose first base64url letter is `A`.
     assert!(text.starts_with("v1.A"), "{text}");
     assert!(text.len() < 500, "{} characters", text.len());
     assert_eq!(Code::decode(&text), Ok(code));

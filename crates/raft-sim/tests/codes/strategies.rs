@@ -1,5 +1,5 @@
-//! Strategies for arbitrary codes, built up from their parts. The codes are valid but need not make sense: a command
-//! can name a server or a message that does not exist.
+//! Proptest strategies for *codes* (recordings as text in links), built up from their parts to `code` at the end. The
+//! codes are valid but need not make sense: a command can name a server or a message that does not exist.
 
 use std::sync::Arc;
 
@@ -205,7 +205,7 @@ fn config() -> BoxedStrategy<Config> {
     prop_oneof![Just(Config::default()), any, config_with_disks()].boxed()
 }
 
-/// All servers have the same disk, which is always reachable.
+/// A configuration with initial disks. All disks are the same, since a real cluster can always reach such a state.
 fn config_with_disks() -> BoxedStrategy<Config> {
     let log = prop::collection::vec((1..=99u64).prop_map(Term), 0..=InitialDisk::ENTRIES_MAX);
     (1..=9u64, log, 1..=99u64, any::<bool>())
@@ -303,7 +303,7 @@ pub(super) fn code() -> BoxedStrategy<Code> {
     let commands = prop::collection::vec((gap_to_next_moment(), command()), 0..40);
     let head = (config(), prop_oneof![number(), any::<u64>()], 0..5u32, any::<u16>());
     (head, commands, gap_to_next_moment(), any::<prop::sample::Index>())
-        .prop_map(|((config, seed, engine, trace), gaps_and_commands, (steps, us), nth)| {
+        .prop_map(|((config, seed, engine, trace), gaps_and_commands, last_gap, nth)| {
             let mut commands: Vec<(Moment, Command)> = Vec::new();
             let mut last = Moment::default();
             for ((steps, us), command) in gaps_and_commands {
@@ -318,6 +318,7 @@ pub(super) fn code() -> BoxedStrategy<Code> {
             }
 
             // The moment to show is between the commands, or after them.
+            let (steps, us) = last_gap;
             let after = commands
                 .get(nth.index(commands.len() + 1))
                 .map_or(last, |(moment, _)| *moment);

@@ -1,4 +1,4 @@
-//! Random histories: any cluster, any fault, any client.
+//! Draws a random history from a seed: a cluster's configuration, followed by faults and client requests.
 //!
 //! Other tests pin the hashes of these histories, so the number and order of the random draws must never change.
 
@@ -8,7 +8,7 @@ use raft_sim::{
     Workload, kv,
 };
 
-/// A few seconds of a random cluster with random commands.
+/// A few seconds of a random cluster with random commands. Returns the recording and the moment at which it ends.
 pub(crate) fn history(seed: u64) -> (Recording, Moment) {
     let mut random = Random::new(seed);
     let mut timeline = Timeline::new(config(&mut random), seed);
@@ -73,9 +73,9 @@ fn chance(random: &mut Random, percent: u64) -> bool {
 fn command(random: &mut Random, timeline: &Timeline) -> Command {
     // The common arguments are drawn first, whether or not the command needs them.
     let world = timeline.world();
-    let mut servers = || NodeId(random.between(1, world.servers().len() as u64));
-    let server = servers();
-    let other = servers();
+    let mut draw_server = || NodeId(random.between(1, world.servers().len() as u64));
+    let server = draw_server();
+    let other = draw_server();
     let leader = world.leader().unwrap_or(server);
     let client = ClientId(random.between(1, 6));
     let message = world
@@ -83,6 +83,7 @@ fn command(random: &mut Random, timeline: &Timeline) -> Command {
         .map(|in_flight| in_flight.id)
         .max()
         .unwrap_or(MessageId(1));
+    // A fault rate in parts per million. The same number also serves as a drift, a delay or a value to write.
     let ppm = random.between(0, 200_000);
     let on = if chance(random, 50) {
         Links::One {

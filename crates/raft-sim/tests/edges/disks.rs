@@ -25,7 +25,8 @@ fn a_server_stops_when_a_write_fails() {
         .iter()
         .find(|event| event.cause == Some(failed.id))
         .unwrap();
-    assert!(crashed.server == Some(server) && matches!(crashed.kind, EventKind::Crashed { .. }));
+    assert_eq!(crashed.server, Some(server));
+    assert!(matches!(crashed.kind, EventKind::Crashed { .. }));
     assert_eq!(watched.last_on_disk(server), before);
 
     watched.command(&Command::Restart { server });
@@ -53,17 +54,17 @@ fn a_torn_write_leaves_its_first_part() {
         from: leader,
         to: server,
     });
-    let entries = |kind: &EventKind| match kind {
+    let entries_written = |kind: &EventKind| match kind {
         EventKind::WriteIssued { entries, .. } => entries.map_or(0, |(first, last)| last.0 - first.0 + 1),
         _ => 0,
     };
-    watched.await_event(|kind| entries(kind) == 4);
+    watched.await_event(|kind| entries_written(kind) == 4);
 
     // Half of the four entries reach the disk.
     watched.command(&Command::CrashWhileWriting { server });
     let crash = *watched.server(server).crash().unwrap();
-    assert_eq!(crash.had.0, before + 4);
-    assert_eq!(crash.kept.0, before + 2);
+    assert_eq!(crash.had.0, before + 4, "the last entry in memory");
+    assert_eq!(crash.kept.0, before + 2, "the last entry that survives");
     assert_eq!(crash.on_disk.0, before + 2);
 
     watched.command(&Command::Restart { server });
@@ -112,5 +113,6 @@ fn disk_errors_break_no_property() {
         let violations: Vec<_> = watched.world.properties().unwrap().violations().collect();
         assert!(violations.is_empty(), "seed {seed}: {violations:?}");
     }
-    assert!(failed > 50 && torn > 50, "{failed} writes failed, and {torn} were torn");
+    assert!(failed > 50, "only {failed} writes failed");
+    assert!(torn > 50, "only {torn} writes were torn");
 }

@@ -13,7 +13,7 @@ pub(super) fn three_servers() -> Config {
     }
 }
 
-/// A world and its events, after the first second.
+/// A world that has first run for one second, to elect a leader, and the events since then.
 pub(super) struct Watched {
     pub(super) world: World,
     pub(super) events: Vec<Event>,
@@ -36,13 +36,14 @@ impl Watched {
         self.world.command(command, &mut self.events);
     }
 
-    /// Continues until an event happens, and returns it.
+    /// Steps the world until a matching event happens, and returns that event. Panics if none comes.
     pub(super) fn await_event(&mut self, is_awaited: impl Fn(&EventKind) -> bool) -> Event {
         let mut seen = self.events.len();
         let mut limit = Limit::default();
         loop {
             limit.count();
-            assert!(self.world.step(&mut self.events));
+            let has_stepped = self.world.step(&mut self.events);
+            assert!(has_stepped, "the world went idle before the awaited event");
             if let Some(event) = self.events[seen..].iter().find(|event| is_awaited(&event.kind)) {
                 return event.clone();
             }

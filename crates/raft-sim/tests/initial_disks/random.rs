@@ -1,4 +1,6 @@
-//! Tests the check of initial disks from both sides: it must accept all disks that a real cluster reaches, and Raft
+//! Randomized tests of *initial disks*: the logs, terms and votes with which a cluster's servers start.
+//!
+//! `Config::check` is tested from both sides: it must accept all disks that a real cluster reaches, and Raft
 //! must be safe from all disks that it accepts. Each test ends by asserting that it has met enough interesting cases.
 
 use raft_core::{ElectionStyle, Random, ReadMode};
@@ -34,9 +36,9 @@ fn random_config(random: &mut Random, servers: u64) -> Config {
 /// Runs for a short random time, and then injects a fault or makes a request.
 fn disturb(world: &mut World, random: &mut Random) {
     world.advance_to(world.now().after_us(random.between(0, 40_000)), &mut ());
-    let mut any = || NodeId(random.between(1, world.servers().len() as u64));
-    let server = any();
-    let other = any();
+    let mut random_server = || NodeId(random.between(1, world.servers().len() as u64));
+    let server = random_server();
+    let other = random_server();
     let leader = world.leader().unwrap_or(server);
     let client = ClientId(random.between(1, 8));
     let key = choose(random, &["x", "y", "z"]);
@@ -98,7 +100,8 @@ fn the_disks_of_real_clusters_are_accepted() {
             diverged += u64::from(have_diverged(disks));
         }
     }
-    assert!(checked > 100_000 && diverged > 5_000, "{checked}, {diverged}");
+    assert!(checked > 100_000, "only {checked} cases were checked");
+    assert!(diverged > 5_000, "only {diverged} cases had diverged logs");
 }
 
 /// Whether two logs have different entries at the same index.
@@ -109,6 +112,7 @@ fn have_diverged(disks: &[InitialDisk]) -> bool {
 
 /// Logs that branch off each other, with random terms and votes. They are not taken from any history.
 fn random_disks(random: &mut Random, servers: u64) -> Vec<InitialDisk> {
+    // Picks one of the logs and drops up to two entries from its end.
     let prefix = |random: &mut Random, logs: &[Vec<Term>]| {
         let log = &logs[random.between(0, logs.len() as u64 - 1) as usize];
         log[..log.len().saturating_sub(random.between(0, 2) as usize)].to_vec()
@@ -172,5 +176,6 @@ fn accepted_disks_are_safe_and_converge() {
         }
         assert_eq!(violated(&world), [], "seed {seed}: {config:?}");
     }
-    assert!(accepted > 1_000 && diverged > 300, "{accepted}, {diverged}");
+    assert!(accepted > 1_000, "only {accepted} cases were accepted");
+    assert!(diverged > 300, "only {diverged} cases had diverged logs");
 }

@@ -24,6 +24,7 @@ fn doing_something_in_the_past_keeps_the_old_future() {
     );
     assert_eq!(timeline.branches().len(), 1);
 
+    // Switching swaps the current branch with the abandoned one, so a second switch leads back.
     assert!(timeline.switch_branch(0));
     assert_eq!(state(&timeline), crashed);
     assert!(timeline.switch_branch(0));
@@ -45,7 +46,8 @@ fn a_former_history_can_be_restored() {
 
     for (recording, at, expected) in [written, start] {
         timeline.restore(recording, at);
-        assert_eq!((state(&timeline), timeline.end()), (expected, at));
+        assert_eq!(state(&timeline), expected);
+        assert_eq!(timeline.end(), at);
         assert_eq!(
             timeline.branches().len(),
             1,
@@ -150,19 +152,21 @@ fn difference_describes_how_two_branches_diverge() {
     assert_eq!(on_current.step, fork.step + 1);
     assert_eq!(on_abandoned.step, fork.step + 1, "the other branch took a normal step");
 
-    let of_leader = difference
+    let leader_diff = difference
         .servers
         .iter()
         .find(|server| server.server == leader)
         .unwrap();
-    let conditions = of_leader.look.map(|look| look.unwrap().condition);
+    let conditions = leader_diff.look.map(|summary| summary.unwrap().condition);
     assert_eq!(conditions, [ServerStatus::Crashed, ServerStatus::Leader]);
-    assert!(of_leader.log_from.is_some() && !of_leader.keys.is_empty());
-    assert!(of_leader.keys.iter().all(|(_, [one, other])| one != other));
+    assert!(leader_diff.log_from.is_some(), "the logs differ");
+    assert!(!leader_diff.keys.is_empty(), "the state machines differ");
+    assert!(leader_diff.keys.iter().all(|(_, [one, other])| one != other));
     assert_eq!(timeline.difference(1), None);
 
     // There is no difference before the branches diverge.
     timeline.seek_to(Instant(SECOND));
     let difference = timeline.difference(0).unwrap();
-    assert_eq!((difference.first, difference.servers), ([None, None], vec![]));
+    assert_eq!(difference.first, [None, None]);
+    assert_eq!(difference.servers, vec![]);
 }

@@ -42,11 +42,12 @@ fn causes_skip_from_a_repeated_candidacy_to_the_first() {
         .rev()
         .find(|event| campaign_term(event).is_some())
         .unwrap();
-    assert!(campaign_term(last) > Some(20));
+    assert!(campaign_term(last).unwrap() > 20);
 
     let abridged = alone.abridged_causes(last.id, usize::MAX);
     let terms: Vec<u64> = abridged.iter().filter_map(campaign_term).collect();
-    assert_eq!((terms.len(), terms.last()), (2, Some(&1)), "{abridged:?}");
+    assert_eq!(terms.len(), 2, "only the last and the first candidacy: {abridged:?}");
+    assert_eq!(terms[1], 1);
 }
 
 /// A few seconds of random faults on a lossy network. The seed also chooses the kind of election.
@@ -83,17 +84,17 @@ fn history_with_faults(seed: u64) -> Timeline {
 
 #[test]
 fn causes_come_before_their_effects() {
-    let mut abridged = 0;
+    let mut causes_checked = 0;
     for seed in 0..60 {
         let timeline = history_with_faults(seed);
         for event in timeline.events() {
             let chain = timeline.abridged_causes(event.id, 200);
             let goes_back = |pair: &[Event]| pair[1].id < pair[0].id;
             assert!(chain.windows(2).all(goes_back), "seed {seed}: {chain:?}");
-            abridged += chain.len();
+            causes_checked += chain.len();
         }
     }
-    assert!(abridged > 100_000, "{abridged}");
+    assert!(causes_checked > 100_000, "{causes_checked}");
 }
 
 #[test]

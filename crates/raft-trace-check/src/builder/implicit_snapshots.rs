@@ -1,8 +1,11 @@
 //! Finds where a follower may have installed a snapshot, in a run that reports `after` but never `snapshot`.
 //!
 //! A line's `after` field says that the listed entries follow that index, so the reader keeps the earlier entries. But
-//! the line may also stem from a leader's snapshot, which replaces them. The difference only matters if they conflict
-//! with committed entries. They are then marked unknown, so that the rest of the run can still be judged.
+//! the follower may instead have installed a leader's snapshot, which replaces the earlier entries.
+//!
+//! For example, a follower has an uncommitted entry 5 from term 1 and then reports `"after":5`, while the others have
+//! committed an entry 5 from term 2. Keeping the old entry would blame a correct server, so the follower's uncommitted
+//! entries are marked unknown instead.
 
 use super::Builder;
 use crate::history::{Role, ServerId};
@@ -10,8 +13,10 @@ use crate::statement::ReportedState;
 
 #[derive(Debug)]
 pub(super) struct ImplicitSnapshots {
+    /// Whether the run reports commit indexes.
     has_commits: bool,
-    /// The highest index that each server has ever committed. Without commit indexes, its highest `after`.
+    /// For each server, the index up to which its log can no longer change: its highest commit index so far, or its
+    /// highest `after` in a run without commit indexes.
     settled: Vec<u64>,
     /// Whether a leader has omitted uncommitted entries. If so, `after` marks where a log changes, not where it begins.
     reports_only_changes: bool,
@@ -56,13 +61,13 @@ impl Builder {
         };
 
         // If clocks disagree, a snapshot can come before the leader's commit, and there is nothing to compare with.
-        let precedes_commit = reported.commit == Some(log.after)
-            && snapshots.settled.iter().filter(|&&index| index >= last_kept).count() == 1;
+        let is_first_to_settle = || snapshots.settled.iter().filter(|&&index| index >= last_kept).count() == 1;
+        let precedes_commit = reported.commit == Some(log.after) && is_first_to_settle();
 
         // Compare with the servers whose entry at that index can no longer change.
         let servers = self.state.servers().iter().zip(&snapshots.settled);
         let mut committed = servers
-            .filter(|&(_, &settled)| last_kept <= settled)
+            .filter(|&(_, &other_settled)| last_kept <= other_settled)
             .filter_map(|(other, _)| other.log.get(last_kept));
         if committed.any(|theirs| !self.history.are_same(kept_entry, theirs)) {
             self.history.implicit_snapshot_line.get_or_insert(line);

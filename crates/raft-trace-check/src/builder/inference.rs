@@ -125,7 +125,8 @@ fn end_of(request: &Message) -> Option<u64> {
     Some(request.index? + u64::from(request.entries))
 }
 
-/// Whether a reply fits a request, as far as their fields are known.
+/// Whether a reply can be the answer to a request, as far as their fields are known. If the server `answers_at_once`,
+/// as in etcd, the terms need not match.
 fn can_answer(reply: &Message, request: &Message, answers_at_once: bool) -> bool {
     let index_fits = reply.accepts == Some(false) || reply.index.is_none() || reply.index == end_of(request);
     let is_current = request
@@ -206,7 +207,8 @@ impl Builder {
             // dropped here, or it could later be taken to explain another term's entries.
             let is_old = request.term.is_some() && request.term < self.state.server(server).term;
             let is_rejected = is_old && !self.inference.has_replies;
-            if !self.accept_if_it_fits(server, &request, key, new_last) && !is_rejected {
+            let is_accepted = self.accept_if_it_fits(server, &request, key, new_last);
+            if !is_accepted && !is_rejected {
                 self.follower_mut(server).pending.push(PendingRequest { request, key });
             }
         }
@@ -329,7 +331,8 @@ impl Builder {
         }
     }
 
-    /// Returns whether the request was accepted. `last` is the log's length afterwards, if the trace reports lengths.
+    /// Applies a request to the follower's log if it fits, and returns whether it did. If the outcome is unclear, marks
+    /// the affected entries as unknown. `last` is the log's length afterwards, if the trace reports lengths.
     fn accept_if_it_fits(&mut self, server: ServerId, request: &Message, key: u64, last: u64) -> bool {
         let current = self.state.server(server);
         let has_lengths = self.inference.has_lengths;
@@ -375,8 +378,8 @@ impl Builder {
         let unknown = 0..u64::from(request.entries).min(UNKNOWN_MAX);
         let entries = self.inference.payload(key);
         let entries = entries.unwrap_or_else(|| unknown.map(|_| self.unknown_entry(None)).collect());
-        if let Some(after) = self.append(server, after, &entries) {
-            self.note_overwrite(server, after);
+        if let Some(last_kept) = self.append(server, after, &entries) {
+            self.note_overwrite(server, last_kept);
         }
         self.pad_log(server, after + u64::from(request.entries), None);
     }

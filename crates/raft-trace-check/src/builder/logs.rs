@@ -19,10 +19,10 @@ impl Builder {
         let log = &self.state.server(server).log;
         let is_same = |&(&entry, index): &(&EntryId, u64)| log.get(index) == Some(entry);
         let matching = entries.iter().zip(after + 1..).take_while(is_same).count();
-        let keeps = after + matching as u64;
-        let is_new = !std::mem::replace(&mut self.has_log[usize::from(server.0)], true);
-        if is_new || matching < entries.len() || keeps < log.last_index() {
-            self.write_log(server, keeps, &entries[matching..]);
+        let last_kept = after + matching as u64;
+        let is_first_report = !std::mem::replace(&mut self.has_log[usize::from(server.0)], true);
+        if is_first_report || matching < entries.len() || last_kept < log.last_index() {
+            self.write_log(server, last_kept, &entries[matching..]);
         }
     }
 
@@ -59,11 +59,11 @@ impl Builder {
     /// Marks the entries after an index as unknown, because they may have been replaced.
     pub(super) fn forget_after(&mut self, server: ServerId, index: u64) {
         let log = &self.state.server(server).log;
-        let keeps = index.max(log.base());
+        let last_kept = index.max(log.base());
         let last = log.last_index();
-        if keeps < last {
-            let unknown: Vec<EntryId> = (keeps..last).map(|_| self.unknown_entry(None)).collect();
-            self.write_log(server, keeps, &unknown);
+        if last_kept < last {
+            let unknown: Vec<EntryId> = (last_kept..last).map(|_| self.unknown_entry(None)).collect();
+            self.write_log(server, last_kept, &unknown);
         }
     }
 
@@ -78,7 +78,7 @@ impl Builder {
             .zip(after + 1..)
             .take_while(|&(&entry, index)| self.certainly_has(server, index, entry))
             .count();
-        let keeps = after + matching as u64;
+        let last_kept = after + matching as u64;
         let mut new = entries[matching..].to_vec();
         if new.is_empty() {
             return None;
@@ -87,16 +87,16 @@ impl Builder {
         // Without a visible conflict, the entries beyond the new ones stay.
         let log = &self.state.server(server).log;
         let has_conflict = log
-            .iter_from(keeps + 1)
+            .iter_from(last_kept + 1)
             .zip(&entries[matching..])
             .any(|((_, mine), &entry)| !self.history.are_same(mine, entry));
         if !has_conflict {
             new.extend(log.iter_from(after + entries.len() as u64 + 1).map(|(_, entry)| entry));
         }
 
-        let overwrites = keeps < log.last_index();
-        self.write_log(server, keeps, &new);
-        overwrites.then_some(keeps)
+        let overwrites = last_kept < log.last_index();
+        self.write_log(server, last_kept, &new);
+        overwrites.then_some(last_kept)
     }
 
     /// Whether the server is known to have `entry` at `index`. Committed and compacted entries cannot be
@@ -106,13 +106,13 @@ impl Builder {
         let is_known = |entry: EntryId| self.history.entry(entry).term.is_some();
         match current.log.get(index) {
             Some(mine) if is_known(mine) && is_known(entry) => self.history.are_same(mine, entry),
-            Some(mine) => mine == entry || is_known(mine) && Some(index) <= current.commit,
+            Some(mine) => mine == entry || (is_known(mine) && current.commit.is_some_and(|commit| index <= commit)),
             None => index <= current.log.base(),
         }
     }
 
     /// Learns an entry's term from a message. Terms never decrease along a log, which can determine earlier entries
-    /// too.
+    /// too. Given the terms `2 ? ?`, learning that entry 3 is from term 2 gives `2 2 2`, but term 3 gives `2 ? 3`.
     pub(super) fn learn_term(&mut self, server: ServerId, index: u64, term: Option<u64>) {
         let log = &self.state.server(server).log;
 
@@ -150,10 +150,10 @@ impl Builder {
         })
     }
 
-    /// Keeps the log up to the index `keeps`, and replaces the rest with `entries`.
-    pub(super) fn write_log(&mut self, server: ServerId, keeps: u64, entries: &[EntryId]) {
+    /// Keeps the log up to the index `last_kept`, and replaces the rest with `entries`.
+    pub(super) fn write_log(&mut self, server: ServerId, last_kept: u64, entries: &[EntryId]) {
         let log = &self.state.server(server).log;
-        let change = self.history.add_log_change(log, keeps, entries);
+        let change = self.history.add_log_change(log, last_kept, entries);
         self.apply_change(server, change);
     }
 }

@@ -59,7 +59,7 @@ impl Builder {
         // A server can send a vote and move on to a later term in one step.
         let is_current = message
             .term
-            .is_none_or(|term| self.state.server(server).term <= Some(term));
+            .is_none_or(|term| self.state.server(server).term.is_none_or(|known| known <= term));
         if self.infers_votes && is_current {
             match message.kind {
                 MessageKind::RequestVote => self.set_vote(server, Some(server)),
@@ -92,8 +92,12 @@ impl Builder {
         if arrived && self.infers_logs {
             self.infer_from_arrival(server, ended, key, reported);
         }
-        let change = if arrived { Change::Received } else { Change::Lost };
-        self.apply_change(server, change(ended));
+        let change = if arrived {
+            Change::Received(ended)
+        } else {
+            Change::Lost(ended)
+        };
+        self.apply_change(server, change);
     }
 
     /// Ends the flights whose end the trace does not show. Each is assumed to be lost after a typical delay.
@@ -107,6 +111,7 @@ impl Builder {
             {
                 let sent_us = history.events[sent as usize].at_us;
                 let events_until_loss = typical_us.map_or(0, |delay_us| history.position_at(sent_us + delay_us) as u32);
+                // The flight ends with the last of those events, but never before it was sent.
                 history.messages[slot].ended = sent.max(events_until_loss.saturating_sub(1));
             }
         }

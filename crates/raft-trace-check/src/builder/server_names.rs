@@ -8,7 +8,8 @@ use crate::order::Order;
 use crate::statement::{Claim, Statements};
 use crate::time::leading_digits;
 
-/// Spellings of "no vote". Each counts as a name only if a server with that name takes part.
+/// Spellings of "no vote", including -1 as an unsigned 32-bit or 64-bit number. A vote for one of these names counts
+/// only if a server with that name also appears elsewhere in the run.
 const NOBODY: [&str; 10] = [
     "0",
     "none",
@@ -59,7 +60,7 @@ pub(super) fn assign_ids(statements: &Statements, order: &Order) -> (Vec<String>
     (names.collect(), run_ids)
 }
 
-/// A sort key that compares the numbers in names by value.
+/// A sort key that compares the numbers in names by value. `S10` becomes `[(0, "S"), (10, "")]`.
 fn natural_key(name: &str) -> Vec<(u128, String)> {
     let mut parts = Vec::new();
     let mut rest = name;

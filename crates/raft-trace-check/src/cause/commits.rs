@@ -89,7 +89,8 @@ fn has_accepted_request_after(history: &History, follower: &Step, index: u64, te
             match (change, message.kind) {
                 (Change::Received(_), _) if event > follower.event as usize => break 'events,
                 (Change::Received(_), MessageKind::AppendEntries) => {
-                    is_unanswered = message.index >= Some(index) && (message.term.is_none() || message.term == term);
+                    let begins_after = message.index.is_some_and(|previous| previous >= index);
+                    is_unanswered = begins_after && (message.term.is_none() || message.term == term);
                 }
                 (Change::Sent(_), MessageKind::AppendEntriesReply) => {
                     if is_unanswered && message.accepts != Some(false) {
@@ -134,6 +135,8 @@ pub(super) fn explain_minority_commit(
         let server = state.server(id);
         !voters.contains(&id) && server.log.last_index() > 0 && has_entry(history, server, index, entry)
     });
+    // The leader either counted a learner, took too few servers for a majority, or took the index in a rejection for a
+    // match index.
     let rule = if has_learner {
         Rule::OnlyVotersCount
     } else if holder_count * 2 == voters.len() || has_replies_from_minority(history, committed, &voters, index, entry) {
@@ -145,7 +148,7 @@ pub(super) fn explain_minority_commit(
 }
 
 /// Whether fewer than a majority have replied since the leader had the entry, not counting acknowledgements of earlier
-/// entries. Without messages, the other commits decide.
+/// entries. If the trace has no replies, this is guessed from how often leaders commit early.
 fn has_replies_from_minority(
     history: &History,
     committed: &Step,
@@ -251,6 +254,7 @@ fn first_write_events(history: &History, until: u32, index: u64, entry: EntryId)
         for change in history.changes(event as usize) {
             let Change::Log(slot) = *change else { continue };
             let (change, entries) = history.log_change(slot);
+            // The change's new entries start at index `keeps + 1`.
             let written = index
                 .checked_sub(change.keeps + 1)
                 .and_then(|at| entries.get(at as usize));

@@ -2,6 +2,8 @@
 //!
 //! The explanations work back from the violation, mostly through the votes of its term (an [`Election`]). Each returns
 //! the steps that led to the violation, and the rule that was most likely broken.
+//!
+//! A term that the trace does not report is `None`, which compares as lower than any known term.
 
 use raft_core::Rule;
 
@@ -69,11 +71,14 @@ pub(super) fn explain_double_vote(history: &History, first: &Step, second: &Step
     let voter = state.server(first.server);
     // A candidate that asks for votes has voted for itself, whether it remembers that or not.
     let forgot_own_vote = candidate == first.server && voter.vote != Vote::For(candidate);
-    let rule = match restart {
-        _ if voter.term < Some(term) => Rule::AdoptHigherTerm,
-        Some(_) => Rule::PersistVote,
-        None if forgot_own_vote => Rule::RecordOwnVote,
-        None => Rule::OneVotePerTerm,
+    let rule = if voter.term < Some(term) {
+        Rule::AdoptHigherTerm
+    } else if restart.is_some() {
+        Rule::PersistVote
+    } else if forgot_own_vote {
+        Rule::RecordOwnVote
+    } else {
+        Rule::OneVotePerTerm
     };
     let steps = [Some(*first), restart, Some(*second)];
     CauseChain::new(steps.into_iter().flatten().collect(), rule)
@@ -182,7 +187,8 @@ fn rule_broken_by_counting(history: &History, election: &Election, term: u64, le
     };
     let grants_in_term = grants().filter(|flight| flight.message.term == Some(term)).count();
     let candidacy = election.candidacy(leader.server);
-    let is_late = |flight: &Flight| flight.message.term < Some(term) && Some(flight.ended) >= candidacy;
+    let is_late =
+        |flight: &Flight| flight.message.term < Some(term) && candidacy.is_none_or(|start| flight.ended >= start);
 
     if (grants_in_term + 1) * 2 > voters {
         Rule::DistinctVotes
@@ -290,7 +296,8 @@ fn is_grant(message: &Message) -> bool {
     message.kind == MessageKind::RequestVoteReply && message.accepts == Some(true)
 }
 
-/// Whether any server votes for a candidate whose log is behind its own by every measure.
+/// Whether any server votes for a candidate whose log is shorter than its own and does not end in a later term.
+/// Such a server does not even compare lengths.
 fn votes_for_shorter_log(history: &History) -> bool {
     let mut state = history.state(0);
     while state.advance(history) {

@@ -3,6 +3,8 @@
 //! A committed entry survives because a majority stores it, keeps it, and refuses to elect a candidate without it.
 //! `explain_lost_entry` tests these links in turn, and blames the first that broke. The *holders* are the voters that
 //! had the entry at some time until it was committed.
+//!
+//! A term that the trace does not report is `None`, which compares as lower than any known term.
 
 use raft_core::Rule;
 
@@ -20,7 +22,7 @@ pub(super) fn explain_lost_entry(history: &History, committed: &Step, lacks: &St
     let state = history.state_after(committed.event);
     let committer = state.server(committed.server);
 
-    // The last entry that was committed with it must be of the leader's own term (§5.4.2), and on a majority.
+    // One commit can cover several entries. The last must be from the leader's own term (§5.4.2) and on a majority.
     let last = committer.commit.unwrap_or(index).min(committer.log.last_index());
     let last_entry = committer.log.get(last).unwrap_or(entry);
     let last_term = history.entry(last_entry).term;
@@ -126,6 +128,7 @@ fn explain_removal_by_holder(
             continue;
         }
 
+        // The removed range begins at the first index that is now missing, or at `index` if the entry was replaced.
         let first = (1..=index).rev().take_while(|&at| current.log.get(at).is_none()).last();
         let removed = Step {
             event: event as u32,
@@ -179,12 +182,14 @@ pub(super) fn rule_broken_by_removal(history: &History, fell: &Step) -> Option<R
     match request.map(|flight| (flight.message.kind, flight.message.index)) {
         Some((MessageKind::InstallSnapshot, _)) => Some(Rule::KeepMatchingSuffix),
         _ if installs_snapshot(changes) => Some(Rule::KeepMatchingSuffix),
+        // A message without an index, such as a heartbeat, does not explain the removal.
         Some((_, None)) => None,
         _ => Some(Rule::TruncateOnlyOnConflict),
     }
 }
 
-/// A leader only removes its own entries if it accepts those of an earlier leader, or if it writes over them itself.
+/// Why a leader overwrote entries in its own log. If the new entry is from an earlier term, the leader accepted a stale
+/// leader's request. Otherwise no particular rule is to blame.
 pub(super) fn rule_broken_by_overwrite(history: &History, removed: &Step) -> Option<Rule> {
     let Fact::Removed { first, .. } = removed.fact else {
         return None;

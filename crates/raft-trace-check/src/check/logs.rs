@@ -45,6 +45,7 @@ impl Checker {
 
     /// Reports a leader that lacks a committed entry, unless the entry was committed in a later term.
     fn report_incomplete(&mut self, event: u32, leader: ServerId, index: u64) {
+        // Find the step that first committed the range around `index`, and make it name this entry.
         let after = self.first_committed.partition_point(|(from, _)| *from <= index);
         let Some(&(_, mut first)) = after.checked_sub(1).and_then(|slot| self.first_committed.get(slot)) else {
             return;
@@ -145,6 +146,7 @@ impl Checker {
         let record = self.servers[usize::from(id.0)];
         let last = server.commit.unwrap_or(0).min(server.log.last_index());
         let in_term = server.term;
+        // Skip the entries that are already checked or compacted.
         let first = record.applied.max(record.matches_up_to).max(server.log.base()) + 1;
         for index in first..=last {
             let Some(entry) = self.state.server(id).log.get(index) else {
@@ -190,7 +192,7 @@ impl Checker {
     /// Appends an entry to the reference log. Entries that are committed in the same event share one step.
     fn add_committed(&mut self, index: u64, by: Step, entry: EntryId) {
         if index > self.committed_base + self.committed.len() as u64 + 1 {
-            // The skipped entries are no longer in any log.
+            // The entries in the gap were compacted before the trace showed their commit, so start over after them.
             self.committed.clear();
             self.first_committed.clear();
             self.committed_base = index - 1;
@@ -210,8 +212,8 @@ impl Checker {
             if server.role != Role::Leader || record.is_half_changed || !record.has_log || index <= server.log.base() {
                 continue;
             }
-            let has = server.log.get(index);
-            if !has.is_some_and(|mine| history.are_same(mine, entry)) {
+            let has_entry = server.log.get(index).is_some_and(|mine| history.are_same(mine, entry));
+            if !has_entry {
                 self.report_incomplete(event, ServerId(slot as u16), index);
             }
         }

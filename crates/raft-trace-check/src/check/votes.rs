@@ -33,7 +33,7 @@ pub(super) struct CastVote {
 pub(super) struct Promises {
     /// The highest term in which the server has promised something.
     term: u64,
-    /// The last vote that the server granted.
+    /// The term and candidate of the last vote that the server granted.
     granted: Option<(u64, ServerId)>,
     /// Whether the server has started and has not reported a different term since.
     has_started: bool,
@@ -77,11 +77,8 @@ impl Checker {
 
         // The first new term after a start must reach the promised term. Any other must reach the previous term.
         let promises = &mut self.record_mut(id).promises;
-        let term_min = if std::mem::take(&mut promises.has_started) {
-            promises.term
-        } else {
-            from
-        };
+        let is_first_after_start = std::mem::take(&mut promises.has_started);
+        let term_min = if is_first_after_start { promises.term } else { from };
         if to < term_min {
             let fact = Fact::TermFell {
                 from: from.max(term_min),
@@ -206,7 +203,7 @@ impl Checker {
         // Without messages, a vote for another server is itself the evidence that the two have talked in this term.
         if !self.has_vote_messages && doubt.is_none() && candidate != id {
             self.record_promise(id, term);
-            if self.state.server(candidate).term >= Some(term) {
+            if self.state.server(candidate).term.is_some_and(|theirs| theirs >= term) {
                 self.record_promise(candidate, term);
             }
         }
@@ -222,7 +219,7 @@ impl Checker {
 
         let candidates_vote = self.votes.get(&(candidate, term));
         let has_campaigned = candidates_vote.is_some_and(|vote| vote.candidate == candidate);
-        role == Role::Candidate || is_half_changed && !has_campaigned
+        role == Role::Candidate || (is_half_changed && !has_campaigned)
     }
 
     /// Records a vote. Contradicting an earlier vote is a violation, or only a doubt if that vote was in doubt.

@@ -15,6 +15,7 @@ pub(super) fn inferred_causes(history: &History, violation: &Violation) -> Vec<C
     let Some(rule) = violation.rule else {
         return cause_of_lowered_commit(history, violation).into_iter().collect();
     };
+    // The step, if any, in which a server won or committed without a majority: it `had` only so many of the `voters`.
     let counted = violation.led_to.iter().find_map(|step| match step.fact {
         Fact::Counted { had, voters } => Some((step, had as usize, voters as usize)),
         _ => None,
@@ -51,19 +52,20 @@ fn causes_of_miscount(history: &History, elected: &Step, votes: usize, voters: u
 
     // List each miscount that would have given the candidate a majority. If the trace shows no replies, the common ones
     // all remain possible.
-    let is_unknown = stale + granted + refused == 0;
+    let has_no_replies = stale + granted + refused == 0;
     let is_majority = |votes: usize| votes * 2 > voters;
     let mut causes = Vec::new();
-    if is_unknown || is_majority(votes + stale) {
+    if has_no_replies || is_majority(votes + stale) {
         causes.push(Cause::of(Rule::MatchVoteTerm));
     }
-    if is_unknown || is_majority(1 + granted) {
+    // The candidate's own vote, plus every grant including duplicates.
+    if has_no_replies || is_majority(1 + granted) {
         causes.push(Cause::of(Rule::DistinctVotes));
     }
     if is_majority(votes + refused) {
         causes.push(Cause::new(words::blame_counted_refusal()));
     }
-    if votes == voters / 2 || is_unknown || causes.is_empty() {
+    if votes == voters / 2 || has_no_replies || causes.is_empty() {
         causes.push(Cause::too_few(votes, voters));
     }
 
@@ -118,7 +120,8 @@ impl VoteReplies {
     }
 }
 
-/// Read literally, figure 2 lets a delayed request with fewer entries lower a follower's commit index.
+/// Explains a commit index that fell when a request arrived. Read literally, the Raft paper's figure 2 lets a delayed
+/// request with fewer entries lower a follower's commit index.
 fn cause_of_lowered_commit(history: &History, violation: &Violation) -> Option<Cause> {
     let is_request = |change: &Change| match *change {
         Change::Received(id) => history.message(id).kind == MessageKind::AppendEntries,

@@ -28,14 +28,14 @@ impl History {
         state.position += 1;
     }
 
-    /// Stores a log's new entries and returns the change that refers to them.
+    /// Returns a change that keeps the `old` log up to the index `keeps`, and replaces the rest with `entries`.
     pub(crate) fn add_log_change(&mut self, old: &Log, keeps: u64, entries: &[EntryId]) -> Change {
         // Find the first old entry that is dropped or replaced by a different one.
         let mut replaced = old.iter_from(keeps + 1);
-        let removes_from = replaced.find_map(|(index, old)| {
+        let removes_from = replaced.find_map(|(index, old_entry)| {
             let offset = usize::try_from(index - keeps - 1).ok();
             let new = offset.and_then(|offset| entries.get(offset));
-            new.is_none_or(|&new| !self.are_same(old, new)).then_some(index)
+            new.is_none_or(|&new| !self.are_same(old_entry, new)).then_some(index)
         });
 
         let start = self.written.len() as u32;

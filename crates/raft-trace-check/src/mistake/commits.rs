@@ -44,7 +44,8 @@ impl Scan<'_> {
         let index = leader.commit?;
         let term = leader.term?;
         let is_leading = (before.role, leader.role, before.term) == (Role::Leader, Role::Leader, leader.term);
-        if !is_leading || Some(index) <= before.commit || self.history.members().len() > 1 {
+        let has_advanced = before.commit.is_none_or(|commit| commit < index);
+        if !is_leading || !has_advanced || self.history.members().len() > 1 {
             return None;
         }
 
@@ -93,8 +94,8 @@ impl Scan<'_> {
         })
     }
 
-    /// Returns each reason at most once. If the follower acknowledged the index in this term, truthfully or not, that
-    /// is the only reason.
+    /// Lists the distinct reasons why the leader may have counted a follower that lacks the entry. If the follower
+    /// acknowledged the index in this term, truthfully or not, that is the only reason.
     fn reasons_to_count(&self, follower: ServerId, term: u64, index: u64, entry: EntryId) -> Vec<CountReason> {
         let history = self.history;
 
@@ -231,7 +232,8 @@ fn fitting_causes(reasons: &[CountReason], holders: usize, voter_count: usize) -
         causes.push(Cause::new(words::blame_match_not_reset()));
     }
 
-    // The remaining bugs need no rare timing, so they would have shown up in an earlier term.
+    // Both bugs above involve an earlier term of the same leader. If one fits, the remaining bugs are unlikely: they
+    // need no rare timing, so they would have shown up in that term already.
     if !causes.is_empty() {
         return causes;
     }
@@ -250,7 +252,7 @@ fn fitting_causes(reasons: &[CountReason], holders: usize, voter_count: usize) -
     if completes_majority(CountReason::VagueEarlierLeadership) {
         causes.push(Cause::new(words::blame_match_not_reset()));
     }
-    // One short of a majority suggests a wrong threshold, especially if that is exactly half.
+    // One short of a majority suggests a wrong threshold, which is listed first if the holders are exactly half.
     if holders == voter_count / 2 {
         let slot = if holders * 2 == voter_count { 0 } else { causes.len() };
         causes.insert(slot, Cause::too_few(holders, voter_count));

@@ -11,6 +11,9 @@ use crate::cause::voters;
 use crate::describe;
 use crate::history::{Change, MessageKind, Role, ServerId};
 
+/// The end of a range that covers all later entries, however long the log grows.
+const END_OF_LOG: u64 = u64::MAX;
+
 impl Scan<'_> {
     pub(super) fn detect_log_mistake(&self, before: &Before) -> Option<Mistake> {
         if before.is_running {
@@ -61,10 +64,11 @@ impl Scan<'_> {
             .servers()
             .iter()
             .filter(|server| self.has_entry(server, last, entry));
-        if holders.count() == 1 {
+        let is_only_holder = holders.count() == 1;
+        if is_only_holder {
             let what = words::appended_without_leading(self.name(self.id), last);
             let cause = Cause::new(words::blame_follower_appends());
-            return Some(self.new_mistake(what, cause, Reach::Entries(last..=u64::MAX)));
+            return Some(self.new_mistake(what, cause, Reach::Entries(last..=END_OF_LOG)));
         }
         None
     }
@@ -77,14 +81,14 @@ impl Scan<'_> {
         let appended_at = before.last_index.checked_add(1)?;
         let old = log.get(first)?;
         let new = log.get(appended_at)?;
-        // Entries without a value can be alike by chance, and so can the leader's own.
+        // Two equal entries prove nothing if they have no value, or if the leader's log has the second one too.
         let is_copy =
             first < appended_at && self.history.are_same(old, new) && !self.history.entry(new).value.is_empty();
         let is_from_leader = self.has_entry(self.state.server(request.from?), appended_at, new);
         if request.kind == MessageKind::AppendEntries && is_copy && !is_from_leader {
             let what = words::appended_twice(self.name(self.id), first, appended_at);
             let cause = Cause::new(words::blame_appends_blindly());
-            return Some(self.new_mistake(what, cause, Reach::Entries(appended_at..=u64::MAX)));
+            return Some(self.new_mistake(what, cause, Reach::Entries(appended_at..=END_OF_LOG)));
         }
         None
     }
@@ -119,11 +123,17 @@ impl Scan<'_> {
             self.records[usize::from(id.0)].has_log && other.role != Role::Down && !self.has_entry(other, index, entry)
         };
         let lacking = voters.iter().filter(lacks).count();
-        let all = voters.len();
+        let voter_count = voters.len();
 
         let is_new = self.changes().contains(&Change::Commit(index));
-        if is_new && lacking * 2 > all && self.history.members().len() <= 1 {
-            let what = words::committed_early(self.name(self.id), index, (all - lacking) as u64, all as u64);
+        let has_fixed_members = self.history.members().len() <= 1;
+        if is_new && lacking * 2 > voter_count && has_fixed_members {
+            let what = words::committed_early(
+                self.name(self.id),
+                index,
+                (voter_count - lacking) as u64,
+                voter_count as u64,
+            );
             let cause = Cause::new(words::blame_commit_on_start());
             return Some(self.new_mistake(what, cause, Reach::Entries(1..=index)));
         }

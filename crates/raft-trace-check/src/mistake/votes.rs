@@ -16,9 +16,14 @@ impl Scan<'_> {
     /// Reported only once the server votes again, because a line can show a vote cleared just before the term changes.
     pub(super) fn detect_cleared_vote(&mut self, before: &Before) -> Option<Mistake> {
         let Server { term, vote, .. } = *self.server();
+        if !before.is_running || term != before.term {
+            self.record_mut().cleared = None;
+            return None;
+        }
+
+        // An unreported restart could also lose the vote, unless this event handles a message or starts are reported.
         let cannot_be_restart = self.received_message().is_some() || self.record_mut().started.is_some();
         match (before.vote, vote) {
-            _ if !before.is_running || term != before.term => self.record_mut().cleared = None,
             (Vote::For(candidate), Vote::None) if cannot_be_restart => {
                 self.record_mut().cleared = Some(ClearedVote {
                     event: self.event,
@@ -45,6 +50,10 @@ impl Scan<'_> {
         let current = self.server();
         let term = self.new_term(before)?;
 
+        if current.role != before.role {
+            return None;
+        }
+
         // The server may instead have campaigned in a step that the trace skips. Two things rule that out: it has
         // learned the term from another server's message, or it has not voted for itself.
         let learned_from_message = self.received_message().is_some_and(|message| {
@@ -52,7 +61,6 @@ impl Scan<'_> {
         });
         let has_other_vote = current.vote != Vote::Unknown && current.vote != Vote::For(self.id);
         let what = match current.role {
-            _ if current.role != before.role => return None,
             Role::Leader if learned_from_message || has_other_vote => words::stayed_leader(self.name(self.id), term),
             Role::Candidate if learned_from_message && has_other_vote => {
                 words::stayed_candidate(self.name(self.id), term)
@@ -85,6 +93,7 @@ impl Scan<'_> {
     /// The higher term that the server has adopted in this event, unless its next line completes the change.
     fn new_term(&self, before: &Before) -> Option<u64> {
         let term = self.server().term?;
-        (before.is_running && before.term? < term && !is_completed_at_once(self.history, self.event)).then_some(term)
+        let old_term = before.term?;
+        (before.is_running && old_term < term && !is_completed_at_once(self.history, self.event)).then_some(term)
     }
 }

@@ -25,7 +25,7 @@ pub(super) fn read_message(
 ) -> u32 {
     let mut message = Message::default();
     let mut id = None;
-    let mut list = None;
+    let mut entries_text = None;
     let fields = json::fields(text, |key, value| {
         let is_null = value == JsonValue::Null;
         // Each arm stores the value if it has the right type, and says whether it did.
@@ -47,7 +47,7 @@ pub(super) fn read_message(
             "ok" => value.as_bool().map(|ok| message.accepts = Some(ok)).is_some(),
             "entries" => match value {
                 JsonValue::List(text) => {
-                    list = Some(text);
+                    entries_text = Some(text);
                     true
                 }
                 other => other.as_u64().map(|count| message.entries = count as u32).is_some(),
@@ -66,13 +66,14 @@ pub(super) fn read_message(
     }
 
     // A lost message can be reported by its sender or by its intended receiver.
-    if direction == Direction::Outgoing || message.from.is_none() && message.to.is_some() {
+    let names_only_receiver = message.from.is_none() && message.to.is_some();
+    if direction == Direction::Outgoing || names_only_receiver {
         message.from = Some(server);
     } else {
         message.to = Some(server);
     }
 
-    let entries = list.map(|text| read_entries(text, message.index.unwrap_or(0), statements, problems));
+    let entries = entries_text.map(|text| read_entries(text, message.index.unwrap_or(0), statements, problems));
     if let Some(entries) = &entries {
         message.entries = entries.len;
     }

@@ -25,11 +25,11 @@ pub(super) fn is_long_event(text: &[u8], bytes_max: usize) -> bool {
             .iter()
             .any(|name| key.eq_ignore_ascii_case(name));
     });
-    fields > WRAPPER_FIELDS_MAX || is_event && len.is_ok_and(|len| len > bytes_max)
+    fields > WRAPPER_FIELDS_MAX || (is_event && len.is_ok_and(|len| len > bytes_max))
 }
 
 /// How many bytes to skip for an object with a syntax error: up to its closing brace, or else to where it was torn off.
-/// The second is tried only once per text, because each attempt may scan to the end of the line.
+/// `has_tried_torn` allows one search for a tear per text, because each may scan to the end of the line.
 pub(super) fn broken_len(text: &[u8], has_tried_torn: &mut bool) -> Option<usize> {
     if let Ok(len) = json::len(text) {
         return Some(len);
@@ -42,7 +42,7 @@ pub(super) fn broken_len(text: &[u8], has_tried_torn: &mut bool) -> Option<usize
 }
 
 /// The length of a half-written object. When a program is killed mid-line, its next event continues on that line and
-/// starts with the same field.
+/// starts with the same field. In `{"t":1,"ser{"t":2}`, the torn object ends before the second `{"t":`.
 fn torn_len(text: &[u8]) -> Option<usize> {
     let line = text.split(|&byte| byte == b'\n').next()?;
     let colon = line.iter().take(FIELD_LEN_MAX).position(|&byte| byte == b':')?;

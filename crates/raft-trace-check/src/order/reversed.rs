@@ -2,8 +2,8 @@
 
 use crate::statement::Statements;
 
-/// This many backward steps show that one server's lines are reversed, whatever the order of the others.
-const BACKWARDS_MIN: u64 = 8;
+/// A server whose time falls this often can count as reversed, whatever the order of the others.
+const FALLS_MIN: u64 = 8;
 
 /// If the file is in reverse order, returns the first line that is older than its predecessor. A clock that is set back
 /// or reset by a restart still moves forward most of the time.
@@ -27,13 +27,13 @@ pub(crate) fn first_reversed_line(statements: &Statements) -> Option<u32> {
         }
     }
 
-    // One backward step means little, unless the term falls too.
+    // A single fall means little, unless the term falls too.
     let falls: u64 = clocks.iter().map(|clock| clock.falls).sum();
-    let is_whole_file = (falls > 1 || falls == 1 && ends_in_lower_term(statements))
-        && clocks.iter().all(|clock| clock.falls >= clock.rises);
+    let has_enough_falls = falls > 1 || (falls == 1 && ends_in_lower_term(statements));
+    let is_file_reversed = has_enough_falls && clocks.iter().all(|clock| clock.falls >= clock.rises);
 
     // Keep the clocks that fall more than twice as often as they rise.
-    clocks.retain(|clock| clock.falls > 2 * clock.rises && (is_whole_file || clock.falls >= BACKWARDS_MIN));
+    clocks.retain(|clock| clock.falls > 2 * clock.rises && (is_file_reversed || clock.falls >= FALLS_MIN));
     clocks.iter().filter_map(|clock| clock.first_fall).min()
 }
 
@@ -41,5 +41,7 @@ pub(crate) fn first_reversed_line(statements: &Statements) -> Option<u32> {
 fn ends_in_lower_term(statements: &Statements) -> bool {
     let first = statements.reported(0).term;
     let last = statements.reported(statements.records.len() - 1).term;
-    last.is_some() && last < first
+    first
+        .zip(last)
+        .is_some_and(|(first_term, last_term)| last_term < first_term)
 }

@@ -12,6 +12,9 @@ use crate::statement::Statements;
 /// A clock that jumps back this far has been reset. Smaller jumps can come from two threads writing at once.
 const CLOCK_RESET_NS: i64 = 1_000_000_000;
 
+/// The time of a server's last record before it has any.
+const NEVER_NS: i64 = i64::MIN;
+
 /// A running server is expected to write a line before the others have each written this many.
 const END_RECORDS: usize = 20;
 
@@ -84,7 +87,8 @@ fn cluster_restarts(statements: &Statements, spans: &[Span], is_from_killed: &[b
     let mut next = vec![Next::Nothing; spans.len()];
     for position in (earliest..records.len()).rev() {
         let server = usize::from(records[position].server.0);
-        if forgetful.pop_if(|start| *start == position).is_none() {
+        let forgetful_start = forgetful.pop_if(|start| *start == position);
+        if forgetful_start.is_none() {
             // A candidacy doesn't prove that the old cluster is alive: a killed server can log one.
             if statements.reported(position).role != Some(Role::Candidate) {
                 next[server] = Next::Continues;
@@ -163,7 +167,8 @@ fn forgetful_starts(statements: &Statements, is_from_killed: &[bool]) -> Vec<usi
     for position in (earliest..records.len()).rev() {
         let server = usize::from(records[position].server.0);
         next_term[server] = term_in(position).or(next_term[server]);
-        if let Some(start) = starts.pop_if(|start| start.position == position)
+        let start_here = starts.pop_if(|start| start.position == position);
+        if let Some(start) = start_here
             && next_term[server].is_some_and(|next| next < start.term_min)
         {
             found.push(position);
@@ -178,18 +183,18 @@ fn find_restarts(statements: &Statements, term_in: &impl Fn(usize) -> Option<u64
     let records = &statements.records;
     let servers = statements.servers.len();
     let mut starts = Vec::new();
-    let mut last_at = vec![i64::MIN; servers];
-    let mut term = vec![None; servers];
+    let mut last_at = vec![NEVER_NS; servers];
+    let mut term: Vec<Option<u64>> = vec![None; servers];
     for (position, record) in records.iter().enumerate() {
         let server = usize::from(record.server.0);
         let is_reset = record.at_ns.saturating_add(CLOCK_RESET_NS) < last_at[server];
-        let has_run = last_at[server] != i64::MIN;
+        let has_run = last_at[server] != NEVER_NS;
         // Only a new server is in term 0.
-        let is_new = term[server] > Some(0) && term_in(position) == Some(0);
+        let is_new = term[server].is_some_and(|previous| previous > 0) && term_in(position) == Some(0);
         if has_run && (is_reset || is_new || statements.reported(position).starts) {
             // A start in term 0 always counts as forgetful. After a clock reset, so does one in the same term.
-            let term = term[server].unwrap_or(0);
-            let term_min = (term + u64::from(is_reset)).max(1);
+            let previous_term = term[server].unwrap_or(0);
+            let term_min = (previous_term + u64::from(is_reset)).max(1);
             starts.push(Restart { position, term_min });
         }
         last_at[server] = record.at_ns;

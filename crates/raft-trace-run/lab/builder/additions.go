@@ -25,7 +25,8 @@ const addedFilePrefix = "added_"
 var missingPattern = regexp.MustCompile(
 	`(?:undefined: (?:[\pL\w]+\.)?|has no field or method |missing method )([\pL\w]+)`)
 
-// checkWithAdditions checks the solution, and loads it again for as long as it misses new declarations.
+// checkWithAdditions type-checks the solution. Whenever that reveals new undeclared names, it reloads the solution to
+// take them from the student's packages, and checks again.
 func (s *solution) checkWithAdditions() error {
 	for {
 		if err := s.writeModule(); err != nil {

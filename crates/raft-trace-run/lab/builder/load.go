@@ -76,7 +76,7 @@ type file struct {
 var standInPattern = regexp.MustCompile(
 	`(?:^|/)(?:(labrpc|labgob)|(tester)1|go-(deadlock)|(?:golang|gogo)/protobuf/(proto))$`)
 
-// The compiler or package time needs these.
+// keptBlankImports are the blank imports that must stay, because the compiler or package time needs them.
 var keptBlankImports = []string{"embed", "time/tzdata", "unsafe"}
 
 func newSolution(home, folder string, debug bool) *solution {
@@ -244,7 +244,7 @@ func (s *solution) resolve(importer *pkg, imported string) (string, error) {
 	return imported, nil
 }
 
-// folderOf returns an empty string for a package that is not part of the project.
+// folderOf returns an imported package's folder, or an empty string if the package is not part of the project.
 func (s *solution) folderOf(importer *pkg, imported string) string {
 	if build.IsLocalImport(imported) {
 		return filepath.Join(importer.folder, imported)
@@ -286,7 +286,7 @@ func goRoot() string { return os.Getenv("GOROOT") }
 func (s *solution) writePackages() error {
 	for _, p := range s.packages {
 		folder := strings.TrimPrefix(p.path, s.module.name)
-		// A pattern can match source files too, so the rewritten ones come second.
+		// A go:embed pattern can match source files too, so copy first and let the rewritten files overwrite them.
 		if err := s.copyEmbedded(p, folder); err != nil {
 			return err
 		}

@@ -47,6 +47,7 @@ func main() {
 	flag.Parse()
 
 	result, err := buildProgram(newSolution(*from, *to, *debug), *program)
+	// A limit is not a failure: errors.As moves it into the description.
 	if errors.As(err, &result.Limit) {
 		err = nil
 	}

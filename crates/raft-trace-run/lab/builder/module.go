@@ -25,7 +25,7 @@ const (
 	loopVariableVersion = 22
 )
 
-// There is one tag for each release up to the installed one.
+// installedVersion is the installed Go's minor version. There is one tag for each release up to that one.
 var installedVersion = len(build.Default.ReleaseTags)
 
 // module is the solution's Go module. Solutions of 2020 have none.
@@ -43,6 +43,7 @@ var (
 	replacePattern   = regexp.MustCompile(`=>\s*(\.\.?[/\\]\S*)`)
 )
 
+// findModule reads the nearest go.mod in or above a folder. Without one, the result's folder and text are empty.
 func findModule(folder string) module {
 	found := module{name: "solution", goVersion: goVersionMin, wantedVersion: goVersionMin}
 	for ; folder != filepath.Dir(folder); folder = filepath.Dir(folder) {
@@ -72,7 +73,7 @@ func (s *solution) loopFlags() (flags []string) {
 	isNew := func(f *file) bool { return s.module.versionOf(f.syntax) >= loopVariableVersion }
 	for _, p := range s.packages {
 		if forgetsFileVersions && !slices.ContainsFunc(p.files, isNew) {
-			// The pattern selects no loop for the new behavior, quietly.
+			// In the compiler's bisect syntax, n gives no loop the new behavior and q suppresses the report.
 			flags = append(flags, "-gcflags="+p.path+"=-d=loopvarhash=qn")
 		}
 	}

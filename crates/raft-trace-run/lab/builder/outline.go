@@ -1,5 +1,8 @@
 package main
 
+// This file summarizes a student's source code, so that a failure report can point to the line at fault. For example,
+// after n := len(rf.log), the line rf.commitIndex = n is listed with the fields commitIndex and log.
+
 import (
 	"go/ast"
 	"go/token"
@@ -102,6 +105,7 @@ func (s *solution) describe(f *file, syntax ast.Decl) declaration {
 	return described
 }
 
+// lockerPattern matches names such as lock, RLock, acquireMutex and takeLock.
 var lockerPattern = regexp.MustCompile(`^(?i:[rw]?lock|acquire)|^[A-Za-z][a-z]*Lock$`)
 
 // isLockWrapper reports whether a function locks without unlocking and is named accordingly. The name matters because a

@@ -154,7 +154,8 @@ func hasCall(root ast.Node) (found bool) {
 	return found
 }
 
-// isReturningCall is false for panic, which must stay the last statement of a function with results.
+// isReturningCall reports whether a statement calls anything but panic. No probe may follow a panic, which can be the
+// terminating statement of a function with results.
 func isReturningCall(statement ast.Stmt) bool {
 	expression, _ := statement.(*ast.ExprStmt)
 	if expression == nil {

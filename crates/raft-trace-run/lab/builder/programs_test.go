@@ -11,8 +11,8 @@ import (
 	"testing"
 )
 
-// The real runtime is the reference for everything in testdata/programs. The version in go.mod changes what loops,
-// timers and rand.Seed do, so the oldest and the newest one are both tried.
+// The code in testdata/programs must print the same output when rewritten for the simulator as under Go's own runtime.
+// The version in go.mod changes what loops, timers and rand.Seed do, so the oldest and the newest one are both tried.
 func TestProgramsBehaveAsUnderTheRealRuntime(t *testing.T) {
 	t.Parallel()
 	for _, version := range slices.Compact([]int{goVersionMin, installedVersion}) {
@@ -30,6 +30,7 @@ func TestProgramsBehaveAsUnderTheRealRuntime(t *testing.T) {
 			program := filepath.Join(t.TempDir(), "program.exe")
 			check(t, s.compile(program))
 
+			// Build and run the original, to get the expected output.
 			main := "package main\n\nimport subject \"course/subject\"\n\nfunc main() { subject.Make() }\n"
 			check(t, (&solution{folder: root}).write("main.go", main))
 			original := filepath.Join(root, "original.exe")
@@ -59,8 +60,13 @@ func TestTheSeedDecidesWhatGoLeavesToChance(t *testing.T) {
 	play := func(seed int) string {
 		return output(t, root, fmt.Sprintf(`RAFT_TRACE_LAB={"Seed":%d}`, seed), program)
 	}
-	first, other := play(1), strings.Split(play(2), "\n")
+
+	// The same seed gives the same output.
+	first := play(1)
 	checkLines(t, play(1), first)
+
+	// Another seed changes every line.
+	other := strings.Split(play(2), "\n")
 	for i, line := range strings.Split(strings.TrimSpace(first), "\n") {
 		if line == other[i] {
 			t.Errorf("two seeds give the same line: %s", line)

@@ -1,5 +1,8 @@
 package main
 
+// This file finds out how a student's solution would run in its course: which of Go's version-dependent behaviors
+// apply, and which year's tester it has. A version is Go's minor version, so 23 means Go 1.23.
+
 import (
 	"go/ast"
 	"go/parser"
@@ -29,11 +32,13 @@ func (s *solution) project() project {
 	}
 }
 
-// hasSynchronousTimers follows https://go.dev/doc/godebug. Go 1.27 has dropped the old timers, whatever go.mod says.
+// hasSynchronousTimers reports whether timer channels are unbuffered, as they are by default since Go 1.23; see
+// https://go.dev/doc/godebug. Go 1.27 has dropped the old timers, whatever go.mod says.
 func (m module) hasSynchronousTimers(installed int) bool {
 	return max(installed, m.wantedVersion) >= 27 || m.hasNewBehavior(23, installed, "asynctimerchan", "0")
 }
 
+// ignoresRandSeed reports whether rand.Seed does nothing, which is the default since Go 1.24.
 func (m module) ignoresRandSeed(installed int) bool {
 	return m.hasNewBehavior(24, installed, "randseednop", "1")
 }
@@ -62,8 +67,8 @@ func (m module) godebug(setting string) string {
 	return ""
 }
 
-// testerYear recognizes the changes to 6.5840's tester that matter to a Raft. A folder without a tester counts as 2022,
-// whose tester is the strictest.
+// testerYear dates the tester of MIT's course 6.5840 by identifiers that each edition introduced. A folder without a
+// tester counts as 2022, whose tester is the strictest.
 func testerYear(folder string) int {
 	switch config := namesIn(filepath.Join(folder, "config.go")); {
 	case namesIn(filepath.Join(folder, "proxy.go"))["Rfproxy"]:
