@@ -20,10 +20,10 @@ use crate::recovery::Stuck;
 use crate::server::name;
 use crate::world::PlayedRun;
 
-/// A program that never saves anything explains a lost vote or entry more simply than the trace can.
+/// Blames a lost vote or entry on a program that never saves anything. `None` leaves the explanation to the trace.
 pub(crate) fn explain_violation(played: &PlayedRun, violation: &Violation) -> Option<String> {
-    let is_lost = matches!(violation.rule, Some(Rule::PersistVote | Rule::PersistBeforeAcknowledge));
-    (is_lost && never_saves(played)).then(|| texts::never_saves().to_owned())
+    let has_lost_state = matches!(violation.rule, Some(Rule::PersistVote | Rule::PersistBeforeAcknowledge));
+    (has_lost_state && never_saves(played)).then(|| texts::never_saves().to_owned())
 }
 
 /// Explains a reply that is not linearizable. A reply is immediate if the server gave it without asking any other.

@@ -114,6 +114,7 @@ impl Clients {
         Reply { id, value }: Reply,
         origin: ReplyOrigin,
     ) -> Result<Option<String>, String> {
+        // The invalid ID 0 wraps around to an index that no request has.
         let index = (id as usize).wrapping_sub(1);
         let Some(request) = self.requests.get_mut(index) else {
             return Err(texts::unknown_request(id));
@@ -156,7 +157,7 @@ impl Clients {
                 ClientEvent::Requested { index } if self.is_observed(index) => {
                     checker.called(ClientId(id_of(index)), Serial(1), &self.operation(index, key.clone()));
                 }
-                // The other requests cannot matter, and too many would exceed the checker's bounds.
+                // A request that nobody has observed cannot matter, and too many would exceed the checker's bounds.
                 ClientEvent::Requested { .. } => (),
                 ClientEvent::Answered { index } => {
                     if let Err(wrong) = checker.returned(ClientId(id_of(index)), Serial(1), &self.answer(index)) {
@@ -201,15 +202,18 @@ impl Clients {
         let other = wrong.against.call().map(|call| call.client.0 as usize - 1);
         let mut facts = Vec::new();
         let mut has_immediate_write = false;
-        for index in other.into_iter().chain([index]) {
-            let request = &self.requests[index];
-            let received = texts::received(name(request.server), request.kind.text(), id_of(index));
+        for involved in other.into_iter().chain([index]) {
+            let request = &self.requests[involved];
+            let received = texts::received(name(request.server), request.kind.text(), id_of(involved));
             facts.push((request.at_us, received));
             if let Some(ClientReply { at_us, origin, .. }) = request.reply {
                 let role = origin
                     .role
                     .map_or(String::new(), |role| texts::as_role(role_name(role)));
-                facts.push((at_us, texts::replied(name(origin.server), &role, self.outcome(index))));
+                facts.push((
+                    at_us,
+                    texts::replied(name(origin.server), &role, self.outcome(involved)),
+                ));
                 has_immediate_write |= request.is_write() && origin.is_immediate;
             }
         }

@@ -17,7 +17,7 @@ const WAKE_US_MAX: u64 = 3_600_000_000;
 
 pub(crate) type ServerFactory<'a> = &'a (dyn Fn() -> Box<dyn Server> + Sync);
 
-/// What a search tests.
+/// What a search tests: a user's own servers, or a student's solution of a course lab.
 #[derive(Clone, Copy)]
 pub(crate) enum Subject<'a> {
     Servers(ServerFactory<'a>),
@@ -26,6 +26,7 @@ pub(crate) enum Subject<'a> {
 
 pub(crate) struct RunningCluster<'a> {
     subject: Subject<'a>,
+    /// `None` for a server that has not been called yet, or whose last call failed.
     servers: Vec<Option<Box<dyn Server>>>,
     /// The solution's process, during a run.
     pub(crate) lab: Option<LabProcess>,

@@ -1,4 +1,7 @@
-//! What a judge can find in a run, and what all judges need to read a run and to list facts.
+//! The result of checking one run of a user's servers.
+//!
+//! A `Finding` is the category of a failure, a `Judgement` is one failure with its report, and `Judged` is the whole
+//! result: at most one failure, and any warnings.
 
 use raft_trace_check::{Guarantee, Reader, Trace};
 
@@ -52,6 +55,7 @@ impl Judgement {
     }
 }
 
+/// Parses the trace that a run has recorded.
 pub(crate) fn read(trace: &str) -> Trace {
     let mut reader = Reader::default();
     reader.push(trace.as_bytes());

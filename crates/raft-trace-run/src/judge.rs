@@ -55,6 +55,7 @@ fn judge_replies(played: &PlayedRun, history: &History) -> Option<Judgement> {
 fn judge_halt(played: &PlayedRun, history: &History) -> Result<Option<Judgement>, Error> {
     let end_us = played.end_us;
     let judgement = match &played.halt {
+        // Only a course lab halts with `Harm`, and `lab_judge` reports that.
         None | Some(Halt::Harm) => return Ok(None),
         Some(Halt::Unusable(error)) => return Err(error.clone()),
         Some(Halt::Stopped { server, text }) => {
@@ -116,8 +117,12 @@ impl Judgement {
 
 /// Where the first line after `at_us` starts.
 fn offset_after(trace: &str, at_us: u64) -> usize {
-    let is_later =
-        |line: &str| serde_json::from_str::<Value>(line).is_ok_and(|event| event["us"].as_u64() > Some(at_us));
+    let time_of = |line: &str| {
+        serde_json::from_str::<Value>(line)
+            .ok()
+            .and_then(|event| event["us"].as_u64())
+    };
+    let is_later = |line: &str| time_of(line).is_some_and(|us| us > at_us);
     let lines = trace.split_inclusive('\n').take_while(|line| !is_later(line));
     lines.map(str::len).sum()
 }

@@ -22,7 +22,7 @@ use crate::swarm::Fault;
 /// The faults that the course's tests lack and that `--with` adds. Slow disks cannot be added.
 pub const OPTIONAL_FAULTS: [Fault; 2] = [Fault::Pauses, Fault::Repeats];
 
-/// The fields that a user can name.
+/// The keys of `--fields`, with which a user says where the solution keeps its state.
 pub const FIELDS: [&str; 3] = ["log", "commit", "offset"];
 
 impl Lab {
@@ -51,7 +51,10 @@ impl Lab {
     #[must_use]
     pub fn impossible_faults(&self) -> Vec<Fault> {
         let mut faults = vec![Fault::SlowDisks];
-        faults.extend((self.part() < Part::C).then_some(Fault::Crashes));
+        // Persistence comes in part C, so an earlier solution cannot survive a crash.
+        if self.part() < Part::C {
+            faults.push(Fault::Crashes);
+        }
         faults
     }
 }

@@ -7,6 +7,9 @@
 //! For its report, a failure is played once more with a journal of which line changes which field. `failures` says
 //! what was seen and where. Only the `detectors` name a `cause`, and only for a line that the run shows breaking a
 //! rule. Both look things up through an `inquiry`, and fill in an `explanation`.
+//!
+//! Three types recur. A `Harm` is a failure that the test harness has seen, such as a panic. `Clues` bundle all that is
+//! known about one failure. An `Inquiry` answers questions about the whole run.
 
 mod cause;
 mod detectors;
@@ -104,7 +107,7 @@ fn failure(inquiry: Inquiry<'_>, played: &PlayedRun, broken: &[Violation]) -> Op
                     explanation,
                 ));
             }
-            // Writes do get applied, but a service would never find them.
+            // Writes do get applied, but not at the indexes that `Start` returned, where a service would look.
             if let Some(note) = &run.summary.misplaced
                 && stuck.has_leader
                 && broken.is_empty()
@@ -134,6 +137,7 @@ fn is_harmful(inquiry: Inquiry<'_>, violation: &Violation) -> bool {
     }
 }
 
+/// Whether each of a server's two votes in one term can help to elect a leader.
 fn can_both_count(history: &History, first: &Step, second: &Step) -> bool {
     let Fact::Voted {
         term,

@@ -170,6 +170,7 @@ impl Maelstrom {
             Some("RequestVote") => Some(Role::Candidate),
             Some("AppendEntries") => Some(Role::Leader),
             Some("AppendEntriesReply") if message["ok"] == true => Some(Role::Follower),
+            // A server in any role can send these replies.
             Some("RequestVoteReply" | "AppendEntriesReply") => None,
             _ => return,
         };
@@ -220,7 +221,7 @@ impl Server for Maelstrom {
 
 /// Converts a message's body to a trace's fields. Returns an empty object unless the message is one of Raft's two RPCs.
 fn to_trace_message(body: &Value) -> Value {
-    let kind = letters(body["type"].as_str().unwrap_or_default());
+    let type_name = letters(body["type"].as_str().unwrap_or_default());
     let mut message = Map::new();
     for (key, value) in body.as_object().into_iter().flatten() {
         let key = letters(key);
@@ -232,12 +233,12 @@ fn to_trace_message(body: &Value) -> Value {
         }
     }
 
-    let is_vote = kind.contains("vote") && !kind.contains("prevote");
-    let is_append = kind.contains("append");
+    let is_vote = type_name.contains("vote") && !type_name.contains("prevote");
+    let is_append = type_name.contains("append");
     let is_reply = message.contains_key("ok");
     let kind = if is_vote && is_reply {
         "RequestVoteReply"
-    } else if kind == "requestvote" {
+    } else if type_name == "requestvote" {
         "RequestVote"
     } else if is_append && is_reply {
         "AppendEntriesReply"

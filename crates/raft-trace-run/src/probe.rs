@@ -1,4 +1,6 @@
 //! Probes a server before the search: measures its election timeout and checks that it is deterministic.
+//!
+//! An alarm is the virtual time at which a server asks to be woken (`Answer::wake_us`).
 
 use std::thread;
 use std::time::{Duration, Instant};
@@ -94,6 +96,7 @@ fn measure_retry_us(cluster: &mut RunningCluster<'_>, since_us: u64, first: &Ans
     for _ in 0..RETRY_ALARMS_MAX {
         now_us = wake_us?.max(now_us + 1);
         let answer = call_s1(cluster, now_us, &Input::Time).ok()?;
+        // An unreported term (`None`) is less than any reported one.
         if answer.term > first.term {
             return Some(now_us - since_us).filter(|&us| us <= TIMEOUT_US_MAX);
         }

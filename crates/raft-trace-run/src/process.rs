@@ -123,11 +123,13 @@ impl Process {
 
         for _ in 0..OTHER_LINES_MAX {
             let line = read_line(&mut self.pipes)?;
+            // `read_line` cuts a line off at this length.
             if line.len() as u64 == LINE_BYTES_MAX {
                 self.output.push_line(&line);
                 return Err(NoAnswer::LongLine);
             }
             if line.trim_ascii_start().starts_with(b"{") {
+                // A second answer that is already buffered would be mistaken for the answer to the next input.
                 return if self.pipes.buffer().starts_with(b"{") {
                     Err(NoAnswer::TwoAnswers)
                 } else {

@@ -1,4 +1,4 @@
-//! A server in any language: a program that speaks the protocol.
+//! A server in any language: a program that reads each input as a line of JSON and answers with another.
 
 use std::ffi::OsString;
 use std::time::Duration;
@@ -45,7 +45,7 @@ impl Server for Program {
     fn call(&mut self, now_us: u64, input: &Input) -> Result<Answer, Failure> {
         let process = match &mut self.process {
             Some(process) => process,
-            none => none.insert(Process::start(&self.words, self.wait)?),
+            not_started => not_started.insert(Process::start(&self.words, self.wait)?),
         };
         let answer = process.call(&protocol::write_input(now_us, input))?;
         protocol::read_answer(answer).map_err(|problem| Failure::Unusable(texts::invalid_answer(&problem)))

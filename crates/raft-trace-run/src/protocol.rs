@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use crate::server::{Answer, Entry, Input, Log, Reply};
 
+/// An answer's fields, for the error about an unknown one. The error's text adds the last field, `wake`.
 const FIELDS: &str = "role, term, vote, log, after, snapshot, commit, save, send, send_early, replies";
 
 pub(crate) fn write_input(now_us: u64, input: &Input) -> String {
@@ -37,6 +38,7 @@ pub(crate) fn read_answer(line: Value) -> Result<Answer, String> {
     let mut log = None;
     for (key, value) in fields {
         match key.as_str() {
+            // A null vote means that the server has not voted. Any other null field counts as absent.
             "vote" => answer.vote = Some(read_vote(&value)?),
             _ if value.is_null() => (),
             "role" => {

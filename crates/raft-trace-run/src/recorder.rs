@@ -203,7 +203,8 @@ impl TracedState {
     }
 
     fn update_vote(&mut self, server: usize, answer: &Answer, changes: &mut Changes) {
-        if !update(&mut self.vote, answer.vote.as_ref()) {
+        let has_new_vote = update(&mut self.vote, answer.vote.as_ref());
+        if !has_new_vote {
             return;
         }
         changes.add("vote", &json!(self.vote));
@@ -243,11 +244,12 @@ impl TracedState {
 
     fn update_commit(&mut self, answer: &Answer, changes: &mut Changes) {
         let old_commit = self.commit.unwrap_or(0);
-        if !update(&mut self.commit, answer.commit.as_ref()) {
+        let has_new_commit = update(&mut self.commit, answer.commit.as_ref());
+        if !has_new_commit {
             return;
         }
         changes.add("commit", &json!(self.commit));
-        if self.role == Role::Leader && self.commit > Some(old_commit) {
+        if self.role == Role::Leader && self.commit.is_some_and(|commit| commit > old_commit) {
             changes.triggers.push(Trigger::Committed);
         }
     }

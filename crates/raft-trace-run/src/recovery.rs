@@ -16,7 +16,7 @@ use crate::finding::Finding;
 use crate::habits::Habits;
 use crate::protocol::role_name;
 use crate::recorder::TracedState;
-use crate::script::{Group, contains};
+use crate::script::{Group, NO_SERVERS, contains};
 use crate::server::name;
 
 /// How many election timeouts recovery can take. A leader that backs up one entry per heartbeat needs about 30.
@@ -61,7 +61,8 @@ struct Lag {
     headline: String,
 }
 
-/// A course's solution is not judged by its log and commit index, because those are only guessed.
+/// What counts as recovery for a student's solution of a course lab. Its log and commit index are only guessed, so the
+/// usual goal does not apply.
 #[derive(Clone, Copy)]
 pub(crate) enum LabGoal<'a> {
     SteadyLeader,
@@ -84,7 +85,7 @@ pub(crate) struct Stuck {
     pub(crate) at_us: u64,
     /// How many election timeouts have passed.
     pub(crate) timeouts: u64,
-    /// Whether the wait was cut short because of postponed timers.
+    /// Whether the wait was cut short because the servers reset their election timers when they refuse a vote.
     pub(crate) is_postponed: bool,
     /// Whether the servers reveal their roles.
     pub(crate) shows_roles: bool,
@@ -111,10 +112,10 @@ impl Recovery {
         Recovery {
             healed_us,
             timeout_us,
-            absent: 0,
+            absent: NO_SERVERS,
             checks: 0,
             has_had_leader: false,
-            campaigned: 0,
+            campaigned: NO_SERVERS,
             leader: None,
             leader_since: 0,
             goal: None,
@@ -243,6 +244,7 @@ impl Recovery {
 
     /// Whether the server with the newest log has been a follower at every check.
     fn is_newest_waiting(&self, servers: &[TracedState], present: &[usize]) -> bool {
+        // Logs compare by last term and then by last index. An unknown log or term sorts first.
         let newest = present.iter().max_by_key(|&&server| servers[server].last_entry());
         newest.is_some_and(|&server| !contains(self.campaigned, server))
     }

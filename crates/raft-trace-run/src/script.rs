@@ -10,6 +10,7 @@ pub(crate) const CLUSTER_SIZES: RangeInclusive<usize> = 2..=9;
 /// No time in a script is longer than this. Sums of such times cannot overflow.
 const US_MAX: u64 = 1 << 40;
 
+/// The JSON field with which a saved script remembers `--no-hints`.
 pub(crate) const NO_HINTS_KEY: &str = "no_hints";
 
 /// A saved script is this type as JSON.
@@ -75,7 +76,8 @@ pub(crate) type Group = u64;
 
 pub(crate) const NO_SERVERS: Group = 0;
 
-/// The servers that a step affects. A role survives shrinking better than a name does.
+/// The servers that a step affects. A target such as "the leader" still fits after shrinking has removed earlier steps,
+/// whereas a fixed server may no longer have that role.
 #[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
 pub(crate) enum StepTarget {
     Servers(Group),

@@ -244,7 +244,9 @@ impl<'a> Search<'a> {
             return Ok(Outcome::Passed(results.totals));
         };
 
-        if let Err(error) = confirm_failure(&case, &mut cluster)
+        // An interrupt makes the confirmation fail, but the finding still stands.
+        let confirmation = confirm_failure(&case, &mut cluster);
+        if let Err(error) = confirmation
             && !self.interrupt.is_set()
         {
             return Err(error);

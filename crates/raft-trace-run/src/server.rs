@@ -46,7 +46,7 @@ pub struct Answer {
     pub role: Option<Role>,
     /// Its current term.
     pub term: Option<u64>,
-    /// The candidate that it voted for in this term.
+    /// The candidate that it voted for in this term. `Some(None)` means that it has not voted.
     pub vote: Option<Option<String>>,
     /// Its log, or the end of it.
     pub log: Option<Log>,
@@ -122,5 +122,6 @@ pub(crate) fn name(server: usize) -> String {
 /// The inverse of [`name`].
 pub(crate) fn index_of(name: &str) -> Option<usize> {
     let index = name.strip_prefix('S')?.parse::<usize>().ok()?.checked_sub(1)?;
+    // Reject other spellings of the number, such as `S01`.
     (self::name(index) == name).then_some(index)
 }

@@ -16,7 +16,7 @@ const PLAYS_MAX: u32 = 600;
 /// The limit for slow programs. It can make the shrunk script depend on the machine, but never the finding.
 const TIME_MAX: Duration = Duration::from_secs(30);
 /// A course's solution has a predictable speed, so its limit is a number of calls, which is the same on every machine.
-const LAB_WORK_MAX: u64 = 200_000;
+const LAB_CALLS_MAX: u64 = 200_000;
 
 /// A script with a finding.
 pub(crate) struct Case {
@@ -28,7 +28,7 @@ pub(crate) struct Case {
 enum Limit {
     Time(Instant),
     /// The cluster's number of calls to servers at which shrinking ends.
-    Work(u64),
+    Calls(u64),
 }
 
 struct Shrinker<'a, 'b> {
@@ -50,7 +50,7 @@ pub(crate) fn shrink(
     is_interrupted: &dyn Fn() -> bool,
 ) -> Case {
     let limit = match case.script.lab {
-        Some(_) => Limit::Work(cluster.call_count + LAB_WORK_MAX),
+        Some(_) => Limit::Calls(cluster.call_count + LAB_CALLS_MAX),
         None => Limit::Time(Instant::now() + TIME_MAX),
     };
     let mut shrinker = Shrinker {
@@ -104,6 +104,7 @@ impl Shrinker<'_, '_> {
             while end > 0 {
                 let start = end.saturating_sub(chunk_len);
                 self.try_change(|script| _ = script.steps.drain(start..end));
+                // A successful change also drops the steps after the failure, so fewer than `start` may remain.
                 end = start.min(self.best.script.steps.len());
             }
             chunk_len /= 2;
@@ -132,7 +133,7 @@ impl Shrinker<'_, '_> {
     fn is_exhausted(&self) -> bool {
         let is_over_limit = match self.limit {
             Limit::Time(deadline) => Instant::now() > deadline,
-            Limit::Work(call_count) => self.cluster.call_count > call_count,
+            Limit::Calls(call_count) => self.cluster.call_count > call_count,
         };
         is_over_limit || self.plays >= PLAYS_MAX || (self.is_interrupted)()
     }

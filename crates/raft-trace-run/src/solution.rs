@@ -70,7 +70,8 @@ impl Lab {
         self.survey.timeout_us
     }
 
-    /// The survey's script counts as seed 0, because a failure there could have hidden a part from the survey.
+    /// The script that a search plays first, as seed 0. It is that of the survey, the trial run that detects which
+    /// parts are implemented, because a failure there could have hidden a part.
     pub(crate) fn first_script(&self) -> FaultScript {
         survey::script(self.timeout_us(), self.part())
     }

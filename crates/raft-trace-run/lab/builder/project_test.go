@@ -2,6 +2,8 @@ package main
 
 import "testing"
 
+// Go 1.23 made timer channels synchronous, and Go 1.24 made rand.Seed do nothing. The student's go.mod chooses between
+// the old and the new behavior. installed is the toolchain's minor version: 26 means Go 1.26.
 func TestTimersAndSeedsFollowTheStudentsGo(t *testing.T) {
 	for _, c := range []struct {
 		goMod                      string
@@ -12,7 +14,9 @@ func TestTimersAndSeedsFollowTheStudentsGo(t *testing.T) {
 		{"go 1.23.0", 26, true, false},
 		{"go 1.24", 26, true, true},
 		{"go 1.24", 22, true, true},
+		// From Go 1.27 on, timers are synchronous whatever go.mod says.
 		{"go 1.15", 27, true, false},
+		// A godebug line overrides the go line.
 		{"go 1.24\ngodebug asynctimerchan=1", 26, false, true},
 		{"go 1.22\ngodebug (\n\trandseednop=1\n\tasynctimerchan=0\n)", 26, true, true},
 		{"go 1.24\ngodebug default=go1.22", 26, false, false},
@@ -28,6 +32,7 @@ func TestTimersAndSeedsFollowTheStudentsGo(t *testing.T) {
 	}
 }
 
+// The course's tester has changed over the years. Each version is recognized by the names that it declares.
 func TestTheTestersYearFollowsFromItsFiles(t *testing.T) {
 	for _, c := range []struct {
 		file, text string

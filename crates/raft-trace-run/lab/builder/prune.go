@@ -1,5 +1,9 @@
 package main
 
+// This file removes the code that a student's Raft does not need from our copy of the solution. The code is
+// overwritten with spaces, so that line numbers stay the same. A stand-in is our replacement for one of the course's
+// packages.
+
 import (
 	"go/ast"
 	"go/parser"
@@ -55,6 +59,7 @@ func (s *solution) unusedDeclarations(p *pkg) (unused []ast.Decl) {
 				stillUnused = append(stillUnused, declaration)
 			}
 		}
+		// Stop once a whole pass has changed nothing.
 		if len(stillUnused) == len(unused) {
 			return unused
 		}
@@ -185,6 +190,7 @@ func (s *solution) blankOut(p *pkg, f *file, unused []ast.Decl) string {
 	if result == f.text {
 		return result
 	}
+	// Go backward, so that an edit does not shift the offsets of the remaining imports.
 	for i := len(f.syntax.Imports) - 1; i >= 0; i-- {
 		spec := f.syntax.Imports[i]
 		imported, _ := strconv.Unquote(spec.Path.Value)

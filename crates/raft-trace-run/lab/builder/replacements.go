@@ -59,7 +59,8 @@ var refusedModules = []string{
 	"github.com/panjf2000/ants", "github.com/sourcegraph/conc", "golang.org/x/sync", "golang.org/x/time",
 }
 
-// replacement returns an empty string for a name that stays.
+// replacement returns the source text that replaces a name, such as _sim.Now for time.Now. It returns an empty string
+// if the name has no stand-in.
 func replacement(object types.Object) string {
 	if !isPackageLevel(object) {
 		return ""
@@ -103,15 +104,16 @@ func refusal(object types.Object) string {
 func (s *solution) checkNames() (err error) {
 	s.inspect(func(node ast.Node) {
 		if name, isName := node.(*ast.Ident); isName && err == nil {
-			if refused := refusal(s.info.Uses[name]); refused != "" {
-				err = &limit{Kind: "unsupported", Text: refused, At: s.lineOf(name.Pos())}
+			if fullName := refusal(s.info.Uses[name]); fullName != "" {
+				err = &limit{Kind: "unsupported", Text: fullName, At: s.lineOf(name.Pos())}
 			}
 		}
 	})
 	return err
 }
 
-// checkImports needs no types, so it can refuse a library before Go tries to download it.
+// checkImports refuses the first import of one of the refusedModules. It needs no types, so it can run before Go tries
+// to download the library.
 func (s *solution) checkImports() (err error) {
 	s.inspect(func(node ast.Node) {
 		if spec, isImport := node.(*ast.ImportSpec); isImport && err == nil {

@@ -13,7 +13,7 @@ import (
 // A new Go that adds to one of these packages fails here, until the new name is kept or has a stand-in.
 func TestEveryNameInTheReviewedPackagesIsKeptOrReplaced(t *testing.T) {
 	t.Parallel()
-	// This file only serves to load package sim, which comes first, and the real packages.
+	// Type-checking this source loads package sim (the first import) and the packages that it stands in for.
 	source := `package subject
 
 import (. "course/kit/sim"; "context"; "maps"; "math/rand"; "sync"; "time"; %s)
@@ -37,7 +37,7 @@ var _, _, _, _, _, _ = Yield, context.TODO, maps.Clone[map[int]int], rand.Int, s
 			if refused := refusal(object); refused != "" {
 				t.Errorf("%s is neither kept nor replaced", refused)
 			}
-			// The methods of a generator are Go's own.
+			// A replacement with a dot, such as Rand().Intn, is a method of Go's own generator and needs no check.
 			standIn, _ := strings.CutPrefix(replacement(object), "_sim.")
 			if standIn != "" && !strings.Contains(standIn, ".") {
 				checkStandIn(t, object, sim.Lookup(standIn))

@@ -71,7 +71,8 @@ func (r *rewriter) rewrittenRange(root ast.Node, from, to int) string {
 	return text.String() + r.file.text[from:to]
 }
 
-// replace returns an empty string for a node that stays, although its children may change.
+// replace returns the text that replaces a node. An empty string means that the node stays, although its children may
+// change.
 func (r *rewriter) replace(node ast.Node) string {
 	switch node := node.(type) {
 	case *ast.ImportSpec:
@@ -169,6 +170,7 @@ func canHoldOnce(t types.Type) bool {
 	return true
 }
 
+// receive rewrites <-c, and returns an empty string for any other unary expression.
 func (r *rewriter) receive(node *ast.UnaryExpr) string {
 	if node.Op != token.ARROW {
 		return ""
@@ -179,6 +181,8 @@ func (r *rewriter) receive(node *ast.UnaryExpr) string {
 	return "_sim.Receive(" + r.rewritten(node.X) + ")"
 }
 
+// builtinCall rewrites the calls to close, len and append that package sim must see. For any other call, it returns an
+// empty string.
 func (r *rewriter) builtinCall(call *ast.CallExpr) string {
 	switch name := r.builtin(call); {
 	case name == "close":

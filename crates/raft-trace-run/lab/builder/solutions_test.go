@@ -1,5 +1,8 @@
 package main
 
+// This file holds the helpers that the builder's tests share. They set up small Go modules in place of a student's
+// solution.
+
 import (
 	"fmt"
 	"os"
@@ -26,7 +29,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// driver calls a package's Make, which is the one function that pruning always keeps.
+// driver returns a harness (the generated main package) that calls the package's Make, which pruning always keeps.
 func driver(s *solution, p *pkg) harness {
 	return harness{
 		folders: []string{"builder/testdata/driver"},
@@ -35,8 +38,8 @@ func driver(s *solution, p *pkg) harness {
 	}
 }
 
-// newProject returns a module with one package, course/subject, and that package's folder. The files come from a folder
-// of testdata, if it is named.
+// newProject creates a module with one package, course/subject, and returns the folders of both. Unless testdata is
+// empty, the package gets the files of that subfolder of testdata/.
 func newProject(t *testing.T, goVersion int, testdata string) (root, home string) {
 	t.Helper()
 	project := &solution{folder: t.TempDir()}
@@ -57,7 +60,7 @@ func prepared(t *testing.T, home string) (*solution, error) {
 	return s, s.prepare(driver(s, p))
 }
 
-// preparedSource does the same for a package with one file, a.go.
+// preparedSource is like prepared, for a package whose only file, a.go, has this source.
 func preparedSource(t *testing.T, source string) (*solution, error) {
 	t.Helper()
 	_, home := newProject(t, installedVersion, "")
@@ -75,6 +78,7 @@ func check(t *testing.T, err error) {
 // checkLines names the first line that differs.
 func checkLines(t *testing.T, got, want string) {
 	t.Helper()
+	// The end marker turns a difference in length into a differing line.
 	gotLines, wantLines := strings.Split(got+"\n(end)", "\n"), strings.Split(want+"\n(end)", "\n")
 	for i := range wantLines {
 		if gotLines[i] != wantLines[i] {

@@ -129,6 +129,7 @@ func (r *rewriter) rangeStatement(loop *ast.RangeStmt) string {
 	for i, target := range targets {
 		switch {
 		case target == nil || r.rewritten(target) == "_":
+			// The loop does not use this value.
 		case loop.Tok == token.DEFINE:
 			names[i] = r.rewritten(target)
 		default:
@@ -175,7 +176,7 @@ func (r *rewriter) selectStatement(statement *ast.SelectStmt) string {
 		cases += head + r.lineDirective(clause.Colon) + body + "\n"
 	}
 
-	// Without a default, a switch would not count as the end of a function.
+	// A select whose cases all return can end a function. A switch can do so only if it has a default.
 	if !hasDefault {
 		cases += "default: panic(\"unreachable\")\n"
 	}

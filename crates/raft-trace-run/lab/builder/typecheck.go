@@ -10,13 +10,16 @@ import (
 	"strings"
 )
 
+// importFunc lets a function serve as a types.Importer.
 type importFunc func(string) (*types.Package, error)
 
 func (f importFunc) Import(path string) (*types.Package, error) { return f(path) }
 
-// checkTypes reports errors as the compiler would, and learns which expressions are channels or maps.
+// checkTypes type-checks the student's packages and fills s.info, from which the rewriter learns which expressions are
+// channels or maps. problems are the solution's compile errors, and err means that the check could not run.
 func (s *solution) checkTypes() (problems []types.Error, err error) {
-	// Go compiles the external packages and says where their export data is.
+	// Go compiles the external packages and prints path=file for each one's export data (its compiled types). Package
+	// errors keeps the list from being empty, which would mean the current folder.
 	args := []string{"-export", "-deps", "-f", "{{.ImportPath}}={{.Export}}", "errors"}
 	listed, err := s.goCommand("list", append(args, s.external...)...)
 	if err != nil {
@@ -47,6 +50,7 @@ func (s *solution) checkTypes() (problems []types.Error, err error) {
 		for _, f := range p.files {
 			syntax = append(syntax, f.syntax)
 		}
+		// config.Error has already collected the error that Check returns.
 		p.types, _ = config.Check(p.path, s.positions, syntax, s.info)
 		checked[p.path] = p.types
 	}

@@ -14,7 +14,8 @@ type Field struct {
 	Value string `json:"value"`
 }
 
-// FieldsOf lists what a message carries, with the length in place of a list. It returns nil unless the journal is kept.
+// FieldsOf lists a message's fields for a report. A list is shown by its length, as in "(len 3)". It returns nil unless
+// a failure is being replayed for its report.
 func FieldsOf(message any) []Field {
 	if !sim.Settings.KeepsJournal {
 		return nil
@@ -22,7 +23,8 @@ func FieldsOf(message any) []Field {
 	return fieldsIn("", reflect.ValueOf(message))
 }
 
-// fieldsIn never calls a String method, because the solution's code can run only in a task.
+// fieldsIn flattens a value into fields with dotted names, such as Snapshot.Index. It never calls a String method,
+// because the student's code can run only on a simulated goroutine.
 func fieldsIn(path string, value reflect.Value) (fields []Field) {
 	var shown any
 	switch kind := value.Kind(); {
@@ -32,7 +34,7 @@ func fieldsIn(path string, value reflect.Value) (fields []Field) {
 		return fieldsIn(path, value.Elem())
 	case kind == reflect.Struct:
 		for i := 0; i < value.NumField(); i++ {
-			// gob skips unexported fields, and the others are protobuf's bookkeeping.
+			// gob does not send unexported fields, and the XXX_ fields are protobuf's bookkeeping.
 			if field := value.Type().Field(i); field.IsExported() && !strings.HasPrefix(field.Name, "XXX_") {
 				fields = append(fields, fieldsIn(path+"."+field.Name, value.Field(i))...)
 			}

@@ -50,7 +50,7 @@ type cluster struct {
 
 // Main answers commands until its input ends.
 func Main(adapter Adapter) {
-	// The command shows virtual times instead.
+	// Drop the real timestamps from the solution's log lines. The report shows virtual times instead.
 	log.SetFlags(0)
 	c := &cluster{adapter: adapter}
 	if sim.Settings.KeepsJournal {
@@ -65,13 +65,18 @@ func Main(adapter Adapter) {
 		for i := range numbers {
 			numbers[i], _ = strconv.Atoi(words[i+1])
 		}
-		if answer := c.execute(words[0], numbers); answer != nil && answers.Encode(answer) != nil {
+		result := c.execute(words[0], numbers)
+		if result == nil {
+			continue
+		}
+		if err := answers.Encode(result); err != nil {
 			return
 		}
 	}
 }
 
-// execute returns nil for the commands that have no answer. The first number is always the time.
+// execute carries out one input line and returns its answer, or nil if it has none. The first number is always the
+// time.
 func (c *cluster) execute(command string, numbers []int) any {
 	now := int64(numbers[0]) * microsecond
 	args := numbers[1:]
@@ -113,13 +118,13 @@ func (c *cluster) runInput(server *Server, now int64, input func()) *answer {
 	return c.answerFor(server, now)
 }
 
-// wait fires the timers of the running servers, one bit for each, until one of them has something to report. A solution
-// that polls therefore costs no round trips.
+// wait fires timers in order until a server has something to report, or the time reaches until. A solution that polls
+// therefore costs no round trips. running is a bit set: server i takes part only if bit i is set.
 func (c *cluster) wait(now, until int64, running int) *answer {
 	for {
 		// Find the earliest timer. sim.Shared owns the goroutines that belong to no server.
 		next := sim.Shared
-		due := until + 1
+		due := until + 1 // No timer is due so far.
 		if at, exists := sim.Shared.NextTimer(); exists {
 			due = min(due, at)
 		}
@@ -146,6 +151,7 @@ func (c *cluster) wait(now, until int64, running int) *answer {
 	}
 }
 
+// settle runs tasks until all of them wait, and attributes what they print to the server.
 func (c *cluster) settle(server int, now int64) {
 	runJournal.us = now / microsecond
 	sim.Settle()

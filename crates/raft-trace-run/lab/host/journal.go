@@ -44,6 +44,7 @@ func (s *Server) Watch(roots ...any) {
 	for _, root := range roots {
 		s.roots = append(s.roots, watchedRoot{value: reflect.ValueOf(root)})
 	}
+	// Record the initial values, which no line has written. The pseudo-field "(built)" says where the Raft was created.
 	s.recordChanges(func() []string { return nil })
 	built := Write{Server: s.Index, Us: runJournal.us, Field: "(built)", At: s.builtAt}
 	runJournal.writes = append(runJournal.writes, built)
@@ -80,7 +81,9 @@ func (s *Server) recordChanges(lines func() []string) {
 	}
 }
 
+// handleProbe attributes all changes since the previous probe to this probe's line.
 func (c *cluster) handleProbe(probe sim.Probe) {
+	// A negative index means a goroutine that belongs to no server.
 	if probe.Server < 0 || c.servers[probe.Server] == nil {
 		return
 	}

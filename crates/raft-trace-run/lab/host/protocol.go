@@ -8,11 +8,11 @@ import (
 
 // These types mirror src/solution/protocol/wire.rs. src/solution/protocol.rs documents the protocol.
 
-// State is what the picture shows of a server.
+// State is a server's Raft state, as the trace records it.
 type State struct {
 	Role string `json:"role"`
 	Term int    `json:"term"`
-	// Vote is a server's index, or -1.
+	// Vote is the index of the server that got this server's vote, or -1 for none.
 	Vote   int  `json:"vote"`
 	Commit int  `json:"commit"`
 	Log    *Log `json:"log,omitempty"`
@@ -20,7 +20,7 @@ type State struct {
 	IsUnadmitted bool `json:"is_unadmitted,omitempty"`
 }
 
-// Log holds the entries after an index.
+// Log is the part of a server's log that follows index After. Snapshot is the last index that its snapshot covers.
 type Log struct {
 	Snapshot int     `json:"snapshot"`
 	After    int     `json:"after"`
@@ -57,10 +57,11 @@ type Harm struct {
 	Server  int      `json:"server"`
 	Details []string `json:"details,omitempty"`
 	At      []string `json:"at,omitempty"`
-	// The field This holds the offending delivery, and Other holds the one that it contradicts.
+	// A delivery is an entry or a snapshot that a server has applied. The field This holds the offending one, and Other
+	// holds the one that it contradicts.
 	This  *Delivery `json:"this,omitempty"`
 	Other *Delivery `json:"other,omitempty"`
-	// IsOvertaken is set if the skipped entry or snapshot arrives later, from LateAt.
+	// IsOvertaken is set if the server skipped an index but delivered it later. LateAt is the stack of that delivery.
 	LateAt      []string `json:"late_at,omitempty"`
 	IsOvertaken bool     `json:"is_overtaken,omitempty"`
 	// SendersDiffer is set if different goroutines sent This and the late delivery (or Other, if there is none).
@@ -79,6 +80,8 @@ type printed struct {
 	Text   string `json:"text"`
 }
 
+// answer is the reply to one input line. Us is the current time in microseconds, and NextUs the earliest time at which
+// a server can act by itself.
 type answer struct {
 	// Server is absent if time has passed without anything to report.
 	Server  *int       `json:"server,omitempty"`
@@ -103,7 +106,8 @@ type Summary struct {
 	Replicates bool `json:"replicates"`
 	Saves      bool `json:"saves"`
 	Snapshots  bool `json:"snapshots"`
-	// Guess is the outcome of a survey. IsGuessWrong is set if this run contradicts the one that it was given.
+	// Guess names the fields that seem to hold the solution's state. Only the survey, an early run, produces one.
+	// IsGuessWrong is set if a later run contradicts it.
 	Guess        json.RawMessage `json:"guess,omitempty"`
 	IsGuessWrong bool            `json:"is_guess_wrong"`
 }

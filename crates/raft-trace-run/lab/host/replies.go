@@ -52,8 +52,9 @@ func (r *Reply) handleProbe(probe sim.Probe) {
 		r.task = sim.Current()
 		name := strings.ToLower(write.Field)
 		isVerdict := verdictPattern.MatchString(name)
+		isTrue := write.New == 1 // A Write records a bool as 0 or 1.
 		switch {
-		case isVerdict && write.New == 1:
+		case isVerdict && isTrue:
 			r.acceptedAt = probe.Lines()
 		case isVerdict:
 			r.acceptedAt = nil
@@ -64,7 +65,8 @@ func (r *Reply) handleProbe(probe sim.Probe) {
 	})
 }
 
-// Source returns the statement that has decided the reply, or else the given position of the handler.
+// Source stops watching the reply and returns the stack of the deciding line. If there is none, or r is nil, it returns
+// handler, the position at which the handler begins.
 func (r *Reply) Source(handler string) string {
 	if r != nil {
 		r.server.replies = slices.DeleteFunc(r.server.replies, func(open *Reply) bool { return open == r })

@@ -1,5 +1,8 @@
 package host
 
+// This file holds what the host keeps for each running server until it reports to the command, `raft-trace lab`, which
+// drives the run and plays the network.
+
 import (
 	"strconv"
 
@@ -16,7 +19,7 @@ type Server struct {
 	hasNews bool
 	// reportedLog is the log as it was last reported to the command.
 	reportedLog *Log
-	// The journal watches these values.
+	// The structs and RPC replies whose changes are traced to source lines; see journal.go.
 	roots   []watchedRoot
 	replies []*Reply
 	// builtAt is the statement that has created the Raft.
@@ -49,7 +52,8 @@ func (s *Server) Send(to int, described *Message, parcel Parcel) {
 	s.hasNews = true
 }
 
-// trimReportedLog drops the part of the log that has been reported before.
+// trimReportedLog drops the leading entries that are unchanged since the last report. If [a b c] has become [a b d],
+// only [d] after index 2 remains. An unchanged log becomes nil.
 func (s *Server) trimReportedLog(state *State) *State {
 	if state == nil || state.Log == nil {
 		return state

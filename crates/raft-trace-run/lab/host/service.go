@@ -11,7 +11,8 @@ import (
 	"rafttrace/lab/sim"
 )
 
-// gapDelay is how long to wait before reporting a gap, in nanoseconds. It is longer than two stalls.
+// gapDelay is how long to wait before reporting a gap, in nanoseconds. A skipped entry can still arrive in that time,
+// even if the scheduler holds up its goroutine twice.
 const gapDelay = 50_000_000
 
 // service is one server's state machine.
@@ -63,7 +64,8 @@ func CommandAt(index int) any { return firstApplied[index].command }
 
 // Restore sets the state machine to a snapshot. The kind is start or snapshot.
 func (s *Server) Restore(kind string, index int, sent sim.Sent) {
-	if s.isAfterGap(index, sent) {
+	if s.gap != nil {
+		s.noteDeliveryAfterGap(index, sent)
 		return
 	}
 	isOutdated := index < s.last.Index
@@ -80,7 +82,8 @@ func (s *Server) Ignore() { s.last.IsFollowedByInvalid = true }
 
 // Apply checks that the entry is the next one, and that no server has applied a different one at its index.
 func (s *Server) Apply(index int, command any, sent sim.Sent) {
-	if s.isAfterGap(index, sent) {
+	if s.gap != nil {
+		s.noteDeliveryAfterGap(index, sent)
 		return
 	}
 	this := s.newDelivery("entry", index, sent)
@@ -128,6 +131,7 @@ func checkPromise(applied Delivery) {
 func judgeRepeat(this, last Delivery) {
 	switch year := sim.Settings.Project.TesterYear; {
 	case year == 2020 || year == 2021:
+		// These testers accept a repeat.
 	case year >= 2022 && sim.Settings.SnapshotInterval == 0:
 		Warn("repeat", fmt.Sprint(this.Index), sim.Innermost(this.At))
 	default:
@@ -135,15 +139,14 @@ func judgeRepeat(this, last Delivery) {
 	}
 }
 
-// isAfterGap reports whether a gap is waiting to be reported, in which case further deliveries are not applied. It also
-// notes whether this delivery is one that was skipped.
-func (s *Server) isAfterGap(index int, sent sim.Sent) bool {
-	if s.gap != nil && !s.gap.IsOvertaken && s.last.Index < index && index < s.gap.This.Index {
+// noteDeliveryAfterGap handles a delivery while a gap waits to be reported. If it has a skipped index, as 2 does in 1,
+// 3, 2, the entries were reordered rather than lost.
+func (s *Server) noteDeliveryAfterGap(index int, sent sim.Sent) {
+	if !s.gap.IsOvertaken && s.last.Index < index && index < s.gap.This.Index {
 		s.gap.IsOvertaken = true
 		s.gap.SendersDiffer = sent.Task != s.gap.This.sender
 		s.gap.LateAt = sent.Site.Lines()
 	}
-	return s.gap != nil
 }
 
 func (s *Server) reportGap() {
@@ -152,6 +155,7 @@ func (s *Server) reportGap() {
 	}
 }
 
+// countProgress advances lastCommand if a client's command was applied at its promised index.
 func (s *Server) countProgress(index int, command any) {
 	if number, isOurs := command.(int); isOurs && Promises[number].Index == index {
 		s.lastCommand = max(s.lastCommand, number)

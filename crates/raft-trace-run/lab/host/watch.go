@@ -121,7 +121,8 @@ func (w *watched) compareFields(value reflect.Value, onChange func(Write)) {
 	}
 }
 
-// listFields leaves out the structs of other libraries, and any that point back to a struct around them.
+// listFields creates a part for each field to watch, and leaves the others nil. It skips the structs of libraries,
+// except for an atomic's value, and a struct that is nested in its own type, which could be a cycle.
 func (w *watched) listFields() {
 	w.parts = make([]*watched, w.valueType.NumField())
 	for outer := w.outer; outer != nil; outer = outer.outer {
@@ -139,6 +140,7 @@ func (w *watched) listFields() {
 	}
 }
 
+// compareLog compares entries by their terms. From [1 1 2] to [1 1 3 3], the Write has Old 3, New 4 and Kept 2.
 func (w *watched) compareLog(log reflect.Value, onChange func(Write)) {
 	kept := 0
 	for kept < min(log.Len(), len(w.terms)) && w.termAt(log, kept) == w.terms[kept] {
@@ -169,7 +171,8 @@ func (w *watched) termAt(log reflect.Value, i int) int {
 	return int(term.Uint())
 }
 
-// termField recognizes a slice of entries: structs with a term, and a command or data.
+// termField recognizes a slice of entries: structs with a term, and a command or data. slot is the term's position
+// among an entry's fields.
 func termField(list reflect.Type) (slot int, isLog bool) {
 	if list.Kind() != reflect.Slice {
 		return 0, false

@@ -19,15 +19,16 @@ var (
 	lastIndexNames   = []string{`^last(log)?(index|idx)$`}
 )
 
-// withUserChoice puts the user's choice for a role before the given ones.
-func withUserChoice(role string, guessed []string) []string {
-	if chosen, exists := sim.Settings.Fields[role]; exists {
+// withUserChoice puts the field that the user has named with --fields, if any, before the guessed ones. The key is log,
+// commit or offset.
+func withUserChoice(key string, guessed []string) []string {
+	if chosen, exists := sim.Settings.Fields[key]; exists {
 		return append([]string{chosen}, guessed...)
 	}
 	return guessed
 }
 
-// pathsOf returns each field's path with each of the endings.
+// pathsOf returns each field's path with each of the endings: "" and "+1" give commitIndex and commitIndex+1.
 func pathsOf(fields []field, endings ...string) (texts []string) {
 	for _, found := range fields {
 		for _, ending := range endings {
@@ -51,7 +52,8 @@ func (g *guesser) listCandidates(raft reflect.Value) {
 
 // layoutsOf lists the ways in which the slice at the path log could be read, the likeliest first.
 func layoutsOf(log string, list reflect.Type, fields []field) (layouts []logLayout) {
-	// The offset is a constant, the first entry's own index, a field, or (if empty) the index of the saved snapshot.
+	// The offset is the log index of the slice's first element. It is a constant, the first entry's own index, a field,
+	// or (if empty) the index of the saved snapshot.
 	offsets := []string{"0", "1"}
 	if index := entryLayoutOf(list).index; index != nil {
 		offsets = append(offsets, log+"[0]."+index.text, log+"[0]."+index.text+"+1")

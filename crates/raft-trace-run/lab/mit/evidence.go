@@ -25,19 +25,20 @@ type evidence struct {
 
 // commitProblem says why a field cannot be the commit index: ahead, behind, or an empty string if it can be.
 func (known evidence) commitProblem(field *path, lastIndex int) string {
-	// Some followers let their commit index fall or run ahead, so only a leader's has to be right.
+	// Some followers let their commit index fall or run ahead, so check only a leader that has accepted a command.
 	if known.started <= 0 {
 		return ""
 	}
 
 	commit := field.intIn(known.raft)
-	hasSentMore := slices.ContainsFunc(known.sent, func(r sentRequest) bool {
+	hasSentHigherCommit := slices.ContainsFunc(known.sent, func(r sentRequest) bool {
+		// Undo the shift with which the request was stored, and count from the same base as the field.
 		return r.commit != nil && *r.commit-sentShift+field.offset > commit
 	})
 	switch {
 	case commit > lastIndex:
 		return "ahead"
-	case commit < known.applied || hasSentMore:
+	case commit < known.applied || hasSentHigherCommit:
 		return "behind"
 	default:
 		return ""
@@ -55,11 +56,12 @@ func (known evidence) keepsPromises(layout logLayout) bool {
 // allows reports whether a layout yields a log that has what the server has started and applied.
 func (known evidence) allows(layout logLayout) bool {
 	log, fitsPromises := layout.read(known.raft, known.savedSnapshot)
-	isCovered := known.applied <= known.savedSnapshot
-	if !fitsPromises || lastIndex(log) < known.applied && !isCovered {
+	isAppliedInSnapshot := known.applied <= known.savedSnapshot
+	if !fitsPromises || lastIndex(log) < known.applied && !isAppliedInSnapshot {
 		return false
 	}
-	// Later, a stale leader may replace its log with a snapshot.
+	// Until the first snapshot, the log must reach from index 1 to the last promised index. Later, a stale leader may
+	// replace its log with a snapshot.
 	if !hasTakenSnapshot() && (log.After > 0 || lastIndex(log) < known.started) {
 		return false
 	}
@@ -67,5 +69,5 @@ func (known evidence) allows(layout logLayout) bool {
 	// If the last applied entry is still in the log, it must have the command that was applied.
 	slot := known.applied - log.After - 1
 	command, _ := host.CommandAt(known.applied).(int)
-	return isCovered || slot < 0 || log.Entries[slot].Command() == max(command, 0)
+	return isAppliedInSnapshot || slot < 0 || log.Entries[slot].Command() == max(command, 0)
 }

@@ -23,6 +23,7 @@ type path struct {
 	slots []slot
 }
 
+// slot caches the result of FieldByName for one struct type. index is nil if the struct lacks the field.
 type slot struct {
 	owner reflect.Type
 	index []int

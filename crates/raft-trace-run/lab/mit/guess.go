@@ -79,7 +79,8 @@ func parsePaths(texts ...string) (parsed []*path) {
 	return parsed
 }
 
-// read returns the log, or nil, and the commit index.
+// read returns a server's log and commit index according to the likeliest candidates. Without a candidate, the log is
+// nil and the commit index is the last applied index.
 func (g *guesser) read(known evidence) (*host.Log, int) {
 	if g.isSurvey {
 		g.eliminate(known)
@@ -120,6 +121,7 @@ func (g *guesser) eliminate(known evidence) {
 		// The solution has lost entries that it had applied, which says nothing about the layout.
 		return
 	case len(fitting) == 0 && hasTakenSnapshot():
+		// Keep the layouts that fitted until the snapshot.
 		g.IsOffsetUnsure = true
 	case !g.IsOffsetUnsure:
 		g.logs = fitting
@@ -158,16 +160,17 @@ func (g *guesser) checkIndexes(known evidence) {
 
 // checkChoices validates the user's fields on a leader with entries, so that no path leads through an empty log.
 func (g *guesser) checkChoices(raft reflect.Value) {
-	for role, chosen := range sim.Settings.Fields {
-		path := parsePath(chosen)
+	for key, chosen := range sim.Settings.Fields {
+		chosenPath := parsePath(chosen)
+		isConstantOffset := key == "offset" && chosenPath != nil && len(chosenPath.names) == 0
 		fits := isInt
-		if role == "log" {
+		if key == "log" {
 			fits = isLog
 		}
-		if field := path.fieldIn(raft); !field.IsValid() {
-			g.Rejected[role] = "missing"
-		} else if !fits(field.Type()) && (len(path.names) > 0 || role != "offset") {
-			g.Rejected[role] = "type"
+		if field := chosenPath.fieldIn(raft); !field.IsValid() {
+			g.Rejected[key] = "missing"
+		} else if !fits(field.Type()) && !isConstantOffset {
+			g.Rejected[key] = "type"
 		}
 	}
 }
@@ -185,7 +188,7 @@ func (g *guesser) summarize(summary *host.Summary) {
 	if !g.isSurvey {
 		return
 	}
-	// Without entries, every candidate would survive.
+	// Every candidate fits an empty log, so trust the survivors only if index 2 has been applied.
 	if len(g.logs) > 0 && host.CommandAt(2) != nil {
 		g.Log = g.logs[0].entries.String()
 		g.Offset = g.logs[0].offset.String()

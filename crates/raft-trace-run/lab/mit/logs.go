@@ -64,7 +64,8 @@ func (l logLayout) read(raft reflect.Value, savedSnapshot int) (log *host.Log, f
 		entries = entries[:min(len(entries), max(l.last.intIn(raft)+1-first, 0))]
 	}
 
-	// Drop the placeholder. It stands for the snapshot, which the disk may not have yet.
+	// Drop the placeholder. It is at index 0, at the saved snapshot's index, or at that of a snapshot which the disk
+	// does not have yet. In the last case, it is recognized by having no command.
 	if len(entries) > 0 && (first == 0 || first == savedSnapshot || first > 1 && entries[0].Command() == 0) {
 		first++
 		entries = entries[1:]

@@ -23,7 +23,8 @@ type sentRequest struct {
 	entries       []host.Entry
 }
 
-// sentShift keeps a solution's -1 from being raised to 0 when it is read into a sentRequest.
+// sentShift is added to the indexes in a sentRequest. A solution that counts from 0 sends -1 for an empty log, which
+// optionalInt would otherwise clamp to 0.
 const sentShift = 1
 
 // Patterns for the lowercase names that solutions give to a message's fields, the likeliest first.
@@ -157,5 +158,6 @@ func (r sentRequest) agreesWith(lastIndexes []int, shift int) bool {
 			return false
 		}
 	}
+	// A vote request must carry the sender's last index.
 	return r.described.Type != "RequestVote" || slices.Contains(lastIndexes, index)
 }

@@ -27,7 +27,7 @@ type adapter struct {
 	guesser *guesser
 	// lastVotes is each server's last vote, according to its messages.
 	lastVotes map[int]vote
-	// voters has a bit for each server that has cast the vote.
+	// voters maps a term and a candidate to the servers that have voted for it, as a bit set.
 	voters      map[vote]uint
 	clusterSize int
 	// replicates is set once a leader has accepted a command.
@@ -52,7 +52,8 @@ type node struct {
 	disk   disk
 	// handling holds the calls that this server has received but not answered.
 	handling []*call
-	// isStartUnknown is set until the first delivery if the snapshot on the disk has an encoding of the solution's own.
+	// isStartUnknown is set if the server has started from a snapshot whose index we cannot read, because the solution
+	// has encoded it in its own way. The first message on applyCh clears it.
 	isStartUnknown bool
 	observer
 }

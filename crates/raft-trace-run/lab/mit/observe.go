@@ -1,5 +1,8 @@
 package mit
 
+// This file works out the role, term and vote of a student's server for the trace. The course's interface reveals only
+// the term and whether the server leads, so the rest is inferred.
+
 import (
 	"math/bits"
 	"reflect"
@@ -12,8 +15,7 @@ import (
 type observer struct {
 	// isInGetState is set while a call to GetState has not returned.
 	isInGetState bool
-	// lateState is the state at the moment when a call to GetState returned after its step, if it has not been reported
-	// yet.
+	// lateState is the unreported result of a GetState call that blocked and returned after Observe had.
 	lateState *host.State
 	// sent holds the requests since the last observation.
 	sent []sentRequest
@@ -119,6 +121,7 @@ func (n *node) noteCandidacy(term int) {
 		message := request.described
 		switch {
 		case message.Type != "RequestVote" || message.Term == nil:
+			// Only vote requests with a known term matter.
 		case *message.Term > term:
 			message.Type = "PreVote"
 		case *message.Term > max(n.campaignedIn, n.lastVotes[n.server.Index].term):
@@ -128,8 +131,8 @@ func (n *node) noteCandidacy(term int) {
 	}
 }
 
-// voteIn returns noVote if the server has not voted, or has forgotten its vote. The field alone is not enough, because
-// many solutions also keep the leader in it.
+// voteIn returns the candidate that the server has voted for in a term, according to its messages, or noVote. The
+// solution's votedFor field only serves to notice a forgotten vote, because many solutions also keep the leader in it.
 func (n *node) voteIn(term int) int {
 	last := n.lastVotes[n.server.Index]
 	if last.term != term || term == 0 {

@@ -15,7 +15,7 @@ import (
 	"rafttrace/lab/standins/labgob"
 )
 
-// call is one RPC. It ends when its reply arrives, or when the command says that a message was lost.
+// call is one RPC. It ends when its reply arrives, or when the simulated network loses one of its messages.
 type call struct {
 	caller *node
 	task   *sim.Task
@@ -29,6 +29,7 @@ type call struct {
 	isEnded bool
 }
 
+// handler is an RPC method of the solution, with the file and line at which it begins.
 type handler struct {
 	function reflect.Value
 	position string
@@ -40,6 +41,7 @@ const (
 	replyParameter = 2
 )
 
+// handlers caches the handler for each call.target.
 var handlers = map[string]handler{}
 
 func init() {

@@ -94,7 +94,8 @@ func (n *node) savedSnapshot() int {
 		return 0
 	}
 	saved := string(n.disk.ReadSnapshot())
-	// Until 2021, the tester did not read the disk, so a solution could wrap the snapshot.
+	// Search for the known snapshots inside the saved bytes. Until 2021, the tester did not read the disk, so a
+	// solution could wrap the snapshot in its own data.
 	if _, isKnown := savedIndexes[saved]; !isKnown {
 		savedIndexes[saved] = 0
 		for snapshot, index := range snapshotIndexes {
@@ -106,7 +107,8 @@ func (n *node) savedSnapshot() int {
 	return savedIndexes[saved]
 }
 
-// takeSnapshot uses the format of the course's tests, because some solutions look inside.
+// takeSnapshot hands the Raft a snapshot up to index. It has the format of the course's tests (the index, then all
+// commands), because some solutions look inside.
 func (n *node) takeSnapshot(index int) {
 	raft, canSnapshot := n.raft.(snapshotter)
 	if !canSnapshot {
@@ -128,7 +130,7 @@ func (n *node) takeSnapshot(index int) {
 	withTaskName("Snapshot", func() { raft.Snapshot(index, snapshot.Bytes()) })
 }
 
-// withTaskName names the running task for the duration of a call, in case the call never returns.
+// withTaskName names the running goroutine during a call, so that a deadlock report can say which call never returned.
 func withTaskName(name string, call func()) {
 	task := sim.Current()
 	task.Name = name

@@ -58,7 +58,8 @@ func (e runtimeError) RuntimeError() {}
 
 var channels = map[unsafe.Pointer]*channel{}
 
-// channelOf returns nil for a nil channel.
+// channelOf returns the simulated state of a real channel, and creates it on first use. It returns nil for a nil
+// channel.
 func channelOf(real any) *channel {
 	value := reflect.ValueOf(real)
 	if value.IsNil() {
@@ -192,6 +193,7 @@ func (o *Operation) complete(ok bool) {
 
 func (c *channel) close() {
 	c.isClosed = true
+	// complete removes the operation from c.waiting.
 	for len(c.waiting) > 0 {
 		c.waiting[0].complete(false)
 	}
@@ -255,7 +257,8 @@ func ReceiveOK[T any](c <-chan T) (T, bool) {
 // ChannelRange replaces a range over a channel.
 type ChannelRange[T any] struct{ channel <-chan T }
 
-// RangeChannel also returns the loop's variable.
+// RangeChannel begins a loop over a channel. It also returns a zero value, which declares the variable that Next fills
+// in.
 func RangeChannel[T any](c <-chan T) (loop ChannelRange[T], value T) {
 	return ChannelRange[T]{c}, value
 }
@@ -275,7 +278,7 @@ func Len(real any) int {
 	}
 	if c := channelOf(real); c != nil {
 		c.alarm.ringIfDue()
-		// A synchronous timer hides its buffer.
+		// Since Go 1.23, a timer's channel has capacity 0 and looks empty even while it holds a tick.
 		return min(len(c.buffer), reflect.ValueOf(real).Cap())
 	}
 	return 0

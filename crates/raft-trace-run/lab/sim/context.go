@@ -17,7 +17,7 @@ type cancelContext struct {
 	done       chan struct{}
 	err, cause error
 	deadline   *time.Time
-	// callbacks run when the context ends, oldest first.
+	// callbacks run when the context ends, oldest first. They are pointers so that one can be found and removed.
 	callbacks []*func()
 }
 
@@ -48,6 +48,7 @@ func WithDeadline(parent context.Context, deadline time.Time) (context.Context, 
 
 func WithDeadlineCause(parent context.Context, deadline time.Time, cause error) (context.Context, context.CancelFunc) {
 	c := newCancelContext(parent)
+	// If the parent's deadline is earlier, the child ends with the parent and needs no timer.
 	if inherited, exists := parent.Deadline(); !exists || !inherited.Before(deadline) {
 		c.deadline = &deadline
 		expire := func() { c.cancel(context.DeadlineExceeded, cause) }

@@ -50,8 +50,8 @@ var (
 	linePattern = regexp.MustCompile(marker + `(.+:\d+)`)
 )
 
-// watchForHangs notices that the running task is blocked in the real runtime, where no other task can get its turn to
-// help. Go's own detection would end the process as if the solution had crashed.
+// watchForHangs gives up if the running task (a simulated goroutine) blocks in the real runtime. Tasks run one at a
+// time, so no other task could unblock it. Go's own deadlock detection would look like a crash of the solution.
 func watchForHangs() {
 	lastCount := int64(-1)
 	lastStacks := ""
@@ -74,6 +74,7 @@ func watchForHangs() {
 
 // otherStacks describes all goroutines but the caller, with an empty line between two of them.
 func otherStacks() string {
+	// runtime.Stack truncates its output, so grow the buffer until the dump fits. The caller's stack comes first.
 	for buffer := make([]byte, 1<<18); ; buffer = make([]byte, 4*len(buffer)) {
 		if size := runtime.Stack(buffer, true); size < len(buffer) {
 			_, others, _ := strings.Cut(string(buffer[:size]), "\n\n")

@@ -25,7 +25,8 @@ func RangeMap[M ~map[K]V, K comparable, V any](entries M) (loop *MapRange[K, V],
 	return loop, key, value
 }
 
-// Next skips the entries that have been deleted meanwhile.
+// Next stores the next entry in key and value, or returns false at the end. Like Go, it skips entries that the loop has
+// deleted.
 func (r *MapRange[K, V]) Next(key *K, value *V) bool {
 	for len(r.keys) > 0 {
 		next := r.keys[0]
@@ -62,6 +63,7 @@ func MapsEqualFunc[M1 ~map[K]V1, M2 ~map[K]V2, K comparable, V1, V2 any](
 	return true
 }
 
+// Map replaces sync.Map. Only the order of Range differs.
 type Map struct{ sync.Map }
 
 // Range visits the entries in an order that comes from the seed.

@@ -15,6 +15,7 @@ func (o *Once) Do(f func()) {
 	}
 	o.mutex.Lock()
 	defer o.mutex.Unlock()
+	// Another goroutine may have run f while this one waited for the lock.
 	if o.isDone {
 		return
 	}
@@ -22,6 +23,7 @@ func (o *Once) Do(f func()) {
 	// As in Go, a call that panics counts as done.
 	defer func() { o.isDone = true }()
 	if isShared[o] {
+		// Lend the running goroutine to Shared until f returns.
 		task := current
 		owner := task.server
 		task.server = Shared
@@ -34,6 +36,8 @@ func (o *Once) Do(f func()) {
 // OnceFunc returns a function that calls f once. If f panics, every call panics with the same value.
 func OnceFunc(f func()) func() {
 	var once Once
+	// Package initializers run as Shared. The search of package variables cannot see into a closure, so mark this Once
+	// here.
 	if current.server == Shared {
 		isShared[&once] = true
 	}

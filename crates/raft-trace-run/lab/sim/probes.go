@@ -56,6 +56,7 @@ func (p Probe) Lines() []string {
 // IsIn reports whether the statement belongs to the named method, or to a closure in it.
 func (p Probe) IsIn(method string) bool {
 	counters := make([]uintptr, 8)
+	// Skip two frames: runtime.Callers and this method.
 	frames := runtime.CallersFrames(counters[:runtime.Callers(2, counters)])
 	for hasMore := true; hasMore; {
 		var frame runtime.Frame

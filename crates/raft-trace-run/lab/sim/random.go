@@ -1,5 +1,8 @@
 package sim
 
+// This file replaces a solution's sources of random numbers. Each server has a generator that derives from the run's
+// seed, so a run can be repeated.
+
 import (
 	"io"
 	"math/rand"
@@ -25,10 +28,11 @@ func (s *splitMix) Seed(seed int64) { *s = splitMix(seed) }
 // A seed at least this large is assumed to come from the clock.
 const clockSeedMin = 1_000_000_000
 
-// seeded is set while the solution has asked for one particular sequence. As in the course, all servers share it.
+// seeded is set after a call with a fixed seed, such as rand.Seed(42). As in the course's tests, all servers then share
+// one sequence.
 var seeded *rand.Rand
 
-// Rand replaces the functions of math/rand with its methods.
+// Rand returns the generator behind the functions of math/rand. The builder turns rand.Intn(n) into Rand().Intn(n).
 func Rand() *rand.Rand {
 	if seeded != nil {
 		return seeded
@@ -41,6 +45,7 @@ func Rand() *rand.Rand {
 func Seed(seed int64) {
 	switch server := current.server; {
 	case Settings.Project.IgnoresRandSeed:
+		// Since Go 1.24, rand.Seed does nothing by default.
 	case -clockSeedMin < seed && seed < clockSeedMin:
 		seeded = rand.New(rand.NewSource(seed))
 	default:

@@ -97,6 +97,7 @@ var (
 )
 
 func init() {
+	// Endless recursion fails at 64 MiB rather than at Go's default of 1 GB.
 	debug.SetMaxStack(64 << 20)
 	go watchForHangs()
 }
@@ -127,6 +128,7 @@ func (s *Server) Go(name string, body func()) *Task {
 		go runWorker(task.resume)
 	}
 
+	// Clean up only when the slice would have to grow.
 	if len(s.tasks) == cap(s.tasks) {
 		s.forgetEndedTasks()
 	}
@@ -186,6 +188,7 @@ func Loop() {
 	task.spins++
 	switch {
 	case task == driver:
+		// The driver cannot sleep, because it is the one that advances the clock.
 	case len(task.locks) == 0 && (task.spins > spinsMax || task.server.steps > stepsMax):
 		pause(timerMin)
 		task.spins = min(task.spins, spinsMax-spinsAfterSleep)

@@ -10,7 +10,8 @@ var Settings = readSettings()
 
 // RunSettings mirrors Settings in src/solution/protocol/wire.rs.
 type RunSettings struct {
-	Seed   uint64
+	Seed uint64
+	// Stalls lets the scheduler hold up goroutines at random, as a busy machine would.
 	Stalls bool
 	// SnapshotInterval is the number of entries between two snapshots, or 0 for none.
 	SnapshotInterval int `json:"snapshot_interval"`
@@ -19,12 +20,13 @@ type RunSettings struct {
 	OutputFile string `json:"output_file"`
 	// KeepsJournal is set while a failure is replayed for its report.
 	KeepsJournal bool `json:"keeps_journal"`
-	// Fields are the user's corrections, and Guess is the result of the survey. The survey itself has no Guess.
+	// Fields maps log, commit or offset to the solution's field that the user has named for it.
 	Fields map[string]string
-	Guess  json.RawMessage
+	// Guess names the fields that the survey, an early run, has found. It is nil during the survey.
+	Guess json.RawMessage
 }
 
-// Project is what the builder has found out. It mirrors project in builder/project.go.
+// Project describes the student's Go module. It mirrors project in builder/project.go.
 type Project struct {
 	// Folder is the Raft package's folder, in which the course's tests run.
 	Folder string

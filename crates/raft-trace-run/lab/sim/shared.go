@@ -12,7 +12,7 @@ var (
 	packageVariables []any
 )
 
-// Share takes pointers to package variables.
+// Share registers pointers to package variables for the search. The builder adds the calls to the solution's files.
 func Share(variables ...any) { packageVariables = append(packageVariables, variables...) }
 
 // findShared searches the package variables as the initializers have left them. Later, they may also lead to the
@@ -35,7 +35,10 @@ type reference struct {
 }
 
 func (s onceSearch) visit(value reflect.Value) {
-	if !value.IsValid() || !s.isNew(value) {
+	if !value.IsValid() {
+		return
+	}
+	if isNew := s.markVisited(value); !isNew {
 		return
 	}
 	switch value.Kind() {
@@ -64,8 +67,8 @@ func (s onceSearch) visit(value reflect.Value) {
 	}
 }
 
-// isNew records a value that can be part of a cycle.
-func (s onceSearch) isNew(value reflect.Value) bool {
+// markVisited records a pointer, map or slice, so that the search does not follow a cycle. Other values are always new.
+func (s onceSearch) markVisited(value reflect.Value) (isNew bool) {
 	key := reference{of: value.Type()}
 	switch value.Kind() {
 	case reflect.Pointer, reflect.Map:

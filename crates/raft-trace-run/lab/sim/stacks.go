@@ -15,7 +15,8 @@ const marker = "@solution/"
 // A stack is reported with at most this many positions.
 const linesMax = 8
 
-// Site is the top of a stack. Taking one is cheap enough to do for every lock and message.
+// Site holds the program counters of a stack's top three frames. Taking one is cheap enough to do for every lock and
+// message.
 type Site [3]uintptr
 
 var siteLines = map[Site][]string{}
@@ -35,7 +36,8 @@ func (s Site) Lines() []string {
 	return siteLines[s]
 }
 
-// Mark remembers the site that appends to TinyKV's list of messages, and returns that list.
+// Mark wraps each append to a TinyKV solution's outgoing messages. It records the call site as a mark, so that a report
+// can say which line sent a message, and returns its argument unchanged.
 func Mark[T any](messages T) T {
 	current.server.marks = append(current.server.marks, Caller(0))
 	return messages
@@ -52,8 +54,9 @@ func Position(function uintptr) string {
 	return position(runtime.FuncForPC(function).FileLine(function))
 }
 
+// position formats a file and a line as raft.go:120. It returns an empty string for a file outside the solution.
 func position(file string, line int) string {
-	if _, name, isOurs := strings.Cut(file, marker); isOurs {
+	if _, name, isInSolution := strings.Cut(file, marker); isInSolution {
 		return fmt.Sprintf("%s:%d", name, line)
 	}
 	return ""
@@ -62,6 +65,7 @@ func position(file string, line int) string {
 // fullStack returns the solution's positions on the running task's stack, innermost first.
 func fullStack() []string {
 	counters := make([]uintptr, 64)
+	// Skip two frames: runtime.Callers and this function.
 	return solutionLines(counters[:runtime.Callers(2, counters)])
 }
 

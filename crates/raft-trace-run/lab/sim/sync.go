@@ -115,7 +115,7 @@ func (l *lockState) holdOf(task *Task) *hold {
 }
 
 func (l *lockState) release(released *hold) {
-	// The task does not know about a copy that was made while it held the lock.
+	// The task's list lacks l if l is a copy of a mutex that was locked at the time.
 	if slot := slices.Index(released.task.locks, l); slot >= 0 {
 		released.task.locks = slices.Delete(released.task.locks, slot, slot+1)
 	}

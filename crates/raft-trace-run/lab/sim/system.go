@@ -11,7 +11,8 @@ import (
 	"path/filepath"
 )
 
-// Answers is the real standard output. What the solution prints must not end up there.
+// Answers is the real standard output, on which this process answers `raft-trace lab`. What the solution prints must
+// not end up there.
 var Answers = os.Stdout
 
 // output reads what the solution has written to Settings.OutputFile.
@@ -19,6 +20,7 @@ var output *os.File
 
 func init() {
 	if Settings.OutputFile != "" {
+		// Create ignores the name and opens Settings.OutputFile.
 		os.Stderr = must(Create(""))
 		output = must(os.Open(Settings.OutputFile))
 		log.SetOutput(os.Stderr)
@@ -82,7 +84,8 @@ func Rename(string, string) error { return nil }
 
 func Truncate(string, int64) error { return nil }
 
-// ListenAndServe replaces the function of net/http, with which solutions offer a profiler.
+// ListenAndServe replaces the function of net/http, with which solutions offer a profiler. It opens no port and blocks
+// forever.
 func ListenAndServe(string, any) error {
 	Park("select")
 	return nil

@@ -32,6 +32,7 @@ func Sleep(d time.Duration) {
 	if d <= 0 {
 		Yield()
 	} else if current != driver {
+		// A goroutine that sleeps is not spinning. (The driver, which runs package initializers, never sleeps.)
 		current.spins, current.rounds = 0, 0
 		pause(int64(d))
 	}
@@ -142,7 +143,7 @@ func (a *alarm) set(d time.Duration) (wasPending bool) {
 	return wasPending
 }
 
-// stop leaves an unread tick in the channel, unless timers are synchronous.
+// stop cancels the alarm. An unread tick stays in the channel, unless timers are synchronous.
 func (a *alarm) stop() (wasPending bool) {
 	a.ringIfDue()
 	wasPending = a.pending.stop()
@@ -156,7 +157,8 @@ func (a *alarm) stop() (wasPending bool) {
 func (a *alarm) ring() {
 	a.action()
 	if a.period > 0 {
-		// A late tick does not delay the next one, and ticks that were missed are dropped.
+		// A late tick does not delay the next one, and missed ticks are dropped: with a period of 10, a tick that was
+		// due at 10 and rings at 35 is followed by one at 40.
 		now := current.server.clock
 		a.due += a.period * (1 + (now-a.due)/a.period)
 		a.pending = startTimer(a.due-now, a.ring)
@@ -168,7 +170,10 @@ func (a *alarm) ringIfDue() {
 	if a == nil || a.pending == nil || a.pending.server != current.server {
 		return
 	}
-	if a.due <= current.server.clock && a.pending.stop() {
+	if a.due > current.server.clock {
+		return
+	}
+	if wasPending := a.pending.stop(); wasPending {
 		a.ring()
 	}
 }

@@ -6,7 +6,7 @@ package sim
 import "container/heap"
 
 const (
-	// Real timers are hardly finer than this, and finer polling would only cost time.
+	// The shortest delay, 1 ms. Real timers are hardly finer, and faster polling would only slow the simulation.
 	timerMin = 1_000_000
 	// A timer fires up to this much after its time.
 	latenessMax = 200_000
@@ -60,7 +60,7 @@ func startTimer(delay int64, fire func()) *timer {
 	return server.addTimer(server.clock+delay+lateness, fire)
 }
 
-// pause lets time pass without counting as a wait that the task has asked for.
+// pause puts the running goroutine to sleep. Unlike Sleep, it does not reset the counters that detect a busy loop.
 func pause(delay int64) {
 	startTimer(delay, current.Wake)
 	park("sleep", nil)

@@ -27,7 +27,8 @@ type Wait struct {
 	IsSelf   bool     `json:"is_self,omitempty"`
 }
 
-// Park blocks the running task until something wakes it.
+// Park blocks the running task until something wakes it, and resets the counters that detect a busy loop. what is one
+// of the values of Wait.What.
 func Park(what string) {
 	current.spins, current.rounds = 0, 0
 	park(what, nil)
@@ -35,6 +36,7 @@ func Park(what string) {
 
 func park(what string, lock *lockState) {
 	task := current
+	// The main goroutine gets here only in a package initializer, where waiting cannot be simulated.
 	if task == driver {
 		giveUp("initializer", "", Here())
 	}
@@ -49,8 +51,9 @@ func park(what string, lock *lockState) {
 	task.waiting = nil
 }
 
-// LongWaits lists the tasks that have waited since before the given time for one holder of a lock, or in a function
-// that was called from outside. The solution's own goroutines often wait that long for anything else, with good reason.
+// LongWaits lists the tasks that look deadlocked. Since before the given time, each has either waited for a lock whose
+// holder has not changed, or been blocked in a call from the tester, such as Start or an RPC handler. Other long waits
+// are normal for the solution's background goroutines.
 func (s *Server) LongWaits(before int64) (waits []Wait) {
 	for _, task := range s.tasks {
 		reason := task.waiting
@@ -131,7 +134,7 @@ func (l *waitList) wakeOne() {
 		if l.first == nil {
 			l.last = nil
 		}
-		// A copy of the list may have woken it.
+		// A copied mutex shares its waiters with the original, so this one may have been woken already.
 		if !oldest.isWoken {
 			oldest.isWoken = true
 			if oldest.task != nil {

@@ -14,9 +14,10 @@ import (
 )
 
 // A RawNode learns who its peers are in one of two ways. The tests of project 2A name them in the unexported field
-// Config.peers. The raftstore cannot, and its storage returns them as a ConfState beside a HardState that is not empty.
+// Config.peers. The raftstore, TinyKV's layer above Raft, cannot set that field. Its storage returns the peers as a
+// ConfState instead, together with a HardState that is not empty.
 
-// newRawNode uses the raftstore's way if the storage returns a ConfState.
+// newRawNode creates the solution's RawNode. It sets Config.peers only if the storage returns no ConfState.
 func newRawNode(id uint64, disk *storage) (*raft.RawNode, error) {
 	config := &raft.Config{
 		ID:            id,
@@ -36,18 +37,19 @@ func newRawNode(id uint64, disk *storage) (*raft.RawNode, error) {
 // checkConfState tries both ways on nodes outside the cluster, and reports whether the raftstore's way works. Ignoring
 // the ConfState is a failure only from project 2C on, because 2B, which needs it, comes between 2A and 2C.
 func checkConfState(server int, peers []uint64) bool {
-	works := reachesPeers(&storage{peers: peers, hasConfState: true})
-	isIgnored := !works && reachesPeers(&storage{peers: peers})
+	readsConfState := reachesPeers(&storage{peers: peers, hasConfState: true})
+	isIgnored := !readsConfState && reachesPeers(&storage{peers: peers})
 	// Discard what those nodes printed or sent, because it is not part of the run.
 	sim.NewOutput()
 	sim.TakeMarks()
 	switch at := sim.Settings.Project.PeersReadAt; {
+	// Snapshots are taken only when project 2C is tested.
 	case isIgnored && sim.Settings.SnapshotInterval > 0:
 		host.Report(host.Harm{Kind: "members", Server: server, At: strings.Fields(at)})
 	case isIgnored:
 		host.Warn("members", at)
 	}
-	return works
+	return readsConfState
 }
 
 // reachesPeers reports whether a node that has restarted sends anything to another one when it times out.

@@ -10,7 +10,8 @@ import (
 	"rafttrace/lab/sim"
 )
 
-// storage is a disk. Like the raftstore's, it hands out copies, and needs a moment to produce a snapshot.
+// storage implements raft.Storage in memory, and survives its server's crashes. Like TinyKV's real storage, it hands
+// out copies and needs a moment to produce a snapshot.
 type storage struct {
 	peers []uint64
 	// hasConfState makes InitialState name the peers.
@@ -36,6 +37,7 @@ func (s *storage) LastIndex() (uint64, error)  { return s.last(), nil }
 
 func (s *storage) last() uint64 { return s.truncated.Index + uint64(len(s.entries)) }
 
+// Entries returns the entries from index low up to, but not including, high.
 func (s *storage) Entries(low, high uint64) ([]pb.Entry, error) {
 	switch {
 	case low <= s.truncated.Index:
@@ -43,7 +45,8 @@ func (s *storage) Entries(low, high uint64) ([]pb.Entry, error) {
 	case low > high || high > s.last()+1:
 		return nil, raft.ErrUnavailable
 	}
-	return slices.Clone(s.entries[low-s.truncated.Index-1 : high-s.truncated.Index-1]), nil
+	first := s.truncated.Index + 1
+	return slices.Clone(s.entries[low-first : high-first]), nil
 }
 
 func (s *storage) Term(index uint64) (uint64, error) {
@@ -77,7 +80,7 @@ func (s *storage) install(snapshot *pb.SnapshotMetadata) {
 	s.applied = snapshot.Index
 }
 
-// append replaces the log from the first new entry on.
+// append replaces the log from the first new entry on. It skips compacted entries, and fails the run at a gap.
 func (s *storage) append(entries []pb.Entry) {
 	for _, entry := range entries {
 		if entry.Index > s.last()+1 {
@@ -89,6 +92,7 @@ func (s *storage) append(entries []pb.Entry) {
 	}
 }
 
+// compact discards the entries up to and including index.
 func (s *storage) compact(index uint64) {
 	if index > s.truncated.Index && index <= s.last() {
 		count := index - s.truncated.Index

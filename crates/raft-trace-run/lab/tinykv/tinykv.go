@@ -87,7 +87,8 @@ func (n *node) run() {
 		// Like the raftstore, handle all queued inputs before asking for a Ready.
 		input()
 		for sim.Len(n.inbox) > 0 {
-			sim.Receive(n.inbox)()
+			input = sim.Receive(n.inbox)
+			input()
 		}
 	}
 }
@@ -203,7 +204,7 @@ func (n *node) Submit(command int) {
 
 func (n *node) Crash() {}
 
-// Observe reads the log from the storage, so it needs no guess.
+// Observe returns the server's state, with the log from its storage, or nil while an input is being handled.
 func (n *node) Observe() *host.State {
 	if n.isBusy {
 		return nil
@@ -226,6 +227,7 @@ func (n *node) Observe() *host.State {
 	return &host.State{Role: role, Term: int(r.Term), Vote: int(r.Vote) - 1, Commit: commit, Log: log}
 }
 
+// commandOf returns the number that a client has proposed, or 0 for another entry, such as a leader's no-op.
 func commandOf(entry pb.Entry) int {
 	number, _ := strconv.Atoi(string(entry.Data))
 	return number

@@ -11,6 +11,9 @@ use crate::script::NO_SERVERS;
 use crate::stall::{self, Evidence, Exchange, Suspect};
 use crate::world::PlayedRun;
 
+/// A position after every event.
+const END_OF_TRACE: u32 = u32::MAX;
+
 /// The evidence for why a cluster does not recover.
 pub(crate) struct Stall {
     /// A mistake whose effect has lasted until the end.
@@ -26,7 +29,7 @@ impl Stall {
         let healed_us = played.healed_us;
         let timeout_us = played.timeout_us;
         let lagging = stuck.lagging.map(|server| ServerId(server as u16));
-        let exchange_with = |suspect| Exchange::find(history, healed_us, lagging.or(suspect), stuck.absent);
+        let exchange_with = |server| Exchange::find(history, healed_us, lagging.or(server), stuck.absent);
 
         let evidence = if stuck.has_leader {
             stall::explain_missing_progress(history, exchange_with(None).as_ref())
@@ -34,22 +37,22 @@ impl Stall {
             stall::detect_stuck_candidate(history, healed_us)
                 .or_else(|| stall::detect_split_votes(history, healed_us, timeout_us))
         };
-        // The last check can happen to fall between two elections.
+        // Even a cluster that ends with a leader may only be between two elections.
         let evidence = evidence.or_else(|| stall::explain_missing_leader(history, healed_us, timeout_us));
 
         let end = history.state(history.events().len());
         let is_cause = |mistake: &Mistake| has_lasted(history, &end, mistake, healed_us, stuck.has_leader);
-        let suspect = evidence
+        let suspected_server = evidence
             .as_ref()
             .map(|evidence| history.events()[evidence.event].server);
         Stall {
-            mistake: internal::find_mistake(history, &names(history), u32::MAX, Scope::Everything, &is_cause),
-            exchange: exchange_with(suspect),
+            mistake: internal::find_mistake(history, &names(history), END_OF_TRACE, Scope::Everything, &is_cause),
+            exchange: exchange_with(suspected_server),
             evidence,
         }
     }
 
-    /// The evidence's event, if this is the only bug that fits.
+    /// The position of the suspicious event, if `suspect` is the only bug that fits it.
     pub(crate) fn shows_only(&self, suspect: Suspect) -> Option<u32> {
         let evidence = self.evidence.as_ref().filter(|evidence| evidence.causes == [suspect])?;
         Some(evidence.event as u32)
@@ -70,11 +73,11 @@ impl Stall {
 fn has_lasted(history: &History, end: &State, mistake: &Mistake, healed_us: u64, has_leader: bool) -> bool {
     let happened = history.events()[mistake.event as usize];
     let server = end.server(happened.server);
-    let is_recent = happened.at_us >= healed_us;
+    let is_after_faults = happened.at_us >= healed_us;
     match &mistake.reach {
         Reach::SecondVote(_) => false,
-        Reach::Refusals => is_recent && !has_leader,
-        Reach::Leadership(term) => server.term == Some(*term) || is_recent && !has_leader,
+        Reach::Refusals => is_after_faults && !has_leader,
+        Reach::Leadership(term) => server.term == Some(*term) || is_after_faults && !has_leader,
         Reach::Entries(reached) => has_leader && differs_from_leader(history, end, server, reached),
     }
 }

@@ -1,5 +1,8 @@
 //! Tells the user what the survey has found: which parts of the lab are tested, and which of the solution's fields
 //! seem to hold its log, its commit index and its offset (the index of the log's first element).
+//!
+//! The survey consists of trial runs of a student's solution before the search. A lab's parts are A (elections), B
+//! (replication), C (persistence) and D (snapshots).
 
 use command_text::survey as texts;
 use raft_trace_check::describe::plain;
@@ -62,9 +65,11 @@ fn describe_guess(guess: &Guess, lab: &Lab) -> String {
         "" => texts::snapshot_offset(),
         offset => offset,
     };
-    let known = [("log", &*guess.log), ("commit", &guess.commit), ("offset", offset)];
-    let known = known.iter().filter(|(name, _)| !is_unsure(name));
-    let known: Vec<String> = known.map(|(name, field)| format!("{name}={}", plain(field))).collect();
+    let guessed = [("log", &*guess.log), ("commit", &guess.commit), ("offset", offset)];
+    let certain = guessed.iter().filter(|(name, _)| !is_unsure(name));
+    let known: Vec<String> = certain
+        .map(|(name, field)| format!("{name}={}", plain(field)))
+        .collect();
 
     let mut text = String::new();
     if !known.is_empty() {

@@ -96,6 +96,7 @@ fn nearby_constructors(folder: &Path) -> Vec<Constructor> {
 }
 
 fn collect_constructors(folder: &Path, depth: usize, found: &mut Vec<Constructor>) {
+    // Unreadable folders and entries are skipped.
     let entries: Vec<_> = fs::read_dir(folder).into_iter().flatten().flatten().collect();
     let here: Vec<Constructor> = entries
         .iter()
@@ -108,7 +109,7 @@ fn collect_constructors(folder: &Path, depth: usize, found: &mut Vec<Constructor
     }
     for entry in &entries {
         let name = entry.file_name().to_string_lossy().into_owned();
-        // Go ignores the first two kinds of folders, too.
+        // Skip dependencies, and the folders that Go itself ignores: those that begin with a dot or an underscore.
         let is_foreign = name.starts_with(['.', '_']) || ["vendor", "node_modules", "pkg"].contains(&&*name);
         if !is_foreign && entry.file_type().is_ok_and(|kind| kind.is_dir()) {
             collect_constructors(&entry.path(), depth - 1, found);

@@ -1,4 +1,6 @@
 //! Plays a saved script again, after a fix or to see the solution's own output.
+//!
+//! A solution is a student's Raft, and a script is the list of faults and client requests under which it has failed.
 
 use command_text::lab_setup as texts;
 use raft_trace_check::describe::plain;
@@ -41,7 +43,8 @@ impl Lab {
     /// If the text is not such a script, or the solution cannot be tested.
     pub fn replay(&self, text: &str) -> Result<Replay, Error> {
         let script = FaultScript::read(text).map_err(|problem| Error(texts::damaged_script(&problem)))?;
-        // A shrunk script ends at its failure, so a failure that merely comes later would go unnoticed.
+        // A shrunk script ends at its failure. Play on through recovery, to catch a failure that now merely comes
+        // later.
         let script = FaultScript { heals: true, ..script };
         let played = play(&script, &mut RunningCluster::new(Subject::Lab(self)).with_journal());
         let output = format_output(&played, self.built.description.is_tinykv);

@@ -18,7 +18,8 @@ use crate::world::{Halt, PlayedRun, play};
 
 /// How long the servers are watched while they hear nothing.
 const SILENCE_US: u64 = 10_000_000;
-/// All times in a script are scaled by the timeout, so a solution that campaigns without pause still gets this one.
+/// The lower bound for the measured election timeout. All times in a script are scaled by the timeout, so it must not
+/// be near zero even for a solution that campaigns without pause.
 const TIMEOUT_US_MIN: u64 = 10_000;
 
 pub(super) fn take(lab: &Lab) -> Result<Survey, Error> {
@@ -58,7 +59,7 @@ pub(super) fn take(lab: &Lab) -> Result<Survey, Error> {
     })
 }
 
-/// The part that `--part` asks for. TinyKV's 2A includes everything but snapshots, which are its 2C.
+/// The part that `--part` asks for, in 6.5840's letters. TinyKV's 2A covers parts A to C, and its 2C adds part D.
 fn requested_part(lab: &Lab) -> Result<Option<Part>, Error> {
     if !lab.built.description.is_tinykv {
         return Ok(lab.settings.part);
@@ -125,6 +126,7 @@ fn election_intervals_us(calls: &[ServerCall], server: usize) -> Vec<u64> {
     let mut term = None;
     let mut since_us = 0;
     for call in calls {
+        // `None` is less than any term, so the first message with a known term counts too.
         if call.server == server && !call.answer.send.is_empty() && call.answer.term > term {
             intervals.push(call.at_us - since_us);
             term = call.answer.term;

@@ -5,7 +5,8 @@ use playground_text::{Text, trace as words};
 use raft_core::Rule;
 use raft_trace_report::cause_text;
 
-/// A bug, described by what the marked line was seen to do. Why the line does so is left to the reader.
+/// A bug in a student's Raft, named after what the faulty line was seen to do. In the names, "match", "commit" and
+/// "applied" stand for the paper's `matchIndex`, `commitIndex` and `lastApplied`.
 #[derive(Clone, PartialEq)]
 pub(super) enum Cause {
     /// A rule for which the playground has an example.
@@ -30,8 +31,10 @@ pub(super) enum Cause {
     FalseAcknowledgement,
     WrongPreviousTerm,
     KeepsConflictingLog,
+    /// TinyKV's `stabled`, the last saved index, still covers an entry that was overwritten.
     StabledNotLowered,
     ReadsCompactedEntry,
+    /// Two goroutines race to send on `applyCh`.
     TwoSenders,
     WrongOrder,
     OutdatedSnapshot,
@@ -49,15 +52,18 @@ pub(super) enum Cause {
     RejectedCall,
 }
 
-/// What the journal does not record.
+/// Why a cause is unknown. A run's journal records only writes to fields, so it cannot show bugs in these areas.
 #[derive(Clone, Copy)]
 pub(super) enum BlindSpot {
     /// A field whose name was not recognized. This is its name in the paper.
     Field(&'static str),
+    /// How the state is saved and read back after a crash.
     Restoring,
     SnapshotData,
     LocalVariables,
+    /// Code that should have run but did not.
     Omissions,
+    /// Which conditions the code checks.
     Conditions,
     /// The failure could not be played again with a journal.
     Interrupted,

@@ -1,4 +1,5 @@
-//! Looks for the line that has caused a failure.
+//! Looks for the line of a student's Raft that has caused a failure. An `Inquiry` gives access to the run's trace
+//! (its events and messages) and its journal (which line wrote which field).
 //!
 //! A detector returns a [`Proof`] only if the trace and the journal of this run show a line breaking a rule, and the
 //! failure follows from that. A failure that merely fits a bug is not enough: then the report says that the cause is
@@ -31,8 +32,10 @@ pub(super) struct Clues<'a> {
     pub(super) violation: Option<&'a Violation>,
     /// The trace's first mistake that can affect the failure.
     pub(super) mistake: Option<Mistake>,
+    /// A failure that the test harness has seen, such as a panic or an entry applied out of order.
     pub(super) harm: Option<&'a Harm>,
     pub(super) deadlock: Option<&'a Deadlock<'a>>,
+    /// The evidence for a cluster that does not recover.
     pub(super) stall: Option<&'a Stall>,
 }
 
@@ -46,7 +49,7 @@ impl Clues<'_> {
 
 type Detector = fn(Inquiry<'_>, &Clues<'_>) -> Option<Proof>;
 
-/// The first proof wins, so a bug comes before the bugs that it can make a correct line appear to have.
+/// The first proof wins. One bug can make correct code look faulty, so root causes come before their consequences.
 const DETECTORS: &[Detector] = &[
     // Terms and votes.
     votes::vote_with_old_term,

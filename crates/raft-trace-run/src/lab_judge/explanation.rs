@@ -1,4 +1,7 @@
 //! What a report says about one failure or warning, and its layout. The conclusion comes last, below the code.
+//!
+//! A `Place` is a line of the student's code with a sentence about what happened there. The `Outline` holds the source
+//! from which places are quoted.
 
 use command_text::{lab_causes, lab_code as texts};
 use raft_trace_report::conclusion;
@@ -12,7 +15,7 @@ use crate::solution::source::Outline;
 #[derive(Default)]
 pub(super) struct Explanation {
     pub(super) headline: String,
-    /// What the course's tests could see, as newline-terminated lines. The fields below are hints.
+    /// What the course's tests could see, as newline-terminated lines. `--no-hints` hides all the fields below.
     pub(super) facts: String,
     /// What else the run has shown, as newline-terminated lines.
     pub(super) observations: String,

@@ -18,6 +18,9 @@ use crate::solution::journal::{Field, MessageField, Write};
 use crate::solution::place::Place;
 use crate::solution::protocol::LabRun;
 
+/// A position after every event.
+const END_OF_TRACE: u32 = u32::MAX;
+
 /// Read-only queries about one finished run.
 #[derive(Clone, Copy)]
 pub(super) struct Inquiry<'a> {
@@ -95,7 +98,7 @@ impl<'a> Inquiry<'a> {
         find_mistake(
             self.history,
             &names(self.history),
-            u32::MAX,
+            END_OF_TRACE,
             Scope::Everything,
             is_wanted,
         )
@@ -171,6 +174,7 @@ impl<'a> Inquiry<'a> {
     pub(super) fn failing_line_inputs(self, harm: &Harm) -> Vec<&'a Write> {
         let mut fields = BTreeSet::new();
         let writes = self.run.journal.latest(harm.server);
+        // The writes come newest first, and `insert` is true only for the first write to each field.
         let latest = writes.filter(|write| fields.insert(&write.field));
         latest
             .filter(|write| self.is_input_of_failing_line(harm, write))

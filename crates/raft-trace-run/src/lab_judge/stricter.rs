@@ -36,8 +36,8 @@ pub(crate) fn remark(script: &FaultScript, is_tinykv: bool) -> String {
     }
 }
 
-/// Like [`remark`], for a gap right after a restart. Without snapshots, 6.5840's `config.go` keeps a server's applied
-/// entries across a crash, so it accepts a server that resumes where it had stopped.
+/// Like [`remark`], for a server that skips entries on `applyCh` right after a restart. Without snapshots, 6.5840's
+/// `config.go` keeps a server's applied entries across a crash, so it accepts a server that resumes where it stopped.
 pub(super) fn gap_remark(harm: &Harm, run: &LabRun) -> &'static str {
     let resumes = harm.kind == HarmKind::Gap && harm.earlier.is_restart() && !harm.is_overtaken;
     if resumes && !run.is_tinykv && !run.has_snapshots {

@@ -60,7 +60,8 @@ pub(super) fn asides(inquiry: Inquiry<'_>, failure: &Explanation) -> String {
     text
 }
 
-/// We have no copy of the course's originals to compare with, so the remark also appears if nothing was changed.
+/// Says that these packages of the course were replaced with ours, in case the student has edited them. We have no
+/// originals to compare with, so the remark also appears if nothing was edited.
 fn replacement_remark(folders: &[String]) -> String {
     if folders.is_empty() {
         return String::new();
@@ -71,7 +72,8 @@ fn replacement_remark(folders: &[String]) -> String {
     lab_setup::replaced_packages(folders.join(", "), example) + "\n"
 }
 
-/// Whether a mistake has a proven cause other than the failure's, which usually shows many times in a run.
+/// Whether a mistake has a proven cause and line that differ from the failure's. The failure's own bug usually shows
+/// many times in a run, and should be reported only once.
 fn is_another_bug(inquiry: Inquiry<'_>, mistake: &Mistake, failure: &Explanation) -> bool {
     let explanation = violations::of_mistake(inquiry, mistake.clone());
     let Some(proof) = explanation.proof() else { return false };

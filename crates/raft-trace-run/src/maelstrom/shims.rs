@@ -1,4 +1,5 @@
-//! The shims' sources, and the command that starts a node in one.
+//! The shims' sources, and the command that starts a node in one. A shim is a Python or JavaScript wrapper that runs a
+//! user's Maelstrom node on a virtual clock.
 //!
 //! Only a short loader is on the command line. It reads the shim's modules from its first line of input, so nothing is
 //! written to the disk, and the command fits the limit of Windows.
@@ -43,7 +44,8 @@ static SHIMS: [Shim; 2] = [
     },
 ];
 
-/// Puts a shim's loader before the first word that names a file in its language.
+/// Puts a shim's loader before the first word that names a file in its language. Both `python3 raft.py` and a bare
+/// `raft.py` become `python3 -c LOADER raft.py`.
 pub(super) fn command(words: &[OsString]) -> Option<Vec<OsString>> {
     let (index, shim) = words.iter().enumerate().find_map(|(index, word)| {
         let extension = Path::new(word).extension()?.to_str()?;

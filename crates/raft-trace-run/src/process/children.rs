@@ -17,6 +17,7 @@ pub(super) struct Child {
 
 struct Running {
     process: process::Child,
+    /// Whether the process has a process group of its own, so that its descendants can be killed with it.
     leads_group: bool,
 }
 
@@ -86,6 +87,7 @@ mod group {
     use rustix::process::{Pid, Signal, kill_process_group};
 
     pub(super) fn create(command: &mut Command) {
+        // 0 asks for a new group whose ID is the child's process ID.
         command.process_group(0);
     }
 

@@ -70,7 +70,8 @@ mod ends {
 
     fn wait(pipe: &impl AsFd, event: PollFlags, deadline: Instant) -> io::Result<()> {
         let left = || Timespec::try_from(deadline.saturating_duration_since(Instant::now())).ok();
-        match retry_on_intr(|| poll(&mut [PollFd::new(pipe, event)], left().as_ref()))? {
+        let ready_pipes = retry_on_intr(|| poll(&mut [PollFd::new(pipe, event)], left().as_ref()))?;
+        match ready_pipes {
             0 => Err(ErrorKind::TimedOut.into()),
             _ => Ok(()),
         }
@@ -96,13 +97,16 @@ mod ends {
     impl Ends {
         pub(super) fn new(mut stdin: ChildStdin, mut stdout: ChildStdout) -> io::Result<Ends> {
             let (inputs, to_write) = mpsc::channel::<Vec<u8>>();
-            let (was_read, outputs) = mpsc::sync_channel(1);
+            let (output_sender, outputs) = mpsc::sync_channel(1);
             thread::Builder::new().spawn(move || to_write.iter().try_for_each(|bytes| stdin.write_all(&bytes)))?;
             thread::Builder::new().spawn(move || {
                 let mut buffer = [0; 8_192];
-                while let Ok(len @ 1..) = stdout.read(&mut buffer)
-                    && was_read.send(buffer[..len].to_vec()).is_ok()
-                {}
+                while let Ok(len @ 1..) = stdout.read(&mut buffer) {
+                    let sent = output_sender.send(buffer[..len].to_vec());
+                    if sent.is_err() {
+                        break;
+                    }
+                }
             })?;
             let unread = VecDeque::new();
             Ok(Ends {
@@ -123,6 +127,7 @@ mod ends {
                     .recv_timeout(deadline.saturating_duration_since(Instant::now()))
                 {
                     Err(RecvTimeoutError::Timeout) => return Err(ErrorKind::TimedOut.into()),
+                    // A closed channel leaves `unread` empty, which reads as the end of the file.
                     bytes => self.unread = bytes.unwrap_or_default().into(),
                 }
             }

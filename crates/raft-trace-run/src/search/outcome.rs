@@ -34,7 +34,7 @@ pub struct Found {
     pub seed: u64,
     /// What is wrong.
     pub finding: Finding,
-    /// How many faults and requests the script had, and how many are left.
+    /// How many faults and requests the script had before shrinking, and how many after.
     pub steps: [usize; 2],
     /// The trace, for the page and for [`read`](raft_trace_check::read).
     pub trace: String,
@@ -42,6 +42,7 @@ pub struct Found {
     report: String,
     short_report: String,
     script: String,
+    /// Whether the script has faults other than its steps, such as a lossy network.
     has_faults: bool,
 }
 

@@ -41,8 +41,9 @@ pub(super) fn report(case: &Case, steps_max: usize) -> String {
     format!("{text}{}\n{}\n", verdict.asides, verdict.text)
 }
 
-/// Keeps the faults that end last, so that no long crash is hidden behind short ones. Requests only fill the logs, so
-/// they get any room that is left.
+/// Chooses up to `count` lines, and returns them in their original order. Lines up to the failure are preferred to
+/// later ones, and faults to client requests. Among faults, those that end last win, so that a long crash is not hidden
+/// behind short ones.
 fn most_relevant(story: &[StoryLine], count: usize, failed_us: u64) -> Vec<(u64, String)> {
     let mut slots: Vec<usize> = (0..story.len()).collect();
     // The most relevant lines come first, and `false` sorts before `true`.
@@ -132,10 +133,11 @@ mod tests {
                 .map(|line| line.0)
                 .collect()
         };
-        assert_eq!(times(2), [2, 4]);
-        assert_eq!(times(4), [0, 2, 4, 5]);
-        assert_eq!(times(9).len(), 8);
+        assert_eq!(times(2), [2, 4], "the last faults before the failure come first");
+        assert_eq!(times(4), [0, 2, 4, 5], "a request gets the room that is left");
+        assert_eq!(times(9).len(), 8, "with enough room, every line is shown");
 
+        // The first fault now lasts beyond the failure.
         let mut story = story;
         story[0].until_us = 6;
         let shown = most_relevant(&story, 2, failed_us);

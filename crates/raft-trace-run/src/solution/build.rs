@@ -1,4 +1,6 @@
 //! Unpacks the Go module into a temporary folder and runs its builder, which compiles the solution into a program.
+//!
+//! The solution is a student's Raft. The module is our `lab/` folder, whose unpacked copy is called the kit.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -36,8 +38,9 @@ pub(crate) struct Description {
     pub(crate) project: Value,
     /// Whether the skeleton's function for snapshots has been filled in.
     pub(crate) has_snapshots: bool,
-    #[serde(deserialize_with = "shared")]
+    #[serde(deserialize_with = "deserialize_into_arc")]
     pub(crate) outline: Arc<Outline>,
+    /// Set if the solution uses something that cannot be simulated.
     limit: Option<Limit>,
 }
 
@@ -47,9 +50,14 @@ pub(crate) fn build(package: &Path, debug: bool) -> Result<Built, Error> {
     let program = folder.path().join("cluster").with_extension(env::consts::EXE_EXTENSION);
 
     let root = go_root(package, &kit)?;
-    let in_root = root.join("bin/go").with_extension(env::consts::EXE_EXTENSION);
-    let mut builder = go(if in_root.is_file() { &in_root } else { Path::new("go") }, &kit);
-    // An interrupted Go leaves its own temporary folder behind.
+    let go_in_root = root.join("bin/go").with_extension(env::consts::EXE_EXTENSION);
+    let go_binary: &Path = if go_in_root.is_file() {
+        &go_in_root
+    } else {
+        Path::new("go")
+    };
+    let mut builder = go(go_binary, &kit);
+    // An interrupted Go leaves its temporary files behind, so keep them in the folder that we remove.
     builder.env("GOROOT", root).env("GOTMPDIR", folder.path());
     builder.args(["run", "-trimpath", "./builder", &format!("-debug={debug}")]);
     builder.arg("-from").arg(package).arg("-program").arg(&program);
@@ -75,7 +83,7 @@ fn build_error(stderr: &[u8]) -> Error {
     Error(texts::does_not_build(indented(&problems), advice))
 }
 
-fn shared<'de, D: Deserializer<'de>>(json: D) -> Result<Arc<Outline>, D::Error> {
+fn deserialize_into_arc<'de, D: Deserializer<'de>>(json: D) -> Result<Arc<Outline>, D::Error> {
     Outline::deserialize(json).map(Arc::new)
 }
 
@@ -103,7 +111,8 @@ fn go(program: &Path, folder: &Path) -> Command {
     command
 }
 
-/// Prefers a newer toolchain that Go has already downloaded for the solution. Also checks the version.
+/// Returns the `GOROOT` to build with, or an error if that Go is too old. Prefers a newer toolchain that Go has already
+/// downloaded for the solution.
 fn go_root(package: &Path, kit: &Path) -> Result<PathBuf, Error> {
     let ask = |command: &mut Command| command.args(["env", "GOROOT", "GOVERSION"]).output();
     let mut in_package = go(Path::new("go"), package);

@@ -17,7 +17,8 @@ use crate::server::name;
 
 /// The functions through which the tester uses a Raft. The other names are those of RPC handlers.
 const API: [&str; 5] = ["Make", "Start", "GetState", "Snapshot", "CondInstallSnapshot"];
-/// A few handlers that never return can be harmless leftovers.
+/// RPC handlers that wait for something other than a lock count as a deadlock only if there are this many waits. A few
+/// can be harmless leftovers.
 const HANDLERS_MIN: usize = 10;
 
 /// Mirrors `Wait` in `lab/sim/waits.go`.
@@ -70,6 +71,7 @@ impl<'a> Deadlock<'a> {
     pub(crate) fn find(all: &'a [Wait]) -> Option<Deadlock<'a>> {
         let is_serious =
             |wait: &&Wait| wait.what == Activity::Lock || API.contains(&&*wait.name) || all.len() >= HANDLERS_MIN;
+        // Take the first wait with the highest priority. `max_by_key` would take the last.
         let first = all
             .iter()
             .filter(is_serious)
@@ -85,6 +87,7 @@ impl<'a> Deadlock<'a> {
     /// `None` if no lock is involved.
     pub(crate) fn hold(&self) -> Option<Hold<'a>> {
         let holder = self.last();
+        // Where a lock was taken is recorded with the goroutine that waits for it, normally the second to last.
         let waiter = if holder.is_self {
             holder
         } else {

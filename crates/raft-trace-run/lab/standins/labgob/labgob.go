@@ -14,7 +14,8 @@ type LabDecoder struct{ gob *gob.Decoder }
 // Unexported lists the fields that gob has skipped because their names begin with a lowercase letter.
 var Unexported []string
 
-// OnReuse is called with the name of a field that is already set when a value is decoded into it.
+// OnReuse is called with the name of a field that is already set when a value is decoded into it. That is a likely bug:
+// gob does not send zero values, so the field would keep its old value instead of becoming zero.
 var OnReuse = func(field string) {}
 
 var notedTypes = map[reflect.Type]bool{}
@@ -34,15 +35,15 @@ func (e *LabEncoder) EncodeValue(value reflect.Value) error { return e.Encode(va
 
 // Decode also notes fields that are already set.
 func (d *LabDecoder) Decode(pointer any) error {
-	if field := setField(reflect.ValueOf(pointer)); field != "" {
+	if field := firstNonzeroField(reflect.ValueOf(pointer)); field != "" {
 		OnReuse(field)
 	}
 	return d.gob.Decode(pointer)
 }
 
-// setField returns the first number, string or bool in a struct that is not zero. The course also warns about such a
-// value outside a struct, but gob always overwrites that one.
-func setField(pointer reflect.Value) string {
+// firstNonzeroField names a struct's first exported number, string or bool that is not zero, or returns an empty
+// string. The course also warns about such a value outside a struct, but gob always overwrites that one.
+func firstNonzeroField(pointer reflect.Value) string {
 	target := reflect.Indirect(pointer)
 	if target.Kind() != reflect.Struct {
 		return ""

@@ -1,5 +1,5 @@
-// Package proto stands in for the protobuf runtime, so that TinyKV builds without downloading it. TinyKV's generated code
-// does its own encoding, and needs little more than a registry.
+// Package proto stands in for the protobuf runtime, so that TinyKV builds without downloading it. TinyKV's generated
+// code does its own encoding, and needs little more than a registry.
 package proto
 
 import (
@@ -68,7 +68,11 @@ func (InternalMessageInfo) Marshal(prefix []byte, m Message, _ bool) ([]byte, er
 }
 
 func (InternalMessageInfo) Merge(to, from Message) {
-	if data, err := Marshal(from); err != nil || Unmarshal(data, to) != nil {
+	data, err := Marshal(from)
+	if err == nil {
+		err = Unmarshal(data, to)
+	}
+	if err != nil {
 		panic("proto: cannot copy a message")
 	}
 }

@@ -206,6 +206,8 @@ fn blame_match(inquiry: Inquiry<'_>, event: u32, follower: ServerId, write: &Wri
         kinds.contains(&message.kind) && message.from == Some(follower) && message.accepts != Some(false)
     });
 
+    // Find the highest index that the follower has acknowledged in the leader's term. In the comparisons below, an
+    // unknown term (`None`) is less than any known one.
     let mut acknowledged = 0;
     for reply in replies.clone().filter(|reply| reply.message.term >= term) {
         // A reply without an index may cover anything.
@@ -257,6 +259,8 @@ fn misleading_heartbeat(inquiry: Inquiry<'_>, event: u32, index: u64) -> Option<
     (is_heartbeat && differs_from_sender(inquiry, event, received, index)?).then_some(received)
 }
 
+/// Whether the receiver, after `event`, lacks the entry that the message's sender had at `index`. `None` if the
+/// sender's entry is unknown.
 fn differs_from_sender(inquiry: Inquiry<'_>, event: u32, message: &Flight, index: u64) -> Option<bool> {
     let shares = inquiry.shares_entry(&inquiry.state_after(event), &inquiry.state_after(message.sent?), index)?;
     Some(!shares)

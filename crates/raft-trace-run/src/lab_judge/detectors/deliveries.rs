@@ -18,6 +18,9 @@ use crate::solution::harm::{DeliveryKind, Harm, HarmKind};
 use crate::solution::journal::{Field, Write};
 use crate::solution::place::{Focus, Place};
 
+/// A time after every write in the journal.
+const END_OF_RUN_US: u64 = u64::MAX;
+
 /// A save erases the snapshot that a restart or a follower then needs.
 pub(super) fn erased_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let harm = clues.harm?;
@@ -38,7 +41,8 @@ pub(super) fn erased_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option
         return None;
     }
 
-    // After a restart, the line may be right to pass a field that should have been restored.
+    // Blame the erasure only if the server has not restarted since the save. After a restart, the bug may instead be
+    // that the snapshot was never read back.
     let is_same_life = journal
         .life(server, erasure.us)
         .iter()
@@ -51,6 +55,7 @@ pub(super) fn erased_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option
 pub(super) fn applied_not_restored(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let harm = clues.harm?;
     let journal = &inquiry.run.journal;
+    // The writes come newest first, so the last one is the value with which the server started.
     let initial = applied_writes(inquiry, harm).last()?;
     let restored = match harm.kind {
         HarmKind::Repeat if harm.earlier.is_restart() => harm.earlier.index,
@@ -69,13 +74,13 @@ pub(super) fn applied_not_restored(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> O
         return None;
     }
 
-    let built = journal.last(harm.server, u64::MAX, Field::Built)?;
+    let built = journal.last(harm.server, END_OF_RUN_US, Field::Built)?;
     let line = Place::new(lab_code::built(name(harm.server)), &built.stack);
     let what = texts::began_below(name(harm.server), &initial.field, initial.new, restored);
     Some(Proof::new(Cause::AppliedNotRestored, line).with_evidence(initial.us, what))
 }
 
-/// What the server has skipped arrives after all.
+/// The server skips an index but delivers it later, as in 1, 3, 2. The entries were reordered rather than lost.
 pub(super) fn overtaken_delivery(_: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let harm = clues.harm?;
     if harm.kind != HarmKind::Gap || !harm.is_overtaken {

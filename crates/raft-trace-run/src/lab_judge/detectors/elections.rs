@@ -37,6 +37,7 @@ pub(super) fn too_few_votes(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<P
             return None;
         }
 
+        // If the last reply grants a vote in an earlier term (or an unknown one), the server has counted a stale vote.
         let last = vote_replies(inquiry, event).max_by_key(|reply| reply.ended)?;
         let cause = if last.message.accepts == Some(true) && last.message.term < Some(term) {
             Cause::Breaks(Rule::MatchVoteTerm)
@@ -44,7 +45,7 @@ pub(super) fn too_few_votes(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<P
             Cause::LeadsWithoutMajority
         };
 
-        // The function that reads the reply's verdict is the one that counts.
+        // Point to the function that reads the reply's yes-or-no field, because that function counts the votes.
         let flags = inquiry.message_fields(last).iter().filter(|field| field.is_flag());
         let focus = Focus::Using(flags.map(|flag| flag.name.clone()).collect());
         let leader = inquiry.name(event);

@@ -1,4 +1,7 @@
 //! Why a lock is never released. The evidence is the stacks of the lock's holder, when it took the lock and now.
+//!
+//! Each detector examines a deadlock in a student's Raft, and returns a `Proof`, which names the line at fault, or
+//! `None` if its bug does not fit.
 
 use command_text::deadlock as texts;
 
@@ -12,7 +15,7 @@ use crate::solution::source::{Frame, Outline};
 
 /// The function that took the lock has returned.
 pub(super) fn leaked_lock(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    // A send under the lock is a bug even if a helper was meant to return with the lock.
+    // Leave a blocked send to `wait_under_lock`. It is a bug even if a helper was meant to return with the lock held.
     let hold = clues
         .deadlock?
         .hold()
@@ -23,6 +26,7 @@ pub(super) fn leaked_lock(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Pro
 
 /// The goroutine that holds the lock waits forever.
 pub(super) fn wait_under_lock(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
+    // This is the goroutine for which all the others wait.
     let hold = clues.deadlock?.hold()?;
     let outline = &inquiry.run.outline;
     let cause = match hold.holder.what {
@@ -31,13 +35,17 @@ pub(super) fn wait_under_lock(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option
         Activity::Send => Cause::SendsLocked,
         _ => Cause::WaitsLocked,
     };
-    // The function that took the lock should have released the lock before waiting.
-    let lockers = outline.frames(hold.locked_at);
+
+    // Point to the innermost function that is on both stacks, because it should have unlocked before waiting.
+    let locking_frames = outline.frames(hold.locked_at);
     let is_locker = |frame: &Frame<'_>| {
-        let is_the_lock = lockers
+        let is_lock_call = locking_frames
             .first()
             .is_some_and(|locker| locker.position() == frame.position());
-        !is_the_lock && lockers.iter().any(|locker| locker.function() == frame.function())
+        !is_lock_call
+            && locking_frames
+                .iter()
+                .any(|locker| locker.function() == frame.function())
     };
     let slot = outline.frames(hold.holder.stack()).iter().position(is_locker);
     let line = Place::new(texts::endless_wait(), hold.holder.stack());
@@ -47,9 +55,10 @@ pub(super) fn wait_under_lock(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option
     ))
 }
 
+/// Whether the function that took the lock is no longer on the holder's stack.
 fn has_returned(hold: &Hold<'_>, outline: &Outline) -> bool {
-    let lockers = outline.frames(hold.locked_at);
+    let locking_frames = outline.frames(hold.locked_at);
     let running = outline.frames(hold.holder.stack());
-    let locker = lockers.get(Focus::Statement.among(&lockers));
+    let locker = locking_frames.get(Focus::Statement.among(&locking_frames));
     locker.is_some_and(|locker| running.iter().all(|frame| frame.function() != locker.function()))
 }

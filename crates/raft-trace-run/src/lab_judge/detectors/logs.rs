@@ -78,6 +78,7 @@ pub(super) fn kept_conflicting_log(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> O
         .find_map(|snapshot| kept_log_despite(inquiry, clues, snapshot))
 }
 
+/// Checks one `InstallSnapshot` request for `kept_conflicting_log`.
 fn kept_log_despite(inquiry: Inquiry<'_>, clues: &Clues<'_>, snapshot: &Flight) -> Option<Proof> {
     let event = snapshot.ended;
     let index = snapshot.message.index?;

@@ -14,13 +14,14 @@ use crate::lab_judge::inquiry::Inquiry;
 use crate::solution::journal::Field;
 use crate::solution::place::Place;
 
-/// The mistake is a single message or a single change to a field, and the journal has its line.
+/// Blames the line that sent the mistaken message or changed the field, if the checker names exactly one cause.
 pub(super) fn traced_mistake(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let mistake = clues.mistake.as_ref()?;
     let event = mistake.event;
     let [cause] = &mistake.causes[..] else {
         return None;
     };
+    // If the server compacts its log at the same time, the trace cannot tell what has changed the entries.
     if matches!(mistake.reach, Reach::Entries(_)) && inquiry.takes_own_snapshot(event) {
         return None;
     }
@@ -57,7 +58,8 @@ fn find_line(inquiry: Inquiry<'_>, clues: &Clues<'_>, mistake: &Mistake) -> Opti
     Some(Place::of_write(write))
 }
 
-/// Some solutions accept any heartbeat. That is harmless as long as neither side acts on it.
+/// Whether a mistaken message matters. Some solutions accept any heartbeat, so an `AppendEntries` reply matters only if
+/// the follower changes its log or commit index, or the leader its `matchIndex`.
 fn has_effect(inquiry: Inquiry<'_>, flight: &Flight) -> bool {
     let changes = |event: u32, kinds: &[Field]| {
         let mut writes = kinds.iter().filter_map(|&kind| inquiry.last_write(event, kind));

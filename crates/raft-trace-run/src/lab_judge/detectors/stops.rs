@@ -1,4 +1,5 @@
-//! The few cases in which the line at which a server stops is also the line at fault.
+//! Detectors for the few panics and rejected RPCs in which the failing line of a student's Raft is also the line at
+//! fault. The test harness reports such a failure as a `Harm`.
 //!
 //! The failing line's inputs are the last writes to the fields on which it depends. Each detector returns a `Proof`,
 //! which names the line at fault, or `None` as soon as a fact is unknown or does not fit.
@@ -23,7 +24,7 @@ pub(super) fn read_of_compacted_entry(inquiry: Inquiry<'_>, clues: &Clues<'_>) -
     let inputs = inquiry.failing_line_inputs(harm);
     let snapshot = inquiry.final_state(harm.server)?.snapshot;
 
-    // Reading the last entry of an empty log also fails at -1, but that is another bug.
+    // Reading the last entry of an empty log also fails at -1, but that is another bug. `log.new` is the log's length.
     let reads_before_start = writes_to(&inputs, Field::Log).any(|log| log.new != 0 || position != -1);
     if snapshot == 0 || !reads_before_start || !can_index_be_old(inquiry, harm, &inputs) {
         return None;

@@ -20,6 +20,7 @@ use crate::solution::place::Place;
 /// have.
 pub(super) fn vote_with_old_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let vote = DoubleVote::find(inquiry, clues)?.second;
+    // Give up unless the vote was really cast in a later term than its reply says.
     inquiry.true_term(&vote)?;
     Some(Proof::new(
         Cause::VoteWithOldTerm,
@@ -122,8 +123,9 @@ struct DoubleVote<'a> {
     is_own: bool,
     /// Whether the server restarts between the votes.
     has_restart: bool,
-    /// The solution's IDs for the first vote's candidate, and for S1.
+    /// The solution's own ID for the first vote's candidate.
     candidate: i64,
+    /// The solution's own ID for S1: 0 in 6.5840, and 1 in TinyKV.
     lowest_id: i64,
     /// The server's writes from the start before the first vote until the next crash.
     life: Vec<&'a Write>,

@@ -1,4 +1,5 @@
-//! Explains a [`Harm`]: a wrong delivery to the state machine, or a server that stops.
+//! Explains a [`Harm`]: a failure that the test harness has seen, such as a wrong delivery or a panic. The `Inquiry`
+//! looks up facts about the run, and `Clues` pass the failure on to the detectors.
 //!
 //! A delivery is an entry or a snapshot that a server hands to its state machine. Each kind of harm has a function here
 //! that collects places, the lines of the student's code that were involved, starting with where the harm was noticed.
@@ -7,7 +8,7 @@
 
 use std::collections::BTreeSet;
 
-use command_text::{deliveries as texts, harm as stops};
+use command_text::{deliveries as delivery_texts, harm as harm_texts};
 use raft_trace_check::internal::{Reach, indexes};
 use raft_trace_check::{Mistake, Violation};
 
@@ -28,6 +29,8 @@ const WRITES_PER_FIELD: usize = 2;
 const UNRELATED_DISTANCE: u64 = 2;
 /// How many of a server's last writes are listed.
 const WRITES_MAX: usize = 4;
+/// A time after every write in the journal.
+const END_OF_RUN_US: u64 = u64::MAX;
 
 pub(in crate::lab_judge) fn explain(inquiry: Inquiry<'_>, harm: &Harm, broken: &[Violation]) -> Explanation {
     let explanation = match harm.kind {
@@ -36,7 +39,7 @@ pub(in crate::lab_judge) fn explain(inquiry: Inquiry<'_>, harm: &Harm, broken: &
         HarmKind::Snapshot => explain_damaged_snapshot(inquiry, harm),
         // These headlines already name the cause.
         HarmKind::Handler | HarmKind::Members | HarmKind::Rpc => Explanation {
-            places: vec![Place::new(stops::did_that(name(harm.server)), &harm.stack)],
+            places: vec![Place::new(harm_texts::did_that(name(harm.server)), &harm.stack)],
             ..Explanation::default()
         },
         _ => explain_stop(inquiry, harm),
@@ -74,6 +77,7 @@ fn explain_disagreement(inquiry: Inquiry<'_>, harm: &Harm, broken: &[Violation])
 /// The change after which an entry first appeared to be at the wrong index.
 fn find_misplacing_write(inquiry: Inquiry<'_>) -> Option<Place> {
     let writes = inquiry.run.journal.all();
+    // `Field::Misplaced` is a flag that the test harness sets to 1 when it first sees such an entry.
     let slot = writes
         .iter()
         .position(|write| write.kind == Field::Misplaced && write.new == 1)?;
@@ -81,7 +85,7 @@ fn find_misplacing_write(inquiry: Inquiry<'_>) -> Option<Place> {
     let change = writes[..slot]
         .iter()
         .rfind(|write| write.server == server && write.kind == Field::Log)?;
-    Some(Place::new(texts::misplaced(name(server)), &change.stack))
+    Some(Place::new(delivery_texts::misplaced(name(server)), &change.stack))
 }
 
 /// Explains a skipped or repeated entry.
@@ -113,7 +117,10 @@ fn explain_disorder(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
 }
 
 fn explain_damaged_snapshot(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
-    let mut places = vec![Place::new(texts::handed_it_over(name(harm.server)), &harm.stack)];
+    let mut places = vec![Place::new(
+        delivery_texts::handed_it_over(name(harm.server)),
+        &harm.stack,
+    )];
     places.extend(
         inquiry
             .last_snapshot(harm.server)
@@ -128,7 +135,10 @@ fn last_erasure(inquiry: Inquiry<'_>, server: usize) -> Option<Place> {
     let mut writes = inquiry.run.journal.all().iter();
     let erasure = writes
         .rfind(|write| (write.server, write.kind, write.new) == (server, Field::SavedSnapshot, 0) && write.old > 0)?;
-    Some(Place::new(texts::saved_without_snapshot(name(server)), &erasure.stack))
+    Some(Place::new(
+        delivery_texts::saved_without_snapshot(name(server)),
+        &erasure.stack,
+    ))
 }
 
 /// Explains a panic, an exit, an endless loop or a TinyKV `Ready` that cannot be carried out.
@@ -193,7 +203,7 @@ fn removal_of_committed_entry(inquiry: Inquiry<'_>, harm: &Harm) -> Option<Mista
     let run = inquiry.run;
     let server = inquiry.final_state(harm.server)?;
     let missing = server.log.last_index() + 1;
-    let commit = run.journal.last(harm.server, u64::MAX, Field::Commit)?;
+    let commit = run.journal.last(harm.server, END_OF_RUN_US, Field::Commit)?;
     let frames = run.outline.frames(&harm.stack);
     let uses_commit = frames.iter().any(|frame| frame.function_uses(commit.name()));
     if harm.index_out_of_range()? < 0 || server.commit? < missing || !uses_commit {
@@ -229,7 +239,7 @@ fn describe_initial_values(writes: &[&Write]) -> String {
         } else {
             write.field.clone()
         };
-        lines += &stops::started_with(name(write.server), field, write.new);
+        lines += &harm_texts::started_with(name(write.server), field, write.new);
     }
     lines
 }

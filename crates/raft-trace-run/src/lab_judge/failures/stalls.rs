@@ -146,7 +146,8 @@ fn describe_observations(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stu
     observations
 }
 
-/// Both messages, and where the sender had last changed its progress for the receiver when it sent the request.
+/// The lines behind a request and a reply that keep repeating, and the lines that last set the sender's `nextIndex` and
+/// `matchIndex` for the receiver.
 fn exchange_places(inquiry: Inquiry<'_>, exchange: &Exchange) -> Vec<Place> {
     let mut places = Vec::new();
     if let Some(reply) = &exchange.reply {
@@ -182,8 +183,8 @@ fn last_campaign_places(inquiry: Inquiry<'_>) -> Vec<Place> {
     ]
 }
 
-/// The violation behind a follower that cannot catch up because it has committed an entry that the leader lacks. It is
-/// right to keep that entry, so the bug is whatever let the two logs diverge.
+/// The violation behind a follower that cannot catch up because it has committed an entry that the leader lacks. The
+/// follower is right to keep that entry, so the bug is whatever let the two logs diverge.
 fn find_lost_commit<'a>(inquiry: Inquiry<'_>, stall: &Stall, broken: &'a [Violation]) -> Option<&'a Violation> {
     let KeptEntries { event, last } = kept_entries(inquiry, stall)?;
     let kinds = [Guarantee::LeaderCompleteness, Guarantee::StateMachineSafety];
@@ -226,7 +227,7 @@ fn explain_unapplied_entries(inquiry: Inquiry<'_>, stuck: &Stuck) -> Option<Expl
     let Inquiry { run, history, end_us } = inquiry;
     let server = stuck.lagging?;
     let end = history.state(history.events().len());
-    let leader = end.servers().iter().find(|server| server.role == Role::Leader)?;
+    let leader = end.servers().iter().find(|other| other.role == Role::Leader)?;
     let applied = run.journal.last(server, end_us, Field::Applied)?;
     let committed = run.journal.last(server, end_us, Field::Commit)?;
 
