@@ -110,7 +110,8 @@ fn zone_offset_s(zone: &str) -> Option<i64> {
         Some(b'-') => -1,
         _ => return Some(0),
     };
-    let digits: String = zone.chars().filter(char::is_ascii_digit).collect();
+    let offset = zone[1..].chars().take_while(|&c| c.is_ascii_digit() || c == ':');
+    let digits: String = offset.filter(char::is_ascii_digit).collect();
     let hours: i64 = digits.get(0..2).unwrap_or("0").parse().ok()?;
     let minutes: i64 = digits.get(2..4).unwrap_or("0").parse().ok()?;
     Some(sign * (hours * 3600 + minutes * 60))
@@ -142,7 +143,7 @@ mod tests {
         for (text, same) in [
             ("2016-12-31T23:59:60.5Z", "2017-01-01T00:00:00.5Z"),
             ("2023-02-30T00:00:00Z", "2023-03-02T00:00:00Z"),
-            ("2024-03-01T00:00:00+08", "2024/02/29 16:00:00 and more"),
+            ("2024-03-01T00:00:00+08 pid 42", "2024/02/29 16:00:00 and more"),
         ] {
             assert_eq!(parse_date(text), Some(parse_date(same).expect("a date")), "{text}");
         }
