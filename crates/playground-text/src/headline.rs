@@ -74,7 +74,7 @@ crate::texts! {
     cannot_commit(leader) = "{leader:name} accepts writes but cannot commit them.", "{leader:name} 仍接受写入，但不过半，无法提交。";
     deaf(leader) = "{leader:name} leads, but too few replies can reach it.", "{leader:name} 是 Leader，却收不到足够的响应。";
     still_heard = "Its heartbeats still arrive, so its followers don’t time out.", "它的心跳仍能送达，所以 Follower 不会超时。";
-    paused(leader) = "The leader, {leader:name}, is paused and sends no heartbeats.", "Leader {leader:name} 被暂停了，不再发心跳。";
+    paused(leader) = "{leader:name} was paused as leader and sends no heartbeats.", "{leader:name} 在担任 Leader 时被暂停，不再发心跳。";
     outdated(leader) = "{leader:name} still acts as leader, but a newer term has begun.", "{leader:name} 还以 Leader 自居，但新的任期已经开始。";
     split(new, old) = "{new:name} leads, but {old:name} is cut off and unaware.", "{new:name} 是新的 Leader，被隔离的 {old:name} 还不知道。";
     has_not_heard(new, old) = "{new:name} leads, but {old:name} has not heard yet.", "{new:name} 是新的 Leader，{old:name} 还没收到消息。";
