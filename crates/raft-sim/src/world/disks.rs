@@ -31,7 +31,12 @@ impl World {
             return;
         }
         // A stalled disk keeps the write, which is scheduled again when the stall ends.
-        if server.disk.hold_if_stalled(done).is_none() {
+        let Some(done) = server.disk.hold_if_stalled(done) else {
+            return;
+        };
+        // If a stall has just ended, the older writes that it held are still in the queue. They finish first.
+        if server.disk.writes().next().is_some_and(|(oldest, ..)| oldest < seq) {
+            self.queue.schedule(self.now, done);
             return;
         }
         if server.disk.take_failure() {

@@ -1,7 +1,7 @@
 //! Disk writes that fail, and *torn* writes, which a crash interrupts halfway.
 
 use raft_core::Random;
-use raft_sim::{ClientId, Command, Config, EventKind, NodeId, Workload};
+use raft_sim::{ClientId, Command, Config, EventKind, NodeId, Workload, World};
 
 use super::watched::{SECOND, Watched, three_servers};
 
@@ -115,4 +115,30 @@ fn disk_errors_break_no_property() {
     }
     assert!(failed > 50, "only {failed} writes failed");
     assert!(torn > 50, "only {torn} writes were torn");
+}
+
+#[test]
+fn a_stall_can_end_between_two_writes_that_finish_together() {
+    let mut config = three_servers();
+    config.servers = 1;
+    config.disk.write_us_min = config.disk.write_us_max;
+    config.network.latency_us_min = config.network.latency_us_max;
+    let mut world = World::new(config, 1);
+    let server = NodeId(1);
+    world.advance_to(world.now().after_us(SECOND), &mut ());
+    world.command(&Command::StallDisk { server }, &mut ());
+    for client in 1..=2 {
+        world.command(&Command::put(ClientId(client), "x", "1"), &mut ());
+    }
+
+    for steps in 0..10 {
+        let mut fork = world.clone();
+        fork.command(&Command::UnstallDisk { server }, &mut ());
+        fork.advance_to(fork.now().after_us(SECOND), &mut ());
+        assert!(
+            fork.clients().iter().all(|client| client.call().is_none()),
+            "after {steps} steps"
+        );
+        world.step(&mut ());
+    }
 }
