@@ -41,17 +41,21 @@ func (s *solution) checkWithAdditions() error {
 		}
 
 		known := len(s.missing)
-		for _, problem := range problems {
-			if found := missingPattern.FindStringSubmatch(problem.Msg); found != nil {
-				s.missing[found[1]] = true
-			}
-		}
+		s.noteUndeclaredNames(problems)
 		s.noteAssertedMethods()
 		if len(s.missing) == known {
 			return s.explain(problems)
 		}
 		if _, err := s.loadAll(); err != nil {
 			return err
+		}
+	}
+}
+
+func (s *solution) noteUndeclaredNames(problems []types.Error) {
+	for _, problem := range problems {
+		if found := missingPattern.FindStringSubmatch(problem.Msg); found != nil {
+			s.missing[found[1]] = true
 		}
 	}
 }
@@ -105,11 +109,18 @@ func (s *solution) linesUsingAdditions() (lines []string) {
 }
 
 func (s *solution) isAddedValue(object types.Object) bool {
-	_, hasValue := object.(*types.Var)
-	if function, isFunction := object.(*types.Func); isFunction {
-		hasValue = function.Type().(*types.Signature).Results().Len() > 0
+	return yieldsValue(object) && slices.Contains(s.replacedFolders, path.Dir(s.lineOf(object.Pos())))
+}
+
+func yieldsValue(object types.Object) bool {
+	switch object.(type) {
+	case *types.Var:
+		return true
+	case *types.Func:
+		return object.Type().(*types.Signature).Results().Len() > 0
+	default:
+		return false
 	}
-	return hasValue && slices.Contains(s.replacedFolders, path.Dir(s.lineOf(object.Pos())))
 }
 
 // replace notes that a stand-in takes the place of a folder, if the project has that folder.

@@ -207,19 +207,25 @@ func (s *solution) redirectImports(p *pkg, f *file) error {
 	// Go backwards, so that an edit does not move the imports that are still to come.
 	for i := len(f.syntax.Imports) - 1; i >= 0; i-- {
 		spec := f.syntax.Imports[i]
-		imported, _ := strconv.Unquote(spec.Path.Value)
-		// A blank import is only there for its side effects, such as a profiler, so a harmless package replaces it.
-		target := "errors"
-		if spec.Name == nil || spec.Name.Name != "_" || slices.Contains(keptBlankImports, imported) {
-			var err error
-			target, err = s.resolve(p, imported)
-			if err != nil {
-				return err
-			}
+		target, err := s.importTarget(p, spec)
+		if err != nil {
+			return err
 		}
 		text = text[:s.offset(spec.Path.Pos())] + strconv.Quote(target) + text[s.offset(spec.Path.End()):]
 	}
 	return s.setText(f, text)
+}
+
+// importTarget returns the path to import instead. A blank import is only there for its side effects, such as a
+// profiler, so a harmless package replaces it.
+func (s *solution) importTarget(importer *pkg, spec *ast.ImportSpec) (string, error) {
+	// The parser has already checked the string literal.
+	imported, _ := strconv.Unquote(spec.Path.Value)
+	isBlank := spec.Name != nil && spec.Name.Name == "_"
+	if isBlank && !slices.Contains(keptBlankImports, imported) {
+		return "errors", nil
+	}
+	return s.resolve(importer, imported)
 }
 
 // resolve returns an import's path in the new module.
@@ -229,19 +235,32 @@ func (s *solution) resolve(importer *pkg, imported string) (string, error) {
 		if err := s.replace(s.folderOf(importer, imported), standIn); err != nil {
 			return "", err
 		}
-		imported = s.kit(standIn)
-	} else if !isFolder(filepath.Join(goRoot(), "src", imported)) || build.IsLocalImport(imported) {
-		if folder := s.folderOf(importer, imported); folder != "" {
-			p, err := s.load(folder)
-			if err != nil {
-				return "", err
-			}
-			return p.path, nil
-		}
-		s.hasDependencies = true
+		return s.addExternal(s.kit(standIn)), nil
 	}
+	if isStandardLibrary(imported) {
+		return s.addExternal(imported), nil
+	}
+
+	folder := s.folderOf(importer, imported)
+	if folder == "" {
+		s.hasDependencies = true
+		return s.addExternal(imported), nil
+	}
+	p, err := s.load(folder)
+	if err != nil {
+		return "", err
+	}
+	return p.path, nil
+}
+
+// addExternal records an import that is not loaded from the project, and returns its path.
+func (s *solution) addExternal(imported string) string {
 	s.external = append(s.external, imported)
-	return imported, nil
+	return imported
+}
+
+func isStandardLibrary(imported string) bool {
+	return isFolder(filepath.Join(goRoot(), "src", imported)) && !build.IsLocalImport(imported)
 }
 
 // folderOf returns an imported package's folder, or an empty string if the package is not part of the project.
@@ -249,10 +268,10 @@ func (s *solution) folderOf(importer *pkg, imported string) string {
 	if build.IsLocalImport(imported) {
 		return filepath.Join(importer.folder, imported)
 	}
-	if rest, isInModule := strings.CutPrefix(imported+"/", s.module.name+"/"); isInModule && s.module.folder != "" {
-		return filepath.Join(s.module.folder, rest)
-	}
 	if s.module.folder != "" {
+		if rest, isInModule := strings.CutPrefix(imported+"/", s.module.name+"/"); isInModule {
+			return filepath.Join(s.module.folder, rest)
+		}
 		return ""
 	}
 

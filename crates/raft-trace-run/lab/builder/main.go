@@ -157,17 +157,20 @@ func (s *solution) checkConstructor(raft *pkg) error {
 	if constructor == nil {
 		return &limit{Kind: "signature"}
 	}
-	if signature, isFunction := constructor.Type().Underlying().(*types.Signature); isFunction {
-		required := signature.Params().Len()
-		if signature.Variadic() {
-			required--
-		}
-		// The tester calls Make(peers, me, persister, applyCh).
-		if required == 4 && signature.Results().Len() == 1 {
-			return nil
-		}
+	signature, isFunction := constructor.Type().Underlying().(*types.Signature)
+	if !isFunction || !fitsTesterCall(signature) {
+		return &limit{Kind: "signature", At: s.lineOf(constructor.Pos())}
 	}
-	return &limit{Kind: "signature", At: s.lineOf(constructor.Pos())}
+	return nil
+}
+
+// fitsTesterCall reports whether a function has the arity for rf := Make(peers, me, persister, applyCh).
+func fitsTesterCall(signature *types.Signature) bool {
+	required := signature.Params().Len()
+	if signature.Variadic() {
+		required--
+	}
+	return required == 4 && signature.Results().Len() == 1
 }
 
 // isWritten reports whether the package has a function or a method of this name with at least one statement.

@@ -47,6 +47,7 @@ var (
 func findModule(folder string) module {
 	found := module{name: "solution", goVersion: goVersionMin, wantedVersion: goVersionMin}
 	for ; folder != filepath.Dir(folder); folder = filepath.Dir(folder) {
+		// A missing or unreadable file names no module, so the search continues.
 		text, _ := os.ReadFile(filepath.Join(folder, "go.mod"))
 		if name := modulePattern.FindSubmatch(text); name != nil {
 			found.folder = folder
@@ -95,12 +96,7 @@ func (s *solution) writeModule() error {
 		return s.write("go.mod", fmt.Sprintf("module %q\n\ngo 1.%d\n", m.name, m.goVersion))
 	}
 
-	// The new module is in another folder, so relative paths in replace directives must become absolute.
-	text := toolchainPattern.ReplaceAllString(m.text, "")
-	text = replacePattern.ReplaceAllStringFunc(text, func(directive string) string {
-		relative := replacePattern.FindStringSubmatch(directive)[1]
-		return "=> " + strconv.Quote(filepath.Join(m.folder, relative))
-	})
+	text := m.relocatedText()
 	if _, err := os.Stat(filepath.Join(m.folder, "vendor", "modules.txt")); err == nil {
 		s.isVendored = true
 		text = m.text
@@ -109,6 +105,7 @@ func (s *solution) writeModule() error {
 		}
 	}
 
+	// A missing go.sum becomes an empty one.
 	sums, _ := os.ReadFile(filepath.Join(m.folder, "go.sum"))
 	if err := s.write("go.sum", string(sums)); err != nil {
 		return err
@@ -116,22 +113,35 @@ func (s *solution) writeModule() error {
 	return s.write("go.mod", text)
 }
 
+// relocatedText returns go.mod for use in another folder: without its toolchain line, and with absolute paths in its
+// replace directives.
+func (m module) relocatedText() string {
+	text := toolchainPattern.ReplaceAllString(m.text, "")
+	return replacePattern.ReplaceAllStringFunc(text, func(directive string) string {
+		relative := replacePattern.FindStringSubmatch(directive)[1]
+		return "=> " + strconv.Quote(filepath.Join(m.folder, relative))
+	})
+}
+
 // kit returns the import path of one of our packages in the new module.
 func (s *solution) kit(name string) string { return s.module.name + "/kit/" + name }
 
 func (s *solution) copyKit(folders []string, imports *strings.Replacer) error {
+	adapt := func(text string) string { return imports.Replace(withBuildConstraint(text)) }
 	for _, folder := range folders {
-		err := s.copyFiles(s.kitFiles, folder, "kit", func(text string) string {
-			if !strings.HasPrefix(text, "//go:build") {
-				text = fmt.Sprintf("//go:build go1.%d\n\n%s", goVersionMin, text)
-			}
-			return imports.Replace(text)
-		})
-		if err != nil {
+		if err := s.copyFiles(s.kitFiles, folder, "kit", adapt); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// withBuildConstraint makes a file ask for goVersionMin, unless it has its own constraint.
+func withBuildConstraint(text string) string {
+	if strings.HasPrefix(text, "//go:build") {
+		return text
+	}
+	return fmt.Sprintf("//go:build go1.%d\n\n%s", goVersionMin, text)
 }
 
 func unchanged(text string) string { return text }

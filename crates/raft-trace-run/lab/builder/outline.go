@@ -56,17 +56,21 @@ func (s *solution) outline() outline {
 				result.Declarations = append(result.Declarations, s.describe(f, syntax))
 			}
 		}
-		for _, name := range p.types.Scope().Names() {
-			owner, isStruct := p.types.Scope().Lookup(name).Type().Underlying().(*types.Struct)
-			if !isStruct {
-				continue
-			}
-			for i := 0; i < owner.NumFields(); i++ {
-				result.Fields[name+"."+owner.Field(i).Name()] = s.lineOf(owner.Field(i).Pos())
-			}
-		}
+		s.addFieldPositions(result.Fields, p)
 	}
 	return result
+}
+
+func (s *solution) addFieldPositions(positions map[string]string, p *pkg) {
+	for _, name := range p.types.Scope().Names() {
+		owner, isStruct := p.types.Scope().Lookup(name).Type().Underlying().(*types.Struct)
+		if !isStruct {
+			continue
+		}
+		for i := 0; i < owner.NumFields(); i++ {
+			positions[name+"."+owner.Field(i).Name()] = s.lineOf(owner.Field(i).Pos())
+		}
+	}
 }
 
 func (s *solution) describe(f *file, syntax ast.Decl) declaration {
@@ -136,12 +140,7 @@ func (s *solution) dataFlow(syntax ast.Decl) dataFlow {
 	ast.Inspect(syntax, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.FuncType:
-			for _, group := range node.Params.List {
-				for _, name := range group.Names {
-					// The Raft itself is no input, whether it is the receiver or a parameter.
-					flow.parameters[s.info.Defs[name]] = types.ExprString(group.Type) != "*Raft"
-				}
-			}
+			flow.addParameters(node)
 		case *ast.AssignStmt:
 			// In a, b = f(), both targets come from the only value.
 			for i, target := range node.Lhs {
@@ -160,6 +159,15 @@ func (s *solution) dataFlow(syntax ast.Decl) dataFlow {
 	return flow
 }
 
+func (d dataFlow) addParameters(function *ast.FuncType) {
+	for _, group := range function.Params.List {
+		for _, name := range group.Names {
+			// The Raft itself is no input, whether it is the receiver or a parameter.
+			d.parameters[d.info.Defs[name]] = types.ExprString(group.Type) != "*Raft"
+		}
+	}
+}
+
 func (d dataFlow) assign(target, value ast.Expr) {
 	if name, isVariable := target.(*ast.Ident); isVariable {
 		variable := d.info.ObjectOf(name)
@@ -170,18 +178,28 @@ func (d dataFlow) assign(target, value ast.Expr) {
 // addInputs adds the fields and parameters in an expression to the line, and follows each variable to its values.
 func (d dataFlow) addInputs(line *codeLine, expression ast.Expr, seen map[types.Object]bool) {
 	ast.Inspect(expression, func(node ast.Node) bool {
-		name, _ := node.(*ast.Ident)
-		if variable, isVariable := d.info.Uses[name].(*types.Var); isVariable && !seen[variable] {
-			seen[variable] = true
-			if variable.IsField() && !slices.Contains(line.Fields, name.Name) {
-				line.Fields = append(line.Fields, name.Name)
-			}
-			line.UsesParameter = line.UsesParameter || d.parameters[variable]
-			for _, value := range d.values[variable] {
-				d.addInputs(line, value, seen)
-			}
+		if name, isName := node.(*ast.Ident); isName {
+			d.addVariable(line, name, seen)
 		}
 		_, isClosure := node.(*ast.FuncLit)
 		return !isClosure
 	})
+}
+
+func (d dataFlow) addVariable(line *codeLine, name *ast.Ident, seen map[types.Object]bool) {
+	variable, isVariable := d.info.Uses[name].(*types.Var)
+	if !isVariable || seen[variable] {
+		return
+	}
+	seen[variable] = true
+
+	if variable.IsField() && !slices.Contains(line.Fields, name.Name) {
+		line.Fields = append(line.Fields, name.Name)
+	}
+	if d.parameters[variable] {
+		line.UsesParameter = true
+	}
+	for _, value := range d.values[variable] {
+		d.addInputs(line, value, seen)
+	}
 }

@@ -73,12 +73,17 @@ func (p *prober) probeList(statements []ast.Stmt) {
 		if createsRaft(statement) {
 			p.insert(statement.Pos(), p.call("Builds", statement)+";")
 		}
-		if exit, isReturn := statement.(*ast.ReturnStmt); isReturn && len(exit.Results) == 0 && statement != p.last {
-			p.insert(exit.Pos(), p.call("Returns", exit)+";")
+		if p.isEarlyBareReturn(statement) {
+			p.insert(statement.Pos(), p.call("Returns", statement)+";")
 		} else if assignsField(statement) || isReturningCall(statement) || storesResult(statement) {
 			p.insert(statement.End(), ";"+p.call("Wrote", statement))
 		}
 	}
+}
+
+func (p *prober) isEarlyBareReturn(statement ast.Stmt) bool {
+	exit, isReturn := statement.(*ast.ReturnStmt)
+	return isReturn && len(exit.Results) == 0 && statement != p.last
 }
 
 // probeHeader probes a statement in the header of a for or an if. A header has room for only one statement, so rf.x++
@@ -127,30 +132,36 @@ func storesResult(statement ast.Stmt) bool {
 }
 
 // createsRaft reports whether a simple statement contains Raft{} or new(Raft).
-func createsRaft(statement ast.Stmt) (found bool) {
+func createsRaft(statement ast.Stmt) bool {
 	switch statement.(type) {
 	case *ast.AssignStmt, *ast.DeclStmt, *ast.ReturnStmt:
-		ast.Inspect(statement, func(node ast.Node) bool {
-			switch node := node.(type) {
-			case *ast.CompositeLit:
-				found = found || node.Type != nil && types.ExprString(node.Type) == "Raft"
-			case *ast.CallExpr:
-				found = found || types.ExprString(node) == "new(Raft)"
-			}
-			return !found
-		})
+		return containsNode(statement, isNewRaft)
 	}
-	return found
+	return false
 }
 
-func hasCall(root ast.Node) (found bool) {
-	if root != nil {
-		ast.Inspect(root, func(node ast.Node) bool {
-			_, isCall := node.(*ast.CallExpr)
-			found = found || isCall
-			return !found
-		})
+func isNewRaft(node ast.Node) bool {
+	switch node := node.(type) {
+	case *ast.CompositeLit:
+		return node.Type != nil && types.ExprString(node.Type) == "Raft"
+	case *ast.CallExpr:
+		return types.ExprString(node) == "new(Raft)"
 	}
+	return false
+}
+
+func hasCall(root ast.Node) bool {
+	return root != nil && containsNode(root, func(node ast.Node) bool {
+		_, isCall := node.(*ast.CallExpr)
+		return isCall
+	})
+}
+
+func containsNode(root ast.Node, matches func(ast.Node) bool) (found bool) {
+	ast.Inspect(root, func(node ast.Node) bool {
+		found = found || matches(node)
+		return !found
+	})
 	return found
 }
 

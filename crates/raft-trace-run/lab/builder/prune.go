@@ -122,15 +122,16 @@ func (s *solution) addNames(names map[string]bool, declaration ast.Decl, in *ast
 		}
 	}
 	ast.Inspect(declaration, func(node ast.Node) bool {
-		if name, ok := node.(*ast.Ident); ok && name.Obj != nil && in.Scope.Lookup(name.Name) == name.Obj {
-			names[name.Name] = true
-		}
-		if selector, ok := node.(*ast.SelectorExpr); ok {
-			s.selected[selector.Sel.Name] = true
-		}
-		// The parser cannot tell whether a key is a field or a constant.
-		if pair, ok := node.(*ast.KeyValueExpr); ok {
-			s.selected[types.ExprString(pair.Key)] = true
+		switch node := node.(type) {
+		case *ast.Ident:
+			if node.Obj != nil && in.Scope.Lookup(node.Name) == node.Obj {
+				names[node.Name] = true
+			}
+		case *ast.SelectorExpr:
+			s.selected[node.Sel.Name] = true
+		case *ast.KeyValueExpr:
+			// The parser cannot tell whether a key is a field or a constant.
+			s.selected[types.ExprString(node.Key)] = true
 		}
 		return true
 	})
@@ -174,14 +175,10 @@ func (s *solution) blankOut(p *pkg, f *file, unused []ast.Decl) string {
 		// Remove the text before a declaration too, because a directive such as go:embed must not stay behind.
 		start := end
 		end = declaration.End()
-		if !slices.Contains(unused, declaration) {
+		if slices.Contains(unused, declaration) {
+			eraseKeepingLines(text[s.offset(start):s.offset(end)])
+		} else {
 			s.addNames(used, declaration, f.syntax)
-			continue
-		}
-		for i := s.offset(start); i < s.offset(end); i++ {
-			if text[i] != '\n' {
-				text[i] = ' '
-			}
 		}
 	}
 
@@ -190,6 +187,19 @@ func (s *solution) blankOut(p *pkg, f *file, unused []ast.Decl) string {
 	if result == f.text {
 		return result
 	}
+	return s.blankUnusedImports(p, f, result, used)
+}
+
+func eraseKeepingLines(text []byte) {
+	for i := range text {
+		if text[i] != '\n' {
+			text[i] = ' '
+		}
+	}
+}
+
+// blankUnusedImports edits text, which must have the same offsets as the file.
+func (s *solution) blankUnusedImports(p *pkg, f *file, text string, used map[string]bool) string {
 	// Go backward, so that an edit does not shift the offsets of the remaining imports.
 	for i := len(f.syntax.Imports) - 1; i >= 0; i-- {
 		spec := f.syntax.Imports[i]
@@ -199,10 +209,10 @@ func (s *solution) blankOut(p *pkg, f *file, unused []ast.Decl) string {
 			name = spec.Name.Name
 		}
 		if !used[name] && name != "." {
-			result = result[:s.offset(spec.Pos())] + "_ " + result[s.offset(spec.Path.Pos()):]
+			text = text[:s.offset(spec.Pos())] + "_ " + text[s.offset(spec.Path.Pos()):]
 		}
 	}
-	return result
+	return text
 }
 
 // decorationPattern matches the parts of an import path that are not in the package's name, as in go-yaml or yaml.v3.

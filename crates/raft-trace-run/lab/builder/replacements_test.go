@@ -13,19 +13,7 @@ import (
 // A new Go that adds to one of these packages fails here, until the new name is kept or has a stand-in.
 func TestEveryNameInTheReviewedPackagesIsKeptOrReplaced(t *testing.T) {
 	t.Parallel()
-	// Type-checking this source loads package sim (the first import) and the packages that it stands in for.
-	source := `package subject
-
-import (. "course/kit/sim"; "context"; "maps"; "math/rand"; "sync"; "time"; %s)
-
-var _, _, _, _, _, _ = Yield, context.TODO, maps.Clone[map[int]int], rand.Int, sync.NewCond, time.Now
-%s`
-	if installedVersion >= 22 {
-		source = fmt.Sprintf(source, `v2 "math/rand/v2"`, "var _ = v2.Int")
-	} else {
-		source = fmt.Sprintf(source, "", "")
-	}
-	imports := importsOf(t, source)
+	imports := importsOf(t, reviewedPackagesSource())
 
 	sim := imports[0].Scope()
 	for _, real := range imports[1:] {
@@ -34,16 +22,34 @@ var _, _, _, _, _, _ = Yield, context.TODO, maps.Clone[map[int]int], rand.Int, s
 			if !object.Exported() {
 				continue
 			}
-			if refused := refusal(object); refused != "" {
-				t.Errorf("%s is neither kept nor replaced", refused)
-			}
-			// A replacement with a dot, such as Rand().Intn, is a method of Go's own generator and needs no check.
-			standIn, _ := strings.CutPrefix(replacement(object), "_sim.")
-			if standIn != "" && !strings.Contains(standIn, ".") {
-				checkStandIn(t, object, sim.Lookup(standIn))
-			}
+			checkKeptOrReplaced(t, object, sim)
 		}
 	}
+}
+
+func checkKeptOrReplaced(t *testing.T, object types.Object, sim *types.Scope) {
+	if refused := refusal(object); refused != "" {
+		t.Errorf("%s is neither kept nor replaced", refused)
+	}
+	// A replacement with a dot, such as Rand().Intn, is a method of Go's own generator and needs no check.
+	standIn, _ := strings.CutPrefix(replacement(object), "_sim.")
+	if standIn != "" && !strings.Contains(standIn, ".") {
+		checkStandIn(t, object, sim.Lookup(standIn))
+	}
+}
+
+// reviewedPackagesSource returns a file that imports package sim first, and then the packages that it stands in for.
+func reviewedPackagesSource() string {
+	source := `package subject
+
+import (. "course/kit/sim"; "context"; "maps"; "math/rand"; "sync"; "time"; %s)
+
+var _, _, _, _, _, _ = Yield, context.TODO, maps.Clone[map[int]int], rand.Int, sync.NewCond, time.Now
+%s`
+	if installedVersion >= 22 {
+		return fmt.Sprintf(source, `v2 "math/rand/v2"`, "var _ = v2.Int")
+	}
+	return fmt.Sprintf(source, "", "")
 }
 
 // importsOf type-checks a file that may import package sim.
@@ -72,6 +78,18 @@ func checkStandIn(t *testing.T, real, standIn types.Object) {
 		return
 	}
 
+	for _, member := range methodsAndFields(real) {
+		if member.Exported() {
+			own, _, _ := types.LookupFieldOrMethod(standIn.Type(), true, nil, member.Name())
+			checkStandIn(t, member, own)
+		}
+	}
+	if types.Comparable(real.Type()) && !types.Comparable(standIn.Type()) {
+		t.Errorf("the stand-in for %v cannot be compared", real.Type())
+	}
+}
+
+func methodsAndFields(real types.Object) []types.Object {
 	var members []types.Object
 	methods := types.NewMethodSet(types.NewPointer(real.Type()))
 	for i := 0; i < methods.Len(); i++ {
@@ -81,15 +99,7 @@ func checkStandIn(t *testing.T, real, standIn types.Object) {
 	for i := 0; i < fields.NumFields(); i++ {
 		members = append(members, fields.Field(i))
 	}
-	for _, member := range members {
-		if member.Exported() {
-			own, _, _ := types.LookupFieldOrMethod(standIn.Type(), true, nil, member.Name())
-			checkStandIn(t, member, own)
-		}
-	}
-	if types.Comparable(real.Type()) && !types.Comparable(standIn.Type()) {
-		t.Errorf("the stand-in for %v cannot be compared", real.Type())
-	}
+	return members
 }
 
 // shape spells a type without the names of packages and parameters.

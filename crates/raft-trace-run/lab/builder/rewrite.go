@@ -62,11 +62,13 @@ func (r *rewriter) rewrittenRange(root ast.Node, from, to int) string {
 			return true
 		}
 		replaced := r.replace(node)
-		if replaced != "" {
-			text.WriteString(r.file.text[from:r.offset(node.Pos())] + replaced + r.lineDirective(node.End()))
-			from = r.offset(node.End())
+		if replaced == "" {
+			return true
 		}
-		return replaced == ""
+		text.WriteString(r.file.text[from:r.offset(node.Pos())] + replaced + r.lineDirective(node.End()))
+		from = r.offset(node.End())
+		// The replacement already includes the node's children.
+		return false
 	})
 	return text.String() + r.file.text[from:to]
 }
@@ -109,34 +111,38 @@ func (r *rewriter) replace(node ast.Node) string {
 
 // isOnlyReplaced reports whether an import would be unused after the rewriting.
 func (r *rewriter) isOnlyReplaced(spec *ast.ImportSpec) bool {
-	path, _ := strconv.Unquote(spec.Path.Value)
-	replacedUses, keptUses := 0, 0
-	count := func(object types.Object) {
-		if replacement(object) != "" {
-			replacedUses++
-		} else {
-			keptUses++
+	uses := r.usesOfImport(spec)
+	for _, object := range uses {
+		if replacement(object) == "" {
+			return false
 		}
 	}
+	return len(uses) > 0
+}
+
+// usesOfImport returns the objects that the file refers to through an import.
+func (r *rewriter) usesOfImport(spec *ast.ImportSpec) (uses []types.Object) {
+	// The parser has already checked the string literal.
+	path, _ := strconv.Unquote(spec.Path.Value)
 	ast.Inspect(r.file.syntax, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.SelectorExpr:
 			qualifier, _ := node.X.(*ast.Ident)
 			if imported, isQualified := r.info.Uses[qualifier].(*types.PkgName); isQualified {
 				if imported.Pos() == spec.Pos() {
-					count(r.info.Uses[node.Sel])
+					uses = append(uses, r.info.Uses[node.Sel])
 				}
 				return false
 			}
 		case *ast.Ident:
 			isDotImport := spec.Name != nil && spec.Name.Name == "."
 			if object := r.info.Uses[node]; isDotImport && isPackageLevel(object) && object.Pkg().Path() == path {
-				count(object)
+				uses = append(uses, object)
 			}
 		}
 		return true
 	})
-	return replacedUses > 0 && keptUses == 0
+	return uses
 }
 
 // shareVariables returns an initializer that shows package sim the file's package variables that can lead to a

@@ -17,13 +17,17 @@ import (
 // toward a bound calls Count, which allows many more iterations than Loop.
 func (r *rewriter) forStatement(loop *ast.ForStmt) string {
 	call := "_sim.Loop()"
-	comparison, _ := loop.Cond.(*ast.BinaryExpr)
-	bounds := []token.Token{token.LSS, token.LEQ, token.GTR, token.GEQ}
-	if loop.Post != nil && comparison != nil && slices.Contains(bounds, comparison.Op) {
+	if countsTowardBound(loop) {
 		call = "_sim.Count()"
 	}
 	header := r.rewrittenRange(loop, r.offset(loop.Pos()), r.offset(loop.Body.Pos()))
 	return header + "{" + call + ";" + r.block(loop.Body) + "}"
+}
+
+func countsTowardBound(loop *ast.ForStmt) bool {
+	comparison, isBinary := loop.Cond.(*ast.BinaryExpr)
+	bounds := []token.Token{token.LSS, token.LEQ, token.GTR, token.GEQ}
+	return loop.Post != nil && isBinary && slices.Contains(bounds, comparison.Op)
 }
 
 func (r *rewriter) block(body *ast.BlockStmt) string {
@@ -34,17 +38,28 @@ func (r *rewriter) block(body *ast.BlockStmt) string {
 //
 //	{_simFunction := f; _simArgument0 := x; _sim.Go(func(){ _simFunction(_simArgument0, 1) })}
 func (r *rewriter) goStatement(call *ast.CallExpr) string {
-	setup := ""
-	function := r.rewritten(call.Fun)
-	// Built-in and generic functions cannot be stored in a variable.
-	if r.builtin(call) == "close" {
-		function = "_sim.Close"
-	} else if r.builtin(call) == "" && !r.isGeneric(call.Fun) {
-		setup = "_simFunction := " + function + ";"
-		function = "_simFunction"
-	}
+	functionSetup, function := r.goFunction(call)
+	argsSetup, args := r.goArguments(call)
+	body := r.lineDirective(call.Pos()) + function + "(" + strings.Join(args, ",") + ")"
+	return "{" + functionSetup + argsSetup + "_sim.Go(func(){" + body + "})}"
+}
 
-	var args []string
+// goFunction returns the statement that evaluates a go statement's function, if any, and the expression to call.
+func (r *rewriter) goFunction(call *ast.CallExpr) (setup, function string) {
+	function = r.rewritten(call.Fun)
+	switch builtin := r.builtin(call); {
+	case builtin == "close":
+		return "", "_sim.Close"
+	case builtin != "" || r.isGeneric(call.Fun):
+		// Built-in and generic functions cannot be stored in a variable.
+		return "", function
+	default:
+		return "_simFunction := " + function + ";", "_simFunction"
+	}
+}
+
+// goArguments returns the statements that evaluate a go statement's arguments, and the expressions to pass.
+func (r *rewriter) goArguments(call *ast.CallExpr) (setup string, args []string) {
 	for _, arg := range call.Args {
 		checked := r.info.Types[arg]
 		// A constant has no type of its own to give to a variable.
@@ -59,9 +74,7 @@ func (r *rewriter) goStatement(call *ast.CallExpr) string {
 	if call.Ellipsis.IsValid() {
 		args[len(args)-1] += "..."
 	}
-
-	body := r.lineDirective(call.Pos()) + function + "(" + strings.Join(args, ",") + ")"
-	return "{" + setup + "_sim.Go(func(){" + body + "})}"
+	return setup, args
 }
 
 // argumentVariables names the variables that hold an argument. A call with several results needs one for each.
@@ -193,16 +206,22 @@ func (r *rewriter) receiveCase(statement ast.Stmt, name string) (operation, assi
 	var received ast.Expr
 	if assign, isAssigned := statement.(*ast.AssignStmt); isAssigned {
 		received = assign.Rhs[0]
-		var targets []string
-		for _, target := range assign.Lhs {
-			targets = append(targets, r.rewritten(target))
-		}
-		results := []string{name + ".Value()", name + ".OK"}[:len(targets)]
-		if slices.ContainsFunc(targets, func(target string) bool { return target != "_" }) {
-			assignment = strings.Join(targets, ",") + assign.Tok.String() + strings.Join(results, ",") + ";"
-		}
+		assignment = r.receiveAssignment(assign, name)
 	} else {
 		received = statement.(*ast.ExprStmt).X
 	}
 	return "_sim.ReceiveCase(" + r.rewritten(withoutParentheses(received).(*ast.UnaryExpr).X) + ")", assignment
+}
+
+// receiveAssignment assigns the results of the named case. It returns an empty string if all targets are blank.
+func (r *rewriter) receiveAssignment(assign *ast.AssignStmt, name string) string {
+	var targets []string
+	for _, target := range assign.Lhs {
+		targets = append(targets, r.rewritten(target))
+	}
+	if !slices.ContainsFunc(targets, func(target string) bool { return target != "_" }) {
+		return ""
+	}
+	results := []string{name + ".Value()", name + ".OK"}[:len(targets)]
+	return strings.Join(targets, ",") + assign.Tok.String() + strings.Join(results, ",") + ";"
 }

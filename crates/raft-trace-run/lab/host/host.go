@@ -11,6 +11,7 @@ import (
 	"encoding/json"
 	"log"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -60,12 +61,7 @@ func Main(adapter Adapter) {
 	lines := bufio.NewScanner(os.Stdin)
 	answers := json.NewEncoder(sim.Answers)
 	for lines.Scan() {
-		words := strings.Fields(lines.Text())
-		numbers := make([]int, len(words)-1)
-		for i := range numbers {
-			numbers[i], _ = strconv.Atoi(words[i+1])
-		}
-		result := c.execute(words[0], numbers)
+		result := c.execute(parseInput(lines.Text()))
 		if result == nil {
 			continue
 		}
@@ -73,6 +69,16 @@ func Main(adapter Adapter) {
 			return
 		}
 	}
+}
+
+// parseInput does not check for errors, because only our own command writes these lines.
+func parseInput(line string) (command string, numbers []int) {
+	words := strings.Fields(line)
+	numbers = make([]int, len(words)-1)
+	for i := range numbers {
+		numbers[i], _ = strconv.Atoi(words[i+1])
+	}
+	return words[0], numbers
 }
 
 // execute carries out one input line and returns its answer, or nil if it has none. The first number is always the
@@ -129,7 +135,8 @@ func (c *cluster) wait(now, until int64, running int) *answer {
 			due = min(due, at)
 		}
 		for index, server := range c.servers {
-			if server == nil || running>>index&1 == 0 {
+			isRunning := running&(1<<index) != 0
+			if server == nil || !isRunning {
 				continue
 			}
 			if server.hasNews || currentHarm() != nil {
@@ -185,21 +192,33 @@ func (c *cluster) addClusterFields(reported *answer) *answer {
 	c.printed = nil
 	reported.Writes = runJournal.writes
 	runJournal.writes = nil
-
-	// NextUs is the earliest time at which a wait can have a result. News is due at once.
-	consider := func(at int64, exists bool) {
-		if us := roundUpToUs(at); exists && (reported.NextUs == nil || us < *reported.NextUs) {
-			reported.NextUs = &us
-		}
-	}
-	consider(sim.Shared.NextTimer())
-	for _, server := range c.servers {
-		if server != nil {
-			consider(server.NextTimer())
-			consider(0, server.hasNews)
-		}
-	}
+	reported.NextUs = c.nextEventUs()
 	return reported
+}
+
+// nextEventUs returns the earliest time at which a wait can have a result, or nil if nothing is pending.
+func (c *cluster) nextEventUs() *int64 {
+	times := make([]int64, 0, 1+2*serversMax)
+	if at, exists := sim.Shared.NextTimer(); exists {
+		times = append(times, at)
+	}
+	for _, server := range c.servers {
+		if server == nil {
+			continue
+		}
+		if at, exists := server.NextTimer(); exists {
+			times = append(times, at)
+		}
+		if server.hasNews {
+			// News is due at once.
+			times = append(times, 0)
+		}
+	}
+	if len(times) == 0 {
+		return nil
+	}
+	earliest := roundUpToUs(slices.Min(times))
+	return &earliest
 }
 
 func roundUpToUs(ns int64) int64 { return (ns + microsecond - 1) / microsecond }

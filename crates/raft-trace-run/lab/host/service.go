@@ -87,13 +87,13 @@ func (s *Server) Apply(index int, command any, sent sim.Sent) {
 		return
 	}
 	this := s.newDelivery("entry", index, sent)
-	last := s.last
 	this.command = command
-	s.hasNews = true
 	if number, isOurs := command.(int); isOurs {
 		this.Promised = Promises[number].Index
 	}
+	s.hasNews = true
 
+	last := s.last
 	first, isKnown := firstApplied[index]
 	switch {
 	case index > last.Index+1:
@@ -142,7 +142,8 @@ func judgeRepeat(this, last Delivery) {
 // noteDeliveryAfterGap handles a delivery while a gap waits to be reported. If it has a skipped index, as 2 does in 1,
 // 3, 2, the entries were reordered rather than lost.
 func (s *Server) noteDeliveryAfterGap(index int, sent sim.Sent) {
-	if !s.gap.IsOvertaken && s.last.Index < index && index < s.gap.This.Index {
+	wasSkipped := s.last.Index < index && index < s.gap.This.Index
+	if wasSkipped && !s.gap.IsOvertaken {
 		s.gap.IsOvertaken = true
 		s.gap.SendersDiffer = sent.Task != s.gap.This.sender
 		s.gap.LateAt = sent.Site.Lines()

@@ -125,10 +125,8 @@ func (w *watched) compareFields(value reflect.Value, onChange func(Write)) {
 // except for an atomic's value, and a struct that is nested in its own type, which could be a cycle.
 func (w *watched) listFields() {
 	w.parts = make([]*watched, w.valueType.NumField())
-	for outer := w.outer; outer != nil; outer = outer.outer {
-		if outer.valueType == w.valueType {
-			return
-		}
+	if w.isNestedInOwnType() {
+		return
 	}
 	for i := range w.parts {
 		switch name := w.valueType.Field(i).Name; {
@@ -138,6 +136,15 @@ func (w *watched) listFields() {
 			w.parts[i] = &watched{path: w.path, outer: w}
 		}
 	}
+}
+
+func (w *watched) isNestedInOwnType() bool {
+	for outer := w.outer; outer != nil; outer = outer.outer {
+		if outer.valueType == w.valueType {
+			return true
+		}
+	}
+	return false
 }
 
 // compareLog compares entries by their terms. From [1 1 2] to [1 1 3 3], the Write has Old 3, New 4 and Kept 2.
@@ -181,17 +188,25 @@ func termField(list reflect.Type) (slot int, isLog bool) {
 	if entry.Kind() == reflect.Pointer {
 		entry = entry.Elem()
 	}
-
-	slot = -1
-	hasCommand := false
-	for i := 0; entry.Kind() == reflect.Struct && i < entry.NumField(); i++ {
-		field := entry.Field(i)
-		kind := field.Type.Kind()
-		isInteger := kind >= reflect.Int && kind <= reflect.Uint64
-		if slot < 0 && isInteger && strings.Contains(strings.ToLower(field.Name), "term") {
-			slot = i
-		}
-		hasCommand = hasCommand || kind == reflect.Interface || kind == reflect.Slice && field.Name == "Data"
+	if entry.Kind() != reflect.Struct {
+		return -1, false
 	}
-	return slot, slot >= 0 && hasCommand
+
+	fields := make([]reflect.StructField, entry.NumField())
+	for i := range fields {
+		fields[i] = entry.Field(i)
+	}
+	slot = slices.IndexFunc(fields, holdsTerm)
+	return slot, slot >= 0 && slices.ContainsFunc(fields, holdsCommand)
+}
+
+func holdsTerm(field reflect.StructField) bool {
+	kind := field.Type.Kind()
+	isInteger := kind >= reflect.Int && kind <= reflect.Uint64
+	return isInteger && strings.Contains(strings.ToLower(field.Name), "term")
+}
+
+func holdsCommand(field reflect.StructField) bool {
+	kind := field.Type.Kind()
+	return kind == reflect.Interface || (kind == reflect.Slice && field.Name == "Data")
 }

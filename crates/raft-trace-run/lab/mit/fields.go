@@ -57,19 +57,28 @@ func (p *path) fieldIn(value reflect.Value) reflect.Value {
 		case name == "0" && value.Kind() == reflect.Slice && value.Len() > 0:
 			value = value.Index(0)
 		case value.Kind() == reflect.Struct:
-			if p.slots[i].owner != value.Type() {
-				field, _ := value.Type().FieldByName(name)
-				p.slots[i] = slot{value.Type(), field.Index}
-			}
-			if p.slots[i].index == nil {
-				return reflect.Value{}
-			}
-			value, _ = value.FieldByIndexErr(p.slots[i].index)
+			value = p.slots[i].read(value, name)
 		default:
 			return reflect.Value{}
 		}
 	}
 	return dereference(value)
+}
+
+// read returns a struct's named field. The value is invalid if the field is missing or behind a nil embedded pointer.
+func (s *slot) read(owner reflect.Value, name string) reflect.Value {
+	if s.owner != owner.Type() {
+		found, _ := owner.Type().FieldByName(name)
+		*s = slot{owner: owner.Type(), index: found.Index}
+	}
+	if s.index == nil {
+		return reflect.Value{}
+	}
+	value, err := owner.FieldByIndexErr(s.index)
+	if err != nil {
+		return reflect.Value{}
+	}
+	return value
 }
 
 // intIn reads the field as an integer and adds the offset. It treats a missing field as 0.
@@ -113,7 +122,7 @@ func asInt(value reflect.Value) int {
 func isTrue(value reflect.Value) bool { return value.Kind() == reflect.Bool && value.Bool() }
 
 func isInt(t reflect.Type) bool {
-	return t.Kind() >= reflect.Int && t.Kind() <= reflect.Uint64 || isAtomicInt(t)
+	return (t.Kind() >= reflect.Int && t.Kind() <= reflect.Uint64) || isAtomicInt(t)
 }
 
 func isAtomicInt(t reflect.Type) bool {
@@ -142,14 +151,22 @@ func fieldsOf(root reflect.Type) (fields []field) {
 		}
 		seen[outer.t] = true
 		for i := 0; i < outer.t.NumField(); i++ {
-			inner := outer.t.Field(i)
-			name := strings.ToLower(strings.ReplaceAll(inner.Name, "_", ""))
-			found := field{strings.TrimPrefix(outer.path+"."+inner.Name, "."), name, dereferenceType(inner.Type)}
+			found := outer.child(i)
 			fields = append(fields, found)
 			queue = append(queue, found)
 		}
 	}
 	return fields
+}
+
+// child returns field i of a field that is itself a struct.
+func (f field) child(i int) field {
+	inner := f.t.Field(i)
+	return field{
+		path: strings.TrimPrefix(f.path+"."+inner.Name, "."),
+		name: strings.ToLower(strings.ReplaceAll(inner.Name, "_", "")),
+		t:    dereferenceType(inner.Type),
+	}
 }
 
 // matchingFields returns the fields of a suitable type whose names match a pattern, in the order of the patterns.

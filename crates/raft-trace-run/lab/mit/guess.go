@@ -116,25 +116,32 @@ func (g *guesser) eliminate(known evidence) {
 
 	fitting := slices.DeleteFunc(slices.Clone(g.logs), func(l logLayout) bool { return !known.allows(l) })
 	hasLostEntries := len(fitting) == 0 && g.hasReadCompacted && slices.ContainsFunc(g.logs, known.keepsPromises)
-	switch {
-	case hasLostEntries:
+	if hasLostEntries {
 		// The solution has lost entries that it had applied, which says nothing about the layout.
 		return
-	case len(fitting) == 0 && hasTakenSnapshot():
-		// Keep the layouts that fitted until the snapshot.
-		g.IsOffsetUnsure = true
-	case !g.IsOffsetUnsure:
-		g.logs = fitting
-		g.hasReadCompacted = g.hasReadCompacted || known.savedSnapshot > 0 && known.applied > known.savedSnapshot
 	}
+	g.narrowLogs(fitting, known)
 
-	g.votes = slices.DeleteFunc(g.votes, func(vote *path) bool {
-		return known.newVote >= 0 && vote.intIn(known.raft) != known.newVote
-	})
-	if len(g.logs) == 0 || g.IsOffsetUnsure {
+	if known.newVote >= 0 {
+		g.votes = slices.DeleteFunc(g.votes, func(vote *path) bool { return vote.intIn(known.raft) != known.newVote })
+	}
+	if len(g.logs) > 0 && !g.IsOffsetUnsure {
+		g.checkIndexes(known)
+	}
+}
+
+// narrowLogs keeps only the fitting layouts. If none fits after a snapshot, those that fitted until then stay for good.
+func (g *guesser) narrowLogs(fitting []logLayout, known evidence) {
+	if len(fitting) == 0 && hasTakenSnapshot() {
+		g.IsOffsetUnsure = true
+	}
+	if g.IsOffsetUnsure {
 		return
 	}
-	g.checkIndexes(known)
+	g.logs = fitting
+	if known.savedSnapshot > 0 && known.applied > known.savedSnapshot {
+		g.hasReadCompacted = true
+	}
 }
 
 // checkIndexes compares the candidates for the commit index, and the indexes in requests, with the end of the log.

@@ -126,7 +126,8 @@ func (n *node) describeReply(c *call, reply reflect.Value) *host.Message {
 	}
 
 	// A caller ignores a reply from a later term, whatever it says.
-	ok := isTrue(layout.ok.fieldIn(reply)) && (described.Term == nil || *described.Term <= *request.Term)
+	isFromLaterTerm := described.Term != nil && *described.Term > *request.Term
+	ok := isTrue(layout.ok.fieldIn(reply)) && !isFromLaterTerm
 	described.OK = &ok
 	if !ok {
 		return described

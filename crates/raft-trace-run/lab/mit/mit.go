@@ -85,14 +85,18 @@ func (a *adapter) Start(server *host.Server, clusterSize int) host.Node {
 		server.Go("", func() { n.runService(receive) })
 	}
 	server.Go("Make", func() {
-		args := []reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(server.Index), reflect.ValueOf(n.disk), applyCh}
-		n.raft = a.constructor.Call(args)[0].Interface().(raft)
+		n.raft = n.callMake(peers, applyCh)
 		n.watchState()
 		if !servesEarly {
 			server.Go("", func() { n.runService(receive) })
 		}
 	})
 	return n
+}
+
+func (n *node) callMake(peers []*labrpc.ClientEnd, applyCh reflect.Value) raft {
+	args := []reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(n.server.Index), reflect.ValueOf(n.disk), applyCh}
+	return n.constructor.Call(args)[0].Interface().(raft)
 }
 
 // diskOf returns a server's Persister. On the first call, it creates an empty one of the type that Make takes.

@@ -74,6 +74,27 @@ func (n *node) Observe() *host.State {
 func (n *node) inferState(term int, isLeader bool, saved int) *host.State {
 	n.noteCandidacy(term)
 	state := &host.State{Role: "follower", Term: max(term, 0), Vote: n.voteIn(term)}
+	known := n.gatherEvidence(term, saved)
+
+	if isLeader {
+		state.Role = "leader"
+		n.ledIn = term
+		known.started = n.startedIn(term)
+	} else if n.actsAsLeader(term) {
+		state.Role = "leader"
+		state.IsUnadmitted = true
+	} else if state.Vote == n.server.Index && n.hasOpenCampaign(term) {
+		state.Role = "candidate"
+	}
+
+	state.Log, state.Commit = n.guesser.read(known)
+	n.sent = nil
+	n.hasNewVote = false
+	return state
+}
+
+// gatherEvidence collects what the guesser can check the server's fields against.
+func (n *node) gatherEvidence(term, saved int) evidence {
 	known := evidence{
 		server:        n.server.Index,
 		raft:          reflect.ValueOf(n.raft),
@@ -85,22 +106,7 @@ func (n *node) inferState(term int, isLeader bool, saved int) *host.State {
 	if last := n.lastVotes[n.server.Index]; n.hasNewVote && last.term == term {
 		known.newVote = last.candidate
 	}
-
-	if isLeader {
-		state.Role = "leader"
-		n.ledIn = term
-		known.started = n.startedIn(term)
-	} else if n.actsAsLeader(term) {
-		state.Role = "leader"
-		state.IsUnadmitted = true
-	} else if state.Vote == n.server.Index && term == n.campaignedIn && term > max(n.ledIn, n.followedIn) {
-		state.Role = "candidate"
-	}
-
-	state.Log, state.Commit = n.guesser.read(known)
-	n.sent = nil
-	n.hasNewVote = false
-	return state
+	return known
 }
 
 // actsAsLeader reports whether the server has won the term and sends entries in it. Some solutions' GetState admits
@@ -112,7 +118,13 @@ func (n *node) actsAsLeader(term int) bool {
 		}
 	}
 	hasWon := bits.OnesCount(n.voters[vote{term, n.server.Index}])*2 > n.clusterSize
-	return hasWon && term == n.campaignedIn && term == n.replicatedIn && term > max(n.ledIn, n.followedIn)
+	return hasWon && term == n.replicatedIn && n.hasOpenCampaign(term)
+}
+
+// hasOpenCampaign reports whether the server has asked for votes in the term, and has neither claimed to lead nor
+// accepted a leader since.
+func (o *observer) hasOpenCampaign(term int) bool {
+	return term == o.campaignedIn && term > max(o.ledIn, o.followedIn)
 }
 
 // noteCandidacy distinguishes real vote requests from pre-votes, which are for a term that the server has not reached.
@@ -135,15 +147,19 @@ func (n *node) noteCandidacy(term int) {
 // solution's votedFor field only serves to notice a forgotten vote, because many solutions also keep the leader in it.
 func (n *node) voteIn(term int) int {
 	last := n.lastVotes[n.server.Index]
-	if last.term != term || term == 0 {
+	if last.term != term || term == 0 || n.isVoteFieldCleared() {
 		return noVote
 	}
-	if fields := n.guesser.votes; len(fields) > 0 {
-		if field := fields[0].fieldIn(reflect.ValueOf(n.raft)); !field.IsValid() || asInt(field) < 0 {
-			return noVote
-		}
-	}
 	return last.candidate
+}
+
+// isVoteFieldCleared reports whether the solution's votedFor is nil or negative. It is false if that field is unknown.
+func (n *node) isVoteFieldCleared() bool {
+	if len(n.guesser.votes) == 0 {
+		return false
+	}
+	votedFor := n.guesser.votes[0].fieldIn(reflect.ValueOf(n.raft))
+	return !votedFor.IsValid() || asInt(votedFor) < 0
 }
 
 // startedIn returns the highest index that Start has returned in a term. Only the survey needs it, so other runs get 0.

@@ -89,52 +89,67 @@ func (n *node) handle(c *call) {
 	}
 
 	n.handling = append(n.handling, c)
-	n.server.Go(c.method, func() {
-		sim.Yield()
-		reply := reflect.New(found.function.Type().In(replyParameter).Elem())
-		watched := n.server.WatchReply(c.method, reply)
-		// A request that arrives twice must not share memory with its duplicate.
-		found.function.Call([]reflect.Value{reflect.ValueOf(n.raft), c.argsFor(found), reply})
-		slot := slices.Index(n.handling, c)
-		n.handling = slices.Delete(n.handling, slot, slot+1)
+	n.server.Go(c.method, func() { n.serve(c, found) })
+}
 
-		reply = mustCopy(c.method, reply.Interface())
-		described := n.describeReply(c, reply)
-		described.Source = watched.Source(found.position)
-		n.server.Send(c.caller.server.Index, described, host.Parcel{
-			Fail:   c.fail,
-			Arrive: func(host.Node) { c.end(reply) },
-		})
+// serve is the body of the task that answers a call.
+func (n *node) serve(c *call, found handler) {
+	sim.Yield()
+	reply := reflect.New(found.function.Type().In(replyParameter).Elem())
+	watched := n.server.WatchReply(c.method, reply)
+	// A request that arrives twice must not share memory with its duplicate.
+	found.function.Call([]reflect.Value{reflect.ValueOf(n.raft), c.argsFor(found), reply})
+	slot := slices.Index(n.handling, c)
+	n.handling = slices.Delete(n.handling, slot, slot+1)
+
+	reply = mustCopy(c.method, reply.Interface())
+	described := n.describeReply(c, reply)
+	described.Source = watched.Source(found.position)
+	n.server.Send(c.caller.server.Index, described, host.Parcel{
+		Fail:   c.fail,
+		Arrive: func(host.Node) { c.end(reply) },
 	})
 }
 
 // handlerOf finds the method for a call. If labrpc would reject the call, it reports that at the caller's line.
 func (n *node) handlerOf(c *call) (found handler, isAccepted bool) {
-	reject := func(kind string, details ...string) (handler, bool) {
-		host.Report(host.Harm{Kind: kind, Server: c.caller.server.Index, Details: details, At: c.site.Lines()})
+	found, exists := n.lookUpHandler(c)
+	if !exists {
 		return handler{}, false
-	}
-
-	found, isKnown := handlers[c.target]
-	if !isKnown {
-		method, exists := reflect.TypeOf(n.raft).MethodByName(c.method)
-		if !exists || !isHandler(method.Type) {
-			return reject("handler", c.method)
-		}
-		if expected := dereferenceType(reflect.TypeOf(n.raft)).Name() + "." + c.method; c.target != expected {
-			return reject("service", c.target, expected)
-		}
-		found = handler{method.Func, sim.Position(method.Func.Pointer())}
-		handlers[c.target] = found
 	}
 
 	// Since 2026, labrpc decodes the arguments into whatever type the handler takes.
 	passed := reflect.TypeOf(c.args)
 	taken := found.function.Type().In(argsParameter)
 	if !passed.AssignableTo(taken) && sim.Settings.Project.TesterYear < 2026 {
-		return reject("arguments", c.method, fmt.Sprint(passed), fmt.Sprint(taken))
+		c.reject("arguments", c.method, fmt.Sprint(passed), fmt.Sprint(taken))
+		return handler{}, false
 	}
 	return found, true
+}
+
+// lookUpHandler finds a handler by the call's target alone, and rejects the call if there is none.
+func (n *node) lookUpHandler(c *call) (handler, bool) {
+	if cached, isKnown := handlers[c.target]; isKnown {
+		return cached, true
+	}
+	raftType := reflect.TypeOf(n.raft)
+	method, exists := raftType.MethodByName(c.method)
+	if !exists || !isHandler(method.Type) {
+		c.reject("handler", c.method)
+		return handler{}, false
+	}
+	if expected := dereferenceType(raftType).Name() + "." + c.method; c.target != expected {
+		c.reject("service", c.target, expected)
+		return handler{}, false
+	}
+	found := handler{function: method.Func, position: sim.Position(method.Func.Pointer())}
+	handlers[c.target] = found
+	return found, true
+}
+
+func (c *call) reject(kind string, details ...string) {
+	host.Report(host.Harm{Kind: kind, Server: c.caller.server.Index, Details: details, At: c.site.Lines()})
 }
 
 func isHandler(method reflect.Type) bool {

@@ -33,27 +33,38 @@ var (
 // runService is the service on top of the Raft: it reads applyCh, and takes a snapshot now and then.
 func (n *node) runService(receive func() (sim.Sent, bool)) {
 	for sent, ok := receive(); ok; sent, ok = receive() {
-		message := dereference(reflect.ValueOf(sent.Value))
-		field := message.FieldByName
-		// If the saved snapshot could not be read, trust the first entry to follow it.
-		if n.isStartUnknown && isTrue(field("CommandValid")) {
-			n.server.Restore("start", max(asInt(field("CommandIndex"))-1, 0), sim.Sent{})
-		}
-		n.isStartUnknown = false
-		switch {
-		case isTrue(field("SnapshotValid")):
-			n.installSnapshot(asInt(field("SnapshotTerm")), asInt(field("SnapshotIndex")), field("Snapshot").Bytes(), sent)
-		case isTrue(field("CommandValid")):
-			index := asInt(field("CommandIndex"))
-			before := n.server.Applied()
-			n.server.Apply(index, field("Command").Interface(), sent)
-			isNew := n.server.Applied() > before
-			if interval := sim.Settings.SnapshotInterval; isNew && interval > 0 && (index+1)%interval == 0 {
-				n.takeSnapshot(index)
-			}
-		default:
-			n.server.Ignore()
-		}
+		n.handleApplyMsg(sent)
+	}
+}
+
+func (n *node) handleApplyMsg(sent sim.Sent) {
+	message := dereference(reflect.ValueOf(sent.Value))
+	field := message.FieldByName
+	// If the saved snapshot could not be read, trust the first entry to follow it.
+	if n.isStartUnknown && isTrue(field("CommandValid")) {
+		n.server.Restore("start", max(asInt(field("CommandIndex"))-1, 0), sim.Sent{})
+	}
+	n.isStartUnknown = false
+	switch {
+	case isTrue(field("SnapshotValid")):
+		n.installSnapshot(asInt(field("SnapshotTerm")), asInt(field("SnapshotIndex")), field("Snapshot").Bytes(), sent)
+	case isTrue(field("CommandValid")):
+		n.applyEntry(asInt(field("CommandIndex")), field("Command").Interface(), sent)
+	default:
+		n.server.Ignore()
+	}
+}
+
+// applyEntry hands an entry to the state machine, and takes a snapshot if one is due.
+func (n *node) applyEntry(index int, command any, sent sim.Sent) {
+	before := n.server.Applied()
+	n.server.Apply(index, command, sent)
+	isNew := n.server.Applied() > before
+
+	interval := sim.Settings.SnapshotInterval
+	isSnapshotDue := interval > 0 && (index+1)%interval == 0
+	if isNew && isSnapshotDue {
+		n.takeSnapshot(index)
 	}
 }
 
@@ -71,8 +82,9 @@ func (n *node) installSnapshot(term, index int, snapshot []byte, sent sim.Sent) 
 	switch {
 	case isKnown && actual == index:
 		n.server.Restore("snapshot", index, sent)
-	// The tester of 2021 skips an empty snapshot.
-	case len(snapshot) > 0 || sim.Settings.Project.TesterYear != 2021:
+	case len(snapshot) == 0 && sim.Settings.Project.TesterYear == 2021:
+		// The tester of 2021 skips an empty snapshot.
+	default:
 		this := host.Delivery{Kind: "snapshot", Index: index}
 		other := host.Delivery{Kind: "snapshot", Index: actual}
 		host.Report(host.Harm{
@@ -94,17 +106,21 @@ func (n *node) savedSnapshot() int {
 		return 0
 	}
 	saved := string(n.disk.ReadSnapshot())
-	// Search for the known snapshots inside the saved bytes. Until 2021, the tester did not read the disk, so a
-	// solution could wrap the snapshot in its own data.
 	if _, isKnown := savedIndexes[saved]; !isKnown {
-		savedIndexes[saved] = 0
-		for snapshot, index := range snapshotIndexes {
-			if strings.Contains(saved, snapshot) {
-				savedIndexes[saved] = max(savedIndexes[saved], index)
-			}
-		}
+		savedIndexes[saved] = newestSnapshotIn(saved)
 	}
 	return savedIndexes[saved]
+}
+
+// newestSnapshotIn returns the highest index of a known snapshot anywhere inside the saved bytes, or 0. Until 2021, the
+// tester did not read the disk, so a solution could wrap the snapshot in its own data.
+func newestSnapshotIn(saved string) (newest int) {
+	for snapshot, index := range snapshotIndexes {
+		if strings.Contains(saved, snapshot) {
+			newest = max(newest, index)
+		}
+	}
+	return newest
 }
 
 // takeSnapshot hands the Raft a snapshot up to index. It has the format of the course's tests (the index, then all

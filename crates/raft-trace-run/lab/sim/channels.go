@@ -151,31 +151,41 @@ func (o *Operation) partner() *Operation {
 
 // perform carries out an operation for which isPossible is true.
 func (o *Operation) perform() {
+	if o.isSend {
+		o.performSend()
+	} else {
+		o.performReceive()
+	}
+}
+
+func (o *Operation) performSend() {
 	c := o.channel
-	partner := o.partner()
-	switch {
-	case o.isSend && c.isClosed:
+	if c.isClosed {
 		panic(runtimeError("send on closed channel"))
-	case o.isSend && partner != nil:
-		partner.value = o.value
-	case o.isSend:
+	}
+	o.OK = true
+	if receiver := o.partner(); receiver != nil {
+		receiver.value = o.value
+		receiver.complete(true)
+	} else {
 		c.buffer = append(c.buffer, o.value)
-	case partner != nil:
+	}
+}
+
+func (o *Operation) performReceive() {
+	c := o.channel
+	if sender := o.partner(); sender != nil {
 		// The parked sender's value lines up behind those in the buffer.
-		c.buffer = append(c.buffer, partner.value)
-		fallthrough
-	case len(c.buffer) > 0:
-		o.value = c.buffer[0]
-		c.buffer = c.buffer[1:]
-	default:
+		c.buffer = append(c.buffer, sender.value)
+		sender.complete(true)
+	}
+	if len(c.buffer) == 0 {
 		// The channel is closed and empty.
 		return
 	}
-
+	o.value = c.buffer[0]
+	c.buffer = c.buffer[1:]
 	o.OK = true
-	if partner != nil {
-		partner.complete(true)
-	}
 }
 
 // complete ends the select to which a parked operation belongs.

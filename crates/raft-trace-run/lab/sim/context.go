@@ -50,16 +50,21 @@ func WithDeadlineCause(parent context.Context, deadline time.Time, cause error) 
 	c := newCancelContext(parent)
 	// If the parent's deadline is earlier, the child ends with the parent and needs no timer.
 	if inherited, exists := parent.Deadline(); !exists || !inherited.Before(deadline) {
-		c.deadline = &deadline
-		expire := func() { c.cancel(context.DeadlineExceeded, cause) }
-		if left := Until(deadline); left <= 0 {
-			expire()
-		} else {
-			expiry := startTimer(int64(left), expire)
-			whenDone(c, func() { expiry.stop() })
-		}
+		c.expireAt(deadline, cause)
 	}
 	return c, func() { c.cancel(context.Canceled, nil) }
+}
+
+func (c *cancelContext) expireAt(deadline time.Time, cause error) {
+	c.deadline = &deadline
+	expire := func() { c.cancel(context.DeadlineExceeded, cause) }
+	left := Until(deadline)
+	if left <= 0 {
+		expire()
+		return
+	}
+	expiry := startTimer(int64(left), expire)
+	whenDone(c, func() { expiry.stop() })
 }
 
 func Cause(ctx context.Context) error {
@@ -117,19 +122,27 @@ func subscribe(ctx context.Context, callback func()) (forget func()) {
 		callback()
 		return func() {}
 	case isOurs && c.Done() == ctx.Done():
-		c.callbacks = append(c.callbacks, &callback)
-		return func() {
-			c.callbacks = slices.DeleteFunc(c.callbacks, func(other *func()) bool { return other == &callback })
-		}
+		return c.addCallback(callback)
 	default:
 		// The solution has its own kind of context, so only the channel shows when it ends.
-		stopped := make(chan struct{})
-		Go(func() {
-			Select(false, ReceiveCase(ctx.Done()).Operation, ReceiveCase(stopped).Operation)
-			callback()
-		})
-		return func() { Close(stopped) }
+		return watchDoneChannel(ctx, callback)
 	}
+}
+
+func (c *cancelContext) addCallback(callback func()) (forget func()) {
+	c.callbacks = append(c.callbacks, &callback)
+	return func() {
+		c.callbacks = slices.DeleteFunc(c.callbacks, func(other *func()) bool { return other == &callback })
+	}
+}
+
+func watchDoneChannel(ctx context.Context, callback func()) (forget func()) {
+	stopped := make(chan struct{})
+	Go(func() {
+		Select(false, ReceiveCase(ctx.Done()).Operation, ReceiveCase(stopped).Operation)
+		callback()
+	})
+	return func() { Close(stopped) }
 }
 
 func (c *cancelContext) cancel(err, cause error) {

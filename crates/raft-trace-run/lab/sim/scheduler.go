@@ -119,14 +119,7 @@ func (s *Server) Crash() {
 
 // Go starts a task that calls the named function of the solution.
 func (s *Server) Go(name string, body func()) *Task {
-	task := &Task{Name: name, server: s, body: body}
-	if last := len(idle) - 1; last >= 0 {
-		task.resume = idle[last]
-		idle = idle[:last]
-	} else {
-		task.resume = make(chan struct{}, 1)
-		go runWorker(task.resume)
-	}
+	task := &Task{Name: name, server: s, body: body, resume: acquireWorker()}
 
 	// Clean up only when the slice would have to grow.
 	if len(s.tasks) == cap(s.tasks) {
@@ -135,6 +128,18 @@ func (s *Server) Go(name string, body func()) *Task {
 	s.tasks = append(s.tasks, task)
 	task.Wake()
 	return task
+}
+
+// acquireWorker returns the resume channel of an idle goroutine, or of a new one.
+func acquireWorker() chan struct{} {
+	if last := len(idle) - 1; last >= 0 {
+		resume := idle[last]
+		idle = idle[:last]
+		return resume
+	}
+	resume := make(chan struct{}, 1)
+	go runWorker(resume)
+	return resume
 }
 
 func (s *Server) forgetEndedTasks() {
@@ -237,19 +242,25 @@ func handOver() {
 func chooseNextTask() *Task {
 	choices.Add(1)
 	for len(ready) > 0 && Failed == nil {
-		slot := 0
-		last := len(ready) - 1
-		if last > 0 {
-			slot = ready[0].server.schedule.Intn(len(ready))
-		}
-		task := ready[slot]
-		ready[slot] = ready[last]
-		ready = ready[:last]
+		task := drawReadyTask()
 		if !task.server.isDown {
 			return task
 		}
 	}
 	return driver
+}
+
+// drawReadyTask takes a task from the ready list. It uses up a random number only if there is a choice.
+func drawReadyTask() *Task {
+	slot := 0
+	last := len(ready) - 1
+	if last > 0 {
+		slot = ready[0].server.schedule.Intn(len(ready))
+	}
+	task := ready[slot]
+	ready[slot] = ready[last]
+	ready = ready[:last]
+	return task
 }
 
 // runWorker is the body of a real goroutine, which runs one task after another.

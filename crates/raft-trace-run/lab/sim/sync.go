@@ -95,7 +95,7 @@ func (l *lockState) take(mode lockMode) {
 }
 
 func (l *lockState) unlock(mode lockMode) {
-	if l.holds == nil || l.isWriteLocked != (mode == forWriting) {
+	if !l.isHeld(mode) {
 		Fail("panic", "sync: unlock of unlocked mutex")
 	}
 	released := l.holdOf(current)
@@ -104,6 +104,16 @@ func (l *lockState) unlock(mode lockMode) {
 		released = l.holds
 	}
 	l.release(released)
+}
+
+func (l *lockState) isHeld(mode lockMode) bool {
+	if l.holds == nil {
+		return false
+	}
+	if mode == forWriting {
+		return l.isWriteLocked
+	}
+	return !l.isWriteLocked
 }
 
 func (l *lockState) holdOf(task *Task) *hold {

@@ -167,13 +167,15 @@ func (a *alarm) ring() {
 
 // ringIfDue makes sure that nobody finds a timer pending after its exact time. The alarm can be nil.
 func (a *alarm) ringIfDue() {
-	if a == nil || a.pending == nil || a.pending.server != current.server {
-		return
-	}
-	if a.due > current.server.clock {
+	if a == nil || !a.isDueOn(current.server) {
 		return
 	}
 	if wasPending := a.pending.stop(); wasPending {
 		a.ring()
 	}
+}
+
+// isDueOn reports whether the alarm was set on this server, for a time that the server has reached.
+func (a *alarm) isDueOn(server *Server) bool {
+	return a.pending != nil && a.pending.server == server && a.due <= server.clock
 }

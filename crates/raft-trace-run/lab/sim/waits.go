@@ -56,10 +56,10 @@ func park(what string, lock *lockState) {
 // are normal for the solution's background goroutines.
 func (s *Server) LongWaits(before int64) (waits []Wait) {
 	for _, task := range s.tasks {
-		reason := task.waiting
-		if reason == nil || reason.since > before {
+		if !task.isParkedSince(before) {
 			continue
 		}
+		reason := task.waiting
 		isBlockedCall := reason.lock == nil && task.Name != ""
 		isBlockedByHolder := reason.lock != nil && reason.lock.isHeldSince(before)
 		if isBlockedCall || isBlockedByHolder {
@@ -72,12 +72,14 @@ func (s *Server) LongWaits(before int64) (waits []Wait) {
 // IdleWaits lists the solution's own goroutines that have waited since before the given time for anything but a lock.
 func (s *Server) IdleWaits(before int64) (waits []Wait) {
 	for _, task := range s.tasks {
-		if reason := task.waiting; reason != nil && reason.since <= before && reason.lock == nil && task.Name == "" {
+		if task.isParkedSince(before) && task.waiting.lock == nil && task.Name == "" {
 			waits = append(waits, task.describe(map[*Task]bool{}))
 		}
 	}
 	return waits
 }
+
+func (t *Task) isParkedSince(before int64) bool { return t.waiting != nil && t.waiting.since <= before }
 
 // describe follows the chain of lock holders until it ends or forms a cycle.
 func (t *Task) describe(seen map[*Task]bool) Wait {
@@ -129,11 +131,7 @@ func (l *waitList) push(added *waiter) {
 
 func (l *waitList) wakeOne() {
 	for l.first != nil {
-		oldest := l.first
-		l.first = oldest.next
-		if l.first == nil {
-			l.last = nil
-		}
+		oldest := l.pop()
 		// A copied mutex shares its waiters with the original, so this one may have been woken already.
 		if !oldest.isWoken {
 			oldest.isWoken = true
@@ -143,6 +141,16 @@ func (l *waitList) wakeOne() {
 			return
 		}
 	}
+}
+
+// pop removes the oldest waiter. The list must not be empty.
+func (l *waitList) pop() *waiter {
+	oldest := l.first
+	l.first = oldest.next
+	if l.first == nil {
+		l.last = nil
+	}
+	return oldest
 }
 
 func (l *waitList) wakeAll() {

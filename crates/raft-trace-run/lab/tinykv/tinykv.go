@@ -123,6 +123,15 @@ func (n *node) handleReadys() {
 }
 
 func (n *node) handleReady(ready raft.Ready) {
+	n.save(&ready)
+	n.sendMessages(&ready)
+	for _, entry := range ready.CommittedEntries {
+		n.apply(entry)
+	}
+	n.raw.Advance(ready)
+}
+
+func (n *node) save(ready *raft.Ready) {
 	if !raft.IsEmptySnap(&ready.Snapshot) {
 		n.storage.install(ready.Snapshot.Metadata)
 		n.server.Restore("snapshot", int(n.storage.applied), sim.Sent{})
@@ -131,21 +140,6 @@ func (n *node) handleReady(ready raft.Ready) {
 	if !raft.IsEmptyHardState(ready.HardState) {
 		n.storage.hardState = ready.HardState
 	}
-
-	// Each append to the solution's msgs has left a mark with its line. They fit the messages only if the counts agree.
-	sources := sim.TakeMarks()
-	for i := range ready.Messages {
-		source := ""
-		if len(sources) == len(ready.Messages) {
-			source = strings.Join(sources[i].Lines(), " ← ")
-		}
-		n.send(&ready.Messages[i], source)
-	}
-
-	for _, entry := range ready.CommittedEntries {
-		n.apply(entry)
-	}
-	n.raw.Advance(ready)
 }
 
 func (n *node) apply(entry pb.Entry) {
@@ -167,6 +161,18 @@ func (n *node) apply(entry pb.Entry) {
 	}
 }
 
+func (n *node) sendMessages(ready *raft.Ready) {
+	// Each append to the solution's msgs has left a mark with its line. They fit the messages only if the counts agree.
+	sources := sim.TakeMarks()
+	for i := range ready.Messages {
+		source := ""
+		if len(sources) == len(ready.Messages) {
+			source = strings.Join(sources[i].Lines(), " ← ")
+		}
+		n.send(&ready.Messages[i], source)
+	}
+}
+
 func (n *node) send(message *pb.Message, source string) {
 	if message.To < 1 || int(message.To) > len(n.peers) {
 		return
@@ -178,6 +184,7 @@ func (n *node) send(message *pb.Message, source string) {
 		Fail: func(int64) {},
 		Arrive: func(receiver host.Node) {
 			to := receiver.(*node)
+			// A message that the RawNode refuses is dropped.
 			to.post(func() { _ = to.raw.Step(*copyMessage(sent)) })
 		},
 	})
@@ -197,6 +204,7 @@ func (n *node) post(input func()) { n.server.Go("", func() { sim.Send(n.inbox)(i
 func (n *node) Submit(command int) {
 	n.post(func() {
 		if n.raw.Raft.State == raft.StateLeader {
+			// A refused proposal is like any other write that never commits.
 			_ = n.raw.Propose([]byte(strconv.Itoa(command)))
 		}
 	})

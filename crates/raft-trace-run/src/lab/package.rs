@@ -141,13 +141,15 @@ fn constructor_at(file: &Path, text: &str, start: usize, keyword: &str) -> Optio
     let signature = declaration.split('{').next()?;
     let is_function = keyword.contains("func") && !name.is_empty();
 
-    let expected = match name {
-        // Paxos, in the course's earlier labs, has a `Make` too.
-        "Make" if text.contains("ApplyMsg") => "Make",
-        "NewRawNode" => "NewRawNode",
-        _ if is_function && signature.contains("ClientEnd") && signature.contains("ApplyMsg") => "Make",
-        _ if is_function && signature.contains("*Config) (*RawNode, error)") => "NewRawNode",
-        _ => return None,
+    // Paxos, in the course's earlier labs, has a `Make` too.
+    let expected = if name == "Make" && text.contains("ApplyMsg") {
+        "Make"
+    } else if name == "NewRawNode" {
+        "NewRawNode"
+    } else if is_function {
+        name_for_signature(signature)?
+    } else {
+        return None;
     };
     Some(Constructor {
         file: file.to_owned(),
@@ -155,4 +157,15 @@ fn constructor_at(file: &Path, text: &str, start: usize, keyword: &str) -> Optio
         name: name.to_owned(),
         expected,
     })
+}
+
+/// The name by which the course's tests call a constructor with this signature.
+fn name_for_signature(signature: &str) -> Option<&'static str> {
+    if signature.contains("ClientEnd") && signature.contains("ApplyMsg") {
+        Some("Make")
+    } else if signature.contains("*Config) (*RawNode, error)") {
+        Some("NewRawNode")
+    } else {
+        None
+    }
 }
