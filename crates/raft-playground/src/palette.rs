@@ -165,11 +165,14 @@ pub const STRONG_TERMS: [TermColor; TERM_COLORS] = [
 
 /// A term's colors. They repeat every 16 terms, so term 17 looks like term 1.
 pub fn term_color(term: u64) -> TermColor {
-    let nth = (term.saturating_sub(1) % (2 * TERM_COLORS as u64)) as usize;
-    match term {
-        0 => NO_TERM,
-        _ if nth < TERM_COLORS => TERMS[nth],
-        _ => STRONG_TERMS[nth - TERM_COLORS],
+    if term == 0 {
+        return NO_TERM;
+    }
+    let nth = ((term - 1) % (2 * TERM_COLORS as u64)) as usize;
+    if nth < TERM_COLORS {
+        TERMS[nth]
+    } else {
+        STRONG_TERMS[nth - TERM_COLORS]
     }
 }
 
@@ -233,16 +236,19 @@ pub fn shades() -> impl Iterator<Item = Shade> {
 
 /// The declarations that replace every color with a system color in forced-colors mode.
 pub fn forced_properties() -> String {
-    let declaration = |shade: Shade| {
-        let is_background = [PAPER, PANEL, STAGE, FAINT, SPOT].contains(&shade) || shade.name.ends_with("-fill");
-        let color = match shade {
-            LINK | SPOT_EDGE => "Highlight",
-            _ if is_background => "Canvas",
-            _ => "CanvasText",
-        };
-        format!("--{}:{color};", shade.name)
-    };
+    let declaration = |shade: Shade| format!("--{}:{};", shade.name, system_color(shade));
     shades().map(declaration).collect()
+}
+
+fn system_color(shade: Shade) -> &'static str {
+    let is_background = [PAPER, PANEL, STAGE, FAINT, SPOT].contains(&shade) || shade.name.ends_with("-fill");
+    if [LINK, SPOT_EDGE].contains(&shade) {
+        "Highlight"
+    } else if is_background {
+        "Canvas"
+    } else {
+        "CanvasText"
+    }
 }
 
 #[cfg(test)]

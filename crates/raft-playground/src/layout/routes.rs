@@ -42,14 +42,18 @@ impl Ring {
             .iter()
             .flat_map(|&Curve([start, _, _, end])| [start, end])
             .map(|end| [end.x, end.y].map(|at| at as i16));
-        *routes.entry((from, to, size, wall_ends.collect())).or_insert_with(|| {
-            let ends = [self.endpoint(from), self.endpoint(to)];
-            let size = size.map(f64::from);
-            match from.server().zip(to.server()) {
-                Some((from, to)) => route_along(self.lane_curve(from, to), ends, size, HEAD_START),
-                None => route_along(self.client_curve(ends, size, walls), ends, size, 0.0),
-            }
-        })
+        let key = (from, to, size, wall_ends.collect());
+        *routes
+            .entry(key)
+            .or_insert_with(|| self.find_route(from, to, size.map(f64::from), walls))
+    }
+
+    fn find_route(&self, from: Actor, to: Actor, size: [f64; 2], walls: &[Curve]) -> Route {
+        let ends = [self.endpoint(from), self.endpoint(to)];
+        match from.server().zip(to.server()) {
+            Some((from, to)) => route_along(self.lane_curve(from, to), ends, size, HEAD_START),
+            None => route_along(self.client_curve(ends, size, walls), ends, size, 0.0),
+        }
     }
 
     /// The route of a message that stops at a point on its link instead of reaching its receiver.
@@ -91,14 +95,7 @@ impl Ring {
 
     /// Tries every pair of bends for the two control points, and returns the cheapest curve.
     fn client_curve(&self, [start, end]: [Endpoint; 2], size: [f64; 2], walls: &[Curve]) -> Curve {
-        let servers = self
-            .seats
-            .iter()
-            .map(|seat| Rect::around(seat.center, 0.0, 0.0).grown(self.radius));
-        let cards = self.seats.iter().filter_map(|seat| Some(seat.card?.bounds));
-        let zones = self.zone_names.iter().map(|(place, _)| *place);
-        let obstacles: Vec<Rect> = servers.chain(cards).chain(zones).chain(self.footer).collect();
-
+        let obstacles = self.route_obstacles();
         let wide = if walls.is_empty() { &[][..] } else { &WIDE_BENDS };
         let offsets = || BENDS.iter().chain(wide).map(|bend| bend * self.reach);
         let bends = offsets().flat_map(|first| offsets().map(move |second| [first, second]));
@@ -108,6 +105,17 @@ impl Ring {
             .min_by(|(one, _), (other, _)| one.total_cmp(other))
             .expect("there are bends");
         cheapest
+    }
+
+    /// What a client's message should not cover.
+    fn route_obstacles(&self) -> Vec<Rect> {
+        let servers = self
+            .seats
+            .iter()
+            .map(|seat| Rect::around(seat.center, 0.0, 0.0).grown(self.radius));
+        let cards = self.seats.iter().filter_map(|seat| Some(seat.card?.bounds));
+        let zones = self.zone_names.iter().map(|(place, _)| *place);
+        servers.chain(cards).chain(zones).chain(self.footer).collect()
     }
 
     /// A curve's length, plus penalties for what the message would cover on its way and for each wall that it crosses.

@@ -108,19 +108,7 @@ fn with_wider_cards(ring: Ring) -> Ring {
 pub(super) fn ring_without_seats(spec: RingSpec, detail: Detail, scale: f64) -> Ring {
     let frame = Rect::new(0.0, 0.0, spec.width.max(1.0) / scale, spec.height.max(1.0) / scale);
     let width = frame.width - 2.0 * MARGIN;
-    let key_rows = match detail {
-        // The smallest cards have no notes, so the footer shows the tallies instead.
-        Detail::Mini => 1.0,
-        _ => {
-            let [with_signs, without_signs] = spec.key_widths;
-            let key_width = if spec.has_words(detail) {
-                without_signs
-            } else {
-                with_signs
-            };
-            (key_width / width).ceil().min(KEY_ROWS_MAX)
-        }
-    };
+    let key_rows = count_key_rows(&spec, detail, width);
     // A footer that was asked for has at least one row.
     let rows = (key_rows + f64::from(spec.has_status)).max(f64::from(spec.has_footer));
     let footer = Rect::new(MARGIN, frame.height - 2.0 - rows * FOOTER_ROW, width, rows * FOOTER_ROW);
@@ -139,6 +127,21 @@ pub(super) fn ring_without_seats(spec: RingSpec, detail: Detail, scale: f64) -> 
         clients: Vec::new(),
         routes: Default::default(),
     }
+}
+
+/// The number of rows that the key takes in a footer of this width.
+fn count_key_rows(spec: &RingSpec, detail: Detail, width: f64) -> f64 {
+    // The smallest cards have no notes, so the footer shows the tallies instead.
+    if detail == Detail::Mini {
+        return 1.0;
+    }
+    let [with_signs, without_signs] = spec.key_widths;
+    let key_width = if spec.has_words(detail) {
+        without_signs
+    } else {
+        with_signs
+    };
+    (key_width / width).ceil().min(KEY_ROWS_MAX)
 }
 
 /// The direction of each server from the hub. If `is_turned` is set, the first two servers straddle the top.
@@ -187,7 +190,8 @@ fn find_best_seating(mut ring: Ring) -> Option<Ring> {
             for &aspect_max in aspects {
                 ring.seats = seat_on_ellipse(&ring, seating_area(&ring), &directions, &cards, aspect_max);
                 let score = neighbor_distance(&ring.seats).min(SPACING_MAX) * (1.0 - penalty);
-                if best.as_ref().is_none_or(|(best_score, _)| score > *best_score) && is_seating_valid(&ring) {
+                let is_best = best.as_ref().is_none_or(|(best_score, _)| score > *best_score);
+                if is_best && is_seating_valid(&ring) {
                     best = Some((score, std::mem::take(&mut ring.seats)));
                 }
             }

@@ -62,30 +62,27 @@ impl Ring {
         /// The room for a message, from the client's edge to a server's center, in multiples of a server's reach.
         const ROOM_MIN: f64 = 2.4;
         let size = self.metrics().client;
-        let server_distance = |spot: &Rect| {
-            self.seats
-                .iter()
-                .map(|seat| spot.distance(seat.center))
-                .fold(f64::INFINITY, f64::min)
-        };
         let spots: Vec<Rect> = self
             .spots_along_edge(size)
             .filter(|&spot| self.is_free_and_off_links(spot))
             .collect();
-        let roomy = || {
-            spots
-                .iter()
-                .filter(|spot| server_distance(spot) >= ROOM_MIN * self.reach)
-        };
-        if let Some(&spot) = roomy().find(|spot| self.has_clear_path_to_hub(spot.center())) {
-            return Some(spot);
-        }
-        if let Some(&spot) = roomy().next() {
-            return Some(spot);
-        }
+        let distance = |spot: &Rect| self.distance_to_nearest_server(*spot);
+        let is_roomy = |spot: &Rect| distance(spot) >= ROOM_MIN * self.reach;
         spots
-            .into_iter()
-            .max_by(|one, other| server_distance(one).total_cmp(&server_distance(other)))
+            .iter()
+            .find(|spot| is_roomy(spot) && self.has_clear_path_to_hub(spot.center()))
+            .or_else(|| spots.iter().find(|spot| is_roomy(spot)))
+            .or_else(|| {
+                spots
+                    .iter()
+                    .max_by(|one, other| distance(one).total_cmp(&distance(other)))
+            })
+            .copied()
+    }
+
+    fn distance_to_nearest_server(&self, spot: Rect) -> f64 {
+        let distances = self.seats.iter().map(|seat| spot.distance(seat.center));
+        distances.fold(f64::INFINITY, f64::min)
     }
 
     /// Whether the straight line from a point to the hub passes every server and label with a margin.
@@ -144,12 +141,13 @@ impl Ring {
             }
             for turn in (0..DIRECTIONS).map(|nth| f64::from(nth) / f64::from(DIRECTIONS)) {
                 let spot = Rect::around(near + Point::at_turn(turn) * distance, width, height);
-                if self.is_free(spot) {
-                    let obstacles = u8::from(self.is_on_link(spot)) + u8::from(self.is_on_zone(spot));
-                    let cost = distance + ON_LINK * f64::from(obstacles);
-                    if best.is_none_or(|(best_cost, _)| cost < best_cost) {
-                        best = Some((cost, spot));
-                    }
+                if !self.is_free(spot) {
+                    continue;
+                }
+                let obstacles = u8::from(self.is_on_link(spot)) + u8::from(self.is_on_zone(spot));
+                let cost = distance + ON_LINK * f64::from(obstacles);
+                if best.is_none_or(|(best_cost, _)| cost < best_cost) {
+                    best = Some((cost, spot));
                 }
             }
         }
@@ -160,14 +158,17 @@ impl Ring {
     fn is_on_zone(&self, spot: Rect) -> bool {
         /// The band is approximated by this many circles from one server to the next.
         const CIRCLES: u32 = 8;
-        self.spec.zones.iter().any(|zone| {
-            (zone.first..=zone.last).any(|server| {
-                let next = self.center(zone.last.min(server + 1));
-                let mut centers =
-                    (0..CIRCLES).map(|nth| self.center(server).toward(next, f64::from(nth) / f64::from(CIRCLES)));
-                centers.any(|center| spot.distance(center) <= self.reach)
-            })
-        })
+        for zone in &self.spec.zones {
+            for server in zone.first..=zone.last {
+                let start = self.center(server);
+                let end = self.center(zone.last.min(server + 1));
+                let mut centers = (0..CIRCLES).map(|nth| start.toward(end, f64::from(nth) / f64::from(CIRCLES)));
+                if centers.any(|center| spot.distance(center) <= self.reach) {
+                    return true;
+                }
+            }
+        }
+        false
     }
 
     pub fn is_on_link(&self, spot: Rect) -> bool {

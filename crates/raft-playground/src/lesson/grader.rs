@@ -68,6 +68,13 @@ pub enum GradeVerdict {
 }
 
 impl Grade {
+    fn ungraded() -> Grade {
+        Grade {
+            verdict: GradeVerdict::Ungraded,
+            ..Grade::default()
+        }
+    }
+
     /// Adds what helps to spot copied solutions: the fingerprint of the moves in `code`, and whether they are obvious.
     /// The task begins at `start`.
     fn with_run(self, code: &str, start: Instant) -> Grade {
@@ -125,16 +132,9 @@ impl Grader {
         let mut grade = match target_of(link) {
             Some(LinkTarget::Puzzle { id, proof }) => self.grade_solution(&id, proof.as_deref()),
             Some(LinkTarget::Recording(code)) => {
-                let grade = Grade {
-                    verdict: GradeVerdict::Ungraded,
-                    ..Grade::default()
-                };
-                grade.with_run(&code, start_of_task(link).unwrap_or(Instant(0)))
+                Grade::ungraded().with_run(&code, start_of_task(link).unwrap_or(Instant(0)))
             }
-            Some(LinkTarget::Example { .. }) => Grade {
-                verdict: GradeVerdict::Ungraded,
-                ..Grade::default()
-            },
+            Some(LinkTarget::Example { .. }) => Grade::ungraded(),
             None => self.invalid_grade(&words::link_damaged()),
         };
         match HandIn::in_link(link) {
@@ -164,29 +164,34 @@ impl Grader {
             };
         };
 
-        let judged_puzzle = self.homework.as_ref().unwrap_or(&puzzle);
         let is_trusted = self.homework.is_some() || self.library.find(id).is_some();
-        let has_other_task = task_of(judged_puzzle) != task_of(&puzzle);
-        let graded = |verdict, moves| Grade {
-            verdict,
-            moves,
-            reason: if has_other_task {
-                words::other_task().text(self.lang)
-            } else {
-                String::new()
-            },
-            ..Grade::default()
-        };
-        let grade = match check_solution(judged_puzzle, code) {
-            AttemptResult::Solved { moves } if is_trusted => graded(GradeVerdict::Solved, Some(moves)),
-            AttemptResult::Solved { moves } => graded(GradeVerdict::Unconfirmed, Some(moves)),
-            _ if has_other_task => graded(GradeVerdict::Different, None),
-            AttemptResult::Open { moves } => graded(GradeVerdict::Unsolved, Some(moves)),
-            AttemptResult::Void(why) => self.invalid_grade(&why),
-        };
-
+        let grade = self.judge(&puzzle, code, is_trusted);
         let start = Instant(puzzle.stops.first().map_or(0, |task| task.us));
         Grade { puzzle: title, ..grade }.with_run(code, start)
+    }
+
+    /// Replays a recording against the homework or, if there is none, against the link's own puzzle.
+    fn judge(&self, linked_puzzle: &Rc<Example>, code: &str, is_trusted: bool) -> Grade {
+        let puzzle = self.homework.as_ref().unwrap_or(linked_puzzle);
+        let has_other_task = task_of(puzzle) != task_of(linked_puzzle);
+        let (verdict, moves) = match check_solution(puzzle, code) {
+            AttemptResult::Solved { moves } if is_trusted => (GradeVerdict::Solved, Some(moves)),
+            AttemptResult::Solved { moves } => (GradeVerdict::Unconfirmed, Some(moves)),
+            AttemptResult::Open { .. } | AttemptResult::Void(_) if has_other_task => (GradeVerdict::Different, None),
+            AttemptResult::Open { moves } => (GradeVerdict::Unsolved, Some(moves)),
+            AttemptResult::Void(why) => return self.invalid_grade(&why),
+        };
+        let reason = if has_other_task {
+            words::other_task().text(self.lang)
+        } else {
+            String::new()
+        };
+        Grade {
+            verdict,
+            moves,
+            reason,
+            ..Grade::default()
+        }
     }
 
     fn find_example(&mut self, id: &str) -> Option<Rc<Example>> {

@@ -114,10 +114,12 @@ impl LessonProgress {
             Some(code) => is_same_history(&code.recording, session.timeline().recording()),
             None => open.is_some(),
         };
-        let state = match self.state {
-            _ if is_shown => MomentState::Shown,
-            MomentState::Opening => MomentState::Opening,
-            MomentState::Shown | MomentState::Left => MomentState::Left,
+        let state = if is_shown {
+            MomentState::Shown
+        } else if self.state == MomentState::Opening {
+            MomentState::Opening
+        } else {
+            MomentState::Left
         };
         let back_to = match open {
             Some(open) if open.is_at_stop && !open.is_attempt() => LinkTarget::step(&open.example.id, open.reached),

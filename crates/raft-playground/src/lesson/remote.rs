@@ -97,23 +97,27 @@ impl Remote<'_> {
             return Some(Navigation::Act(Action::Play));
         }
 
+        self.forward_in_moment(progress)
+            .or_else(|| progress.advance().map(|target| self.navigate_to(target)))
+    }
+
+    /// Steps through the current moment's example. Returns `None` if that example is not open, has ended, or already
+    /// shows the next moment's caption.
+    fn forward_in_moment(&self, progress: &mut LessonProgress) -> Option<Navigation> {
+        let open = self.open.filter(|open| progress.includes(open))?;
         let next_moment = progress.lesson().moments.get(progress.nth() + 1);
-        let next = next_moment.map(|moment| moment.target.clone());
-        let is_next_here = |open: &OpenExample| {
-            !open.is_running && next.as_ref().and_then(LinkTarget::example) == Some((&open.example.id, open.reached))
-        };
-        // Keep stepping through the current moment's example until the next moment's caption is on screen.
-        let stays_in_example = self
-            .open
-            .is_some_and(|open| progress.includes(open) && !is_next_here(open));
-        if stays_in_example && let Some(NextCaption { target, navigation }) = self.next_caption() {
-            let begins_next_moment = next.as_ref() == Some(&target) && progress.moment().target != target;
-            if begins_next_moment {
-                progress.advance();
-            }
-            return Some(navigation);
+        let next = next_moment.map(|moment| &moment.target);
+        let has_reached_next = next.and_then(LinkTarget::example) == Some((&open.example.id, open.reached));
+        if has_reached_next && !open.is_running {
+            return None;
         }
-        progress.advance().map(|target| self.navigate_to(target))
+
+        let NextCaption { target, navigation } = self.next_caption()?;
+        let begins_next_moment = next == Some(&target) && progress.moment().target != target;
+        if begins_next_moment {
+            progress.advance();
+        }
+        Some(navigation)
     }
 
     fn backward_in_lesson(&self, progress: &mut LessonProgress) -> Option<Navigation> {

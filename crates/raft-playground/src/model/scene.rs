@@ -208,17 +208,7 @@ impl Scene {
         let Some((open, stop)) = self.example.as_ref().zip(self.current_stop()) else {
             return Vec::new();
         };
-        let servers = stop.servers.iter().copied().map(Target::Server);
-        let mut targets = match open.hint {
-            _ if !open.is_tour() => servers
-                .chain(stop.clients.iter().copied().map(Target::Client))
-                .collect(),
-            Some(Hint::CrashLeader(server) | Hint::Restart(server) | Hint::WriteTo(server)) => {
-                vec![Target::Server(server)]
-            }
-            _ if open.subject == Some(Subject::Candidate) => servers.collect(),
-            _ => Vec::new(),
-        };
+        let mut targets = actors_pointed_at(open, stop);
         targets.extend(stop.entries.iter().copied().map(Target::Index));
         targets
     }
@@ -267,5 +257,20 @@ impl Scene {
             return None;
         };
         self.in_flight().find(|message| message.id == id)
+    }
+}
+
+/// The servers and clients that a caption points at.
+fn actors_pointed_at(open: &OpenExample, stop: &Stop) -> Vec<Target> {
+    let servers = stop.servers.iter().copied().map(Target::Server);
+    if !open.is_tour() {
+        let clients = stop.clients.iter().copied().map(Target::Client);
+        servers.chain(clients).collect()
+    } else if let Some(Hint::CrashLeader(server) | Hint::Restart(server) | Hint::WriteTo(server)) = open.hint {
+        vec![Target::Server(server)]
+    } else if open.subject == Some(Subject::Candidate) {
+        servers.collect()
+    } else {
+        Vec::new()
     }
 }

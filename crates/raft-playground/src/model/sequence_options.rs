@@ -121,13 +121,7 @@ impl SequenceOptions {
     pub fn parse_lifelines(text: &str, names: &[impl AsRef<str>], servers_max: u64) -> Result<Vec<Actor>, Text> {
         let mut lifelines = Vec::new();
         for given in text.split_terminator([',', '，', '、']).map(str::trim) {
-            let word = given.to_lowercase();
-            let named = names.iter().position(|name| name.as_ref().to_lowercase() == word);
-            let numbered = word.strip_prefix('s').and_then(|number| number.parse().ok());
-            let server = named.map(|nth| nth as u64 + 1).or(numbered);
-            let server = server.filter(|server| (1..=servers_max).contains(server));
-            let actor = server.map(Actor::Server).or(client_or_operator(&word));
-            match actor {
+            match parse_lifeline(given, names, servers_max) {
                 Some(actor) if !lifelines.contains(&actor) => lifelines.push(actor),
                 _ => return Err(problems::bad_lifeline(given)),
             }
@@ -174,6 +168,16 @@ impl SequenceOptions {
         let (_, label) = self.labels.iter().rfind(|(known, _)| &**known == renamed)?;
         Some(label)
     }
+}
+
+/// The server, client or operator that one item of a list of lifelines names.
+fn parse_lifeline(given: &str, names: &[impl AsRef<str>], servers_max: u64) -> Option<Actor> {
+    let word = given.to_lowercase();
+    let named = names.iter().position(|name| name.as_ref().to_lowercase() == word);
+    let numbered = word.strip_prefix('s').and_then(|number| number.parse().ok());
+    let server = named.map(|nth| nth as u64 + 1).or(numbered);
+    let server = server.filter(|server| (1..=servers_max).contains(server));
+    server.map(Actor::Server).or(client_or_operator(&word))
 }
 
 /// Parses one pair such as `c1 = application`.

@@ -134,7 +134,9 @@ impl Scene {
         self.add_role_signs(&mut signs);
         self.add_message_signs(latest, &mut signs);
         self.add_tally_signs(&mut signs);
-        signs.extend((!self.clients.is_empty()).then_some(Sign::Client));
+        if !self.clients.is_empty() {
+            signs.push(Sign::Client);
+        }
         self.add_link_signs(&mut signs);
         signs.extend(self.servers.iter().flat_map(condition_signs));
         deduplicated(signs)
@@ -150,9 +152,12 @@ impl Scene {
         ];
         let has_role = |role: &Role| self.servers.iter().any(|server| server.role == *role);
         signs.extend(roles.into_iter().filter(has_role).map(Sign::Role));
-        let sign_if_any = |has_sign: fn(&ServerView) -> bool, sign| self.servers.iter().any(has_sign).then_some(sign);
-        signs.extend(sign_if_any(|server| server.role != Role::Crashed, Sign::Term));
-        signs.extend(sign_if_any(|server| server.timer.is_some(), Sign::Timer));
+        if self.servers.iter().any(|server| server.role != Role::Crashed) {
+            signs.push(Sign::Term);
+        }
+        if self.servers.iter().any(|server| server.timer.is_some()) {
+            signs.push(Sign::Timer);
+        }
     }
 
     fn add_message_signs(&self, latest: &[MessageKind], signs: &mut Vec<Sign>) {
@@ -166,7 +171,9 @@ impl Scene {
             kind => Sign::Message(kind),
         }));
         let has_replies = signs.contains(&Sign::Message(MessageKind::Accepted));
-        signs.extend((has_replies && self.trace.is_none()).then_some(Sign::RoutineReply));
+        if has_replies && self.trace.is_none() {
+            signs.push(Sign::RoutineReply);
+        }
     }
 
     fn add_tally_signs(&self, signs: &mut Vec<Sign>) {
@@ -178,13 +185,15 @@ impl Scene {
     }
 
     fn add_link_signs(&self, signs: &mut Vec<Sign>) {
-        let sign_if_any = |has_sign: fn(&LinkView) -> bool, sign| self.links.iter().any(has_sign).then_some(sign);
-        signs.extend(sign_if_any(|link| link.cut_a_to_b && link.cut_b_to_a, Sign::Wall));
-        signs.extend(sign_if_any(LinkView::is_cut, Sign::LinkCut));
-        signs.extend(sign_if_any(
-            |link| link.has_own_settings && !link.is_cut(),
-            Sign::LinkSetAlone,
-        ));
+        if self.links.iter().any(|link| link.cut_a_to_b && link.cut_b_to_a) {
+            signs.push(Sign::Wall);
+        }
+        if self.links.iter().any(LinkView::is_cut) {
+            signs.push(Sign::LinkCut);
+        }
+        if self.links.iter().any(|link| link.has_own_settings && !link.is_cut()) {
+            signs.push(Sign::LinkSetAlone);
+        }
     }
 
     /// The signs in the visible part of the logs.

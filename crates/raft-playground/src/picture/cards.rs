@@ -74,7 +74,7 @@ impl Picture {
     }
 
     fn has_tally_row(&self, server: &ServerView) -> bool {
-        let is_counting = !server.votes.is_empty() || server.role == Role::Leader && !server.hides_tally;
+        let is_counting = !server.votes.is_empty() || (server.role == Role::Leader && !server.hides_tally);
         is_counting && self.ring.detail > Detail::Mini && !self.is_title_replaced(server)
     }
 
@@ -181,43 +181,35 @@ impl Picture {
             return None;
         }
         let row = self.ring.seat(server.id).card?.title;
-        let (is_bold, color) = match server.role {
-            Role::Follower => (false, MUTED),
-            Role::Crashed => (true, BAD),
-            Role::Leader | Role::Candidate | Role::PreCandidate => (true, self.term_color(server.term).line),
-        };
-
-        let has_tally = self.has_tally_row(server);
-        let row = if has_tally {
-            self.title_and_tally_row(server, row)
-        } else {
-            row
-        };
-        let width_max = if has_tally {
-            row.width * TITLE_SHARE_MAX
-        } else {
-            row.width
-        };
+        let (font, color) = self.title_style(server);
+        let shared_row = self
+            .has_tally_row(server)
+            .then(|| self.title_and_tally_row(server, row));
+        let width_max = shared_row.map_or(row.width, |shared| shared.width * TITLE_SHARE_MAX);
         let wordings = self.title_wordings(server);
-        let font =
-            self.ring
-                .metrics()
-                .title
-                .with_weight(is_bold)
-                .shrunk_for(wordings.last()?, width_max, FONT_SIZE_MIN);
+        let font = font.shrunk_for(wordings.last()?, width_max, FONT_SIZE_MIN);
         let text = font.fitting(wordings, width_max);
 
-        // Beside a tally, the title ends just left of the row's middle, unless it is too long for that.
         let half = font.width(&text) / 2.0;
-        let x = if has_tally {
-            (row.center().x - GAP - half).max(row.left + half)
-        } else {
-            self.text_center_x(server, row, 2.0 * half)
+        let center = match shared_row {
+            // Beside a tally, the title ends just left of the row's middle, unless it is too long for that.
+            Some(row) => Point::new((row.center().x - GAP - half).max(row.left + half), row.center().y),
+            None => Point::new(self.text_center_x(server, row, 2.0 * half), row.center().y),
         };
         Some(Label {
             halo: Some(STAGE),
-            ..Label::new(text, Point::new(x, row.center().y), font, color)
+            ..Label::new(text, center, font, color)
         })
+    }
+
+    fn title_style(&self, server: &ServerView) -> (Font, Shade) {
+        let font = self.ring.metrics().title.with_weight(server.role != Role::Follower);
+        let color = match server.role {
+            Role::Follower => MUTED,
+            Role::Crashed => BAD,
+            Role::Leader | Role::Candidate | Role::PreCandidate => self.term_color(server.term).line,
+        };
+        (font, color)
     }
 
     /// The horizontal center of a line of text. The text is centered on the server's log or tally if there is one, and

@@ -130,14 +130,11 @@ impl Picture {
             let mut width = self.width_at_index(scene, index, style);
             // A snapshot's last column makes room for its label, unless the label can span the column before it too.
             if has_labels && scene.activity.tails.iter().any(|tail| tail.compacted_index == index) {
-                // The part of the label that lies in the previous column, if that column will be shown.
-                let mut borrowed_width = 0.0;
-                if index > 1 {
-                    let previous_width = self.width_at_index(scene, index - 1, style) + GAP;
-                    if fits(label_width.max(width + previous_width)) {
-                        borrowed_width = previous_width;
-                    }
-                }
+                let previous_width = (index > 1).then(|| self.width_at_index(scene, index - 1, style) + GAP);
+                let borrowed_width = match previous_width {
+                    Some(previous_width) if fits(label_width.max(width + previous_width)) => previous_width,
+                    _ => 0.0,
+                };
                 width = width.max((label_width - borrowed_width).ceil());
             }
             if !fits(width) {

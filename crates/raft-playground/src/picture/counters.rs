@@ -56,15 +56,13 @@ impl Picture {
         let activity = &scene.activity;
         let is_own = |copies: &&Copies| copies.leader == server.id;
         let copies = activity.copies.iter().find(is_own)?;
-        let is_effect_playing = |kind: EffectKind| {
-            let mut effects = activity.effects_at(clock.now_us);
-            !copies.is_stranded && effects.any(|(effect, _)| effect.server == server.id && effect.kind == kind)
-        };
+        // A stranded leader celebrates nothing, even while an effect is playing.
+        let is_celebrating = |kind: EffectKind| !copies.is_stranded && has_effect(scene, server, &kind, clock);
 
         // If copies are hidden, the leader keeps showing its votes.
         if !self.layers.has(Layers::COPIES) {
             let votes = copies.winning_votes.clone()?;
-            if !is_effect_playing(EffectKind::Elected) {
+            if !is_celebrating(EffectKind::Elected) {
                 return Some(counter_with_late_votes(scene, server, votes));
             }
             return Some(Counter::of_votes(server, votes));
@@ -72,7 +70,7 @@ impl Picture {
 
         // An entry that has just been committed takes precedence over the next one.
         if let Some(commit) = activity.commits.iter().find(is_own)
-            && is_effect_playing(EffectKind::Committed { index: commit.index })
+            && is_celebrating(EffectKind::Committed { index: commit.index })
         {
             return Some(Counter {
                 tally: commit.tally.clone(),
@@ -82,10 +80,8 @@ impl Picture {
         }
 
         // A new leader shows its votes until the effect ends or another server's copy counts.
-        let mut marks = copies.tally.groups.iter().flat_map(|group| &group.marks);
-        let has_replies = marks.any(|mark| mark.from != server.id && mark.state == VoteState::Granted);
-        if is_effect_playing(EffectKind::Elected)
-            && !has_replies
+        if is_celebrating(EffectKind::Elected)
+            && !has_follower_copy(copies)
             && let Some(votes) = &copies.winning_votes
         {
             return Some(Counter::of_votes(server, votes.clone()));
@@ -93,7 +89,7 @@ impl Picture {
 
         let is_settled = copies.outlook == Outlook::Committed && !copies.is_stranded;
         let mut note = self.copies_note(scene, server, copies);
-        if is_settled && !is_effect_playing(EffectKind::Committed { index: copies.index }) {
+        if is_settled && !is_celebrating(EffectKind::Committed { index: copies.index }) {
             note.color = MUTED;
         }
         Some(Counter {
@@ -116,25 +112,34 @@ impl Picture {
 
     fn copies_note(&self, scene: &Scene, server: &ServerView, copies: &Copies) -> Note {
         let entry = self.entry_name(copies.entry.as_ref(), copies.index);
-        let groups = &copies.tally.groups[..];
-        match (copies.outlook, groups) {
-            (Outlook::Committed | Outlook::Waiting, _) if copies.is_stranded => self.stranded_note(scene, server),
-            (Outlook::Committed, _) => Note::new(
+        match copies.outlook {
+            Outlook::Committed | Outlook::Waiting if copies.is_stranded => self.stranded_note(scene, server),
+            Outlook::Committed => Note::new(
                 success_color(server),
                 [words::committed(&entry), words::key_committed()],
             ),
-            (Outlook::OldTerm, _) => Note::new(INK, [words::old_term(&entry), words::old_term_in_short()]),
-            // The leader's own copy counts only once it is on disk.
-            _ if groups.iter().all(|group| group.count() == 0) => {
-                let mut marks = groups.iter().flat_map(|group| &group.marks);
-                if marks.any(|mark| mark.from == copies.leader) {
-                    Note::new(INK, [words::saving_entry(&entry), words::saving()])
-                } else {
-                    Note::new(INK, [words::own_copy_does_not_count(), words::no_longer_a_voter()])
-                }
-            }
-            (_, [old, new]) => joint_note(old, new),
-            _ => Note::new(INK, self.count_wordings(&entry, &groups[0])),
+            Outlook::OldTerm => Note::new(INK, [words::old_term(&entry), words::old_term_in_short()]),
+            _ => self.replication_note(&entry, copies),
+        }
+    }
+
+    /// How far the replication of an uncommitted entry has come.
+    fn replication_note(&self, entry: &str, copies: &Copies) -> Note {
+        let groups = &copies.tally.groups[..];
+        // The leader's own copy counts only once it is on disk.
+        if groups.iter().all(|group| group.count() == 0) {
+            let mut marks = groups.iter().flat_map(|group| &group.marks);
+            let is_leader_a_voter = marks.any(|mark| mark.from == copies.leader);
+            let wordings = if is_leader_a_voter {
+                [words::saving_entry(entry), words::saving()]
+            } else {
+                [words::own_copy_does_not_count(), words::no_longer_a_voter()]
+            };
+            return Note::new(INK, wordings);
+        }
+        match groups {
+            [old, new] => joint_note(old, new),
+            _ => Note::new(INK, self.count_wordings(entry, &groups[0])),
         }
     }
 
@@ -156,6 +161,16 @@ impl Picture {
             ],
         }
     }
+}
+
+fn has_effect(scene: &Scene, server: &ServerView, kind: &EffectKind, clock: Clock) -> bool {
+    let mut effects = scene.activity.effects_at(clock.now_us);
+    effects.any(|(effect, _)| effect.server == server.id && effect.kind == *kind)
+}
+
+fn has_follower_copy(copies: &Copies) -> bool {
+    let mut marks = copies.tally.groups.iter().flat_map(|group| &group.marks);
+    marks.any(|mark| mark.from != copies.leader && mark.state == VoteState::Granted)
 }
 
 /// A candidate's votes. If its voters differ from the cluster's, the longest wording also says how many it has.

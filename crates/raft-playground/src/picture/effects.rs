@@ -90,7 +90,33 @@ impl Picture {
             return;
         };
 
-        // Line the entries up where they were in the tray.
+        let slots = self.former_slots(old, tray, first, columns);
+        let block = Rect {
+            width: slots.last().map_or(first, |(last, _)| *last).right() - first.left,
+            ..first
+        };
+
+        // Move them as one block to a free spot near the tray.
+        let Some(spot) = self.spot_near_tray(block, card, taken) else {
+            return;
+        };
+        taken.push(spot.grown(2.0 * GAP));
+        let offset = spot.center() - block.center();
+        for (slot, entry) in slots {
+            let place = slot.moved(offset);
+            marks.push(Mark::stamp(self.entry_glyph(place, entry, columns), place.center()).faded(OVERWRITTEN_OPACITY));
+            marks.push(Mark::plate(place, place.height / 6.0, None, Some(Pen::new(BAD, 1.8))));
+        }
+    }
+
+    /// Lines overwritten entries up where they were in the tray, from the slot `first` to the tray's end.
+    fn former_slots<'a>(
+        &self,
+        old: impl Iterator<Item = (u64, &'a EntryView)>,
+        tray: Rect,
+        first: Rect,
+        columns: &Columns,
+    ) -> Vec<(Rect, &'a EntryView)> {
         let mut slots = Vec::new();
         let mut next_left = first.left;
         for (index, entry) in old {
@@ -106,21 +132,7 @@ impl Picture {
             }
             slots.push((slot, entry));
         }
-        let block = Rect {
-            width: slots.last().map_or(first, |(last, _)| *last).right() - first.left,
-            ..first
-        };
-
-        // Move them as one block to a free spot near the tray.
-        let Some(spot) = self.spot_near_tray(block, card, taken) else {
-            return;
-        };
-        taken.push(spot.grown(2.0 * GAP));
-        let offset = spot.center() - block.center();
-        for (place, entry) in slots.iter().map(|(slot, entry)| (slot.moved(offset), entry)) {
-            marks.push(Mark::stamp(self.entry_glyph(place, entry, columns), place.center()).faded(OVERWRITTEN_OPACITY));
-            marks.push(Mark::plate(place, place.height / 6.0, None, Some(Pen::new(BAD, 1.8))));
-        }
+        slots
     }
 
     /// A free spot for a `block` of entries, preferably on the side of the tray that faces away from the card's title.

@@ -79,27 +79,34 @@ impl Picture {
             return split_in_two(&text).map(|line| (line.to_owned(), small)).collect();
         }
 
-        let mut lines = match (&*entry.label, detail) {
-            ("", Detail::Full) if has_term => {
-                vec![
-                    (self.localize(&words::term_word()), small),
-                    (entry.term.to_string(), metrics.entry),
-                ]
-            }
-            ("", _) if has_term => vec![(self.localize(&words::term_in_short(entry.term)), metrics.entry)],
-            ("", _) => Vec::new(),
-            (NO_OP_LABEL, _) => vec![(self.localize(&controls::no_op()), small)],
-            (label, _) => vec![(label.to_owned(), metrics.entry)],
-        };
-        if names_term && has_term && !entry.label.is_empty() {
-            let term = if detail == Detail::Full {
-                ring::term
+        if entry.label.is_empty() {
+            return if has_term {
+                self.term_only_lines(entry.term, detail, small)
             } else {
-                words::term_in_short
+                Vec::new()
             };
-            lines.push((self.localize(&term(entry.term)), Font::regular(small.size() - 1.0)));
+        }
+
+        let mut lines = match &*entry.label {
+            NO_OP_LABEL => vec![(self.localize(&controls::no_op()), small)],
+            label => vec![(label.to_owned(), metrics.entry)],
+        };
+        if names_term && has_term {
+            let term = match detail {
+                Detail::Full => ring::term(entry.term),
+                _ => words::term_in_short(entry.term),
+            };
+            lines.push((self.localize(&term), Font::regular(small.size() - 1.0)));
         }
         lines
+    }
+
+    fn term_only_lines(&self, term: u64, detail: Detail, small: Font) -> Vec<(String, Font)> {
+        let font = detail.metrics().entry;
+        match detail {
+            Detail::Full => vec![(self.localize(&words::term_word()), small), (term.to_string(), font)],
+            _ => vec![(self.localize(&words::term_in_short(term)), font)],
+        }
     }
 
     /// The first of `count` entries in a message. Its color is enough to show its term. With `is_sign`, it is a small
@@ -206,11 +213,7 @@ impl Chip {
             shapes.insert(0, Shape::path(behind, Some(PANEL), Some(Pen::new(line, 1.0))));
         }
         if self.differs {
-            // A triangular flag on the top right corner.
-            let corner = Point::new(bounds.right() + 1.0, bounds.top - 1.0);
-            let side = (height * 0.26).max(6.0);
-            let corners = [corner, corner - Point::new(side, 0.0), corner + Point::new(0.0, side)];
-            shapes.push(Shape::filled(shape::polygon(corners), BAD));
+            shapes.push(corner_flag(bounds));
         }
 
         // Center the lines vertically as one block.
@@ -226,6 +229,16 @@ impl Chip {
         }
         shapes
     }
+}
+
+/// A red triangle on the top right corner of an entry.
+fn corner_flag(bounds: Rect) -> Shape {
+    const SIDE_SHARE: f64 = 0.26;
+    const SIDE_MIN: f64 = 6.0;
+    let corner = Point::new(bounds.right() + 1.0, bounds.top - 1.0);
+    let side = (bounds.height * SIDE_SHARE).max(SIDE_MIN);
+    let corners = [corner, corner - Point::new(side, 0.0), corner + Point::new(0.0, side)];
+    Shape::filled(shape::polygon(corners), BAD)
 }
 
 /// The box of an entry in a term's line and fill colors, and the color for its words.

@@ -23,6 +23,9 @@ const STACK_CLEARANCE: f64 = 3.0;
 const ICON_CLEARANCE: f64 = 1.5;
 const ROUTINE_ARROWHEAD_LENGTH: f64 = 5.0;
 const ROUTINE_OPACITY: f64 = 0.65;
+const TRAIL_OPACITY: f64 = 0.8;
+const TRAIL_WIDTH: f64 = 1.3;
+const SHAFT_WIDTH: f64 = 1.8;
 /// The maximum distance that a message is assumed to have moved since the user aimed at it.
 const AIM_LAG_MAX: f64 = 36.0;
 /// The shares of that distance at which the message is compared with the pointer.
@@ -112,7 +115,7 @@ impl Flight<'_> {
         let curve = self.route.curve;
         let CurveRange { start, end } = self.route.line;
         let t = self.parameter(now_us);
-        let pen = Pen::new(self.color, 1.3);
+        let pen = Pen::new(self.color, TRAIL_WIDTH);
         let behind = Mark::curve(curve.between(start, t), pen);
         let ahead = (!self.message.is_between_servers() && !self.message.lost)
             .then(|| Mark::curve(curve.between(t, end), pen.with(Dash::Dotted)));
@@ -120,9 +123,9 @@ impl Flight<'_> {
         let [_, left, right] = self.arrowhead(curve, t);
         let shaft = Mark::curve(
             Curve::straight(curve.at(t), left.toward(right, 0.5)),
-            Pen::new(self.color, 1.8),
+            Pen::new(self.color, SHAFT_WIDTH),
         );
-        let faint = [behind].into_iter().chain(ahead).map(|mark| mark.faded(0.8));
+        let faint = [behind].into_iter().chain(ahead).map(|mark| mark.faded(TRAIL_OPACITY));
         faint.chain([shaft])
     }
 
@@ -150,24 +153,26 @@ impl Flight<'_> {
 
     /// The arrowhead's tip and its two back corners, for a message at `t`.
     fn arrowhead(&self, curve: Curve, t: f64) -> [Point; 3] {
-        let length = if self.message.is_routine() {
-            ROUTINE_ARROWHEAD_LENGTH
-        } else {
-            ARROWHEAD_LENGTH
-        };
         let direction = curve.direction(t);
-        // The back of a stack sticks out at the top right.
-        let is_stack = matches!(&self.glyph, Glyph::Entry(chip) if chip.is_stack);
-        let gap = if self.message.is_routine() {
+        let (length, gap) = if self.message.is_routine() {
             // A routine message has no shaft, so the arrowhead touches the icon.
-            -ICON_CLEARANCE
-        } else if is_stack && direction.x > direction.y {
-            SHAFT_LENGTH + STACK_CLEARANCE
+            (ROUTINE_ARROWHEAD_LENGTH, -ICON_CLEARANCE)
         } else {
-            SHAFT_LENGTH
+            (ARROWHEAD_LENGTH, self.shaft_length(direction))
         };
         let to_edge = self.distance_to_clear_glyph(direction, length);
         shape::arrowhead(curve.at(t) + direction * (to_edge + gap + length), direction, length)
+    }
+
+    fn shaft_length(&self, direction: Point) -> f64 {
+        // The back of a stack sticks out at the top right.
+        let is_stack = matches!(&self.glyph, Glyph::Entry(chip) if chip.is_stack);
+        let points_to_top_right = direction.x > direction.y;
+        if is_stack && points_to_top_right {
+            SHAFT_LENGTH + STACK_CLEARANCE
+        } else {
+            SHAFT_LENGTH
+        }
     }
 
     /// How far from the glyph's center an arrowhead's base must be to clear the glyph. `direction` is a unit vector,

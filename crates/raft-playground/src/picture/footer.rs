@@ -107,24 +107,7 @@ impl Picture {
             return None;
         }
 
-        // There is one group of voters, or an old and a new one during joint consensus.
-        let groups = &scene.activity.electorate.groups;
-        let sizes: Vec<(u64, u64)> = groups
-            .iter()
-            .map(|(voters, needed)| (voters.len() as u64, *needed))
-            .collect();
-        let counts_learners = groups
-            .iter()
-            .flat_map(|(voters, _)| voters)
-            .filter_map(|&id| scene.servers.get(id as usize - 1))
-            .any(|server| server.membership == Membership::Learner);
-        let text = match sizes[..] {
-            [(members, needed)] if counts_learners => words::members_and_quorum(members, needed),
-            [(voters, needed)] if needed == voters / 2 + 1 => words::voters(voters, needed),
-            [(voters, needed)] => words::voters_and_quorum(voters, needed),
-            [(old, old_needed), (new, new_needed)] => words::joint_voters(old_needed, old, new_needed, new),
-            _ => return None,
-        };
+        let text = describe_voters(scene)?;
         Some(match scene.activity.electorate_of {
             Some(server) => words::according_to(scene.servers[server as usize - 1].name.clone(), text),
             None => text,
@@ -166,18 +149,42 @@ impl Picture {
         let pips_width = (Pips::length(&tally) * PIP_PITCH).min(row.width / 3.0);
         let note = self.note_glyph(&note, row.width - name.width() - pips_width - 2.0 * GAP);
 
-        // Center the three side by side.
-        let widths = [name.width(), pips_width, note.width()];
-        let mut left = row.center().x - (widths.iter().sum::<f64>() + 2.0 * GAP) / 2.0;
-        let [name_at, pips_at, note_at] = widths.map(|width| {
-            left += width + GAP;
-            Rect {
-                left: left - width - GAP,
-                width,
-                ..row
-            }
-        });
+        let [name_at, pips_at, note_at] = center_side_by_side(row, [name.width(), pips_width, note.width()]);
         Pips::new(&tally, pips_at).draw(self.term_color(server.term).line, marks);
         marks.extend([Mark::stamp(name, name_at.center()), Mark::stamp(note, note_at.center())]);
     }
+}
+
+/// Says how many voters there are, and how many of them are needed.
+fn describe_voters(scene: &Scene) -> Option<Text> {
+    // There is one group of voters, or an old and a new one during joint consensus.
+    let groups = &scene.activity.electorate.groups;
+    let sizes: Vec<(u64, u64)> = groups
+        .iter()
+        .map(|(voters, needed)| (voters.len() as u64, *needed))
+        .collect();
+    let counts_learners = groups
+        .iter()
+        .flat_map(|(voters, _)| voters)
+        .filter_map(|&id| scene.servers.get(id as usize - 1))
+        .any(|server| server.membership == Membership::Learner);
+    Some(match sizes[..] {
+        [(members, needed)] if counts_learners => words::members_and_quorum(members, needed),
+        [(voters, needed)] if needed == voters / 2 + 1 => words::voters(voters, needed),
+        [(voters, needed)] => words::voters_and_quorum(voters, needed),
+        [(old, old_needed), (new, new_needed)] => words::joint_voters(old_needed, old, new_needed, new),
+        _ => return None,
+    })
+}
+
+/// Centers three boxes in a row, with a gap between neighbors.
+fn center_side_by_side(row: Rect, widths: [f64; 3]) -> [Rect; 3] {
+    let total_width = widths.iter().sum::<f64>() + 2.0 * GAP;
+    let mut next_left = row.center().x - total_width / 2.0;
+    let mut places = widths.map(|width| Rect { width, ..row });
+    for place in &mut places {
+        next_left += place.width + GAP;
+        place.left = next_left - place.width - GAP;
+    }
+    places
 }

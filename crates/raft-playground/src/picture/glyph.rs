@@ -141,6 +141,15 @@ impl Glyph {
 }
 
 impl Pill {
+    /// How much smaller the icon is than the font.
+    const ICON_INSET: f64 = 2.5;
+    /// The space between the icon and the text.
+    const GAP: f64 = 3.0;
+    // Each padding is the total for both sides.
+    const PADDING_X: f64 = 10.0;
+    const TEXT_PADDING_Y: f64 = 6.0;
+    const ICON_PADDING_Y: f64 = 4.5;
+
     pub(super) fn new(icon: Option<Icon>, text: String, font: Font, color: Shade) -> Pill {
         Pill {
             icon,
@@ -153,23 +162,26 @@ impl Pill {
     }
 
     fn icon_size(&self) -> f64 {
-        self.icon.map_or(0.0, |_| self.font.size() - 2.5)
+        self.icon.map_or(0.0, |_| self.font.size() - Self::ICON_INSET)
     }
 
     fn content_width(&self) -> f64 {
-        let gap = if self.icon.is_some() && !self.text.is_empty() {
-            3.0
-        } else {
-            0.0
-        };
+        let has_both = self.icon.is_some() && !self.text.is_empty();
+        let gap = if has_both { Self::GAP } else { 0.0 };
         self.icon_size() + gap + self.font.width(&self.text)
     }
 
     fn size(&self) -> (f64, f64) {
-        let height = self.font.size() + if self.text.is_empty() { 4.5 } else { 6.0 };
+        let padding_y = if self.text.is_empty() {
+            Self::ICON_PADDING_Y
+        } else {
+            Self::TEXT_PADDING_Y
+        };
+        let height = self.font.size() + padding_y;
         // A lone icon or character gets no padding, so that its capsule is a circle.
-        let padding = if self.text.chars().count() > 1 { 10.0 } else { 0.0 };
-        ((self.content_width() + padding).max(height), height)
+        let is_round = self.text.chars().count() <= 1;
+        let padding_x = if is_round { 0.0 } else { Self::PADDING_X };
+        ((self.content_width() + padding_x).max(height), height)
     }
 
     fn shapes(&self) -> Vec<Shape> {
@@ -184,13 +196,14 @@ impl Pill {
         let half = self.content_width() / 2.0;
         let icon_at = Point::new(self.icon_size() / 2.0 - half, 0.0);
         let text_at = Point::new(half - self.font.width(&self.text) / 2.0, 0.0);
-        let mut shapes = vec![Shape::path(
-            outline,
-            Some(background),
-            Some(Pen::new(self.color, 1.3).with(self.dash)),
-        )];
-        shapes.extend(self.icon.map(|icon| icon.shape(icon_at, self.icon_size(), ink)));
-        shapes.extend((!self.text.is_empty()).then(|| Shape::text(self.text.clone(), text_at, self.font, ink)));
+        let pen = Pen::new(self.color, 1.3).with(self.dash);
+        let mut shapes = vec![Shape::path(outline, Some(background), Some(pen))];
+        if let Some(icon) = self.icon {
+            shapes.push(icon.shape(icon_at, self.icon_size(), ink));
+        }
+        if !self.text.is_empty() {
+            shapes.push(Shape::text(self.text.clone(), text_at, self.font, ink));
+        }
         shapes
     }
 }

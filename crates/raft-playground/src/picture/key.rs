@@ -44,19 +44,7 @@ enum Wording {
 impl Key {
     /// The key for a ring: the symbols that the scene's example uses and the layers show.
     pub(super) fn new(scene: &Scene, layers: Layers, lang: Lang) -> Key {
-        let is_trace = scene.trace.is_some();
-        let has_logs = layers.has(Layers::LOGS) && scene.servers.len() <= SERVERS_MAX;
-        let is_shown = |symbol: &Symbol| match symbol {
-            _ if !layers.has(Layers::KEY) => false,
-            Symbol::Committed | Symbol::Uncommitted => has_logs && layers.has(Layers::COMMITS),
-            Symbol::NoOp => has_logs && !is_trace && !scene.cluster.shows_only_terms,
-            Symbol::Differs | Symbol::NotDurable | Symbol::Kept => has_logs && layers.has(Layers::DETAILS),
-            Symbol::Lost => layers.shows_losses(),
-            Symbol::SlowLink | Symbol::AlteredLink => layers.has(Layers::LINKS),
-            Symbol::Tally => layers.has(Layers::COPIES) || layers.has(Layers::PAST_VOTES),
-            Symbol::Timer => layers.has(Layers::TIMERS) && !is_trace,
-            _ => message_kinds(*symbol).iter().all(|&kind| layers.has(layer_of(kind))),
-        };
+        let is_shown = |&symbol: &Symbol| layers.has(Layers::KEY) && can_appear(symbol, scene, layers);
         let symbols = scene.cast().map_or(&Symbol::USUAL[..], |cast| &cast.symbols);
         let present = scene.symbols_at_stop().unwrap_or(symbols);
         Key {
@@ -66,7 +54,7 @@ impl Key {
                 .copied()
                 .filter(|symbol| !present.contains(symbol))
                 .collect(),
-            has_routine_replies: layers.has(Layers::REPLIES) && !is_trace,
+            has_routine_replies: layers.has(Layers::REPLIES) && scene.trace.is_none(),
             lang,
         }
     }
@@ -249,6 +237,22 @@ impl Key {
     }
 }
 
+/// Whether a ring with these layers can show a symbol.
+fn can_appear(symbol: Symbol, scene: &Scene, layers: Layers) -> bool {
+    let is_trace = scene.trace.is_some();
+    let has_logs = layers.has(Layers::LOGS) && scene.servers.len() <= SERVERS_MAX;
+    match symbol {
+        Symbol::Committed | Symbol::Uncommitted => has_logs && layers.has(Layers::COMMITS),
+        Symbol::NoOp => has_logs && !is_trace && !scene.cluster.shows_only_terms,
+        Symbol::Differs | Symbol::NotDurable | Symbol::Kept => has_logs && layers.has(Layers::DETAILS),
+        Symbol::Lost => layers.shows_losses(),
+        Symbol::SlowLink | Symbol::AlteredLink => layers.has(Layers::LINKS),
+        Symbol::Tally => layers.has(Layers::COPIES) || layers.has(Layers::PAST_VOTES),
+        Symbol::Timer => layers.has(Layers::TIMERS) && !is_trace,
+        _ => message_kinds(symbol).iter().all(|&kind| layers.has(layer_of(kind))),
+    }
+}
+
 impl Picture {
     /// The key for log tables without a ring.
     pub(super) fn table_key(&self, scenes: &[&Scene], row: Rect) -> Vec<Mark> {
@@ -336,8 +340,6 @@ mod tests {
 
     #[test]
     fn every_example_with_up_to_five_servers_has_room_for_its_whole_key() {
-        let is_meaning =
-            |mark: &&Mark| matches!(mark, Mark::Stamp { glyph, .. } if matches!(glyph, Glyph::Text { .. }));
         let mut problems = Vec::new();
         for lang in [Lang::En, Lang::Zh] {
             for example in library(lang).chapters.into_iter().flat_map(|chapter| chapter.examples) {
@@ -347,23 +349,30 @@ mod tests {
                 session.update(Action::OpenExample { example, stop: 0 });
                 // A laptop, an article, and a phone.
                 for size in [(838.0, 453.0), (670.0, 344.0), (382.0, 316.0)] {
-                    let Picture { ring, key, .. } = Picture::new(&session.scene(), size, layers, lang);
-                    let mut whole = if ring.has_words() {
-                        key.source.without_message_signs()
-                    } else {
-                        key.source.clone()
-                    };
-                    whole.absent.clear();
-                    let marks = whole.marks(key_area(&ring), key_font(&ring));
-                    let mut wanted = whole.symbols;
+                    let picture = Picture::new(&session.scene(), size, layers, lang);
+                    let (mut wanted, meanings) = draw_whole_key(&picture);
                     // A tally has its own words, so a phone's key can do without it.
                     wanted.retain(|&symbol| symbol != Symbol::Tally || size.0 > 400.0);
-                    if ring.seats.len() <= 5 && marks.iter().filter(is_meaning).count() < wanted.len() {
+                    if picture.ring.seats.len() <= 5 && meanings < wanted.len() {
                         problems.push(format!("{id} in {lang:?} at {size:?}: {wanted:?}"));
                     }
                 }
             }
         }
         assert!(problems.is_empty(), "{problems:#?}");
+    }
+
+    /// Draws a picture's key as if no symbol were absent. Returns its symbols and the number of meanings drawn.
+    fn draw_whole_key(Picture { ring, key, .. }: &Picture) -> (Vec<Symbol>, usize) {
+        let mut whole = if ring.has_words() {
+            key.source.without_message_signs()
+        } else {
+            key.source.clone()
+        };
+        whole.absent.clear();
+        let marks = whole.marks(key_area(ring), key_font(ring));
+        let is_meaning =
+            |mark: &&Mark| matches!(mark, Mark::Stamp { glyph, .. } if matches!(glyph, Glyph::Text { .. }));
+        (whole.symbols, marks.iter().filter(is_meaning).count())
     }
 }

@@ -58,14 +58,7 @@ pub fn sample(sign: Sign, lang: Lang) -> Sample {
         Sign::Learner => Sample::square([server_shape(Role::Follower, Membership::Learner)]),
         Sign::NotAMember => Sample::square([server_shape(Role::Follower, Membership::NotAMember)]),
         Sign::Accused => Sample::square([Shape::stroked(shape::circle(origin, 9.0), Pen::new(BAD, 3.0))]),
-        Sign::Term => {
-            // The colors of terms 1 to 3, as three stripes of 7 pixels with the second one centered.
-            let patch = |term: u8| {
-                let place = Rect::new(7.0 * f64::from(term) - 17.5, -8.0, 7.0, 16.0);
-                Shape::filled(shape::rounded(place, 1.0), term_color(term.into()).line)
-            };
-            Sample::square([1, 2, 3].map(patch))
-        }
+        Sign::Term => term_colors_sample(),
         Sign::Timer => Sample::square([Shape::stroked(
             shape::arc(origin, 8.5, 0.7),
             Pen::new(NO_TERM.line, 3.0),
@@ -78,14 +71,7 @@ pub fn sample(sign: Sign, lang: Lang) -> Sample {
             color: NO_TERM.line,
         }),
         Sign::Majority => Sample::square([Shape::stroked(polyline(&[(0.0, -8.0), (0.0, 8.0)]), Pen::new(INK, 1.5))]),
-        Sign::Client => {
-            let outline = shape::rounded(Rect::around(origin, 20.0, 15.0), 5.0);
-            Sample::square([Shape::path(
-                outline,
-                Some(PANEL),
-                Some(Pen::new(INK, 1.3).with(Dash::Dashed)),
-            )])
-        }
+        Sign::Client => client_sample(),
         Sign::Wall => Sample::square(wall_shapes(
             Curve::straight(Point::new(-8.0, 7.0), Point::new(8.0, -7.0)),
             5.0,
@@ -101,14 +87,7 @@ pub fn sample(sign: Sign, lang: Lang) -> Sample {
         Sign::DiskSlow => badge_sample(Icon::Disk, INK),
         Sign::DiskStalled => badge_sample(Icon::StalledDisk, BAD),
         Sign::Clock => badge_sample(Icon::FastClock, INK),
-        Sign::NotOnDisk => {
-            let term = Glyph::plain_text(ring::term(2).text(lang), FONT, INK);
-            let sample = Sample::of(&term).with_shape(not_on_disk_underline(term.bounds(origin), INK));
-            Sample {
-                bounds: Rect::around(origin, sample.bounds.width + 6.0, SIZE),
-                ..sample
-            }
-        }
+        Sign::NotOnDisk => not_on_disk_sample(lang),
         Sign::Committed => chip_sample(blank_chip(EntryState::Committed)),
         Sign::Uncommitted => chip_sample(blank_chip(EntryState::Uncommitted)),
         Sign::NotDurable => chip_sample(blank_chip(EntryState::NotDurable)),
@@ -124,14 +103,43 @@ pub fn sample(sign: Sign, lang: Lang) -> Sample {
             let triangle = polyline(&[(0.0, -5.0), (5.5, 4.5), (-5.5, 4.5)]) + "Z";
             Sample::square([Shape::filled(triangle, INK)])
         }
-        Sign::InSnapshot => {
-            let bracket = Shape::stroked(
-                polyline(&[(-11.0, -10.0), (10.0, -10.0), (10.0, -7.0)]),
-                Pen::new(MUTED, 2.0),
-            );
-            chip_sample(Chip::blank(EntryState::Committed, 18.0, 13.0)).with_shape(bracket)
-        }
+        Sign::InSnapshot => in_snapshot_sample(),
     }
+}
+
+fn term_colors_sample() -> Sample {
+    // The colors of terms 1 to 3, as three stripes of 7 pixels with the second one centered.
+    let patch = |term: u8| {
+        let place = Rect::new(7.0 * f64::from(term) - 17.5, -8.0, 7.0, 16.0);
+        Shape::filled(shape::rounded(place, 1.0), term_color(term.into()).line)
+    };
+    Sample::square([1, 2, 3].map(patch))
+}
+
+fn client_sample() -> Sample {
+    let outline = shape::rounded(Rect::around(Point::ORIGIN, 20.0, 15.0), 5.0);
+    Sample::square([Shape::path(
+        outline,
+        Some(PANEL),
+        Some(Pen::new(INK, 1.3).with(Dash::Dashed)),
+    )])
+}
+
+fn not_on_disk_sample(lang: Lang) -> Sample {
+    let term = Glyph::plain_text(ring::term(2).text(lang), FONT, INK);
+    let sample = Sample::of(&term).with_shape(not_on_disk_underline(term.bounds(Point::ORIGIN), INK));
+    Sample {
+        bounds: Rect::around(Point::ORIGIN, sample.bounds.width + 6.0, SIZE),
+        ..sample
+    }
+}
+
+fn in_snapshot_sample() -> Sample {
+    let bracket = Shape::stroked(
+        polyline(&[(-11.0, -10.0), (10.0, -10.0), (10.0, -7.0)]),
+        Pen::new(MUTED, 2.0),
+    );
+    chip_sample(Chip::blank(EntryState::Committed, 18.0, 13.0)).with_shape(bracket)
 }
 
 fn labeled_entry_sample(text: String) -> Sample {

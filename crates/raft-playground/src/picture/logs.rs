@@ -35,17 +35,7 @@ impl Picture {
         let pointed = self.pointed_at(scene);
         for (server, tail) in (1..).zip(&scene.activity.tails) {
             let Some(tray) = self.tray(server) else { continue };
-            marks.push(Mark::plate(
-                tray,
-                tray.height / 5.0,
-                Some(PANEL),
-                Some(Pen::new(EDGE, 1.0)),
-            ));
-            let empty_text = self.localize(&words::empty_log());
-            let font = self.ring.metrics().note;
-            if columns.is_empty() && font.width(&empty_text) + 2.0 * GAP <= tray.width {
-                marks.push(Mark::stamp(Glyph::plain_text(empty_text, font, MUTED), tray.center()));
-            }
+            self.draw_tray_box(tray, columns, marks);
 
             // Adjacent highlighted entries share one highlight.
             let indexes = columns.first.max(tail.compacted_index + 1)..=columns.last();
@@ -56,6 +46,16 @@ impl Picture {
                 let block = columns.block(tray, run[0], run[run.len() - 1]);
                 marks.extend(block.map(spot));
             }
+        }
+    }
+
+    fn draw_tray_box(&self, tray: Rect, columns: &Columns, marks: &mut Vec<Mark>) {
+        let pen = Pen::new(EDGE, 1.0);
+        marks.push(Mark::plate(tray, tray.height / 5.0, Some(PANEL), Some(pen)));
+        let empty_text = self.localize(&words::empty_log());
+        let font = self.ring.metrics().note;
+        if columns.is_empty() && font.width(&empty_text) + 2.0 * GAP <= tray.width {
+            marks.push(Mark::stamp(Glyph::plain_text(empty_text, font, MUTED), tray.center()));
         }
     }
 
@@ -115,12 +115,7 @@ impl Picture {
     ) {
         let tail = &scene.activity.tails[server as usize - 1];
         // Entries that have just arrived slide and fade into their slots.
-        let received = self
-            .visible_effects(scene, clock)
-            .find_map(|(effect, progress)| match effect.kind {
-                EffectKind::Received { first } if effect.server == server => Some((first, progress)),
-                _ => None,
-            });
+        let received = self.arriving_entries(scene, server, clock);
         for index in columns.first.max(tail.compacted_index + 1)..=columns.last() {
             let Some(slot) = columns.slot(tray, index) else {
                 continue;
@@ -138,6 +133,15 @@ impl Picture {
                 _ => Mark::stamp(glyph, slot.center()),
             });
         }
+    }
+
+    /// The first index that a server has just received, and the progress of its slide from 0 to 1.
+    fn arriving_entries(&self, scene: &Scene, server: u64, clock: Clock) -> Option<(u64, f64)> {
+        self.visible_effects(scene, clock)
+            .find_map(|(effect, progress)| match effect.kind {
+                EffectKind::Received { first } if effect.server == server => Some((first, progress)),
+                _ => None,
+            })
     }
 
     /// The point from which a new entry slides into its slot, normally the server's edge. If the server is left of the

@@ -57,13 +57,8 @@ impl Picture {
         loop {
             let mut flights = build_flights(&sign_kinds);
             let conflicts = spacing::spread(&mut flights, &self.ring, &labels, &barriers, clock.now_us);
-            let worded = conflicts
-                .iter()
-                .map(|&nth| &flights[nth])
-                .filter(|flight| flight.glyph.has_text());
-            // Prefer a message without entries (`false` sorts first), because an entry's words say the most.
-            match worded.min_by_key(|flight| matches!(flight.glyph, Glyph::Entry(_))) {
-                Some(flight) => sign_kinds.push(discriminant(&flight.message.kind)),
+            match kind_to_shrink(&flights, &conflicts) {
+                Some(kind) => sign_kinds.push(discriminant(&kind)),
                 None => return flights,
             }
         }
@@ -91,8 +86,10 @@ impl Picture {
     fn is_sign(&self, scene: &Scene, kind: MessageKind) -> bool {
         use MessageKind as M;
         let is_small = self.ring.detail < Detail::Compact;
+        if has_heavy_workload(scene) || (is_small && is_dense(self.ring.seats.len())) {
+            return true;
+        }
         match kind {
-            _ if has_heavy_workload(scene) || (is_small && is_dense(self.ring.seats.len())) => true,
             M::Entries(_) | M::Request => false,
             // The client spells the answer out when it arrives.
             M::Answer | M::RequestRejected => is_small,
@@ -165,4 +162,13 @@ impl Picture {
             .map(|at| Mark::plate(Rect::around(at, width, width), width / 2.0, Some(STAGE), None))
             .collect()
     }
+}
+
+/// The kind of message to turn into signs next, given the indexes of the flights that are in conflict.
+fn kind_to_shrink(flights: &[Flight], conflicts: &[usize]) -> Option<MessageKind> {
+    let in_conflict = conflicts.iter().map(|&nth| &flights[nth]);
+    let worded = in_conflict.filter(|flight| flight.glyph.has_text());
+    // Prefer a message without entries (`false` sorts first), because an entry's words say the most.
+    let flight = worded.min_by_key(|flight| matches!(flight.glyph, Glyph::Entry(_)))?;
+    Some(flight.message.kind)
 }

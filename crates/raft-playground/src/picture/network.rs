@@ -17,6 +17,8 @@ use crate::palette::{BAD, INK, MUTED, STAGE, WIRE};
 const WALL_THICKNESS: f64 = 0.2;
 const BAR_THICKNESS: f64 = 0.17;
 pub(super) const BAR_HALF_LENGTH: f64 = 0.3;
+const ARROW_GAP: f64 = 0.16;
+const ARROW_LENGTH: f64 = 0.8;
 
 /// A wall or a barrier, as something to click.
 pub struct BarrierTarget {
@@ -32,10 +34,10 @@ impl Picture {
     /// link that is cut both ways is faint at most, because a wall or barrier already shows the cut.
     pub fn link(&self, link: &LinkView) -> Shape {
         let line = shape::polyline(self.ring.link(link.a, link.b));
-        let is_dense = is_dense(self.ring.seats.len());
-        let opacity = if is_dense { 0.55 } else { 0.8 };
+        let is_crowded = is_dense(self.ring.seats.len());
+        let opacity = if is_crowded { 0.55 } else { 0.8 };
         if link.cut_a_to_b && link.cut_b_to_a {
-            Shape::stroked(line, Pen::new(BAD, 1.1).with(Dash::Dotted)).faded(if is_dense { 0.0 } else { 0.35 })
+            Shape::stroked(line, Pen::new(BAD, 1.1).with(Dash::Dotted)).faded(if is_crowded { 0.0 } else { 0.35 })
         } else if link.is_dead {
             Shape::stroked(line, Pen::new(WIRE, 1.0)).faded(0.0)
         } else if link.has_own_settings {
@@ -60,29 +62,24 @@ impl Picture {
             }
         }
 
-        for &Barrier {
-            from,
-            to,
-            at,
-            is_one_way,
-        } in &on_links
-        {
-            if !is_one_way {
-                // The bar alone would not show which of the crossing links it belongs to.
-                let line = shape::polyline(self.ring.link(from, to));
-                shapes.push(Shape::stroked(line, Pen::new(BAD, 1.3).with(Dash::Dashed)).faded(0.6));
-            }
-            shapes.extend(barrier_shapes(
-                at,
-                self.link_direction(from, to),
-                is_one_way,
-                self.ring.radius,
-            ));
+        for &barrier in &on_links {
+            self.draw_barrier(barrier, &mut shapes);
         }
 
         shapes.extend(self.wall_label(&walls).map(Shape::Label));
         shapes.extend(self.barrier_labels(&on_links).into_iter().map(Shape::Label));
         shapes
+    }
+
+    fn draw_barrier(&self, barrier: Barrier, shapes: &mut Vec<Shape>) {
+        let Barrier { from, to, at, .. } = barrier;
+        if !barrier.is_one_way {
+            // The bar alone would not show which of the crossing links it belongs to.
+            let line = shape::polyline(self.ring.link(from, to));
+            shapes.push(Shape::stroked(line, Pen::new(BAD, 1.3).with(Dash::Dashed)).faded(0.6));
+        }
+        let direction = self.link_direction(from, to);
+        shapes.extend(barrier_shapes(at, direction, barrier.is_one_way, self.ring.radius));
     }
 
     pub fn barrier_targets(&self, links: &[LinkView]) -> Vec<BarrierTarget> {
@@ -168,22 +165,16 @@ pub(super) fn wall_shapes(curve: Curve, thickness: f64) -> [Shape; 2] {
 
 /// A bar across a link that runs in `direction`. If only that direction is cut, an arrow points into the bar.
 pub(super) fn barrier_shapes(at: Point, direction: Point, is_one_way: bool, radius: f64) -> Vec<Shape> {
-    let mut shapes = vec![Shape::stroked(
-        bar_path(at, direction, radius),
-        Pen::new(BAD, radius * BAR_THICKNESS),
-    )];
-    if is_one_way {
-        let tip = at - direction * (radius * 0.16);
-        shapes.push(Shape::stroked(
-            shape::polyline([tip - direction * radius * 0.8, tip - direction * 4.0]),
-            Pen::new(BAD, 1.6),
-        ));
-        shapes.push(Shape::filled(
-            shape::polygon(shape::arrowhead(tip, direction, 8.0)),
-            BAD,
-        ));
+    const HEAD_LENGTH: f64 = 8.0;
+    let bar = Shape::stroked(bar_path(at, direction, radius), Pen::new(BAD, radius * BAR_THICKNESS));
+    if !is_one_way {
+        return vec![bar];
     }
-    shapes
+    let tip = at - direction * (radius * ARROW_GAP);
+    let tail = tip - direction * radius * ARROW_LENGTH;
+    let shaft = shape::polyline([tail, tip - direction * (HEAD_LENGTH / 2.0)]);
+    let head = shape::polygon(shape::arrowhead(tip, direction, HEAD_LENGTH));
+    vec![bar, Shape::stroked(shaft, Pen::new(BAD, 1.6)), Shape::filled(head, BAD)]
 }
 
 fn bar_path(at: Point, direction: Point, radius: f64) -> String {

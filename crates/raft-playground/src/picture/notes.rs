@@ -48,18 +48,17 @@ impl Picture {
         let event = effects
             .filter_map(|(effect, _)| self.event_note(&effect.kind, server, counter.as_ref()))
             .last();
-        if event.is_some() {
-            return event;
-        }
+        event.or_else(|| match counter {
+            Some(counter) if !counter.is_settled => Some(counter.note),
+            settled => {
+                let tally_note = settled.map(|counter| counter.note);
+                trouble_note(server).or_else(|| self.idle_note(scene, server, tally_note, clock))
+            }
+        })
+    }
 
-        let is_counting = counter.as_ref().is_some_and(|counter| !counter.is_settled);
-        let tally_note = counter.map(|counter| counter.note);
-        if is_counting {
-            return tally_note;
-        }
-        if let Some(note) = trouble_note(server) {
-            return Some(note);
-        }
+    /// The note for a server with no news and no trouble. `tally_note` describes a count that has ended.
+    fn idle_note(&self, scene: &Scene, server: &ServerView, tally_note: Option<Note>, clock: Clock) -> Option<Note> {
         if let Some(status) = &server.status
             && tally_note.is_none()
         {
@@ -81,17 +80,7 @@ impl Picture {
                 let counted = [words::overwritten(*count), words::overwritten_in_short(*count)];
                 Note::new(BAD, Vec::from_iter(named.into_iter().chain(counted)))
             }
-            EffectKind::TimedOut => {
-                let is_reply = |vote: &VoteMark| {
-                    vote.from != server.id && matches!(vote.state, VoteState::Granted | VoteState::Denied)
-                };
-                if server.votes.iter().any(is_reply) {
-                    return None;
-                }
-                let counts = counter.iter().flat_map(|counter| &counter.note.wordings);
-                let both = counts.map(|count| words::both(words::timed_out(), count.clone()));
-                Note::new(INK, Vec::from_iter(both.chain([words::timed_out()])))
-            }
+            EffectKind::TimedOut => timeout_note(server, counter)?,
             EffectKind::Elected if counter.is_none() || self.is_trace => Note::new(INK, [words::elected()]),
             EffectKind::Refused => Note::new(BAD, [words::refused()]),
             EffectKind::InstalledSnapshot => Note::new(INK, [words::installed_snapshot()]),
@@ -110,12 +99,21 @@ impl Picture {
         if !is_needed && (!self.layers.has(Layers::COUNTDOWNS) || scene.awaits_guess()) {
             return None;
         }
-        Picture::countdown(
-            server,
-            clock.timers_us,
-            if scene.playing { COUNTDOWN_STEP_MS } else { 1 },
-        )
+        let step_ms = if scene.playing { COUNTDOWN_STEP_MS } else { 1 };
+        Picture::countdown(server, clock.timers_us, step_ms)
     }
+}
+
+/// Says that a server has timed out, until the first reply to its vote requests arrives.
+fn timeout_note(server: &ServerView, counter: Option<&Counter>) -> Option<Note> {
+    let is_reply =
+        |vote: &VoteMark| vote.from != server.id && matches!(vote.state, VoteState::Granted | VoteState::Denied);
+    if server.votes.iter().any(is_reply) {
+        return None;
+    }
+    let counts = counter.iter().flat_map(|counter| &counter.note.wordings);
+    let both = counts.map(|count| words::both(words::timed_out(), count.clone()));
+    Some(Note::new(INK, Vec::from_iter(both.chain([words::timed_out()]))))
 }
 
 /// Mentions a violation, the entries that a crash has lost, or an unusual condition of the server.

@@ -127,26 +127,32 @@ impl Poster {
     /// The smallest height that is enough for every caption, both in an article and on a phone.
     fn height(&self) -> f64 {
         let ring = RingHeights::of(self.scene.seats());
-        let phone_text_width = PHONE_WIDTH_MIN - 2.0 * MARGIN;
-        let on_phone: Vec<f64> = self
+        (self.height_in_article(ring).max(self.height_on_phone(ring)) + ROW_HEIGHT).round()
+    }
+
+    /// Room for the full ring with up to two lines, and for the smallest ring with the longest caption.
+    fn height_in_article(&self, ring: RingHeights) -> f64 {
+        let caption_height = self.caption_height(WIDTH);
+        let with_full_ring = self.picture_height(ring.wide) + caption_height.min(CAPTION_HEIGHT);
+        let with_longest_caption = self.picture_height(ring.wide_min) + caption_height;
+        with_full_ring.max(with_longest_caption)
+    }
+
+    /// Room for the smallest ring with the longest caption, and for the squeezed ring with a question's choices.
+    fn height_on_phone(&self, ring: RingHeights) -> f64 {
+        let text_width = PHONE_WIDTH_MIN - 2.0 * MARGIN;
+        let caption_heights: Vec<f64> = self
             .captions
             .iter()
-            .map(|caption| Paragraph::live_height(caption, FONT, phone_text_width))
+            .map(|caption| Paragraph::live_height(caption, FONT, text_width))
             .collect();
-        let with_choices = on_phone
+        let question_heights = caption_heights
             .iter()
             .zip(&self.choice_counts)
             .map(|(height, &count)| height + count as f64 * CHOICE_HEIGHT);
-        let in_article = self.caption_height(WIDTH);
-        let required_heights = [
-            // In an article: the full ring with up to two lines, and the smallest ring with the longest caption.
-            self.picture_height(ring.wide) + in_article.min(CAPTION_HEIGHT),
-            self.picture_height(ring.wide_min) + in_article,
-            // On a phone: the smallest ring with the longest caption, and the squeezed ring with a question's choices.
-            self.picture_height(ring.narrow_min) + caption_room(on_phone.iter().copied()),
-            self.picture_height(ring.squeezed) + with_choices.fold(0.0, f64::max),
-        ];
-        (required_heights.into_iter().fold(0.0, f64::max) + ROW_HEIGHT).round()
+        let with_longest_caption = self.picture_height(ring.narrow_min) + caption_room(caption_heights.iter().copied());
+        let with_choices = self.picture_height(ring.squeezed) + question_heights.fold(0.0, f64::max);
+        with_longest_caption.max(with_choices)
     }
 
     /// The height of everything above the caption.

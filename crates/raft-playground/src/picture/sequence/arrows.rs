@@ -58,11 +58,12 @@ impl Canvas<'_> {
             self.begin_row();
         }
 
-        let mut part = match level {
-            [] => self.blank_row(from),
-            // Don't say "lost": the label is shared with the late messages, which may still arrive.
-            _ if !late.is_empty() => self.arrows_part(level, from, None),
-            _ => self.arrows_part(level, from, fate_remark(level)),
+        // Don't say "lost" if the label is shared with late messages, which may still arrive.
+        let mut part = if level.is_empty() {
+            self.blank_row(from)
+        } else {
+            let remark = if late.is_empty() { fate_remark(level) } else { None };
+            self.arrows_part(level, from, remark)
         };
         part.points
             .extend(level.iter().chain(late).map(|message| (message.from, message.sent)));
@@ -84,27 +85,27 @@ impl Canvas<'_> {
         let (left, right): (Vec<&Message>, Vec<_>) =
             messages.iter().partition(|message| self.direction_of(message) < 0.0);
         for messages in [left, right] {
-            if messages
-                .first()
-                .is_some_and(|first| self.subject.was_sent_earlier(first))
-            {
+            let Some(first) = messages.first() else { continue };
+            if self.subject.was_sent_earlier(first) {
                 self.draw_ended_without_lane(&messages);
-                continue;
+            } else {
+                self.draw_ended_from_lane(&messages, is_slow);
             }
-            // Free the lanes of these messages. They all have the same corner.
-            let is_ending = |lane: &mut Lane| messages.iter().any(|message| message.sent == lane.sent);
-            let freed = self.lanes.extract_if(.., is_ending).last();
-            let Some(Lane { corner, .. }) = freed else {
-                continue;
-            };
-
-            let remark = fate_remark(&messages).or(is_slow.then(words::delayed));
-            let part = self.arrows_part(&messages, corner.x, remark);
-            let start = Point::new(self.lifeline_x(messages[0].from), corner.y);
-            let path = shape::polyline([start, corner, Point::new(corner.x, part.y)]);
-            self.lane_shapes.push(Shape::stroked(path, self.arrow_pen(messages[0])));
-            self.add(part);
         }
+    }
+
+    fn draw_ended_from_lane(&mut self, messages: &[&Message], is_slow: bool) {
+        // Free the lanes of these messages. They all have the same corner.
+        let is_ending = |lane: &mut Lane| messages.iter().any(|message| message.sent == lane.sent);
+        let freed = self.lanes.extract_if(.., is_ending).last();
+        let Some(Lane { corner, .. }) = freed else { return };
+
+        let remark = fate_remark(messages).or(is_slow.then(words::delayed));
+        let part = self.arrows_part(messages, corner.x, remark);
+        let start = Point::new(self.lifeline_x(messages[0].from), corner.y);
+        let path = shape::polyline([start, corner, Point::new(corner.x, part.y)]);
+        self.lane_shapes.push(Shape::stroked(path, self.arrow_pen(messages[0])));
+        self.add(part);
     }
 
     /// Draws messages that were sent before the diagram began. Their arrow starts with a dotted stretch.

@@ -121,11 +121,13 @@ impl Index {
     }
 
     fn weight(&self, feature: &Feature) -> f32 {
-        match (feature, self.weights.get(feature)) {
-            (_, Some(weight)) => *weight,
-            (Feature::Term(term), None) if &**term == OFF_TOPIC => OFF_TOPIC_WEIGHT,
-            (Feature::Term(term), None) if term.starts_with(is_chinese) => UNKNOWN_BIGRAM_WEIGHT,
-            (_, None) => UNKNOWN_WEIGHT,
+        if let Some(&weight) = self.weights.get(feature) {
+            return weight;
+        }
+        match feature {
+            Feature::Term(term) if &**term == OFF_TOPIC => OFF_TOPIC_WEIGHT,
+            Feature::Term(term) if term.starts_with(is_chinese) => UNKNOWN_BIGRAM_WEIGHT,
+            _ => UNKNOWN_WEIGHT,
         }
     }
 }
@@ -154,7 +156,9 @@ impl IndexedExample {
             add(answer, ANSWER, Some(nth));
         }
         add(&example.title, TITLE, None);
-        also.for_each(|line| add(line, KEYWORD, None));
+        for keywords in also {
+            add(keywords, KEYWORD, None);
+        }
         add(&example.text, DESCRIPTION, None);
         example.stops.iter().for_each(|stop| add(&stop.text, CAPTION, None));
         indexed

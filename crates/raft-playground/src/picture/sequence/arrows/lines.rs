@@ -32,34 +32,41 @@ impl Canvas<'_> {
     pub(super) fn lines_and_tips(&self, messages: &[&Message], start: Point) -> Vec<Shape> {
         let mut shapes = Vec::new();
         for message in messages {
-            let offset = self.offset_in_fan(message, messages);
-            let y = start.y + offset;
-            // A wall shows a partition. A message that no wall stops gets an opening in each wall that it crosses.
-            if self.wall_against(message).is_none() {
-                for x in self.walls_across(message) {
-                    let opening = Rect::around(Point::new(x, y), OPENING_WIDTH, OPENING_HEIGHT);
-                    shapes.push(Shape::filled(shape::rounded(opening, 0.0), STAGE));
-                }
-            }
-
-            let bend = Point::new(start.x, y);
-            let end = self.before_receiver(message, self.shortfall(message), y);
-            if offset > 0.0 && start.x == self.lifeline_x(message.from) {
-                shapes.push(Shape::filled(
-                    shape::circle(bend, DOT_RADIUS),
-                    self.arrow_color(message),
-                ));
-            }
-            // A shared line is drawn only once, for the message that goes farthest.
-            if offset > 0.0 || self.count_farther(message, messages) == 0 {
-                shapes.push(Shape::stroked(
-                    shape::polyline([start, bend, end]),
-                    self.arrow_pen(message),
-                ));
-            }
-            self.draw_tip(message, end, &mut shapes);
+            self.draw_message_line(message, messages, start, &mut shapes);
         }
         shapes
+    }
+
+    fn draw_message_line(&self, message: &Message, broadcast: &[&Message], start: Point, shapes: &mut Vec<Shape>) {
+        let offset = self.offset_in_fan(message, broadcast);
+        let y = start.y + offset;
+        self.draw_wall_openings(message, y, shapes);
+
+        let bend = Point::new(start.x, y);
+        let end = self.before_receiver(message, self.shortfall(message), y);
+        let branches_off = offset > 0.0;
+        let starts_on_lifeline = start.x == self.lifeline_x(message.from);
+        if branches_off && starts_on_lifeline {
+            let dot = shape::circle(bend, DOT_RADIUS);
+            shapes.push(Shape::filled(dot, self.arrow_color(message)));
+        }
+        // A shared line is drawn only once, for the message that goes farthest.
+        if branches_off || self.count_farther(message, broadcast) == 0 {
+            let line = shape::polyline([start, bend, end]);
+            shapes.push(Shape::stroked(line, self.arrow_pen(message)));
+        }
+        self.draw_tip(message, end, shapes);
+    }
+
+    /// A wall shows a partition. A message that no wall stops gets an opening in each wall that it crosses.
+    fn draw_wall_openings(&self, message: &Message, y: f64, shapes: &mut Vec<Shape>) {
+        if self.wall_against(message).is_some() {
+            return;
+        }
+        for x in self.walls_across(message) {
+            let opening = Rect::around(Point::new(x, y), OPENING_WIDTH, OPENING_HEIGHT);
+            shapes.push(Shape::filled(shape::rounded(opening, 0.0), STAGE));
+        }
     }
 
     /// The distance between the end of a message's line and its receiver's lifeline.
