@@ -84,7 +84,7 @@ impl Scenario {
             let mut step = source.line();
             let is_title = title.accept_any(&["title", "标题", "標題"]) && title.accept_sign(":");
             let is_step = step.optional(When::parse).flatten().is_some() && step.accept_sign(":");
-            is_title || is_step && step.optional(parse_action).is_some()
+            is_title || (is_step && step.optional(parse_action).is_some())
         })
     }
 }
@@ -197,12 +197,9 @@ impl Parser {
     /// An unindented line begins a step, adds to the last step, or belongs to the header if there is no step yet.
     fn parse_unindented(&mut self, mut line: Line<'_>) -> Result<(), ParseError> {
         let is_sequence = self.head.presentation.shows_sequence();
-        let when = if self.head.accept_solution(&mut line, &self.script)? {
-            Some(Ok(When::After(0)))
-        } else {
-            When::parse(&mut line).transpose()
-        };
-        if let Some(when) = when {
+        if self.head.accept_solution(&mut line, &self.script)? {
+            self.parse_step(line, Ok(When::After(0)))
+        } else if let Some(when) = When::parse(&mut line).transpose() {
             self.parse_step(line, when)
         } else if let Some(step) = self.script.last_mut() {
             // An action or expectation that belongs to the last step.
@@ -263,12 +260,16 @@ fn check_size(text: &str) -> Result<(), ParseError> {
 fn check_choices(script: &[ScriptStep]) -> Result<(), ParseError> {
     let mut captions = script.iter().flat_map(ScriptStep::captions).peekable();
     while let Some((line, caption)) = captions.next() {
-        let kind = match caption.choices.len() {
-            2..=4 if captions.peek().is_none() => ParseErrorKind::Missing(grammar::answering_caption()),
-            0 | 2..=4 => continue,
-            _ => ParseErrorKind::NumberOfChoices,
-        };
-        return Err(ParseError::in_line(line, kind));
+        if caption.choices.is_empty() {
+            continue;
+        }
+        if !(2..=4).contains(&caption.choices.len()) {
+            return Err(ParseError::in_line(line, ParseErrorKind::NumberOfChoices));
+        }
+        if captions.peek().is_none() {
+            let kind = ParseErrorKind::Missing(grammar::answering_caption());
+            return Err(ParseError::in_line(line, kind));
+        }
     }
     Ok(())
 }

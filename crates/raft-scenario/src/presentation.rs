@@ -96,32 +96,13 @@ impl Presentation {
             return Ok(false);
         };
         line.expect_colon(&start)?;
-        let value = *line;
-        let is_repeated = if heading == "image" {
-            self.image.replace(ImageSetting::parse(line)?).is_some()
-        } else if heading == "names" {
-            let written = line.rest_before_comment();
-            let names = parse_names(written).map_err(|why| {
-                value.with_example(value.error(ParseErrorKind::Invalid(why)), &corrected_names(written))
-            })?;
-            let previous = std::mem::replace(&mut self.names, names);
-            !previous.given().is_empty()
-        } else {
-            let written = line.rest_before_comment();
-            let keywords = || in_ascii(written).to_lowercase();
-            let (field, words) = match heading {
-                "show" => (&mut self.show, keywords()),
-                "layers" => (&mut self.layers, keywords()),
-                "hide" => (&mut self.hide, with_declared_spelling(written, line.names())),
-                "lifelines" => (&mut self.lifelines, with_declared_spelling(written, line.names())),
-                _ => (&mut self.labels, written.to_owned()),
-            };
-            let setting = PageSetting {
-                line: value.number(),
-                column: value.column(),
-                words,
-            };
-            field.replace(setting).is_some()
+        let is_repeated = match heading {
+            "image" => self.image.replace(ImageSetting::parse(line)?).is_some(),
+            "names" => {
+                let previous = std::mem::replace(&mut self.names, expect_names(line)?);
+                !previous.given().is_empty()
+            }
+            _ => self.replace_page_setting(heading, line).is_some(),
         };
         if is_repeated {
             Err(start.error(ParseErrorKind::Repeated(grammar::quoted(heading))))
@@ -129,6 +110,36 @@ impl Presentation {
             Ok(true)
         }
     }
+
+    /// Stores the rest of the line under `heading`, and returns the previous setting.
+    fn replace_page_setting(&mut self, heading: &str, line: &mut Line<'_>) -> Option<PageSetting> {
+        let value = *line;
+        let written = line.rest_before_comment();
+        let keywords = || in_ascii(written).to_lowercase();
+        let (field, words) = match heading {
+            "show" => (&mut self.show, keywords()),
+            "layers" => (&mut self.layers, keywords()),
+            "hide" => (&mut self.hide, with_declared_spelling(written, line.names())),
+            "lifelines" => (&mut self.lifelines, with_declared_spelling(written, line.names())),
+            _ => (&mut self.labels, written.to_owned()),
+        };
+        let setting = PageSetting {
+            line: value.number(),
+            column: value.column(),
+            words,
+        };
+        field.replace(setting)
+    }
+}
+
+/// Parses the rest of the line as server names. An error suggests corrected names.
+fn expect_names(line: &mut Line<'_>) -> Result<ServerNames, ParseError> {
+    let start = *line;
+    let written = line.rest_before_comment();
+    parse_names(written).map_err(|why| {
+        let error = start.error(ParseErrorKind::Invalid(why));
+        start.with_example(error, &corrected_names(written))
+    })
 }
 
 /// Sets a header line, such as `image: strip`, in a scenario's text. Replaces an existing line with that heading.

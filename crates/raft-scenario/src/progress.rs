@@ -180,13 +180,18 @@ impl GoalProgress {
             }
         }
         if self.stage_due_at() == Some(self.now) {
-            self.goals_passed = self.current_stage().end;
-            self.since = Some(self.tally.begin_epoch());
-            self.solved_at = (self.goals_passed == self.goals.len()).then_some(Moment {
-                step: self.replayer.world.steps(),
-                at: self.now,
-            });
+            self.pass_stage();
         }
+    }
+
+    /// Moves on to the next stage, in which only new events count. Passing the last stage solves the task.
+    fn pass_stage(&mut self) {
+        self.goals_passed = self.current_stage().end;
+        self.since = Some(self.tally.begin_epoch());
+        self.solved_at = (self.goals_passed == self.goals.len()).then_some(Moment {
+            step: self.replayer.world.steps(),
+            at: self.now,
+        });
     }
 }
 

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use playground_text::{grammar, mistakes};
-use raft_core::{Configuration, NodeId, Role};
+use raft_core::{Configuration, Node, NodeId, Role};
 
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::Line;
@@ -61,17 +61,22 @@ impl ServerSelector {
         } else if line.accept("zone") {
             Ok(ServerSelector::Zone(line.word(grammar::zone_name())?.to_string()))
         } else {
-            let first = line.server().map_err(|_| line.expected(grammar::server_or_role()))?;
-            let mut list = vec![first];
-            loop {
-                let mut ahead = *line;
-                // A comma can also be followed by an action or a condition.
-                if !ahead.accept_sign(",") || !ahead.is_at_server() {
-                    return Ok(ServerSelector::of(list));
-                }
-                *line = ahead;
-                list.push(line.server()?);
+            ServerSelector::parse_list(line)
+        }
+    }
+
+    /// Parses "S1" or "S1, S2".
+    fn parse_list(line: &mut Line<'_>) -> Result<ServerSelector, ParseError> {
+        let first = line.server().map_err(|_| line.expected(grammar::server_or_role()))?;
+        let mut list = vec![first];
+        loop {
+            let mut ahead = *line;
+            // A comma can also be followed by an action or a condition.
+            if !ahead.accept_sign(",") || !ahead.is_at_server() {
+                return Ok(ServerSelector::of(list));
             }
+            *line = ahead;
+            list.push(line.server()?);
         }
     }
 
@@ -163,24 +168,17 @@ impl ServerSelector {
     /// The numbers of these servers. Some may not exist. For "somebody" and "a majority", returns all that could count.
     pub fn ids(&self, world: &World) -> Vec<NodeId> {
         let leader = world.leader();
-        let follows = |server: &&Server| {
-            let is_follower = |role: &Role| matches!(role, Role::Follower(_));
-            server.node().is_some_and(|node| is_follower(node.role()))
-        };
-        let followers = || world.servers().iter().filter(follows).map(Server::id);
-        let first = |matches: fn(&&Server) -> bool| world.servers().iter().find(matches).map(Server::id);
-        let is_down = |server: &&Server| server.node().is_none();
-        let is_candidate = |server: &&Server| {
-            let role = server.node().map(raft_core::Node::role);
-            matches!(role, Some(Role::Candidate(_) | Role::PreCandidate(_)))
+        let ids_where = |matches: fn(&Server) -> bool| {
+            let servers = world.servers().iter();
+            servers.filter(move |server| matches(server)).map(Server::id)
         };
         match self {
             ServerSelector::Server(id) => vec![*id],
-            ServerSelector::Candidate => first(is_candidate).into_iter().collect(),
-            ServerSelector::Crashed => first(is_down).into_iter().collect(),
+            ServerSelector::Candidate => ids_where(is_candidate).take(1).collect(),
+            ServerSelector::Crashed => ids_where(is_down).take(1).collect(),
             ServerSelector::Leader => leader.into_iter().collect(),
-            ServerSelector::Follower => followers().take(1).collect(),
-            ServerSelector::Followers => followers().collect(),
+            ServerSelector::Follower => ids_where(is_follower).take(1).collect(),
+            ServerSelector::Followers => ids_where(is_follower).collect(),
             ServerSelector::Everybody | ServerSelector::Anybody => world.servers().iter().map(Server::id).collect(),
             ServerSelector::Majority => current_configuration(world).voters().to_vec(),
             ServerSelector::List(ids) => ids.clone(),
@@ -224,4 +222,17 @@ pub(crate) fn current_configuration(world: &World) -> Configuration {
     };
     let server = leader.or_else(|| world.servers().iter().max_by_key(last_term_and_index));
     server.map(Server::configuration).unwrap_or_default()
+}
+
+fn is_follower(server: &Server) -> bool {
+    matches!(server.node().map(Node::role), Some(Role::Follower(_)))
+}
+
+fn is_candidate(server: &Server) -> bool {
+    let role = server.node().map(Node::role);
+    matches!(role, Some(Role::Candidate(_) | Role::PreCandidate(_)))
+}
+
+fn is_down(server: &Server) -> bool {
+    server.node().is_none()
 }

@@ -203,14 +203,8 @@ impl Builder {
                 Claim::Sent(id) => self.send(statements, server, id, &reported),
                 Claim::Received(id) => self.end_flight(statements, server, id, Delivery::Arrived, &reported),
                 Claim::Lost(id) => self.end_flight(statements, server, id, Delivery::Lost, &reported),
-                Claim::Noted(note) => {
-                    let slot = self.intern_note(statements, note);
-                    self.apply_change(server, Change::Noted(slot));
-                }
-                Claim::Source(note) => {
-                    let source = (self.history.events.len() as u32, self.intern_note(statements, note));
-                    self.history.sources.push(source);
-                }
+                Claim::Noted(note) => self.add_note(statements, server, note),
+                Claim::Source(note) => self.add_source(statements, note),
             }
         }
         self.history.end_event(at_us, line, server, &mut self.state);
@@ -227,6 +221,17 @@ impl Builder {
         self.history.restates_votes |= reported.vote.is_some();
         self.infer_from_start(server, reported);
         self.apply_change(server, Change::Started);
+    }
+
+    fn add_note(&mut self, statements: &Statements, server: ServerId, note: u32) {
+        let slot = self.intern_note(statements, note);
+        self.apply_change(server, Change::Noted(slot));
+    }
+
+    fn add_source(&mut self, statements: &Statements, note: u32) {
+        let event = self.history.events.len() as u32;
+        let slot = self.intern_note(statements, note);
+        self.history.sources.push((event, slot));
     }
 
     fn set_role(&mut self, server: ServerId, role: Role) {
@@ -295,10 +300,14 @@ impl Builder {
             return;
         }
         self.apply_change(server, Change::Term(term));
-        if reported.role.is_none() && before.is_some() && self.state.server(server).role == Role::Leader {
+        if before.is_none() {
+            // The first report of a term does not show that the term is new.
+            return;
+        }
+        if reported.role.is_none() && self.state.server(server).role == Role::Leader {
             self.set_role(server, Role::Follower);
         }
-        if reported.vote.is_none() && before.is_some() && self.state.server(server).vote != Vote::Unknown {
+        if reported.vote.is_none() && self.state.server(server).vote != Vote::Unknown {
             self.set_vote(server, None);
         }
     }

@@ -88,15 +88,7 @@ fn backdate_first_step(history: &History, mismatch: &mut Violation) {
 /// Explains one violation, given the `earlier` ones. `logs_differ` says whether Log Matching is broken too, perhaps
 /// later.
 fn find_cause(history: &History, violation: &Violation, earlier: &[Violation], logs_differ: bool) -> CauseChain {
-    let last = violation.contradiction.last().copied();
-    let inherited = |guarantee: Guarantee| -> Option<CauseChain> {
-        let cause = earlier.iter().find(|violation| violation.guarantee == guarantee)?;
-        let steps = cause.led_to.iter().chain(&cause.contradiction).copied();
-        Some(CauseChain {
-            steps: steps.collect(),
-            rule: cause.rule,
-        })
-    };
+    let inherited = |guarantee| inherited_cause(earlier, guarantee);
     let two_leaders = || inherited(Guarantee::ElectionSafety);
 
     match (violation.guarantee, &violation.contradiction[..]) {
@@ -113,16 +105,30 @@ fn find_cause(history: &History, violation: &Violation, earlier: &[Violation], l
         (Guarantee::LeaderAppendOnly, [removed]) => {
             two_leaders().unwrap_or_else(|| CauseChain::without_steps(rule_broken_by_overwrite(history, removed)))
         }
-        (Guarantee::TermsNeverFall, _) => {
-            let restart = last.and_then(|last| last_restart(history, last.server, 0, last.event));
-            match restart {
-                // The term and the vote are saved together.
-                Some(restart) => CauseChain::new(vec![restart], Rule::PersistVote),
-                None => CauseChain::without_steps(Some(Rule::RefuseLowerTerm)),
-            }
-        }
+        (Guarantee::TermsNeverFall, _) => explain_fallen_term(history, violation),
         (Guarantee::CommitsNeverFall, [fell]) => CauseChain::without_steps(rule_broken_by_removal(history, fell)),
         _ => CauseChain::default(),
+    }
+}
+
+/// The explanation of an earlier violation of `guarantee`, including that violation's own steps.
+fn inherited_cause(earlier: &[Violation], guarantee: Guarantee) -> Option<CauseChain> {
+    let cause = earlier.iter().find(|violation| violation.guarantee == guarantee)?;
+    let steps = cause.led_to.iter().chain(&cause.contradiction).copied();
+    Some(CauseChain {
+        steps: steps.collect(),
+        rule: cause.rule,
+    })
+}
+
+/// Explains a term that decreased: the server either lost it in a restart or adopted a lower one.
+fn explain_fallen_term(history: &History, violation: &Violation) -> CauseChain {
+    let last = violation.contradiction.last();
+    let restart = last.and_then(|last| last_restart(history, last.server, 0, last.event));
+    match restart {
+        // The term and the vote are saved together.
+        Some(restart) => CauseChain::new(vec![restart], Rule::PersistVote),
+        None => CauseChain::without_steps(Some(Rule::RefuseLowerTerm)),
     }
 }
 

@@ -191,19 +191,25 @@ impl Checker {
         self.check_log(event, id, changes, before, history);
         self.check_votes(event, id, history);
 
-        let current = self.state.server(id);
-        if current.role == Role::Leader && before.role == Role::Leader && is_half_changed {
-            self.raise_doubt(Doubt::HalfChanged, event);
-        } else if current.role == Role::Leader && (before.role, before.term) != (current.role, current.term) {
-            self.check_election(event, id, history);
-        } else if current.role == Role::Leader && !had_log {
-            // The trace may report a log only once its first entry is written.
-            self.check_completeness(event, id, history);
+        if self.state.server(id).role == Role::Leader {
+            self.check_leadership(event, id, before, had_log, history);
         }
-
         self.check_commit_never_falls(event, id, changes, history);
         self.check_commit(event, id, history);
         true
+    }
+
+    /// Checks a leader if it has just been elected, or if its log was unknown before this event.
+    fn check_leadership(&mut self, event: u32, id: ServerId, before: Before, had_log: bool, history: &History) {
+        let was_leader = before.role == Role::Leader;
+        if was_leader && self.servers[usize::from(id.0)].is_half_changed {
+            self.raise_doubt(Doubt::HalfChanged, event);
+        } else if !was_leader || before.term != self.state.server(id).term {
+            self.check_election(event, id, history);
+        } else if !had_log {
+            // The trace may report a log only once its first entry is written.
+            self.check_completeness(event, id, history);
+        }
     }
 
     fn check_commit_never_falls(&mut self, event: u32, id: ServerId, changes: &[Change], history: &History) {

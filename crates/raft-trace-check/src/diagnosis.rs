@@ -49,13 +49,7 @@ pub fn diagnose(history: &History, names: &[Rc<str>], violation: &Violation, all
     // If this violation is a consequence of another, look for the mistake behind that one.
     let root = all.iter().find(|other| Some(other.guarantee) == violation.follows_from);
     let root = root.unwrap_or(violation);
-    let scope = match root.guarantee {
-        Guarantee::TermsNeverFall => None,
-        Guarantee::ElectionSafety | Guarantee::OneVotePerTerm => Some(Scope::Elections),
-        _ => Some(Scope::Logs),
-    };
-    let is_cause = |mistake: &Mistake| is_within_reach(history, mistake, root);
-    let mistake = scope.and_then(|scope| mistake::find(history, names, root.event, scope, &is_cause));
+    let mistake = mistake_behind(history, names, root);
 
     let mut steps = violation.steps();
     if let Some(mistake) = &mistake {
@@ -84,6 +78,17 @@ pub fn diagnose(history: &History, names: &[Rc<str>], violation: &Violation, all
     }
 }
 
+/// The first mistake that can have led to the violation.
+fn mistake_behind(history: &History, names: &[Rc<str>], violation: &Violation) -> Option<Mistake> {
+    let scope = match violation.guarantee {
+        Guarantee::TermsNeverFall => return None,
+        Guarantee::ElectionSafety | Guarantee::OneVotePerTerm => Scope::Elections,
+        _ => Scope::Logs,
+    };
+    let is_cause = |mistake: &Mistake| is_within_reach(history, mistake, violation);
+    mistake::find(history, names, violation.event, scope, &is_cause)
+}
+
 /// Whether the violation is within the mistake's reach. A program can have several bugs, and some do no harm in a run.
 fn is_within_reach(history: &History, mistake: &Mistake, violation: &Violation) -> bool {
     let contested_term = violation.contradiction.iter().find_map(|step| match step.fact {
@@ -95,17 +100,21 @@ fn is_within_reach(history: &History, mistake: &Mistake, violation: &Violation) 
         Guarantee::ElectionSafety | Guarantee::OneVotePerTerm
     );
     match &mistake.reach {
-        // The server became a term's second leader by never stepping down.
-        Reach::Leadership(_) if is_about_votes && has_stayed_leader(history, mistake, violation) => true,
-        // Any other violation about votes must be in the mistake's term.
-        Reach::SecondVote(term) | Reach::Leadership(term) if is_about_votes => Some(*term) == contested_term,
-        // A wrong claim to a term can damage logs only if the server did lead that term.
-        Reach::Leadership(term) => has_led(history, history.events()[mistake.event as usize].server, *term),
+        Reach::SecondVote(term) => is_about_votes && Some(*term) == contested_term,
+        Reach::Leadership(term) => {
+            if is_about_votes {
+                // A server that never steps down can also become a later term's second leader.
+                has_stayed_leader(history, mistake, violation) || Some(*term) == contested_term
+            } else {
+                // A wrong claim to a term can damage logs only if the server did lead that term.
+                has_led(history, history.events()[mistake.event as usize].server, *term)
+            }
+        }
         Reach::Entries(reached) => {
             // The two ranges of entries must overlap.
             indexes(violation).is_none_or(|range| range.start() <= reached.end() && reached.start() <= range.end())
         }
-        Reach::SecondVote(_) | Reach::Refusals => false,
+        Reach::Refusals => false,
     }
 }
 

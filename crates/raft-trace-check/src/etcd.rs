@@ -106,7 +106,25 @@ fn add_changes(
     }
 
     let has_new_log = last.is_none_or(|last| last.log != current.log);
-    let mut length_fact = has_new_log.then_some(Claim::LastIndex(current.log));
+    let length_fact = has_new_log.then_some(Claim::LastIndex(current.log));
+    add_message_and_length(fields, length_fact, statements)?;
+
+    if last.is_none_or(|last| last.commit != current.commit) {
+        statements.facts.push(Claim::Commit(current.commit));
+    }
+    if current.members != Members::default() && last.is_none_or(|last| last.members != current.members) {
+        let members = statements.intern_members(current.members.clone());
+        statements.facts.push(Claim::Members(members));
+    }
+    Ok(())
+}
+
+/// Adds the line's message and the log's new length, if there are any, in the order in which they happened.
+fn add_message_and_length(
+    fields: &EtcdFields<'_>,
+    mut length_fact: Option<Claim>,
+    statements: &mut Statements,
+) -> Result<(), Malformed> {
     if let Some(text) = fields.msg {
         let message = read_message(text, statements)?;
         let fact = if fields.name.starts_with("Send") {
@@ -126,14 +144,6 @@ fn add_changes(
         }
     }
     statements.facts.extend(length_fact);
-
-    if last.is_none_or(|last| last.commit != current.commit) {
-        statements.facts.push(Claim::Commit(current.commit));
-    }
-    if current.members != Members::default() && last.is_none_or(|last| last.members != current.members) {
-        let members = statements.intern_members(current.members.clone());
-        statements.facts.push(Claim::Members(members));
-    }
     Ok(())
 }
 

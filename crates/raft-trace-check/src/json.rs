@@ -319,15 +319,13 @@ fn unicode(rest: &mut std::str::Chars<'_>) -> char {
     // The next escape is consumed only if it completes a surrogate pair.
     let second = rest.as_str().strip_prefix("\\u").and_then(number);
     let pair = [first, second.unwrap_or_default()];
-    match char::decode_utf16(pair).next() {
-        Some(Ok(letter)) => {
-            if letter.len_utf16() == 2 {
-                *rest = rest.as_str()[ESCAPE_LEN..].chars();
-            }
-            letter
-        }
-        _ => char::REPLACEMENT_CHARACTER,
+    let Some(Ok(letter)) = char::decode_utf16(pair).next() else {
+        return char::REPLACEMENT_CHARACTER;
+    };
+    if letter.len_utf16() == pair.len() {
+        *rest = rest.as_str()[ESCAPE_LEN..].chars();
     }
+    letter
 }
 
 #[cfg(test)]

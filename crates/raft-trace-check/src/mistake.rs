@@ -175,6 +175,13 @@ impl<'a> Scan<'a> {
 
         self.state.advance(self.history);
 
+        self.update_record(starts);
+        before
+    }
+
+    /// Notes what the current event shows about the server's log, its last start and its open requests.
+    fn update_record(&mut self, starts: bool) {
+        let event = self.event;
         let received = self.received_message();
         let has_log = self.changes().iter().any(|change| matches!(change, Change::Log(_)));
         let record = self.record_mut();
@@ -184,13 +191,12 @@ impl<'a> Scan<'a> {
             record.request = None;
             record.unanswered = 0;
         }
-        if received
-            .is_some_and(|message| matches!(message.kind, MessageKind::AppendEntries | MessageKind::InstallSnapshot))
+        if let Some(message) = received
+            && matches!(message.kind, MessageKind::AppendEntries | MessageKind::InstallSnapshot)
         {
-            record.request = received.copied();
+            record.request = Some(*message);
             record.unanswered += 1;
         }
-        before
     }
 
     /// A follower removes entries from the current term, which cannot conflict with a request from that term's leader.
@@ -231,25 +237,22 @@ impl<'a> Scan<'a> {
             return None;
         }
 
+        let is_acknowledged = |index: u64| reply.index.is_none_or(|last| last >= index);
         let lacks = |index: u64| {
-            let is_acknowledged = reply.index.is_none_or(|last| last >= index);
-            is_acknowledged
-                && leader
-                    .log
-                    .get(index)
-                    .is_some_and(|entry| !self.has_entry(current, index, entry))
+            let leaders_entry = leader.log.get(index);
+            leaders_entry.is_some_and(|entry| !self.has_entry(current, index, entry))
         };
         let name = self.name(self.id);
         let last = previous.saturating_add(request.entries.into());
 
         // The follower skipped the consistency check on the entry before the new ones.
-        if lacks(previous) {
+        if is_acknowledged(previous) && lacks(previous) {
             let what = words::accepted_without(name, previous);
             return Some(self.new_mistake(what, Cause::of(Rule::CheckPreviousEntry), Reach::Entries(1..=last)));
         }
 
         // The follower has a different entry where the request's last entry belongs.
-        if lacks(last) && last <= current.log.last_index() {
+        if is_acknowledged(last) && lacks(last) && last <= current.log.last_index() {
             let what = words::acknowledged_without(name, last);
             // An old, conflicting entry cannot have the term of the request.
             let is_restamped = self.term_at(current, last) == request.term;

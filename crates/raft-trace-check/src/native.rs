@@ -184,14 +184,13 @@ impl<'a> NativeFields<'a> {
 
     /// Adds the line's facts in the order in which they happened.
     fn add_facts(&self, server: ServerId, statements: &mut Statements, problems: &mut Vec<Problem>) {
-        match self.event.as_deref().map(str::to_ascii_lowercase).as_deref() {
-            Some("start" | "restart") => statements.facts.push(Claim::Started),
-            Some("crash" | "stop") => statements.facts.push(Claim::Stopped),
-            Some(_) => {
-                let note = statements.intern_note(self.event.as_deref().unwrap_or_default());
-                statements.facts.push(Claim::Noted(note));
-            }
-            None => (),
+        if let Some(event) = &self.event {
+            let fact = match event.to_ascii_lowercase().as_str() {
+                "start" | "restart" => Claim::Started,
+                "crash" | "stop" => Claim::Stopped,
+                _ => Claim::Noted(statements.intern_note(event)),
+            };
+            statements.facts.push(fact);
         }
         if let Some(source) = &self.source {
             let note = statements.intern_note(source);
@@ -220,13 +219,13 @@ impl<'a> NativeFields<'a> {
     fn add_role_term_and_vote(&self, statements: &mut Statements, problems: &mut Vec<Problem>) {
         statements.facts.extend(self.role.map(Claim::Role));
         statements.facts.extend(self.term.map(Claim::Term));
-        match &self.vote {
-            Some(vote) if is_nobody(vote) => statements.facts.push(Claim::Vote(None)),
-            Some(vote) => match vote.as_name().and_then(|name| statements.server(without_some(name))) {
-                Some(vote) => statements.facts.push(Claim::Vote(Some(vote))),
-                None => problems.push(wrong_value("vote")),
-            },
-            None => (),
+        let Some(vote) = &self.vote else { return };
+        if is_nobody(vote) {
+            statements.facts.push(Claim::Vote(None));
+        } else if let Some(candidate) = vote.as_name().and_then(|name| statements.server(without_some(name))) {
+            statements.facts.push(Claim::Vote(Some(candidate)));
+        } else {
+            problems.push(wrong_value("vote"));
         }
     }
 
@@ -313,6 +312,7 @@ pub fn role(name: &str) -> Option<Role> {
 pub(crate) fn read_servers(value: &JsonValue<'_>, statements: &mut Statements) -> Vec<ServerId> {
     let mut servers = Vec::new();
     if let JsonValue::List(text) = value {
+        // If the list is malformed, the names before the error still count.
         let _ = json::items(text, |item| {
             servers.extend(item.as_name().and_then(|name| statements.server(name)));
         });
@@ -369,19 +369,22 @@ fn read_entry(text: &[u8], index: &mut Option<u64>, statements: &mut Statements)
     json::fields(text, |key, value| match &*lower_case(key) {
         "term" => term = entry_term(&value),
         "index" => *index = value.as_u64(),
-        "value" | "command" => {
-            content = match value {
-                JsonValue::Null => String::new(),
-                JsonValue::Bool(flag) => flag.to_string(),
-                JsonValue::Number(digits) => digits.to_string(),
-                JsonValue::Text(text) => text.into_owned(),
-                JsonValue::List(_) | JsonValue::Object(_) => json::canonical(&value, 0),
-            }
-        }
+        "value" | "command" => content = entry_content(value),
         _ => (),
     })
     .ok()?;
     Some(statements.intern_entry(term?, &content))
+}
+
+/// The text by which an entry's value is shown and compared.
+fn entry_content(value: JsonValue<'_>) -> String {
+    match value {
+        JsonValue::Null => String::new(),
+        JsonValue::Bool(flag) => flag.to_string(),
+        JsonValue::Number(digits) => digits.to_string(),
+        JsonValue::Text(text) => text.into_owned(),
+        JsonValue::List(_) | JsonValue::Object(_) => json::canonical(&value, 0),
+    }
 }
 
 #[cfg(test)]

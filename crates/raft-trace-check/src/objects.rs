@@ -268,17 +268,19 @@ impl Objects {
             }
             ParsedLine::End(name) => self.marks.end(&name),
             ParsedLine::Unread(problem) => self.skip(problem, origin.line),
-            ParsedLine::Foreign(at_ns) => {
-                let origin = Origin { at_ns, ..origin };
-                // Try etcd's format, and then look for events inside the object.
-                let is_read = self.read_etcd(text, origin)?.is_some() || self.read_wrapped(text, origin)?;
-                if !is_read {
-                    let problem = field_aliases::find(text).map_or(Problem::Lacks("server"), Problem::OtherNames);
-                    self.skip(problem, origin.line);
-                }
-            }
+            ParsedLine::Foreign(at_ns) => self.read_foreign(text, Origin { at_ns, ..origin })?,
         }
         Ok(len)
+    }
+
+    /// Reads an object that names no server: as an etcd event, or else as a wrapper around events.
+    fn read_foreign(&mut self, text: &[u8], origin: Origin) -> Result<(), ObjectError> {
+        let is_read = self.read_etcd(text, origin)?.is_some() || self.read_wrapped(text, origin)?;
+        if !is_read {
+            let problem = field_aliases::find(text).map_or(Problem::Lacks("server"), Problem::OtherNames);
+            self.skip(problem, origin.line);
+        }
+        Ok(())
     }
 
     /// Reads an etcd event and returns its length, or `None` if the object is in another format.
@@ -338,19 +340,38 @@ impl Objects {
             Some(("RUN", name)) => self.marks.begin(record, name.trim()),
             Some(("CONT" | "NAME", name)) => self.marks.resume(record, name.trim()),
             Some(("PAUSE", _)) => (),
-            _ if text.starts_with("Test (") => self.marks.begin(record, text.trim_end_matches([' ', '.'])),
-            // The punctuation around the items of an array.
-            _ if text.bytes().all(|byte| b"[], ".contains(&byte)) => (),
-            _ if text.contains("{'") || text.contains("{“") => self.skip(Problem::OtherQuotes, line),
-            _ if text == "{" => self.skip(Problem::CutOff, line),
-            // PowerShell appends UTF-16 to any file.
-            _ if text.contains("{\0\"") => self.skip(Problem::NotUtf8, line),
-            _ if text.starts_with('{') || text.contains("\"server\":") => self.skip(Problem::Malformed, line),
-            _ => self.skip(Problem::NotJson, line),
+            _ => {
+                if text.starts_with("Test (") {
+                    self.marks.begin(record, text.trim_end_matches([' ', '.']));
+                } else if !is_array_punctuation(text) {
+                    self.skip(why_not_json(text), line);
+                }
+            }
         }
     }
 
     pub(crate) fn skip(&mut self, problem: Problem, line: u32) {
         problem::record(&mut self.skipped, problem, line);
+    }
+}
+
+/// Whether a line has only the punctuation around the items of an array.
+fn is_array_punctuation(text: &str) -> bool {
+    text.bytes().all(|byte| b"[], ".contains(&byte))
+}
+
+/// Guesses what is wrong with a line in which no object was found.
+fn why_not_json(text: &str) -> Problem {
+    if text.contains("{'") || text.contains("{“") {
+        Problem::OtherQuotes
+    } else if text == "{" {
+        Problem::CutOff
+    } else if text.contains("{\0\"") {
+        // PowerShell appends UTF-16 to any file.
+        Problem::NotUtf8
+    } else if text.starts_with('{') || text.contains("\"server\":") {
+        Problem::Malformed
+    } else {
+        Problem::NotJson
     }
 }

@@ -1,6 +1,6 @@
 //! Reads times: seconds as a decimal number, or a date as in RFC 3339.
 
-use chrono::{NaiveDate, TimeDelta};
+use chrono::{NaiveDate, NaiveDateTime, TimeDelta};
 
 use crate::json::JsonValue;
 
@@ -81,6 +81,16 @@ pub(crate) fn leading_digits(text: &str) -> (&str, &str) {
 ///
 /// Loggers differ in their separators, so the fields are found by position. Any text can follow the date.
 fn parse_date(text: &str) -> Option<i64> {
+    let local = parse_local_time(text)?;
+    let rest = text.get("yyyy-mm-dd hh:mm:ss".len()..)?;
+    let (fraction, zone) = rest.strip_prefix(['.', ',']).map_or(("", rest), leading_digits);
+    let fraction_ns = parse_decimal(&format!("0.{fraction}"), NS_PER_S)?;
+    let seconds = local.and_utc().timestamp() - zone_offset_s(zone)?;
+    seconds.checked_mul(NS_PER_S)?.checked_add(fraction_ns)
+}
+
+/// Reads the `yyyy-mm-dd hh:mm:ss` at the start of a text.
+fn parse_local_time(text: &str) -> Option<NaiveDateTime> {
     let number = |from: usize, to: usize| u32::try_from(text.get(from..to)?.parse::<i32>().ok()?).ok();
     let year = number(0, 4)?;
     let month = number(5, 7)?;
@@ -94,13 +104,7 @@ fn parse_date(text: &str) -> Option<i64> {
 
     // Days and seconds are added, so a leap second rolls over into the next minute and February 30 into March.
     let start = NaiveDate::from_ymd_opt(year.try_into().ok()?, month, 1)?.and_hms_opt(hour, minute, 0)?;
-    let local = start.checked_add_signed(TimeDelta::days((day - 1).into()) + TimeDelta::seconds(second.into()))?;
-
-    let rest = text.get("yyyy-mm-dd hh:mm:ss".len()..)?;
-    let (fraction, zone) = rest.strip_prefix(['.', ',']).map_or(("", rest), leading_digits);
-    let fraction_ns = parse_decimal(&format!("0.{fraction}"), NS_PER_S)?;
-    let seconds = local.and_utc().timestamp() - zone_offset_s(zone)?;
-    seconds.checked_mul(NS_PER_S)?.checked_add(fraction_ns)
+    start.checked_add_signed(TimeDelta::days((day - 1).into()) + TimeDelta::seconds(second.into()))
 }
 
 /// How many seconds a zone such as `+08`, `+08:00` or `-0500` is ahead of UTC. A text without a sign means UTC.

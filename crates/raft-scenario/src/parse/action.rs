@@ -33,14 +33,7 @@ pub(super) fn add_actions(
     loop {
         let start = *line;
         if let Some(caption_line) = CaptionLine::parse(line, is_sequence)? {
-            match caption_line {
-                CaptionLine::Words { .. } => check_no_action(*line, ActionLikeness::Instruction)?,
-                // A terse note can read like an instruction, so it takes stronger evidence to reject one.
-                CaptionLine::Annotation(Annotation::Note(..)) | CaptionLine::Note(..) => {
-                    check_no_action(*line, ActionLikeness::NamesServer)?;
-                }
-                _ => {}
-            }
+            check_caption_text(&caption_line, *line)?;
             return add_to_caption(caption_line, *line, start, step, is_sequence);
         }
         let action = parse_action(line)?;
@@ -54,6 +47,18 @@ pub(super) fn add_actions(
         if line.is_at_end() {
             return Ok(None);
         }
+    }
+}
+
+/// Refuses a caption or a note whose text has swallowed an action.
+fn check_caption_text(caption_line: &CaptionLine, text: Line<'_>) -> Result<(), ParseError> {
+    match caption_line {
+        CaptionLine::Words { .. } => check_no_action(text, ActionLikeness::Instruction),
+        // A terse note can read like an instruction, so it takes stronger evidence to reject one.
+        CaptionLine::Annotation(Annotation::Note(..)) | CaptionLine::Note(..) => {
+            check_no_action(text, ActionLikeness::NamesServer)
+        }
+        _ => Ok(()),
     }
 }
 
@@ -98,14 +103,10 @@ fn add_to_caption(
         }
         CaptionLine::Goal => last_caption.ok_or_else(no_caption)?.task.parse_goal(&mut line)?,
         CaptionLine::Choice => {
-            let no_question = || {
-                start
-                    .expected(grammar::question_before())
-                    .with_hint(hints::add_question())
+            let Some(question) = last_caption.filter(|caption| caption.is_question) else {
+                let error = start.expected(grammar::question_before());
+                return Err(error.with_hint(hints::add_question()));
             };
-            let question = last_caption
-                .filter(|caption| caption.is_question)
-                .ok_or_else(no_question)?;
             question.choices.push(Choice::parse(&mut line)?);
         }
         CaptionLine::Words {

@@ -33,27 +33,27 @@ impl ActionLikeness {
     pub(super) fn of(line: Line<'_>) -> Option<ActionLikeness> {
         // A sentence can wrap before these words, as in "the followers say: no".
         let is_common_word = line.quiet_copy().accept_any(&["say", "ask", "goal", "choice"]);
-        match line
-            .quiet_copy()
-            .optional(|line| CaptionLine::parse(line, true))
-            .flatten()
-        {
+        let caption_line = line.quiet_copy().optional(|line| CaptionLine::parse(line, true));
+        match caption_line.flatten() {
             Some(CaptionLine::Annotation(Annotation::Highlights(_))) => {
                 (!line.rest_as_written().ends_with(SENTENCE_ENDS)).then_some(ActionLikeness::Instruction)
             }
             Some(_) if is_common_word => Some(ActionLikeness::Instruction),
             Some(_) => Some(ActionLikeness::Unmistakable),
-            None => {
-                let mut ahead = line.quiet_copy();
-                let kind = match ahead.optional(parse_action)? {
-                    ScriptAction::Do(_) if names_server(line, ahead) => ActionLikeness::NamesServer,
-                    ScriptAction::Do(_) => ActionLikeness::Instruction,
-                    _ => ActionLikeness::Unmistakable,
-                };
-                let goes_on = ahead.accept_sign(";") && !line.rest_as_written().ends_with(SENTENCE_ENDS);
-                (goes_on || ahead.is_at_end()).then_some(kind)
-            }
+            None => ActionLikeness::of_action(line),
         }
+    }
+
+    /// Returns `None` unless the line is a whole instruction or expectation, perhaps with more after a semicolon.
+    fn of_action(line: Line<'_>) -> Option<ActionLikeness> {
+        let mut ahead = line.quiet_copy();
+        let kind = match ahead.optional(parse_action)? {
+            ScriptAction::Do(_) if names_server(line, ahead) => ActionLikeness::NamesServer,
+            ScriptAction::Do(_) => ActionLikeness::Instruction,
+            _ => ActionLikeness::Unmistakable,
+        };
+        let goes_on = ahead.accept_sign(";") && !line.rest_as_written().ends_with(SENTENCE_ENDS);
+        (goes_on || ahead.is_at_end()).then_some(kind)
     }
 
     /// Whether a line of this likeness must be an action, given the `text` that it would continue.
@@ -93,7 +93,7 @@ pub(super) fn check_continuation(text: &str, line: Line<'_>, is_clearly_indented
         Some(kind) if kind.cannot_continue(text) => return Err(swallowed_action_error(line)),
         Some(_) => true,
         // An action with a mistake in it does not parse.
-        None => line.peek().eq_ignore_ascii_case("expect") || !is_clearly_indented && begins_like_action(line),
+        None => line.peek().eq_ignore_ascii_case("expect") || (!is_clearly_indented && begins_like_action(line)),
     };
     let words = line.rest_as_written();
     if may_be_action && !leads_up_to_verb(text) && !words.ends_with(SENTENCE_ENDS) {
@@ -158,17 +158,25 @@ pub(super) fn is_certainly_script(line: Line<'_>) -> bool {
     let is_step = matches!(When::parse(&mut step), Ok(Some(_))) && step.accept_sign(":");
     let has_action =
         || step.is_at_end() || ActionLikeness::of(step).is_some() || parse_action(&mut step.quiet_copy()).is_ok();
-    is_setting || is_title || is_header || is_step && has_action()
+    is_setting || is_title || is_header || (is_step && has_action())
 }
 
 pub(super) fn continue_text(text: &mut String, more: &str) {
-    let is_mark = |char: char| "，。；：？！、（）“”".contains(char);
-    // Words need a space between them; Chinese characters and punctuation do not.
-    match (text.chars().last(), more.chars().next()) {
-        (Some('\n') | None, _) => {}
-        (Some(last), Some(first)) if is_mark(last) || is_mark(first) => {}
-        (Some(last), Some(first)) if is_cjk(last) && is_cjk(first) => {}
-        _ => text.push(' '),
+    if needs_space_between(text, more) {
+        text.push(' ');
     }
     text.push_str(more);
+}
+
+/// Words need a space between them; Chinese characters and punctuation do not.
+fn needs_space_between(text: &str, more: &str) -> bool {
+    let is_mark = |char: char| "，。；：？！、（）“”".contains(char);
+    match (text.chars().last(), more.chars().next()) {
+        (Some('\n') | None, _) => false,
+        (Some(_), None) => true,
+        (Some(last), Some(first)) => {
+            let is_chinese = is_mark(last) || is_mark(first) || (is_cjk(last) && is_cjk(first));
+            !is_chinese
+        }
+    }
 }

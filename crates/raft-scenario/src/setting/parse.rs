@@ -88,11 +88,7 @@ impl Setting {
         } else if name.accept(line, "snapshot chunk") {
             Setting::SnapshotChunk(line.bytes()?)
         } else if name.accept(line, "without") {
-            let mut rules = vec![parse_rule(line)?];
-            while line.accept_sign(",") {
-                rules.push(parse_rule(line)?);
-            }
-            Setting::Without(rules)
+            Setting::Without(parse_rules(line)?)
         } else if name.accept(line, "latency") {
             let (min, max) = line.time_range_us()?;
             Setting::Latency(min, max)
@@ -141,7 +137,7 @@ impl<'a> NameReader<'a> {
             return false;
         }
         let servers = ahead.optional(affected_servers);
-        if ahead.accept_sign(":") || self.is_instruction && ahead.accept_synonyms(&["to"]) {
+        if ahead.accept_sign(":") || (self.is_instruction && ahead.accept_synonyms(&["to"])) {
             *line = ahead;
             self.servers = servers;
             return true;
@@ -244,24 +240,30 @@ fn parse_workload(line: &mut Line<'_>) -> Result<Workload, ParseError> {
         } else if line.accept("locally") {
             workload.read_mode = ReadMode::Local;
         } else {
-            let number = line.integer(one_of(&["4 keys", "30% reads", "with lease", "locally"]))?;
-            if line.accept("keys") {
-                workload.keys = number;
-                continue;
-            }
-            if !line.accept_sign("%") {
-                return Err(line.expected(one_of(&["keys", "%"])));
-            }
-            if line.accept("reads") {
-                workload.reads_percent = number;
-            } else if line.accept("compare-and-sets") {
-                workload.compare_and_sets_percent = number;
-            } else {
-                return Err(line.expected(one_of(&["reads", "compare-and-sets"])));
-            }
+            parse_workload_quantity(line, &mut workload)?;
         }
     }
     Ok(workload)
+}
+
+/// Parses "4 keys", "30% reads" or "10% compare-and-sets" into the workload.
+fn parse_workload_quantity(line: &mut Line<'_>, workload: &mut Workload) -> Result<(), ParseError> {
+    let number = line.integer(one_of(&["4 keys", "30% reads", "with lease", "locally"]))?;
+    if line.accept("keys") {
+        workload.keys = number;
+        return Ok(());
+    }
+    if !line.accept_sign("%") {
+        return Err(line.expected(one_of(&["keys", "%"])));
+    }
+    if line.accept("reads") {
+        workload.reads_percent = number;
+    } else if line.accept("compare-and-sets") {
+        workload.compare_and_sets_percent = number;
+    } else {
+        return Err(line.expected(one_of(&["reads", "compare-and-sets"])));
+    }
+    Ok(())
 }
 
 pub(crate) fn parse_disk_config(line: &mut Line<'_>) -> Result<DiskConfig, ParseError> {
@@ -270,6 +272,14 @@ pub(crate) fn parse_disk_config(line: &mut Line<'_>) -> Result<DiskConfig, Parse
         write_us_min,
         write_us_max,
     })
+}
+
+fn parse_rules(line: &mut Line<'_>) -> Result<Vec<Rule>, ParseError> {
+    let mut rules = vec![parse_rule(line)?];
+    while line.accept_sign(",") {
+        rules.push(parse_rule(line)?);
+    }
+    Ok(rules)
 }
 
 pub(crate) fn parse_rule(line: &mut Line<'_>) -> Result<Rule, ParseError> {

@@ -50,10 +50,8 @@ pub(crate) fn nearest<'a>(text: &str, keywords: impl Iterator<Item = &'a str>) -
     let first = words.first().filter(|first| !first.is_empty())?;
     let keywords: Vec<&str> = keywords.collect();
 
-    let is_synonym = |synonyms: &[&str]| synonyms.iter().any(|synonym| synonym.eq_ignore_ascii_case(first));
-    let mut synonyms = SYNONYMS.iter().filter(|(_, synonyms)| is_synonym(synonyms));
-    if let Some((keyword, _)) = synonyms.find(|(keyword, _)| keywords.contains(keyword)) {
-        return Some((*keyword).to_string());
+    if let Some(keyword) = keyword_for_synonym(first, &keywords) {
+        return Some(keyword.to_string());
     }
 
     let mut first_match = None;
@@ -68,6 +66,14 @@ pub(crate) fn nearest<'a>(text: &str, keywords: impl Iterator<Item = &'a str>) -
         }
     }
     first_match.map(str::to_string)
+}
+
+/// The one of `keywords` that has `word` as a synonym.
+fn keyword_for_synonym(word: &str, keywords: &[&str]) -> Option<&'static str> {
+    SYNONYMS.iter().find_map(|&(keyword, synonyms)| {
+        let is_synonym = synonyms.iter().any(|synonym| synonym.eq_ignore_ascii_case(word));
+        (is_synonym && keywords.contains(&keyword)).then_some(keyword)
+    })
 }
 
 /// The "50" of "at50", where the space after the keyword is missing.
@@ -86,17 +92,16 @@ pub(crate) fn resembles(token: &str, keyword: &str) -> bool {
         .iter()
         .filter(|(word, _)| *word == keyword)
         .flat_map(|(_, synonyms)| *synonyms);
-    // A word resembles a compound that ends with it: "snapshot" and "InstallSnapshot".
-    let ends_compound = |part: &str, whole: &str| {
-        part.len() >= SIMILAR_LEN_MIN
-            && whole.contains(char::is_uppercase)
-            && whole.to_ascii_lowercase().ends_with(part)
-    };
     has_same_stem
         || ends_compound(token, keyword)
         || ends_compound(keyword, token)
         || synonyms.any(|synonym| is_keyword(token, synonym))
-        || common_prefix_len > 0 && (is_tense_of(token, keyword) || is_mistyped(token, keyword))
+        || (common_prefix_len > 0 && (is_tense_of(token, keyword) || is_mistyped(token, keyword)))
+}
+
+/// Whether `whole` is a compound that ends with `part`, as "InstallSnapshot" ends with "snapshot".
+fn ends_compound(part: &str, whole: &str) -> bool {
+    part.len() >= SIMILAR_LEN_MIN && whole.contains(char::is_uppercase) && whole.to_ascii_lowercase().ends_with(part)
 }
 
 /// Whether a token is the keyword apart from spaces, hyphens and one slip of the finger: a letter that is added,
@@ -113,14 +118,20 @@ fn is_mistyped(token: &str, keyword: &str) -> bool {
         .zip(&keyword)
         .take_while(|(one, other)| one == other)
         .count();
+    if token == keyword {
+        return true;
+    }
+    if common_prefix_len == 0 || keyword.len() < SIMILAR_LEN_MIN || !keyword.is_ascii() {
+        return false;
+    }
     match (&token[common_prefix_len..], &keyword[common_prefix_len..]) {
-        ([], []) => true,
-        _ if common_prefix_len == 0 || keyword.len() < SIMILAR_LEN_MIN || !keyword.is_ascii() => false,
         // Two letters are swapped.
         ([a, b, typed @ ..], [c, d, meant @ ..]) if (a, b, typed) == (d, c, meant) => true,
-        // A letter is added, missing or wrong.
         (typed @ [_, after_typed @ ..], meant @ [_, after_meant @ ..]) => {
-            after_typed == meant || typed == after_meant || after_typed == after_meant && !after_meant.is_empty()
+            let has_extra_letter = after_typed == meant;
+            let lacks_letter = typed == after_meant;
+            let has_wrong_letter = after_typed == after_meant && !after_meant.is_empty();
+            has_extra_letter || lacks_letter || has_wrong_letter
         }
         _ => false,
     }

@@ -101,7 +101,7 @@ impl Inference {
 
     /// Whether the trace shows every append.
     pub(super) fn can_follow_logs(&self) -> bool {
-        self.has_lengths || self.has_replication && self.has_replies
+        self.has_lengths || (self.has_replication && self.has_replies)
     }
 
     /// The approximate size in memory.
@@ -257,17 +257,7 @@ impl Builder {
         let message = self.history.messages[id.0 as usize].message;
         match (message.kind, message.index) {
             (MessageKind::AppendEntries, Some(after)) => self.infer_from_request(server, &message, after, key),
-            (MessageKind::RequestVote, Some(last)) => {
-                // A vote request names the index and term of the candidate's last entry.
-                if !self.inference.has_lengths {
-                    self.accept_fitting(server, ALL_PENDING);
-                    self.set_last_index(server, last, None);
-                }
-                if self.conflicts_with_log(server, &message) {
-                    self.forget_uncommitted(server);
-                }
-                self.learn_term(server, last, message.index_term);
-            }
+            (MessageKind::RequestVote, Some(last)) => self.infer_from_vote_request(server, &message, last),
             (MessageKind::AppendEntriesReply, _) => self.infer_from_reply(server, &message),
             // If the trace has commit indexes, they show when a snapshot is installed.
             (MessageKind::InstallSnapshotReply, _) if !self.inference.has_commits => {
@@ -275,6 +265,18 @@ impl Builder {
             }
             _ => (),
         }
+    }
+
+    /// Updates a candidate's log from its vote request, which names the index and term of its last entry.
+    fn infer_from_vote_request(&mut self, server: ServerId, message: &Message, last: u64) {
+        if !self.inference.has_lengths {
+            self.accept_fitting(server, ALL_PENDING);
+            self.set_last_index(server, last, None);
+        }
+        if self.conflicts_with_log(server, message) {
+            self.forget_uncommitted(server);
+        }
+        self.learn_term(server, last, message.index_term);
     }
 
     /// Updates a leader's log from a request that it sends: the leader must have the request's entries.
@@ -336,14 +338,7 @@ impl Builder {
     fn accept_if_it_fits(&mut self, server: ServerId, request: &Message, key: u64, last: u64) -> bool {
         let current = self.state.server(server);
         let has_lengths = self.inference.has_lengths;
-        let matches_previous = request.index.is_some_and(|after| after <= current.log.last_index())
-            && !self.conflicts_with_log(server, request);
-        let is_too_long = has_lengths && end_of(request) > Some(last);
-        if request.kind != MessageKind::AppendEntries
-            || self.history.sends_are_queued
-            || !matches_previous
-            || is_too_long
-        {
+        if self.history.sends_are_queued || !self.request_fits(server, request, last) {
             return false;
         }
 
@@ -357,10 +352,9 @@ impl Builder {
         }
 
         // If the entry before the new ones is unknown, the server may have rejected them.
-        let unknown = request
-            .index
-            .filter(|&after| Some(after) > current.commit && self.term_at(server, after).is_none());
-        if let Some(after) = unknown
+        if let Some(after) = request.index
+            && Some(after) > current.commit
+            && self.term_at(server, after).is_none()
             && has_lengths
             && last == current.log.last_index()
         {
@@ -369,6 +363,15 @@ impl Builder {
         }
         self.accept_entries(server, request, key);
         true
+    }
+
+    /// Whether this is an AppendEntries request that a correct follower, whose log then ends at `last`, would accept.
+    fn request_fits(&self, server: ServerId, request: &Message, last: u64) -> bool {
+        let log = &self.state.server(server).log;
+        let has_previous = request.index.is_some_and(|after| after <= log.last_index());
+        let matches_previous = has_previous && !self.conflicts_with_log(server, request);
+        let is_too_long = self.inference.has_lengths && end_of(request) > Some(last);
+        request.kind == MessageKind::AppendEntries && matches_previous && !is_too_long
     }
 
     /// Applies an AppendEntries request to the follower's log. Entries that the trace only counts are added as unknown.

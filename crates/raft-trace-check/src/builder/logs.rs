@@ -114,14 +114,10 @@ impl Builder {
     /// Learns an entry's term from a message. Terms never decrease along a log, which can determine earlier entries
     /// too. Given the terms `2 ? ?`, learning that entry 3 is from term 2 gives `2 2 2`, but term 3 gives `2 ? 3`.
     pub(super) fn learn_term(&mut self, server: ServerId, index: u64, term: Option<u64>) {
-        let log = &self.state.server(server).log;
-
-        // Collect the consecutive unknown entries that end at `index`, last first.
-        let is_unknown = |entry: &EntryId| self.history.entry(*entry).term.is_none();
-        let unknown = (1..=index)
-            .rev()
-            .map_while(|index| log.get(index).filter(|entry| term.is_some() && is_unknown(entry)));
-        let mut unknown: Vec<EntryId> = unknown.collect();
+        if term.is_none() {
+            return;
+        }
+        let mut unknown = self.unknown_entries_ending_at(server, index);
         let before = index - unknown.len() as u64;
 
         // If the entry before them has the same term, all of them do. Otherwise only the last one's term is certain. At
@@ -137,6 +133,16 @@ impl Builder {
         for id in unknown {
             self.history.entries[id.0 as usize].term = term;
         }
+    }
+
+    /// The consecutive entries of unknown term that end at `last`, last first.
+    fn unknown_entries_ending_at(&self, server: ServerId, last: u64) -> Vec<EntryId> {
+        let log = &self.state.server(server).log;
+        (1..=last)
+            .rev()
+            .map_while(|index| log.get(index))
+            .take_while(|&entry| self.history.entry(entry).term.is_none())
+            .collect()
     }
 
     pub(super) fn term_at(&self, server: ServerId, index: u64) -> Option<u64> {

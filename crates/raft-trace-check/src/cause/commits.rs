@@ -79,30 +79,35 @@ fn has_accepted_request_after(history: &History, follower: &Step, index: u64, te
     // Follow the follower's requests and replies up to the commit. Such a request counts as accepted if the reply is
     // not a rejection, or if it is the last request and has no reply.
     let mut is_unanswered = false;
-    let events = (0..history.events().len()).filter(|&event| history.events()[event].server == follower.server);
-    'events: for event in events {
-        for change in history.changes(event) {
-            let (Change::Received(id) | Change::Sent(id)) = change else {
-                continue;
-            };
-            let message = history.message(*id);
-            match (change, message.kind) {
-                (Change::Received(_), _) if event > follower.event as usize => break 'events,
-                (Change::Received(_), MessageKind::AppendEntries) => {
-                    let begins_after = message.index.is_some_and(|previous| previous >= index);
-                    is_unanswered = begins_after && (message.term.is_none() || message.term == term);
+    for (event, change) in changes_by(history, follower.server) {
+        match *change {
+            Change::Received(id) => {
+                if event > follower.event as usize {
+                    break;
                 }
-                (Change::Sent(_), MessageKind::AppendEntriesReply) => {
-                    if is_unanswered && message.accepts != Some(false) {
-                        return Some(true);
-                    }
-                    is_unanswered = false;
+                let request = history.message(id);
+                if request.kind == MessageKind::AppendEntries {
+                    let begins_after = request.index.is_some_and(|previous| previous >= index);
+                    is_unanswered = begins_after && (request.term.is_none() || request.term == term);
                 }
-                _ => (),
             }
+            Change::Sent(id) if history.message(id).kind == MessageKind::AppendEntriesReply => {
+                if is_unanswered && history.message(id).accepts != Some(false) {
+                    return Some(true);
+                }
+                is_unanswered = false;
+            }
+            _ => (),
         }
     }
     Some(is_unanswered)
+}
+
+/// All of a server's changes in order, each with its event.
+fn changes_by(history: &History, server: ServerId) -> impl Iterator<Item = (usize, &Change)> {
+    (0..history.events().len())
+        .filter(move |&event| history.events()[event].server == server)
+        .flat_map(move |event| history.changes(event).iter().map(move |change| (event, change)))
 }
 
 /// Explains an entry that was committed before a majority had it. `state` is the cluster after the commit. Returns
@@ -114,16 +119,16 @@ pub(super) fn explain_minority_commit(
     index: u64,
     entry: EntryId,
 ) -> Option<CauseChain> {
-    let voters = voters(history, state.server(committed.server));
-    let silent = voters.iter().filter(|&&id| is_silent(state.server(id))).count();
+    let voter_ids = voters(history, state.server(committed.server));
+    let silent = voter_ids.iter().filter(|&&id| is_silent(state.server(id))).count();
     let holder_count = holders(history, committed, index, entry).len();
-    if (holder_count + silent) * 2 > voters.len() {
+    if is_majority(holder_count + silent, voter_ids.len()) {
         return None;
     }
 
     let fact = Fact::Counted {
         had: holder_count as u32,
-        voters: voters.len() as u32,
+        voters: voter_ids.len() as u32,
     };
     let counted = Step { fact, ..*committed };
     if let Some(step) = find_false_acknowledgement(history, committed, index, entry) {
@@ -133,13 +138,15 @@ pub(super) fn explain_minority_commit(
     let mut others = (0..state.servers().len()).map(|slot| ServerId(slot as u16));
     let has_learner = others.any(|id| {
         let server = state.server(id);
-        !voters.contains(&id) && server.log.last_index() > 0 && has_entry(history, server, index, entry)
+        !voter_ids.contains(&id) && server.log.last_index() > 0 && has_entry(history, server, index, entry)
     });
     // The leader either counted a learner, took too few servers for a majority, or took the index in a rejection for a
     // match index.
     let rule = if has_learner {
         Rule::OnlyVotersCount
-    } else if holder_count * 2 == voters.len() || has_replies_from_minority(history, committed, &voters, index, entry) {
+    } else if holder_count * 2 == voter_ids.len()
+        || has_replies_from_minority(history, committed, &voter_ids, index, entry)
+    {
         Rule::Majority
     } else {
         Rule::HintIsNotMatch
@@ -152,7 +159,7 @@ pub(super) fn explain_minority_commit(
 fn has_replies_from_minority(
     history: &History,
     committed: &Step,
-    voters: &[ServerId],
+    voter_ids: &[ServerId],
     index: u64,
     entry: EntryId,
 ) -> bool {
@@ -165,8 +172,8 @@ fn has_replies_from_minority(
     }
 
     let leader = committed.server;
-    let written_at = first_write_events(history, committed.event, index, entry)[usize::from(leader.0)];
-    let waiting_events = written_at.unwrap_or(0)..=committed.event;
+    let written = first_write_events(history, committed.event, index, entry)[usize::from(leader.0)];
+    let waiting_events = written.unwrap_or(0)..=committed.event;
     let answers = replies.filter(|flight| {
         let reply = &flight.message;
         let is_about_earlier = reply.accepts == Some(true) && reply.index.is_some_and(|last| last < index);
@@ -175,12 +182,12 @@ fn has_replies_from_minority(
 
     // The leader counts itself too.
     let mut answered = 1;
-    for &voter in voters {
+    for &voter in voter_ids {
         if answers.clone().any(|flight| flight.message.from == Some(voter)) {
             answered += 1;
         }
     }
-    answered * 2 <= voters.len()
+    !is_majority(answered, voter_ids.len())
 }
 
 /// Whether at least a quarter of all commits come before a majority has the entry. A wrong majority causes that all the
@@ -196,11 +203,11 @@ fn often_commits_early(history: &History) -> bool {
             && history.changes(event).contains(&Change::Commit(index))
             && let Some(entry) = leader.log.get(index)
         {
-            let voters = voters(history, leader);
+            let voter_ids = voters(history, leader);
             let is_holder = |id: &&ServerId| has_entry(history, state.server(**id), index, entry);
-            let holder_count = voters.iter().filter(is_holder).count();
+            let holder_count = voter_ids.iter().filter(is_holder).count();
             commits += 1;
-            if holder_count * 2 <= voters.len() {
+            if !is_majority(holder_count, voter_ids.len()) {
                 early_commits += 1;
             }
         }
@@ -241,8 +248,8 @@ fn find_false_acknowledgement(history: &History, committed: &Step, index: u64, e
 pub(super) fn holders(history: &History, committed: &Step, index: u64, entry: EntryId) -> Vec<ServerId> {
     let state = history.state_after(committed.event);
     let mut holders = voters(history, state.server(committed.server));
-    let written_at = first_write_events(history, committed.event, index, entry);
-    holders.retain(|&id| written_at[usize::from(id.0)].is_some() || has_entry(history, state.server(id), index, entry));
+    let written = first_write_events(history, committed.event, index, entry);
+    holders.retain(|&id| written[usize::from(id.0)].is_some() || has_entry(history, state.server(id), index, entry));
     holders
 }
 
@@ -264,4 +271,8 @@ fn first_write_events(history: &History, until: u32, index: u64, entry: EntryId)
         }
     }
     first
+}
+
+fn is_majority(count: usize, voter_count: usize) -> bool {
+    count * 2 > voter_count
 }

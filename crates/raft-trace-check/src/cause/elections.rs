@@ -24,15 +24,8 @@ pub(super) fn explain_two_leaders(history: &History, first: &Step, second: &Step
         }
     }
 
-    for vote in election.for_candidate(first.server) {
-        if let Some(other) = election.vote_of(vote.server, second.server) {
-            let (earlier, later) = if vote.event <= other.event {
-                (vote, other)
-            } else {
-                (other, vote)
-            };
-            return explain_double_vote(history, earlier, later);
-        }
+    if let Some((earlier, later)) = election.double_vote(first.server, second.server) {
+        return explain_double_vote(history, earlier, later);
     }
 
     // A candidate voted for its rival but still counted its own vote.
@@ -146,39 +139,45 @@ fn rule_broken_by_voter(history: &History, vote: &Step, term: u64, candidate_end
 /// Explains a leader that was elected without a majority, as far as the trace reports votes.
 fn explain_minority_election(history: &History, election: &Election, term: u64, leader: &Step) -> Option<CauseChain> {
     let state = history.state_after(leader.event);
-    let voters = voters(history, state.server(leader.server));
+    let voter_ids = voters(history, state.server(leader.server));
     let votes_from_others = election
         .for_candidate(leader.server)
-        .filter(|vote| vote.event <= leader.event && vote.server != leader.server && voters.contains(&vote.server))
+        .filter(|vote| vote.event <= leader.event && vote.server != leader.server && voter_ids.contains(&vote.server))
         .count();
     // The leader's own vote may be missing from the trace.
     let vote_count = 1 + votes_from_others;
 
     // A server about which the trace says nothing may have voted too.
-    let silent = voters.iter().filter(|&&id| is_silent(state.server(id))).count();
-    if (vote_count + silent) * 2 > voters.len() || !reports_votes(history) {
+    let silent = voter_ids.iter().filter(|&&id| is_silent(state.server(id))).count();
+    if is_majority(vote_count + silent, voter_ids.len()) || !reports_votes(history) {
         return None;
     }
 
     let fact = Fact::Counted {
         had: vote_count as u32,
-        voters: voters.len() as u32,
+        voters: voter_ids.len() as u32,
     };
     let mut steps: Vec<Step> = election.for_candidate(leader.server).copied().collect();
     steps.push(Step { fact, ..*leader });
 
-    let rule = if vote_count * 2 == voters.len() {
+    let rule = if vote_count * 2 == voter_ids.len() {
         // The leader took exactly half of the votes for a majority.
         Rule::Majority
     } else {
-        rule_broken_by_counting(history, election, term, leader, voters.len())
+        rule_broken_by_counting(history, election, term, leader, voter_ids.len())
     };
     Some(CauseChain::new(steps, rule))
 }
 
 /// Finds the miscount that would give a leader its majority: counting each reply (plus its own vote) instead of each
 /// voter, or counting replies from an earlier term.
-fn rule_broken_by_counting(history: &History, election: &Election, term: u64, leader: &Step, voters: usize) -> Rule {
+fn rule_broken_by_counting(
+    history: &History,
+    election: &Election,
+    term: u64,
+    leader: &Step,
+    voter_count: usize,
+) -> Rule {
     let grants = || {
         let received = history.messages().iter().filter(|flight| {
             flight.arrived && flight.ended <= leader.event && flight.message.to == Some(leader.server)
@@ -190,7 +189,7 @@ fn rule_broken_by_counting(history: &History, election: &Election, term: u64, le
     let is_late =
         |flight: &Flight| flight.message.term < Some(term) && candidacy.is_none_or(|start| flight.ended >= start);
 
-    if (grants_in_term + 1) * 2 > voters {
+    if is_majority(grants_in_term + 1, voter_count) {
         Rule::DistinctVotes
     } else if grants().any(is_late) {
         Rule::MatchVoteTerm
@@ -259,6 +258,18 @@ impl Election {
         self.for_candidate(candidate).map(|vote| vote.event).min()
     }
 
+    /// The votes of a server that voted for both candidates, the earlier one first.
+    fn double_vote(&self, candidate: ServerId, rival: ServerId) -> Option<(&Step, &Step)> {
+        self.for_candidate(candidate).find_map(|vote| {
+            let other = self.vote_of(vote.server, rival)?;
+            if vote.event <= other.event {
+                Some((vote, other))
+            } else {
+                Some((other, vote))
+            }
+        })
+    }
+
     fn vote_of(&self, voter: ServerId, candidate: ServerId) -> Option<&Step> {
         self.for_candidate(candidate).find(|vote| vote.server == voter)
     }
@@ -316,4 +327,8 @@ fn votes_for_shorter_log(history: &History) -> bool {
         }
     }
     false
+}
+
+fn is_majority(count: usize, voter_count: usize) -> bool {
+    count * 2 > voter_count
 }

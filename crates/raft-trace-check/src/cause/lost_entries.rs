@@ -12,6 +12,7 @@ use super::commits::{explain_minority_commit, holders};
 use super::elections::explain_incomplete_leader;
 use super::{CauseChain, has_entry, installs_snapshot};
 use crate::history::{Change, Flight, History, Message, MessageKind, Role, ServerId, State};
+use crate::log::Log;
 use crate::violation::{Fact, Step};
 
 /// Why a later leader lacks a committed entry.
@@ -116,28 +117,15 @@ fn explain_removal_by_holder(
         // Skip all events but those in which a holder loses the entry. Compaction is not a loss.
         let current = state.server(server);
         let still_has_entry = current.log.get(index).is_some_and(|mine| history.are_same(mine, entry));
-        if !had_entry
-            || still_has_entry
-            || index <= current.log.base().max(current.snapshot)
-            || !holders.contains(&server)
-        {
+        let is_compacted = index <= current.log.base().max(current.snapshot);
+        let loses_entry = had_entry && !still_has_entry && !is_compacted;
+        if !loses_entry || !holders.contains(&server) {
             continue;
         }
         // A removal before the commit is harmless if the holder got the entry back in time.
         if event <= committed.event as usize && !lacks_at_commit(&server) {
             continue;
         }
-
-        // The removed range begins at the first index that is now missing, or at `index` if the entry was replaced.
-        let first = (1..=index).rev().take_while(|&at| current.log.get(at).is_none()).last();
-        let removed = Step {
-            event: event as u32,
-            server,
-            fact: Fact::Removed {
-                first: first.unwrap_or(index),
-                last,
-            },
-        };
 
         // The circumstances of the removal show which rule was broken.
         let request = last_received[usize::from(server.0)];
@@ -154,9 +142,21 @@ fn explain_removal_by_holder(
             // Another leader's entry replaced it, so that leader was elected without it.
             continue;
         };
+        let first = first_removed_index(&current.log, index);
+        let removed = Step {
+            event: event as u32,
+            server,
+            fact: Fact::Removed { first, last },
+        };
         return Some(CauseChain::new(vec![removed], rule));
     }
     None
+}
+
+/// The removed range begins at the first index that is now missing, or at `index` if the entry there was replaced.
+fn first_removed_index(log: &Log, index: u64) -> u64 {
+    let missing = (1..=index).rev().take_while(|&at| log.get(at).is_none());
+    missing.last().unwrap_or(index)
 }
 
 /// Why a server removed committed entries, if that is how its commit index fell.
@@ -179,12 +179,14 @@ pub(super) fn rule_broken_by_removal(history: &History, fell: &Step) -> Option<R
         |flight: &&Flight| flight.arrived && flight.message.to == Some(fell.server) && flight.ended <= fell.event;
     let received = history.messages().iter().filter(is_received);
     let request = received.max_by_key(|flight| flight.ended);
-    match request.map(|flight| (flight.message.kind, flight.message.index)) {
-        Some((MessageKind::InstallSnapshot, _)) => Some(Rule::KeepMatchingSuffix),
-        _ if installs_snapshot(changes) => Some(Rule::KeepMatchingSuffix),
+    let is_snapshot = request.is_some_and(|flight| flight.message.kind == MessageKind::InstallSnapshot);
+    if is_snapshot || installs_snapshot(changes) {
+        Some(Rule::KeepMatchingSuffix)
+    } else if request.is_some_and(|flight| flight.message.index.is_none()) {
         // A message without an index, such as a heartbeat, does not explain the removal.
-        Some((_, None)) => None,
-        _ => Some(Rule::TruncateOnlyOnConflict),
+        None
+    } else {
+        Some(Rule::TruncateOnlyOnConflict)
     }
 }
 

@@ -32,13 +32,14 @@ impl Checker {
         let log = &self.state.server(id).log;
         let mut matches_up_to = self.servers[usize::from(id.0)].matches_up_to.max(self.committed_base);
         while let Some(committed) = self.committed_at(matches_up_to + 1) {
-            let is_same = log.get(matches_up_to + 1).map(|mine| history.are_same(mine, committed));
-            if is_same == Some(true) || matches_up_to < log.base() {
-                matches_up_to += 1;
-                continue;
+            let index = matches_up_to + 1;
+            let is_in_log = log.get(index).is_some_and(|mine| history.are_same(mine, committed));
+            let is_compacted = index <= log.base();
+            if !is_in_log && !is_compacted {
+                self.report_incomplete(event, id, index);
+                break;
             }
-            self.report_incomplete(event, id, matches_up_to + 1);
-            break;
+            matches_up_to = index;
         }
         self.record_mut(id).matches_up_to = matches_up_to;
     }
@@ -87,20 +88,22 @@ impl Checker {
             record.has_log = true;
             record.matches_up_to = record.matches_up_to.min(log_change.keeps);
 
-            // A server that stays leader of the same term must not remove entries.
-            let current = self.state.server(id);
-            if let Some(first) = log_change.removes_from
-                && before.role == Role::Leader
-                && (before.role, before.term) == (current.role, current.term)
-            {
-                let last = before.last_index;
-                let removed = step(event, id, Fact::Removed { first, last });
-                self.report_violation(Guarantee::LeaderAppendOnly, event, vec![removed]);
+            if let Some(first) = log_change.removes_from {
+                self.check_removal(event, id, first, before);
             }
-
             if let Some(contradiction) = self.find_mismatch(event, id, log_change.keeps + 1, history) {
                 self.report_violation(Guarantee::LogMatching, event, contradiction);
             }
+        }
+    }
+
+    /// Checks a removal of the entries from `first` on. A server that stays leader of the same term must keep them.
+    fn check_removal(&mut self, event: u32, id: ServerId, first: u64, before: Before) {
+        let current = self.state.server(id);
+        if before.role == Role::Leader && current.role == Role::Leader && before.term == current.term {
+            let last = before.last_index;
+            let removed = step(event, id, Fact::Removed { first, last });
+            self.report_violation(Guarantee::LeaderAppendOnly, event, vec![removed]);
         }
     }
 

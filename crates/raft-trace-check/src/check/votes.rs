@@ -115,15 +115,8 @@ impl Checker {
                 Change::Sent(message) => {
                     self.record_message_promise(event, id, &history.messages()[message.0 as usize], history);
                 }
-                // Without messages, a server has promised any term in which it leads or accepts entries.
                 Change::Log(_) | Change::Role(Role::Leader) if !self.has_vote_messages => {
-                    let current = self.state.server(id);
-                    let is_running = current.role != Role::Down && !changes.contains(&Change::Started);
-                    if let Some(term) = current.term
-                        && is_running
-                    {
-                        self.record_promise(id, term);
-                    }
+                    self.record_implied_promise(id, changes);
                 }
                 _ => (),
             }
@@ -132,6 +125,17 @@ impl Checker {
         let affects_vote = |change: &Change| matches!(change, Change::Term(_) | Change::Vote(_));
         if changes.iter().any(affects_vote) {
             self.check_reported_vote(event, id, changes);
+        }
+    }
+
+    /// Without messages, a running server has promised any term in which it leads or accepts entries.
+    fn record_implied_promise(&mut self, id: ServerId, changes: &[Change]) {
+        let current = self.state.server(id);
+        let is_running = current.role != Role::Down && !changes.contains(&Change::Started);
+        if let Some(term) = current.term
+            && is_running
+        {
+            self.record_promise(id, term);
         }
     }
 
@@ -146,7 +150,8 @@ impl Checker {
         let promised = match (message.kind, message.to) {
             (MessageKind::RequestVote, _) => {
                 // A candidate may request votes even though it has voted for another server.
-                if !matches!(self.state.server(id).vote, Vote::For(candidate) if candidate != id) {
+                let has_voted_for_rival = matches!(self.state.server(id).vote, Vote::For(candidate) if candidate != id);
+                if !has_voted_for_rival {
                     self.record_vote(event, id, term, id, None);
                 }
                 // etcd may request votes before saving its term, because it counts its own vote only after saving.

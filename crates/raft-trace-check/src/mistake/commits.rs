@@ -61,11 +61,8 @@ impl Scan<'_> {
         self.commit_checks_left -= 1;
 
         // Without replies, the trace does not show what was acknowledged.
-        let flights = self.history.messages();
-        if !flights
-            .iter()
-            .any(|flight| flight.arrived && is_replication_reply(&flight.message))
-        {
+        let is_delivered_reply = |flight: &Flight| flight.arrived && is_replication_reply(&flight.message);
+        if !self.history.messages().iter().any(is_delivered_reply) {
             return None;
         }
 
@@ -86,7 +83,10 @@ impl Scan<'_> {
                 return Some(Mistake { event, ..mistake });
             }
         }
-        (holders * 2 <= voter_count).then(|| Mistake {
+        if is_majority(holders, voter_count) {
+            return None;
+        }
+        Some(Mistake {
             event: self.event,
             what: words::committed_early(self.name(self.id), index, holders as u64, voter_count as u64),
             causes: fitting_causes(&reasons, holders, voter_count),
@@ -212,19 +212,24 @@ impl Scan<'_> {
                 .is_none_or(|after| after.saturating_add(message.entries.into()) >= index)
         };
         // A trace need not say how many entries a request has.
-        messages().any(|message| message.entries > 0)
-            && requests.next().is_some_and(|first| !reaches(&first))
-            && requests
-                .find(reaches)
-                .is_some_and(|message| message.kind == MessageKind::AppendEntries && message.index >= Some(index))
+        let has_entry_counts = messages().any(|message| message.entries > 0);
+        if !has_entry_counts {
+            return false;
+        }
+        let starts_before_entry = requests.next().is_some_and(|first| !reaches(&first));
+        let appends_after_entry =
+            |message: &Message| message.kind == MessageKind::AppendEntries && message.index >= Some(index);
+        starts_before_entry && requests.find(reaches).is_some_and(appends_after_entry)
     }
 }
 
 /// The bugs that would turn `holders` of `voter_count` servers into a majority.
 fn fitting_causes(reasons: &[CountReason], holders: usize, voter_count: usize) -> Vec<Cause> {
     let mut causes = Vec::new();
-    let completes_majority =
-        |reason: CountReason| (holders + reasons.iter().filter(|&&other| other == reason).count()) * 2 > voter_count;
+    let completes_majority = |reason: CountReason| {
+        let miscounted = reasons.iter().filter(|&&other| other == reason).count();
+        is_majority(holders + miscounted, voter_count)
+    };
     if completes_majority(CountReason::StaleReply) {
         causes.push(Cause::new(words::blame_stale_reply()));
     }
@@ -261,4 +266,8 @@ fn fitting_causes(reasons: &[CountReason], holders: usize, voter_count: usize) -
         causes.push(Cause::of(Rule::HintIsNotMatch));
     }
     causes
+}
+
+fn is_majority(count: usize, voter_count: usize) -> bool {
+    count * 2 > voter_count
 }

@@ -46,15 +46,12 @@ impl Scan<'_> {
         let current = self.server();
         let last = current.log.last_index();
 
-        // A client's request appears in a trace as a note, without a message.
-        let is_client_request =
-            self.received_message().is_none() && self.changes().iter().any(|change| matches!(change, Change::Noted(_)));
         let is_not_leading = before.role == current.role && matches!(current.role, Role::Follower | Role::Candidate);
-        if !is_client_request
-            || !is_not_leading
-            || last <= before.last_index
-            || self.term_at(current, last) != current.term
-        {
+        if !self.is_client_request() || !is_not_leading {
+            return None;
+        }
+        let appends_in_current_term = last > before.last_index && self.term_at(current, last) == current.term;
+        if !appends_in_current_term {
             return None;
         }
 
@@ -71,6 +68,11 @@ impl Scan<'_> {
             return Some(self.new_mistake(what, cause, Reach::Entries(last..=END_OF_LOG)));
         }
         None
+    }
+
+    /// A client's request appears in a trace as a note, without a message.
+    fn is_client_request(&self) -> bool {
+        self.received_message().is_none() && self.changes().iter().any(|change| matches!(change, Change::Noted(_)))
     }
 
     /// A follower adds a request's first entry to the end of its log, although it already has that entry.
@@ -117,13 +119,13 @@ impl Scan<'_> {
         let index = current.commit.filter(|&commit| commit == current.log.last_index())?;
         let entry = current.log.get(index)?;
 
-        let voters = voters(self.history, current);
-        let lacks = |id: &&ServerId| {
+        let voter_ids = voters(self.history, current);
+        let is_up_without_entry = |id: &&ServerId| {
             let other = self.state.server(**id);
             self.records[usize::from(id.0)].has_log && other.role != Role::Down && !self.has_entry(other, index, entry)
         };
-        let lacking = voters.iter().filter(lacks).count();
-        let voter_count = voters.len();
+        let lacking = voter_ids.iter().filter(is_up_without_entry).count();
+        let voter_count = voter_ids.len();
 
         let is_new = self.changes().contains(&Change::Commit(index));
         let has_fixed_members = self.history.members().len() <= 1;

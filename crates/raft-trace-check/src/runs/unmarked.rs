@@ -35,6 +35,20 @@ enum Next {
 
 /// The positions at which a new run begins, in order. `is_from_killed` marks the records of killed instances.
 pub(super) fn run_starts(statements: &Statements, is_from_killed: &[bool]) -> Vec<usize> {
+    let spans = server_spans(statements);
+    let mut starts = cluster_restarts(statements, &spans, is_from_killed);
+    for &span in &spans {
+        if replaces_cluster(statements, span, &spans) {
+            starts.push(span.first);
+        }
+    }
+    starts.sort_unstable();
+    starts.dedup();
+    starts
+}
+
+/// Each server's span, indexed by its ID.
+fn server_spans(statements: &Statements) -> Vec<Span> {
     let no_records = Span {
         first: usize::MAX,
         last: 0,
@@ -45,16 +59,7 @@ pub(super) fn run_starts(statements: &Statements, is_from_killed: &[bool]) -> Ve
         span.first = span.first.min(position);
         span.last = position;
     }
-
-    let mut starts = cluster_restarts(statements, &spans, is_from_killed);
-    for &span in &spans {
-        if replaces_cluster(statements, span, &spans) {
-            starts.push(span.first);
-        }
-    }
-    starts.sort_unstable();
-    starts.dedup();
-    starts
+    spans
 }
 
 /// Whether a server's first record begins a cluster of new servers, after which no earlier server writes again.
