@@ -17,6 +17,10 @@ use crate::view::Layers;
 
 /// The smallest font size to which text is shrunk to make it fit.
 pub(super) const FONT_SIZE_MIN: f64 = 12.0;
+const PAUSED_COLOR: TermColor = TermColor {
+    line: MUTED,
+    fill: PANEL,
+};
 /// The positions of the badges, as shares of a turn from the top.
 const ACTIVITY_BADGE: f64 = 0.15;
 const DISK_BADGE: f64 = 0.28;
@@ -27,6 +31,9 @@ const CROSS_SIZE: f64 = 0.62;
 const CROWN_SIZE: f64 = 0.52;
 /// The distance from the top of the text to the crown's center.
 const CROWN_RISE: f64 = 0.24;
+/// How far the text moves down from the center.
+const SHIFT_BELOW_CROWN: f64 = 0.15;
+const SHIFT_IN_DIAMOND: f64 = -0.12;
 const FOLLOWER_TIMER_RADIUS: f64 = 1.14;
 const VALUE_WIDTH_MAX: f64 = 1.7;
 /// The term is lower down in the shape, where there is less room.
@@ -82,34 +89,38 @@ impl Picture {
             cross,
         ];
         // A crown needs room above the name, and a diamond is narrow below its middle.
-        let shift = match server.role {
-            _ if has_crown => 0.15 * radius,
-            Role::Candidate | Role::PreCandidate if name.is_some() && subtitle.is_some() => -0.12 * radius,
-            _ => 0.0,
+        let is_diamond = matches!(server.role, Role::Candidate | Role::PreCandidate);
+        let shift = if has_crown {
+            SHIFT_BELOW_CROWN * radius
+        } else if is_diamond && name.is_some() && subtitle.is_some() {
+            SHIFT_IN_DIAMOND * radius
+        } else {
+            0.0
         };
-        let mut top = shift - heights.into_iter().flatten().sum::<f64>() / 2.0;
+        let top = shift - heights.into_iter().flatten().sum::<f64>() / 2.0;
 
         let mut shapes = Vec::new();
         if has_crown {
             let center = Point::new(0.0, top - CROWN_RISE * radius);
             shapes.push(Icon::Crown.shape(center, CROWN_SIZE * radius, ink));
         }
-        let mut next_row = |height: f64| {
-            top += height;
-            Point::new(0.0, top - height / 2.0)
-        };
-        shapes.extend(name.map(|(name, font)| Shape::text(name, next_row(font.size()), font, ink)));
+        let mut rows = RowStack { bottom: top };
+        if let Some((name, font)) = name {
+            let center = rows.push(font.size());
+            shapes.push(Shape::text(name, center, font, ink));
+        }
         if let Some((text, font)) = subtitle {
-            let center = next_row(font.size());
+            let center = rows.push(font.size());
             if server.term_is_volatile && server.value.is_none() {
-                shapes.push(not_on_disk_underline(
-                    Rect::around(center, font.width(&text), font.size()),
-                    ink,
-                ));
+                let bounds = Rect::around(center, font.width(&text), font.size());
+                shapes.push(not_on_disk_underline(bounds, ink));
             }
             shapes.push(Shape::text(text, center, font, ink));
         }
-        shapes.extend(cross.map(|size| Icon::Cross.shape(next_row(size), size, BAD)));
+        if let Some(size) = cross {
+            let center = rows.push(size);
+            shapes.push(Icon::Cross.shape(center, size, BAD));
+        }
         shapes
     }
 
@@ -188,13 +199,23 @@ impl Picture {
 
     fn server_color(&self, server: &ServerView) -> TermColor {
         if server.paused {
-            TermColor {
-                line: MUTED,
-                fill: PANEL,
-            }
+            PAUSED_COLOR
         } else {
             self.term_color(server.term)
         }
+    }
+}
+
+/// Places the rows of a server's face from top to bottom.
+struct RowStack {
+    bottom: f64,
+}
+
+impl RowStack {
+    /// Adds a row and returns its center.
+    fn push(&mut self, height: f64) -> Point {
+        self.bottom += height;
+        Point::new(0.0, self.bottom - height / 2.0)
     }
 }
 
@@ -214,8 +235,10 @@ pub(super) fn body_shape(role: Role, membership: Membership, color: TermColor, r
         (Role::Crashed, _) => (circle, STAGE, Pen::new(BAD, 1.6).with(Dash::Dashed)),
         (Role::Leader, _) => {
             let hexagon = shape::rounded_polygon(&regular_polygon(6, reach * 0.93), reach * 0.14);
-            // A paused leader, whose fill is `PANEL`, stays hollow.
-            (hexagon, if color.fill == PANEL { PANEL } else { color.line }, pen)
+            // A paused leader stays hollow.
+            let is_paused = color.fill == PAUSED_COLOR.fill;
+            let fill = if is_paused { PAUSED_COLOR.fill } else { color.line };
+            (hexagon, fill, pen)
         }
         (Role::Candidate, _) => (diamond(), color.fill, Pen::new(color.line, 2.4)),
         (Role::PreCandidate, _) => (diamond(), color.fill, pen.with(Dash::Dashed)),
@@ -245,10 +268,12 @@ struct Badge {
 
 fn badges(server: &ServerView) -> impl Iterator<Item = Badge> {
     let badge = |turn, icon, color| Badge { turn, icon, color };
-    let activity = match server.transferring_to {
-        _ if server.paused => Some(badge(ACTIVITY_BADGE, Icon::Pause, INK)),
-        Some(_) => Some(badge(ACTIVITY_BADGE, Icon::Handoff, INK)),
-        None => None,
+    let activity = if server.paused {
+        Some(badge(ACTIVITY_BADGE, Icon::Pause, INK))
+    } else if server.transferring_to.is_some() {
+        Some(badge(ACTIVITY_BADGE, Icon::Handoff, INK))
+    } else {
+        None
     };
     let clock_icon = if server.drift_ppm > 0 {
         Icon::FastClock

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use super::paragraph::Paragraph;
 use super::shape::{self, Pen, Shape};
 use super::still::{background, mark_element, svg_root};
-use super::svg::Element;
+use super::svg::{Colors, Element};
 use super::{Arrangement, Picture, Still, table};
 use crate::layout::{Font, Point, Rect, tenths};
 use crate::model::Scene;
@@ -17,6 +17,7 @@ use crate::palette::{EDGE, INK, MUTED, PANEL};
 use crate::view::Layers;
 
 const FONT: Font = Font::regular(17.0);
+const CLOCK_FONT: Font = Font::regular(13.0);
 const LINE_HEIGHT: f64 = 23.0;
 const MARGIN: f64 = 12.0;
 /// The room for the clock beside a frame's caption.
@@ -85,22 +86,9 @@ fn caption_width(frame_width: f64) -> f64 {
 pub fn frame(still: &Still, scene: &Rc<Scene>, now_us: u64, caption: Option<&Caption>, layout: FrameLayout) -> Element {
     let whole = Rect::new(0.0, 0.0, layout.area.0, layout.height);
     let colors = still.colors;
-    let mut shapes = Vec::new();
-    let mut lines = Vec::new();
-    if let Some(caption) = caption {
-        let top = layout.caption_top + MARGIN;
-        let clock_font = Font::regular(13.0);
-        let color = if caption.is_past { MUTED } else { INK };
-        let paragraph = Paragraph::new(caption.spans, FONT, caption_width(whole.width));
-        lines = paragraph.elements(Point::new(MARGIN, top), color, colors);
-        let clock = Point::new(
-            whole.width - MARGIN - clock_font.width(caption.clock) / 2.0,
-            top + LINE_HEIGHT / 2.0,
-        );
-        shapes.push(Shape::text(caption.clock.to_owned(), clock, clock_font, MUTED));
-    }
+    let caption = caption.map(|caption| caption_elements(caption, layout, colors));
     // The outline sets the clip apart from a page of the same color.
-    shapes.push(outline(whole.grown(-0.5)));
+    let border = outline(whole.grown(-0.5));
     let (picture, _) = place_still(still, scene, now_us, Point::ORIGIN, layout.caption_top);
     let key_row = Rect::new(
         MARGIN / 2.0,
@@ -111,8 +99,23 @@ pub fn frame(still: &Still, scene: &Rc<Scene>, now_us: u64, caption: Option<&Cap
     svg_root(whole, layout.scale, colors, still.locale)
         .containing([background(whole, PANEL, colors), picture])
         .containing(table_key_elements(still, &[scene], key_row))
-        .containing(lines)
-        .containing(shapes.iter().map(|shape| Element::of(shape, colors)))
+        .containing(caption.unwrap_or_default())
+        .containing([Element::of(&border, colors)])
+}
+
+/// The caption's lines, and the clock to the right of the first line.
+fn caption_elements(caption: &Caption, layout: FrameLayout, colors: Colors) -> Vec<Element> {
+    let (width, _) = layout.area;
+    let top = layout.caption_top + MARGIN;
+    let color = if caption.is_past { MUTED } else { INK };
+    let paragraph = Paragraph::new(caption.spans, FONT, caption_width(width));
+    let mut elements = paragraph.elements(Point::new(MARGIN, top), color, colors);
+
+    let clock_x = width - MARGIN - CLOCK_FONT.width(caption.clock) / 2.0;
+    let clock_center = Point::new(clock_x, top + LINE_HEIGHT / 2.0);
+    let clock = Shape::text(caption.clock.to_owned(), clock_center, CLOCK_FONT, MUTED);
+    elements.push(Element::of(&clock, colors));
+    elements
 }
 
 /// The height to reserve for a key. A still with a ring needs none, because the ring has its own key.

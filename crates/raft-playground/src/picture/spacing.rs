@@ -26,6 +26,8 @@ const COVERS_SIGN: f64 = 1.0;
 /// Two messages are less than `MESSAGE_GAP` apart.
 const CROWDS: f64 = COVERS_SIGN / 5.0;
 const MESSAGE_GAP: f64 = 3.0;
+/// An arrowhead can reach this far into a server at no cost.
+const ARROWHEAD_TOLERANCE: f64 = 2.0;
 
 /// Moves the messages apart, and returns the positions in `flights` of those that still cover text or have text
 /// covered.
@@ -154,16 +156,13 @@ impl Search<'_> {
             cost += overlap_cost(label.overlap(body).max(label.overlap(arrowhead)), COVERS_TEXT);
         }
         for barrier in &self.barriers.on_links {
-            cost += overlap_cost(
-                BAR_HALF_LENGTH * self.ring.radius - body.distance(barrier.at),
-                COVERS_SIGN,
-            );
+            let depth = BAR_HALF_LENGTH * self.ring.radius - body.distance(barrier.at);
+            cost += overlap_cost(depth, COVERS_SIGN);
         }
         for seat in &self.ring.seats {
-            cost += overlap_cost(
-                self.ring.radius - body.distance(seat.center).min(arrowhead.distance(seat.center) + 2.0),
-                COVERS_TEXT,
-            );
+            let arrowhead_distance = arrowhead.distance(seat.center) + ARROWHEAD_TOLERANCE;
+            let depth = self.ring.radius - body.distance(seat.center).min(arrowhead_distance);
+            cost += overlap_cost(depth, COVERS_TEXT);
         }
         cost
     }
@@ -185,18 +184,18 @@ impl Search<'_> {
             }
             cost += cost_of_covering(flight, place, other, taken);
 
-            // Messages with the same sender and receiver should keep their order.
             let is_swapped = (place.t - taken.t) * (self.true_t[nth] - self.true_t[position]) < 0.0;
-            if is_swapped
-                && flight.message.ends() == other.message.ends()
-                && !flight.message.is_routine()
-                && !other.message.is_routine()
-            {
+            if is_swapped && should_keep_order(flight, other) {
                 cost += OVERTAKES;
             }
         }
         cost
     }
+}
+
+/// Messages with the same sender and receiver should keep their order, unless either is routine.
+fn should_keep_order(one: &Flight, other: &Flight) -> bool {
+    one.message.ends() == other.message.ends() && !one.message.is_routine() && !other.message.is_routine()
 }
 
 /// The cost of one message at `place` covering or crowding another at `taken`.

@@ -28,11 +28,14 @@ pub enum Arrangement {
 impl Arrangement {
     /// The arrangement that resembles an embed with these parts.
     pub fn of(show: PartSet) -> Arrangement {
-        match (show.has(PartSet::RING), show.has(PartSet::LOGS)) {
-            (true, true) => Arrangement::LogsBelow,
-            (true, false) => Arrangement::RingOnly,
-            (false, false) if show.has(PartSet::SEQUENCE) => Arrangement::RingOnly,
-            (false, _) => Arrangement::LogsOnly,
+        if show.has(PartSet::RING) && show.has(PartSet::LOGS) {
+            Arrangement::LogsBelow
+        } else if show.has(PartSet::LOGS) {
+            Arrangement::LogsOnly
+        } else if show.has(PartSet::RING) || show.has(PartSet::SEQUENCE) {
+            Arrangement::RingOnly
+        } else {
+            Arrangement::LogsOnly
         }
     }
 }
@@ -145,8 +148,10 @@ impl Picture {
         let leaders = servers.iter().filter(|server| server.role == Role::Leader);
         let leaders: Vec<Text> = leaders.map(|leader| leader.name.clone()).collect();
         let count = servers.len() as u64;
+        if !self.layers.has(Layers::LEADER) {
+            return words::ring(count);
+        }
         match &*leaders {
-            _ if !self.layers.has(Layers::LEADER) => words::ring(count),
             [] => words::ring_without_leader(count),
             [leader] => words::ring_with_leader(count, leader.clone()),
             _ => words::ring_with_leaders(count, leaders),
@@ -158,21 +163,8 @@ impl Picture {
         let group = |origin, shapes: Vec<Shape>| {
             Element::group_at(origin).containing(shapes.iter().map(|shape| Element::of(shape, colors)))
         };
-        let links = if self.layers.has(Layers::LINKS) {
-            &scene.links[..]
-        } else {
-            &[]
-        };
-
-        let mut behind: Vec<Shape> = scene.zones.iter().map(|zone| self.zone_band(zone)).collect();
-        behind.extend(self.highlights(&self.pointed_at(scene)));
-        behind.extend(self.empty_seats());
-        behind.extend(links.iter().map(|link| self.link(link)).chain(self.barriers(links)));
-
-        let mut above: Vec<Shape> = scene.servers.iter().flat_map(|server| self.title(server)).collect();
-        for (nth, zone) in scene.zones.iter().enumerate() {
-            above.extend(self.zone_name(nth, zone));
-        }
+        let behind = self.shapes_behind_servers(scene);
+        let above = self.titles_and_zone_names(scene);
 
         let each_server = |draw: fn(&Picture, &ServerView) -> Vec<Shape>| {
             scene
@@ -190,6 +182,28 @@ impl Picture {
             )
             .containing(each_server(Picture::server_face))
             .containing([group(Point::ORIGIN, above)])
+    }
+
+    fn shapes_behind_servers(&self, scene: &Scene) -> Vec<Shape> {
+        let links = if self.layers.has(Layers::LINKS) {
+            &scene.links[..]
+        } else {
+            &[]
+        };
+
+        let mut shapes: Vec<Shape> = scene.zones.iter().map(|zone| self.zone_band(zone)).collect();
+        shapes.extend(self.highlights(&self.pointed_at(scene)));
+        shapes.extend(self.empty_seats());
+        shapes.extend(links.iter().map(|link| self.link(link)).chain(self.barriers(links)));
+        shapes
+    }
+
+    fn titles_and_zone_names(&self, scene: &Scene) -> Vec<Shape> {
+        let mut shapes: Vec<Shape> = scene.servers.iter().flat_map(|server| self.title(server)).collect();
+        for (nth, zone) in scene.zones.iter().enumerate() {
+            shapes.extend(self.zone_name(nth, zone));
+        }
+        shapes
     }
 }
 

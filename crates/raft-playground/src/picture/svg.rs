@@ -179,21 +179,14 @@ pub(super) fn opacity_attribute(opacity: f64) -> Option<String> {
 fn label_element(label: &Label, colors: Colors) -> Element {
     // A fallback typeface is squeezed to the width that the layout has reserved.
     let is_measured = label.font.knows(&label.text) && label.text.chars().count() > 1;
-    // rsvg-convert ignores `textLength`, which does the squeezing. So in a file, a transform narrows any label that
-    // could overflow. Programs that support `textLength` stretch the label back to the reserved width.
-    let scale_x = (label.width() + OVERHANG_MAX) / label.font.width_in_any_font(&label.text);
-    let is_narrowed = is_measured && colors != Colors::Variable && scale_x < 0.99;
-    let scale_x = if is_narrowed {
-        (scale_x * 100.0).round() / 100.0
+    let scale_x = if is_measured {
+        narrowing_scale(label, colors)
     } else {
-        1.0
+        None
     };
-    // Older versions misplace a narrowed label that is anchored at its middle.
-    // So it is anchored at its start. The matrix maps x to scale_x * x + shift, which must be the label's left edge.
-    let shift = tenths(label.bounds().left - label.center.x * scale_x);
-    let narrowing = is_narrowed.then(|| format!("matrix({scale_x} 0 0 1 {shift} 0)"));
+    let narrowing = scale_x.map(|scale_x| narrowing_matrix(label, scale_x));
     // The matrix scales `textLength` too, so divide by the scale to end up at the reserved width.
-    let width = is_measured.then(|| tenths(label.width() / scale_x));
+    let width = is_measured.then(|| tenths(label.width() / scale_x.unwrap_or(1.0)));
     Element::new("text")
         .with("x", tenths(label.center.x))
         .with("y", tenths(label.baseline()))
@@ -202,13 +195,29 @@ fn label_element(label: &Label, colors: Colors) -> Element {
         .with("font-weight", if label.font.is_bold { "700" } else { "400" })
         .with("fill", colors.of(label.color))
         .with_some("transform", narrowing)
-        .with_some("text-anchor", is_narrowed.then_some("start"))
+        .with_some("text-anchor", scale_x.is_some().then_some("start"))
         .with_some("textLength", width)
         .with_some("lengthAdjust", width.map(|_| "spacingAndGlyphs"))
         .with_some("stroke", label.halo.map(|halo| colors.of(halo)))
         .with_some("stroke-width", label.halo.map(|_| tenths(Label::HALO_WIDTH)))
         .with_some("paint-order", label.halo.map(|_| "stroke"))
         .with_text(label.text.clone())
+}
+
+/// The factor by which a file narrows a label that could overflow, because rsvg-convert ignores `textLength`. Programs
+/// that support `textLength` stretch the label back to the reserved width.
+fn narrowing_scale(label: &Label, colors: Colors) -> Option<f64> {
+    let is_file = colors != Colors::Variable;
+    let scale_x = (label.width() + OVERHANG_MAX) / label.font.width_in_any_font(&label.text);
+    (is_file && scale_x < 0.99).then(|| (scale_x * 100.0).round() / 100.0)
+}
+
+/// The transform for a narrowed label. Older versions of rsvg-convert misplace such a label if it is anchored at its
+/// middle, so it is anchored at its start.
+fn narrowing_matrix(label: &Label, scale_x: f64) -> String {
+    // The matrix maps x to scale_x * x + shift, which must be the label's left edge.
+    let shift = tenths(label.bounds().left - label.center.x * scale_x);
+    format!("matrix({scale_x} 0 0 1 {shift} 0)")
 }
 
 /// Formats the element as XML.

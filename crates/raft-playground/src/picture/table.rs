@@ -47,6 +47,8 @@ const CELL_TOP: f64 = 5.0;
 const MARGIN: f64 = 10.0;
 /// The space between two cells.
 const GAP: f64 = 3.0;
+/// Large cells nearly touch, so that a row reads as one log.
+const LARGE_CELL_GAP: f64 = 1.0;
 /// The room after the last column, for a pointer's name.
 const NAME_ROOM: f64 = 40.0;
 const STRIPE_OPACITY: f64 = 0.08;
@@ -213,9 +215,11 @@ impl Picture {
     fn draw_lag(&self, scene: &Scene, row: &Row, grid: &Grid, marks: &mut Vec<Mark>) {
         let log = row.log;
         let omissions = scene.presentation().omissions;
-        let is_out_of_sight =
-            |&first: &u64| (log.last_index() + 1..first).any(|index| !omissions.hides_column(&scene.logs, index));
-        if grid.indexes.first().is_some_and(is_out_of_sight) {
+        let Some(&first_column) = grid.indexes.first() else {
+            return;
+        };
+        let mut missing = log.last_index() + 1..first_column;
+        if missing.any(|index| !omissions.hides_column(&scene.logs, index)) {
             let behind = Lag::of(scene, log.server).text();
             let start = Point::new(grid.left, row.middle());
             marks.push(text_at(self.localize(&behind), FONT, MUTED, start));
@@ -225,19 +229,23 @@ impl Picture {
     fn draw_entries(&self, scene: &Scene, row: &Row, grid: &Grid, is_large: bool, marks: &mut Vec<Mark>) {
         let Row { log, top, .. } = *row;
         let omissions = scene.presentation().omissions;
-        for &index in grid.indexes.iter().filter(|&&index| !omissions.hides_entry(log, index)) {
-            if let Some((entry, cell)) = entry_view(log, index).zip(grid.cell(index, top)) {
-                let mut chip = self.table_chip(scene, &entry, cell.width);
-                // Large cells nearly touch, so that a row reads as one log.
-                let width = if is_large { grid.column_width - 1.0 } else { cell.width };
-                chip.size = [width, cell.height].map(tenths);
-                if is_large {
-                    for (_, font) in &mut chip.lines {
-                        *font = font.scaled(ENLARGEMENT);
-                    }
-                }
-                marks.push(Mark::stamp(Glyph::Entry(chip), cell.center()));
+        for &index in &grid.indexes {
+            if omissions.hides_entry(log, index) {
+                continue;
             }
+            let (Some(entry), Some(cell)) = (entry_view(log, index), grid.cell(index, top)) else {
+                continue;
+            };
+            let mut chip = self.table_chip(scene, &entry, cell.width);
+            if is_large {
+                chip.size = [grid.column_width - LARGE_CELL_GAP, cell.height].map(tenths);
+                for (_, font) in &mut chip.lines {
+                    *font = font.scaled(ENLARGEMENT);
+                }
+            } else {
+                chip.size = [cell.width, cell.height].map(tenths);
+            }
+            marks.push(Mark::stamp(Glyph::Entry(chip), cell.center()));
         }
     }
 }

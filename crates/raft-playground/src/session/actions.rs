@@ -47,9 +47,11 @@ impl Session {
     }
 
     fn dispatch(&mut self, action: Action) {
+        if self.is_too_early_for(&action) {
+            self.feedback = Feedback::WroteTooEarly;
+            return;
+        }
         match action {
-            _ if self.is_too_early_for(&action) => self.feedback = Feedback::WroteTooEarly,
-
             // Playback
             Action::Pause => self.bench.playhead.pause(),
             Action::TogglePlay if self.is_playing() => self.bench.playhead.pause(),
@@ -65,12 +67,7 @@ impl Session {
             Action::StepBack | Action::Backward => self.bench.playhead.step_back(),
             Action::SeekTo { us } => self.bench.playhead.seek_to(us),
             Action::GoToEvent { event } => self.bench.playhead.go_to_event(event),
-            Action::NextStage => {
-                let result = self.bench.next_stage(self.on_violation());
-                if result.is_err() {
-                    self.feedback = Feedback::WriteIsStuck;
-                }
-            }
+            Action::NextStage => self.run_to_next_stage(),
 
             // The selection
             Action::Select(selection) => self.bench.open_details(selection),
@@ -133,11 +130,7 @@ impl Session {
             Action::OpenProof(code) => self.in_example(|open, bench| open.open_proof(code, bench)),
             Action::ShowAnswer(question) => self.in_example(|open, _| open.show_answer(question)),
             Action::TranslateExample(example) => self.in_example(|open, _| open.translate(example)),
-            Action::Reply(ExerciseInput::Choose(choice)) => self.in_example(|open, bench| open.choose(choice, bench)),
-            Action::Reply(ExerciseInput::ShowHint) => self.in_example(|open, _| open.show_hint()),
-            Action::Reply(ExerciseInput::Predict(choice)) => self.questions.predict(choice, &mut self.bench.playhead),
-            Action::Reply(ExerciseInput::Dismiss) => self.questions.close(),
-            Action::Reply(ExerciseInput::ToggleQuestions) => self.questions.toggle(),
+            Action::Reply(input) => self.handle_exercise_input(input),
 
             // New clusters
             Action::Reset { seed } => self.restart(self.example.next_config(self.timeline()), seed),
@@ -160,6 +153,23 @@ impl Session {
 
             // Only a trace has several runs.
             Action::OpenRun(_) => {}
+        }
+    }
+
+    fn run_to_next_stage(&mut self) {
+        let result = self.bench.next_stage(self.on_violation());
+        if result.is_err() {
+            self.feedback = Feedback::WriteIsStuck;
+        }
+    }
+
+    fn handle_exercise_input(&mut self, input: ExerciseInput) {
+        match input {
+            ExerciseInput::Choose(choice) => self.in_example(|open, bench| open.choose(choice, bench)),
+            ExerciseInput::ShowHint => self.in_example(|open, _| open.show_hint()),
+            ExerciseInput::Predict(choice) => self.questions.predict(choice, &mut self.bench.playhead),
+            ExerciseInput::Dismiss => self.questions.close(),
+            ExerciseInput::ToggleQuestions => self.questions.toggle(),
         }
     }
 

@@ -80,12 +80,7 @@ pub(crate) fn partition_along_line(world: &World, sides: &[bool]) -> Vec<Command
     }
 
     // A server belongs to a group if it is connected to any member, in at least one direction.
-    let mut groups: Vec<Vec<NodeId>> = Vec::new();
-    for id in ids() {
-        if !groups.iter().any(|group| group.contains(&id)) {
-            groups.push(connected_group(world, id, |a, b| reaches(a, b) || reaches(b, a)));
-        }
-    }
+    let groups = connected_groups(world, |a, b| reaches(a, b) || reaches(b, a));
 
     // The partition replaces all earlier cuts, so repeat those within a group.
     let is_together = |(a, b): &(NodeId, NodeId)| groups.iter().any(|group| group.contains(a) && group.contains(b));
@@ -95,6 +90,17 @@ pub(crate) fn partition_along_line(world: &World, sides: &[bool]) -> Vec<Command
         .map(|(from, to)| cut(from, to))
         .collect();
     std::iter::once(Command::Partition { groups }).chain(cuts).collect()
+}
+
+/// Divides the servers into groups that have no links between them.
+fn connected_groups(world: &World, is_linked: impl Fn(NodeId, NodeId) -> bool) -> Vec<Vec<NodeId>> {
+    let mut groups: Vec<Vec<NodeId>> = Vec::new();
+    for id in world.servers().iter().map(Server::id) {
+        if !groups.iter().any(|group| group.contains(&id)) {
+            groups.push(connected_group(world, id, &is_linked));
+        }
+    }
+    groups
 }
 
 /// The servers that are linked to `server`, directly or through others, in order of ID.
@@ -160,11 +166,13 @@ fn reconnect_zone(timeline: &Timeline, zone: usize) -> Vec<Command> {
         zone.is_some_and(|zone| views[zone].is_cut_off)
     };
 
-    let links = outer_links(world, zone)
-        .into_iter()
-        .filter(|&(_, outside)| !stays_away(outside));
-    let heal = |(a, b)| [Command::Heal { from: a, to: b }, Command::Heal { from: b, to: a }];
-    let commands: Vec<_> = links.flat_map(heal).collect();
+    let mut commands = Vec::new();
+    for (inside, outside) in outer_links(world, zone) {
+        if !stays_away(outside) {
+            let directions = [(inside, outside), (outside, inside)];
+            commands.extend(directions.map(|(from, to)| Command::Heal { from, to }));
+        }
+    }
     // Heal everything if there is no zone to join, or if these commands would heal every cut anyway.
     if commands.is_empty() || commands.len() == world.network().cuts().count() {
         return vec![Command::HealAll];

@@ -173,16 +173,8 @@ fn set_option(config: &mut Config, name: &str, value: &str) -> Result<(), Text> 
         ZONES => config.set_zones(parse_zones(value)?),
         ELECTION_TIMEOUT => set_election_timeout(config, parse_election_timeout(value)?),
         WRITES => config.workload = workload(parse_writes(value)?),
-        SNAPSHOTS => {
-            let entries = parse_whole(value).filter(|&entries| entries <= SNAPSHOT_EVERY_MAX);
-            let entries = entries.ok_or_else(|| problems::bad_snapshots(value, SNAPSHOT_EVERY_MAX))?;
-            config.snapshot_every = (entries > 0).then_some(entries);
-        }
-        RULES_OFF => {
-            let rule = |id: &str| Rule::from_id(id).ok_or_else(|| problems::bad_rule(id));
-            let off: Result<Vec<Rule>, Text> = value.split(',').map(str::trim).map(rule).collect();
-            config.raft.rules = off?.into_iter().fold(Rules::ALL, Rules::without);
-        }
+        SNAPSHOTS => config.snapshot_every = parse_snapshot_every(value)?,
+        RULES_OFF => config.raft.rules = parse_rules_off(value)?,
         _ => {
             if let Some(dial) = Dial::ALL.into_iter().find(|&dial| dial_name(dial) == name) {
                 set_dial(config, dial, value)?;
@@ -213,6 +205,25 @@ fn set_switch(config: &mut Config, switch: Switch, value: &str) -> Result<(), Te
         config.raft = switch.toggled(&config.raft);
     }
     Ok(())
+}
+
+/// Reads the number of entries between snapshots. 0 turns snapshots off and gives `None`.
+fn parse_snapshot_every(text: &str) -> Result<Option<u64>, Text> {
+    match parse_whole(text) {
+        Some(0) => Ok(None),
+        Some(entries @ 1..=SNAPSHOT_EVERY_MAX) => Ok(Some(entries)),
+        _ => Err(problems::bad_snapshots(text, SNAPSHOT_EVERY_MAX)),
+    }
+}
+
+/// Reads a comma-separated list of rules to switch off, and returns the rules that stay on.
+fn parse_rules_off(text: &str) -> Result<Rules, Text> {
+    let mut rules = Rules::ALL;
+    for id in text.split(',').map(str::trim) {
+        let rule = Rule::from_id(id).ok_or_else(|| problems::bad_rule(id))?;
+        rules = rules.without(rule);
+    }
+    Ok(rules)
 }
 
 pub fn parse_nodes(text: &str) -> Result<u64, Text> {

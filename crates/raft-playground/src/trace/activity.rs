@@ -113,8 +113,7 @@ fn count_copies(run: &PreparedRun, state: &State, id: u64) -> Option<Copies> {
     let index = commit.saturating_add(1).min(leader.log.last_index());
     let entry = leader.log.get(index)?;
     let state_of = |voter: u64| {
-        let log = &server_by_number(state, voter).log;
-        if index <= log.base() || log.get(index).is_some_and(|other| run.history.are_same(entry, other)) {
+        if has_copy(run, server_by_number(state, voter), index, entry) {
             VoteState::Granted
         } else if can_answer(run, state, id, voter) {
             VoteState::Pending
@@ -129,21 +128,28 @@ fn count_copies(run: &PreparedRun, state: &State, id: u64) -> Option<Copies> {
 
     let terms = run.history.entry(entry).term.zip(leader.term);
     let is_old = terms.is_some_and(|(entry_term, current_term)| entry_term < current_term);
+    let outlook = if index <= commit {
+        Outlook::Committed
+    } else if is_old && tally.is_met() {
+        Outlook::OldTerm
+    } else {
+        Outlook::Waiting
+    };
     Some(Copies {
         leader: id,
         winning_votes: None,
         is_stranded: !reachable_voters(run, state, id).is_met(),
         index,
         entry: Some(entry_view(run, entry, EntryState::Unknown)),
-        outlook: if index <= commit {
-            Outlook::Committed
-        } else if is_old && tally.is_met() {
-            Outlook::OldTerm
-        } else {
-            Outlook::Waiting
-        },
+        outlook,
         tally,
     })
+}
+
+/// Whether a server has this entry at `index`, or has compacted that index into a snapshot.
+fn has_copy(run: &PreparedRun, server: &Server, index: u64, entry: EntryId) -> bool {
+    let log = &server.log;
+    index <= log.base() || log.get(index).is_some_and(|other| run.history.are_same(entry, other))
 }
 
 fn recent_effects(run: &PreparedRun, state: &State) -> Vec<Effect> {

@@ -17,11 +17,8 @@ pub(super) fn short(names: &[String]) -> Vec<Rc<str>> {
     if names.iter().all(|name| name.bytes().all(|byte| byte.is_ascii_digit())) {
         return names.iter().map(|name| format!("S{name}").into()).collect();
     }
-    let Trim { prefix, suffix } = shared_affixes(names);
-    let trimmed: Vec<&str> = names
-        .iter()
-        .map(|name| name.get(prefix..name.len() - suffix).unwrap_or(name))
-        .collect();
+    let trim = shared_affixes(names);
+    let trimmed: Vec<&str> = names.iter().map(|name| trim.apply(name).unwrap_or(name)).collect();
 
     // Shorten a long name at its end, or else at its start, or else at both.
     let shared = shared_prefix_len(&trimmed);
@@ -61,30 +58,44 @@ fn keep_end(name: &str) -> String {
 
 /// The length in bytes of the prefix shared by all names that are too long.
 fn shared_prefix_len(names: &[&str]) -> usize {
-    let long: Vec<&&str> = names.iter().filter(|name| ems(name) > EMS_MAX).collect();
+    let long: Vec<&str> = names.iter().copied().filter(|name| ems(name) > EMS_MAX).collect();
     let Some(first) = long.first() else { return 0 };
-    let is_same = |&(at, letter): &(usize, char)| {
-        let has_letter = |name: &&&str| name.get(at..).is_some_and(|rest| rest.starts_with(letter));
-        long.iter().all(has_letter)
-    };
-    let same = first.char_indices().take_while(is_same);
-    same.last().map_or(0, |(at, letter)| at + letter.len_utf8())
+    for (at, letter) in first.char_indices() {
+        let prefix = &first[..at + letter.len_utf8()];
+        if !long.iter().all(|name| name.starts_with(prefix)) {
+            return at;
+        }
+    }
+    first.len()
 }
 
 /// How many bytes to remove from the start and from the end of each name.
-#[derive(Default)]
+#[derive(Clone, Copy, Default)]
 struct Trim {
     prefix: usize,
     suffix: usize,
 }
 
+impl Trim {
+    fn total(self) -> usize {
+        self.prefix + self.suffix
+    }
+
+    /// `None` if a cut would fall inside a character.
+    fn apply(self, name: &str) -> Option<&str> {
+        name.get(self.prefix..name.len() - self.suffix)
+    }
+
+    /// Whether every trimmed name is short enough, but not empty.
+    fn suits_all(self, names: &[String]) -> bool {
+        let is_suitable = |trimmed: &str| !trimmed.is_empty() && ems(trimmed) <= EMS_MAX;
+        names.iter().all(|name| self.apply(name).is_some_and(is_suitable))
+    }
+}
+
 /// Trims only where all names agree, and only at a separator such as `-` or `.`. Nothing is trimmed if all names fit.
 fn shared_affixes(names: &[String]) -> Trim {
-    let all_fit = |start: usize, end: usize| {
-        let mut trimmed = names.iter().map(|name| name.get(start..name.len() - end));
-        trimmed.all(|trimmed| trimmed.is_some_and(|trimmed| !trimmed.is_empty() && ems(trimmed) <= EMS_MAX))
-    };
-    if all_fit(0, 0) {
+    if Trim::default().suits_all(names) {
         return Trim::default();
     }
 
@@ -95,14 +106,15 @@ fn shared_affixes(names: &[String]) -> Trim {
     let mut largest = Trim::default();
     for &suffix in ends.iter().rev() {
         for &prefix in &starts {
-            if prefix + suffix >= shortest {
+            let trim = Trim { prefix, suffix };
+            if trim.total() >= shortest {
                 continue;
             }
-            if all_fit(prefix, suffix) {
-                return Trim { prefix, suffix };
+            if trim.suits_all(names) {
+                return trim;
             }
-            if prefix + suffix >= largest.prefix + largest.suffix {
-                largest = Trim { prefix, suffix };
+            if trim.total() >= largest.total() {
+                largest = trim;
             }
         }
     }

@@ -28,13 +28,13 @@ pub(super) fn links(run: &PreparedRun, state: &State) -> Vec<LinkView> {
     }
     let servers = servers as u64;
     let pairs = (1..=servers).flat_map(|a| (a + 1..=servers).map(move |b| (a, b)));
-    let is_cut = |from: u64, to: u64| is_cut(run, state, from as usize - 1, to as usize - 1);
+    let is_link_cut = |from: u64, to: u64| is_cut(run, state, from as usize - 1, to as usize - 1);
     let is_down = |id: u64| state.servers()[id as usize - 1].role == TracedRole::Down;
     let link = |(a, b)| LinkView {
         a,
         b,
-        cut_a_to_b: is_cut(a, b),
-        cut_b_to_a: is_cut(b, a),
+        cut_a_to_b: is_link_cut(a, b),
+        cut_b_to_a: is_link_cut(b, a),
         has_own_settings: false,
         is_dead: is_down(a) || is_down(b),
     };
@@ -94,10 +94,12 @@ fn server_view(
     let server = state.server(id);
     let is_unknown = server.role == TracedRole::Unknown && server.term.is_none() && server.log.last_index() == 0;
     let voters = leaders_voters.or_else(|| known_voters(run, server));
-    let membership = match voters {
-        _ if is_unknown => Membership::Unknown,
-        Some(voters) if !voters.contains(&id) => Membership::NotAMember,
-        _ => Membership::Voter,
+    let membership = if is_unknown {
+        Membership::Unknown
+    } else if voters.is_none_or(|voters| voters.contains(&id)) {
+        Membership::Voter
+    } else {
+        Membership::NotAMember
     };
 
     let role = shown_role(server.role);
@@ -167,15 +169,17 @@ fn reported_votes(state: &State, candidate: ServerId, server: &TracedServer) -> 
 fn status_text(run: &PreparedRun, state: &State, id: ServerId, votes: u64, majority: u64) -> Option<Text> {
     let server = state.server(id);
     match (server.role, server.vote) {
-        (TracedRole::Leader, _) => {
-            // The server has led since the start of its current stretch, the period with one role and term.
-            let stretches = &run.overview.lanes[usize::from(id.0)].stretches;
-            let event = run.history.events().get(state.position().checked_sub(1)?)?;
-            let next = stretches.partition_point(|stretch| stretch.from_us <= event.at_us);
-            Some(words::since(stretches.get(next.checked_sub(1)?)?.from_us))
-        }
+        (TracedRole::Leader, _) => stretch_start_us(run, state, id).map(words::since),
         (TracedRole::Candidate | TracedRole::PreCandidate, _) => Some(ring_words::votes(votes, majority)),
         (TracedRole::Follower, Vote::For(candidate)) => Some(ring_words::voted_for(u64::from(candidate.0) + 1)),
         _ => None,
     }
+}
+
+/// The start of a server's current stretch, the period with one role and term.
+fn stretch_start_us(run: &PreparedRun, state: &State, id: ServerId) -> Option<u64> {
+    let stretches = &run.overview.lanes[usize::from(id.0)].stretches;
+    let event = run.history.events().get(state.position().checked_sub(1)?)?;
+    let next = stretches.partition_point(|stretch| stretch.from_us <= event.at_us);
+    Some(stretches.get(next.checked_sub(1)?)?.from_us)
 }

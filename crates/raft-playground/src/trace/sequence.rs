@@ -88,18 +88,9 @@ fn record_event(run: &PreparedRun, state: &State, causes: &[u64], recorder: &mut
     let changes = history.changes(event_index);
     let server = server_number(event.server);
     let is_cause = causes.contains(&id);
-    let flight = |message: MessageId| &history.messages()[message.0 as usize];
 
     recorder.begin_event(state.position() as u64, id, event.at_us);
-    for change in changes {
-        match *change {
-            Change::Received(message) if flight(message).sent.is_some() => {
-                recorder.end(message.0.into(), Fate::Arrived);
-            }
-            Change::Lost(message) => recorder.end(message.0.into(), Fate::Lost),
-            _ => {}
-        }
-    }
+    record_message_ends(run, changes, recorder);
 
     let is_notable = |change: &Change| matches!(change, Change::Commit(_) | Change::Log(_) | Change::Vote(Some(_)));
     if is_cause || changes.iter().any(is_notable) {
@@ -113,23 +104,43 @@ fn record_event(run: &PreparedRun, state: &State, causes: &[u64], recorder: &mut
         recorder.change(server, None, Badge::Fact(cause.what.clone(), Layers::NONE));
     }
 
-    for change in changes {
-        if let Change::Sent(message) = *change
-            && let Some(from) = flight(message).message.from
-            && let Some(to) = flight(message).message.to
-            && from != to
-        {
-            let ends = (Actor::Server(server_number(from)), Actor::Server(server_number(to)));
-            recorder.send(message.0.into(), ends, message_content(flight(message)));
-            if is_cause {
-                recorder.keep(message.0.into());
-            }
-        }
-    }
+    record_sent_messages(run, changes, is_cause, recorder);
 
     for (broken, &failing) in run.broken.iter().zip(&run.failing_events) {
         if failing as usize == event_index {
             recorder.change(server, None, Badge::Violation(words::violated(broken.name.clone())));
+        }
+    }
+}
+
+/// Records the messages that an event received or lost.
+fn record_message_ends(run: &PreparedRun, changes: &[Change], recorder: &mut Recorder) {
+    let flight = |message: MessageId| &run.history.messages()[message.0 as usize];
+    for change in changes {
+        match *change {
+            Change::Received(message) if flight(message).sent.is_some() => {
+                recorder.end(message.0.into(), Fate::Arrived);
+            }
+            Change::Lost(message) => recorder.end(message.0.into(), Fate::Lost),
+            _ => {}
+        }
+    }
+}
+
+/// Records the messages that an event sent to other servers. If the event led to a violation, even routine ones stay.
+fn record_sent_messages(run: &PreparedRun, changes: &[Change], is_cause: bool, recorder: &mut Recorder) {
+    for change in changes {
+        let Change::Sent(id) = *change else { continue };
+        let flight = &run.history.messages()[id.0 as usize];
+        if let Some(from) = flight.message.from
+            && let Some(to) = flight.message.to
+            && from != to
+        {
+            let ends = (Actor::Server(server_number(from)), Actor::Server(server_number(to)));
+            recorder.send(id.0.into(), ends, message_content(flight));
+            if is_cause {
+                recorder.keep(id.0.into());
+            }
         }
     }
 }

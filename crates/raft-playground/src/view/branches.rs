@@ -87,11 +87,12 @@ fn describe_command(command: &Command) -> Text {
     }
 }
 
-fn describe_event(event: &Event) -> Text {
-    match &event.kind {
+fn time_and_description(event: &Event) -> (u64, Text) {
+    let description = match &event.kind {
         EventKind::Commanded(command) => describe_command(command),
         _ => generic_text(event),
-    }
+    };
+    (event.at.0, description)
 }
 
 impl Comparison {
@@ -117,7 +118,7 @@ impl Comparison {
             numbers: [timeline.branch_number(), other.number],
             at_us: at.0,
             left_us: (other_end_us < at.0).then_some(other_end_us),
-            first: first.map(|event| event.map(|event| (event.at.0, describe_event(&event)))),
+            first: first.map(|event| event.as_ref().map(time_and_description)),
             servers: servers.iter().map(server_rows).collect(),
             clients: clients.iter().map(client).collect(),
         })

@@ -153,27 +153,16 @@ impl Canvas<'_> {
 
         // Within its own column, a follower's badge can share a row with its neighbors' badges.
         let column = self.pitch - 3.0 * PADDING;
-        let is_unbroken = |word: &str| !word.is_ascii() || FONT.width(word) <= column;
-        let fits_column = FONT.wrapped(&words, column).len() <= 2 && words.split(' ').all(is_unbroken);
         let is_follower = self
             .standing(actor)
             .is_some_and(|standing| standing.role == Role::Follower);
-        let width = if fits_column && is_fact && is_follower {
+        let width = if fits_in_two_lines(&words, column) && is_fact && is_follower {
             column.min(width_max)
         } else {
             width_max
         };
 
-        // Two lines break before a remark in parentheses, rather than inside it.
-        if FONT.width(&words) > width
-            && let Some(remark) = words.find(['(', '（'])
-        {
-            let lines = [&words[..remark], &words[remark..]].map(|line| line.trim().to_owned());
-            if block_width(&lines, FONT) <= width {
-                return lines.into();
-            }
-        }
-        wrap_lines(&words, FONT, width, LINES_MAX)
+        break_before_remark(&words, width).unwrap_or_else(|| wrap_lines(&words, FONT, width, LINES_MAX))
     }
 
     /// The widest that a badge's text can be while staying inside the diagram and clear of the neighboring lifelines.
@@ -210,19 +199,23 @@ impl Canvas<'_> {
         )];
         shapes.extend(text_block(lines, plate.center(), FONT, style.ink));
 
-        let names = actors.iter().map(|&actor| self.lifeline_name(actor));
-        let spoken = match names.reduce(words::with_comma) {
-            Some(names) => words::with_colon(names, text.clone()),
-            None => text.clone(),
-        };
         Part {
             target: None,
             area,
             branches: Vec::new(),
             shapes,
-            text: self.subject.localize(&spoken),
+            text: self.subject.localize(&self.spoken_badge(actors, text)),
             points: Vec::new(),
             y: plate.center().y,
+        }
+    }
+
+    /// A badge's text for screen readers, after the names of its lifelines.
+    fn spoken_badge(&self, actors: &[Actor], text: &Text) -> Text {
+        let names = actors.iter().map(|&actor| self.lifeline_name(actor));
+        match names.reduce(words::with_comma) {
+            Some(names) => words::with_colon(names, text.clone()),
+            None => text.clone(),
         }
     }
 
@@ -257,4 +250,20 @@ impl Canvas<'_> {
             self.continue_below(earlier.area.bottom() + self.spacing);
         }
     }
+}
+
+/// Whether a text fits in two lines without a break inside an ASCII word.
+fn fits_in_two_lines(text: &str, width: f64) -> bool {
+    let is_unbroken = |word: &str| !word.is_ascii() || FONT.width(word) <= width;
+    FONT.wrapped(text, width).len() <= 2 && text.split(' ').all(is_unbroken)
+}
+
+/// Breaks a text that is too wide before its remark in parentheses, if both lines then fit.
+fn break_before_remark(text: &str, width: f64) -> Option<Vec<String>> {
+    if FONT.width(text) <= width {
+        return None;
+    }
+    let (statement, remark) = text.split_at(text.find(['(', '（'])?);
+    let lines = vec![statement.trim().to_owned(), remark.trim().to_owned()];
+    (block_width(&lines, FONT) <= width).then_some(lines)
 }

@@ -243,9 +243,6 @@ impl<'a> Canvas<'a> {
 
     /// Draws the end of the diagram: the table of current states, the footer, and the lifelines behind everything.
     pub(super) fn finish(mut self, mut numbers: Numbers, footer: &[Text], window_height: f64) -> Drawing {
-        /// The space below the last row.
-        const GAP_WITHOUT_TABLE: f64 = 10.0;
-        const GAP_BEFORE_TABLE: f64 = 1.0;
         /// The distance from the table's top to the middle of its title.
         const TITLE_OFFSET: f64 = 16.0;
 
@@ -258,28 +255,11 @@ impl<'a> Canvas<'a> {
         };
         let mut numbers = numbers.finish(&mut self);
 
-        // Measure what comes below the rows.
-        let table = |canvas: &Canvas| (!rows.is_empty()).then(|| canvas.states_table(&words::state_now(), &rows));
-        let table_height = table(&self).map_or(0.0, |table| table.area.height);
-        let footer_height = if footer.is_empty() {
-            0.0
-        } else {
-            self.remark_lines(footer).1
-        };
-        let gap = if rows.is_empty() {
-            GAP_WITHOUT_TABLE
-        } else {
-            GAP_BEFORE_TABLE
-        };
-        let rows_bottom = self.next_row_top() + gap;
-
-        // When scrolled to the end, the window begins at `window_top`, which is negative for a short diagram. Add just
-        // enough space to move that edge into a gap between parts, or to the diagram's top.
-        let window_top = rows_bottom + table_height + footer_height - window_height;
-        let bottom = (rows_bottom + self.next_gap(window_top) - window_top).floor();
+        let table_height = self.closing_table(&rows).map(|table| table.area.height);
+        let bottom = self.padded_rows_bottom(table_height, footer, window_height);
 
         // The lifelines lead into the table.
-        let end = bottom + table_height / 2.0;
+        let end = bottom + table_height.unwrap_or(0.0) / 2.0;
         let mut behind: Vec<Shape> = self
             .lifelines
             .iter()
@@ -290,7 +270,7 @@ impl<'a> Canvas<'a> {
 
         self.top_min = bottom;
         self.spacing = 0.0;
-        self.parts.extend(table(&self));
+        self.parts.extend(self.closing_table(&rows));
         if let Some(number) = table_number {
             numbers.extend(number_in_margin(number, bottom + TITLE_OFFSET));
         }
@@ -305,6 +285,35 @@ impl<'a> Canvas<'a> {
             parts: self.parts,
             numbers,
         }
+    }
+
+    /// The table of current states, unless it has no rows.
+    fn closing_table(&self, rows: &[StateRow]) -> Option<Part> {
+        (!rows.is_empty()).then(|| self.states_table(&words::state_now(), rows))
+    }
+
+    /// The y at which the space below the rows ends, and the table or the footer begins.
+    fn padded_rows_bottom(&self, table_height: Option<f64>, footer: &[Text], window_height: f64) -> f64 {
+        /// The space below the last row.
+        const GAP_WITHOUT_TABLE: f64 = 10.0;
+        const GAP_BEFORE_TABLE: f64 = 1.0;
+
+        let footer_height = if footer.is_empty() {
+            0.0
+        } else {
+            self.remark_lines(footer).1
+        };
+        let gap = if table_height.is_none() {
+            GAP_WITHOUT_TABLE
+        } else {
+            GAP_BEFORE_TABLE
+        };
+        let rows_bottom = self.next_row_top() + gap;
+
+        // When scrolled to the end, the window begins at `window_top`, which is negative for a short diagram. Add just
+        // enough space to move that edge into a gap between parts, or to the diagram's top.
+        let window_top = rows_bottom + table_height.unwrap_or(0.0) + footer_height - window_height;
+        (rows_bottom + self.next_gap(window_top) - window_top).floor()
     }
 
     /// The first y at or below `from` where a horizontal line cuts through no part, or `from` itself if there is none

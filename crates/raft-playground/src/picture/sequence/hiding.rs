@@ -33,8 +33,7 @@ impl Hidden {
         } else {
             layer_of(content.kind)
         };
-        let link = message.from.server().zip(message.to.server());
-        let hidden_link = link.filter(|&(from, to)| omissions.hides_link(from, to));
+        let hidden_link = link_of(message).filter(|&(from, to)| omissions.hides_link(from, to));
         let is_no_op = omissions.no_ops && content.is_no_op;
         let is_retry = omissions.retries && (content.is_retry || content.asks_to_retry);
         let is_wanted = subject.layers.has(layer) && hidden_link.is_none() && !is_no_op && !is_retry;
@@ -86,13 +85,18 @@ impl Hidden {
         }
         for &(one, other) in &self.links {
             let is_on_link = |message: &Message| {
-                let link = message.from.server().zip(message.to.server());
+                let link = link_of(message);
                 link == Some((one, other)) || link == Some((other, one))
             };
             names.push(name(words::messages_between(one, other), &is_on_link));
         }
         names
     }
+}
+
+/// A message's sender and receiver, if both are servers.
+fn link_of(message: &Message) -> Option<(u64, u64)> {
+    message.from.server().zip(message.to.server())
 }
 
 /// Whether a message acknowledges a hidden heartbeat and has no effect, such as a commit. It would seem to come out of
@@ -143,20 +147,20 @@ fn is_visible_change_of(actor: Actor, item: &Item, subject: &Subject) -> bool {
 
 /// Whether a message is rejected because of its receiver's log, or is that rejection.
 fn is_part_of_repair(message: &Message, item_nth: u64, subject: &Subject) -> bool {
-    let is_rejection = |reply: &Message| reply.content.kind == MessageKind::Rejected && !reply.is_routine;
-    let sequence = subject.sequence;
+    if !subject.layers.has(Layers::ENTRIES) {
+        return false;
+    }
     // A rejection in the request's own term is about the log. One in a different term is about a stale leader.
     let is_in_same_term = |other: &Message| other.content.term == message.content.term;
-    if !subject.layers.has(Layers::ENTRIES) {
-        false
-    } else if message.content.kind == MessageKind::Rejected {
-        request_of(message, subject).is_none_or(is_in_same_term)
-    } else {
-        let mut replies = sequence
-            .messages()
-            .filter(|reply| reply.from == message.to && reply.request == Some(item_nth));
-        replies.any(|reply| is_rejection(reply) && (is_in_same_term(reply) || changes_receiver(reply, subject)))
+    if message.content.kind == MessageKind::Rejected {
+        return request_of(message, subject).is_none_or(is_in_same_term);
     }
+    subject
+        .sequence
+        .messages()
+        .filter(|reply| reply.from == message.to && reply.request == Some(item_nth))
+        .filter(|reply| reply.content.kind == MessageKind::Rejected && !reply.is_routine)
+        .any(|rejection| is_in_same_term(rejection) || changes_receiver(rejection, subject))
 }
 
 pub(super) fn shows_badge(subject: &Subject, change: &Change) -> bool {

@@ -50,38 +50,17 @@ impl Subject<'_> {
 
     /// `remark` says what the network did to the message, and `status` that it is lost or still on its way.
     pub(super) fn arrow_label(&self, message: &Message, remark: Option<Text>, status: Option<Text>) -> ArrowLabel {
-        use MessageKind as M;
-        let content = &message.content;
-        let kind = content.kind;
-        let authors_name = self
-            .example
-            .and_then(|example| example.sequence.message_label(message.from, kind));
+        let kind = message.content.kind;
         let is_late = remark.is_some() || status.is_some();
-        let (name, detail) = self.usual_name_and_detail(content, authors_name, is_late);
-        let (name, detail) = match authors_name {
-            _ if let Some(bare) = content.bare_name => (trace::name(bare), None),
-            Some(label) if is_exact(label) => (trace::name(&self.fill_in_fields(unquoted(label), content)), None),
-            Some(label) => (trace::name(label), detail),
-            None => (name, detail),
-        };
+        let (name, detail) = self.name_and_detail(message, is_late);
 
         // The punctuation after the name depends on the detail, so choose it before the remarks are added.
-        let join = match kind {
-            M::Entries(_) | M::Snapshot | M::PreVoteRequest if detail.is_some() => words::with_space,
-            M::VoteRequest | M::Heartbeat => words::with_comma,
-            _ if detail.is_some() => words::with_colon,
-            _ => words::with_comma,
-        };
+        let join = punctuation_after_name(kind, detail.is_some());
         let remarks = message.is_duplicate.then(words::duplicate).into_iter().chain(remark);
         let detail = detail.into_iter().chain(remarks).reduce(words::with_comma);
-        let (name, detail) = match (detail, status) {
-            // After a reply's content, the status would seem to be part of it.
-            (detail, Some(status)) if kind.is_refusal() || kind == M::Accepted => {
-                (words::in_parentheses(name, status), detail)
-            }
-            (Some(detail), Some(status)) => (name, Some(words::in_parentheses(detail, status))),
-            (None, Some(status)) => (words::in_parentheses(name, status), None),
-            (detail, None) => (name, detail),
+        let (name, detail) = match status {
+            Some(status) => add_status(kind, name, detail, status),
+            None => (name, detail),
         };
 
         let whole = match &detail {
@@ -92,6 +71,23 @@ impl Subject<'_> {
             whole: self.localize(&whole),
             name: self.localize(&name),
             detail: detail.map(|detail| self.localize(&detail)),
+        }
+    }
+
+    /// A trace's bare name overrides the author's label, which overrides the usual name.
+    fn name_and_detail(&self, message: &Message, is_late: bool) -> (Text, Option<Text>) {
+        let content = &message.content;
+        let authors_name = self
+            .example
+            .and_then(|example| example.sequence.message_label(message.from, content.kind));
+        let (name, detail) = self.usual_name_and_detail(content, authors_name, is_late);
+        if let Some(bare) = content.bare_name {
+            return (trace::name(bare), None);
+        }
+        match authors_name {
+            Some(label) if is_exact(label) => (trace::name(&self.fill_in_fields(unquoted(label), content)), None),
+            Some(label) => (trace::name(label), detail),
+            None => (name, detail),
         }
     }
 
@@ -168,6 +164,29 @@ impl Subject<'_> {
         } else {
             title
         }
+    }
+}
+
+/// The function that joins an arrow's name to the rest of its label.
+fn punctuation_after_name(kind: MessageKind, has_detail: bool) -> fn(Text, Text) -> Text {
+    use MessageKind as M;
+    if !has_detail {
+        return words::with_comma;
+    }
+    match kind {
+        M::Entries(_) | M::Snapshot | M::PreVoteRequest => words::with_space,
+        M::VoteRequest | M::Heartbeat => words::with_comma,
+        _ => words::with_colon,
+    }
+}
+
+/// Adds a status in parentheses to the detail, or else to the name. Returns the name and the detail.
+fn add_status(kind: MessageKind, name: Text, detail: Option<Text>, status: Text) -> (Text, Option<Text>) {
+    // After a reply's content, the status would seem to be part of it.
+    let reports_outcome = kind.is_refusal() || kind == MessageKind::Accepted;
+    match detail {
+        Some(detail) if !reports_outcome => (name, Some(words::in_parentheses(detail, status))),
+        detail => (words::in_parentheses(name, status), detail),
     }
 }
 

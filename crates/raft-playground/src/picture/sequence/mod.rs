@@ -34,6 +34,8 @@ mod state_rows;
 mod states;
 mod walls;
 
+use std::iter::Peekable;
+
 use playground_text::{Locale, sequence as words};
 
 use self::canvas::Canvas;
@@ -43,7 +45,7 @@ use self::selection::Selection;
 use super::Shape;
 use crate::layout::Rect;
 use crate::model::example::{Example, Stop};
-use crate::model::sequence::{Message, Sequence, Stamp};
+use crate::model::sequence::{Change, Message, Sequence, Stamp};
 use crate::model::sequence_options::{StopLook, StopPicture};
 use crate::model::table::Omissions;
 use crate::model::{Actor, Layers};
@@ -245,17 +247,7 @@ fn draw_rows(subject: &Subject, mut canvas: Canvas, selection: &Selection, windo
     while let Some(row) = rows.next() {
         numbers.add_before(&row, &mut canvas);
         match row {
-            Row::Change(change) if change.is_note() => {
-                // The same note on adjacent lifelines becomes one box.
-                let mut copies = vec![change];
-                while let Some(Row::Change(next)) = rows.next_if(|next| canvas.extends_note(&copies, next)) {
-                    copies.push(next);
-                }
-                canvas.draw_note(&copies);
-                if matches!(rows.peek(), Some(Row::Sent { .. } | Row::Ended { .. })) {
-                    canvas.begin_row();
-                }
-            }
+            Row::Change(note) if note.is_note() => draw_merged_note(&mut canvas, note, &mut rows),
             Row::Change(change) => canvas.draw_change(change),
             Row::Band(band) => canvas.draw_band(band),
             Row::Wait(from, to) => canvas.draw_wait(from, to),
@@ -266,4 +258,18 @@ fn draw_rows(subject: &Subject, mut canvas: Canvas, selection: &Selection, windo
 
     let footer = footer::sentences(subject, selection, !canvas.walls.is_empty());
     canvas.finish(numbers, &footer, window_height - HEADS_HEIGHT)
+}
+
+/// Draws a note and its copies on adjacent lifelines as one box. Takes those copies from the front of `rows`.
+fn draw_merged_note<'a>(canvas: &mut Canvas, note: &'a Change, rows: &mut Peekable<impl Iterator<Item = Row<'a>>>) {
+    let mut copies = vec![note];
+    while let Some(Row::Change(next)) = rows.next_if(|next| canvas.extends_note(&copies, next)) {
+        copies.push(next);
+    }
+    canvas.draw_note(&copies);
+
+    let is_arrow_next = matches!(rows.peek(), Some(Row::Sent { .. } | Row::Ended { .. }));
+    if is_arrow_next {
+        canvas.begin_row();
+    }
 }

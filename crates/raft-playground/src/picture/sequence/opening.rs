@@ -48,14 +48,7 @@ impl Canvas<'_> {
         if cuts.is_empty() || !self.subject.layers.has(Layers::LINKS) {
             return;
         }
-        let are_replaced_at_once = match first {
-            Some(Item::Band(band)) => match &band.kind {
-                BandKind::Healed(links) => cuts.iter().all(|cut| links.contains(cut)),
-                kind => matches!(kind, BandKind::Network(..)),
-            },
-            _ => false,
-        };
-        if !are_replaced_at_once {
+        if !first.is_some_and(|item| heals_or_replaces(item, &cuts)) {
             self.draw_band(&Band {
                 at: Stamp::default(),
                 kind: BandKind::Network(cuts_label(&cuts), cuts),
@@ -126,6 +119,15 @@ impl Canvas<'_> {
                 self.draw_badge(actor, log, Style::of_fact(WIRE, INK), None);
             }
         }
+    }
+}
+
+fn heals_or_replaces(item: &Item, cuts: &[(u64, u64)]) -> bool {
+    let Item::Band(band) = item else { return false };
+    match &band.kind {
+        BandKind::Healed(links) => cuts.iter().all(|cut| links.contains(cut)),
+        BandKind::Network(..) => true,
+        _ => false,
     }
 }
 

@@ -72,22 +72,12 @@ pub(super) fn order_into_rows(items: &[Item], last_routine: Stamp, shows_waits: 
         faults,
         ..Orderer::default()
     };
-    // The latest end of any message so far that travels at the usual speed. No wait is shown before it.
-    let mut busy_until = Stamp::default();
-    let mut previous: Option<Stamp> = None;
-    let is_wait = |from: Stamp, to: Stamp| shows_waits && from.us + WAIT_US_MIN <= to.us;
+    let mut waits = WaitFinder::default();
     for (at, occurrence) in occurrences {
-        // A fold needs no wait before it, because it already says that time passes.
-        let fold_end = occurrence.fold_end();
-        if let Some(previous) = previous
-            && is_wait(previous, at)
-            && busy_until < at
-            && fold_end.is_none()
-        {
-            orderer.add_across(Row::Wait(previous, at));
+        if shows_waits && let Some(wait) = waits.wait_before(at, occurrence) {
+            orderer.add_across(wait);
         }
-        let end = fold_end.unwrap_or(at);
-        previous = Some(previous.map_or(end, |previous| previous.max(end)));
+        waits.record(at, occurrence, slow_us);
 
         match occurrence {
             Occurrence::Band(band) => orderer.add_across(Row::Band(band)),
@@ -97,20 +87,47 @@ pub(super) fn order_into_rows(items: &[Item], last_routine: Stamp, shows_waits: 
             }
             occurrence => orderer.stretch.push((at, occurrence)),
         }
-        if let Occurrence::Sent(messages) = occurrence {
-            let usual = messages.iter().filter(|message| !is_slow(message, slow_us));
-            let ends = usual.filter_map(|message| Some(message.end?.0));
-            busy_until = ends.fold(busy_until, Stamp::max);
-        }
     }
 
     orderer.finish_stretch();
-    if let Some(previous) = previous
-        && is_wait(previous, last_routine)
-    {
-        orderer.rows.push(Row::Wait(previous, last_routine));
+    if shows_waits && let Some(wait) = waits.wait_until(last_routine) {
+        orderer.rows.push(wait);
     }
     orderer.rows
+}
+
+/// Finds the long pauses between occurrences, which it must be given in order of time.
+#[derive(Default)]
+struct WaitFinder {
+    /// The latest end of any occurrence so far.
+    idle_since: Option<Stamp>,
+    /// The latest end of any message so far that travels at the usual speed.
+    busy_until: Stamp,
+}
+
+impl WaitFinder {
+    fn wait_before(&self, at: Stamp, occurrence: Occurrence) -> Option<Row<'static>> {
+        // A fold needs no wait before it, because it already says that time passes.
+        if at <= self.busy_until || occurrence.fold_end().is_some() {
+            return None;
+        }
+        self.wait_until(at)
+    }
+
+    fn wait_until(&self, end: Stamp) -> Option<Row<'static>> {
+        let start = self.idle_since?;
+        (start.us + WAIT_US_MIN <= end.us).then_some(Row::Wait(start, end))
+    }
+
+    fn record(&mut self, at: Stamp, occurrence: Occurrence, slow_us: u64) {
+        let end = occurrence.fold_end().unwrap_or(at);
+        self.idle_since = self.idle_since.max(Some(end));
+        if let Occurrence::Sent(messages) = occurrence {
+            let usual = messages.iter().filter(|message| !is_slow(message, slow_us));
+            let ends = usual.filter_map(|message| Some(message.end?.0));
+            self.busy_until = ends.fold(self.busy_until, Stamp::max);
+        }
+    }
 }
 
 fn is_note_on_several_lifelines(note: &Change, items: &[Item]) -> bool {
@@ -269,20 +286,19 @@ impl<'a> Orderer<'a> {
     fn blocking_message(&self, lifeline: Actor) -> Option<(&'a Message, Actor)> {
         match self.front(lifeline)? {
             Occurrence::Sent(messages) => {
-                let is_next = |message: &Message| match self.front(message.to) {
-                    Some(Occurrence::End(front)) => front.sent == message.sent,
-                    _ => false,
-                };
-                let mut level = messages
+                let blocked = messages
                     .iter()
-                    .filter(|message| reaches_receiver(message) && !self.is_late(message));
-                level
-                    .find(|message| !is_next(message))
-                    .map(|message| (message, message.to))
+                    .filter(|message| reaches_receiver(message) && !self.is_late(message))
+                    .find(|message| !self.is_next_at_receiver(message))?;
+                Some((blocked, blocked.to))
             }
             Occurrence::End(message) => self.departure_row(message).is_none().then_some((message, message.from)),
             Occurrence::Change(_) | Occurrence::Band(_) => None,
         }
+    }
+
+    fn is_next_at_receiver(&self, message: &Message) -> bool {
+        matches!(self.front(message.to), Some(Occurrence::End(front)) if front.sent == message.sent)
     }
 
     /// Turns a lifeline's first occurrence into a row. No message may be blocking it.

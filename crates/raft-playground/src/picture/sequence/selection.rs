@@ -46,7 +46,8 @@ impl Selection {
             items = abridged(&items, &steps);
         }
 
-        let mut left_out = left_out_actors(subject, &everybody, &lifelines);
+        let mut left_out = left_out_servers(sequence, &everybody, &lifelines);
+        left_out.extend(left_out_clients(sequence, &lifelines));
         left_out.extend(sequence.has_workload.then(words::automatic_clients));
         left_out.extend(left_out_messages(sequence, &items, &hidden));
         Selection {
@@ -175,31 +176,33 @@ fn keep_first_violation(items: &mut Vec<Item>) {
     });
 }
 
-/// Names the servers that exist and the clients that act, but have no lifelines.
-fn left_out_actors(subject: &Subject, everybody: &[Actor], lifelines: &[Actor]) -> Vec<Text> {
-    let is_absent = |actor: &Actor| !lifelines.contains(actor);
-    let is_client = |actor: &Actor| matches!(actor, Actor::Client(_));
-    let sequence = subject.sequence;
+/// Names the servers that exist but have no lifelines.
+fn left_out_servers(sequence: &Sequence, everybody: &[Actor], lifelines: &[Actor]) -> Vec<Text> {
     // An example also lists the servers that it adds later. Without the final states, assume that all servers exist.
     let last_existing_server = sequence
         .after
         .as_ref()
         .map_or(u64::MAX, |states| states.servers.len() as u64);
-    let servers = everybody
+    everybody
         .iter()
         .copied()
-        .filter(|actor| actor.server().is_some_and(|server| server <= last_existing_server));
-    let mut names: Vec<Text> = servers.filter(is_absent).filter_map(Actor::name).collect();
+        .filter(|actor| actor.server().is_some_and(|server| server <= last_existing_server))
+        .filter(|actor| !lifelines.contains(actor))
+        .filter_map(Actor::name)
+        .collect()
+}
 
-    let mut ends = sequence.messages().flat_map(|message| [message.from, message.to]);
-    if ends.any(|actor| is_client(&actor) && is_absent(&actor)) {
-        names.push(if lifelines.iter().any(is_client) {
-            words::other(words::clients())
-        } else {
-            words::clients()
-        });
+/// One name for all the clients that act but have no lifelines, if there are any.
+fn left_out_clients(sequence: &Sequence, lifelines: &[Actor]) -> Option<Text> {
+    let is_client = |actor: &Actor| matches!(actor, Actor::Client(_));
+    let ends = sequence.messages().flat_map(|message| [message.from, message.to]);
+    if ends.filter(is_client).all(|client| lifelines.contains(&client)) {
+        None
+    } else if lifelines.iter().any(is_client) {
+        Some(words::other(words::clients()))
+    } else {
+        Some(words::clients())
     }
-    names
 }
 
 /// Shows a server's refusal of the operator's request as a badge, for when its arrow lacks a lifeline.

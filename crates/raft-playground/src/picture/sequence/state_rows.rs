@@ -67,27 +67,19 @@ pub(super) fn state_rows(subject: &Subject, states: &States, lifelines: &[Actor]
     let has_any = |test: fn(&ServerState) -> bool| servers.iter().any(|(_, state)| test(state));
 
     let mut roles = server_row(&servers, Vec::new(), |state| role_cell(state, layers));
-    let clients = states.waiting_clients.iter().copied().map(Actor::Client);
-    let clients = clients.filter(|client| lifelines.contains(client));
-    roles
-        .cells
-        .extend(clients.map(|client| (client, Cell::plain(words::no_answer_yet()))));
+    roles.cells.extend(waiting_client_cells(states, lifelines));
     let mut rows = vec![roles];
 
     if layers.has(Layers::PAST_VOTES) && has_any(|state| state.standing.term > 0) {
         rows.push(server_row(&servers, Vec::new(), vote_cell));
     }
     if has_any(|state| state.lease_us.is_some()) {
-        rows.push(server_row(&servers, vec![words::lease()], |state| {
-            time_left_cell(state.lease_us)
-        }));
+        let headings = vec![words::lease()];
+        rows.push(server_row(&servers, headings, |state| time_left_cell(state.lease_us)));
     }
     if layers.has(Layers::COUNTDOWNS) {
-        rows.push(server_row(
-            &servers,
-            vec![picture::key_timer(), picture::key_timer_in_short()],
-            |state| time_left_cell(state.timer_us),
-        ));
+        let headings = vec![picture::key_timer(), picture::key_timer_in_short()];
+        rows.push(server_row(&servers, headings, |state| time_left_cell(state.timer_us)));
     }
     if layers.has(Layers::MEMBERS) {
         rows.push(server_row(&servers, vec![words::voters()], voters_cell));
@@ -119,6 +111,14 @@ fn server_row(servers: &[(Actor, &ServerState)], headings: Vec<Text>, cell: impl
         headings,
         cells: servers.iter().map(|&(actor, state)| (actor, cell(state))).collect(),
     }
+}
+
+fn waiting_client_cells(states: &States, lifelines: &[Actor]) -> Vec<(Actor, Cell)> {
+    let clients = states.waiting_clients.iter().copied().map(Actor::Client);
+    clients
+        .filter(|client| lifelines.contains(client))
+        .map(|client| (client, Cell::plain(words::no_answer_yet())))
+        .collect()
 }
 
 fn add_log_rows(subject: &Subject, servers: &[(Actor, &ServerState)], rows: &mut Vec<StateRow>) {
@@ -231,10 +231,12 @@ fn voters_cell(state: &ServerState) -> Cell {
 }
 
 fn values_cell(state: &ServerState) -> Cell {
-    match state.values[..] {
-        _ if state.standing.role == Role::Crashed => Cell::nothing(),
-        [] => Cell::plain(logs::state_empty()),
-        _ => Cell::plain(trace::name(&state.values.join(", "))),
+    if state.standing.role == Role::Crashed {
+        Cell::nothing()
+    } else if state.values.is_empty() {
+        Cell::plain(logs::state_empty())
+    } else {
+        Cell::plain(trace::name(&state.values.join(", ")))
     }
 }
 

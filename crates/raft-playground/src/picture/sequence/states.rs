@@ -19,6 +19,9 @@ use crate::picture::shape::{self, Pen, Shape};
 const FONT: Font = Font::regular(12.0);
 const TITLE_FONT: Font = Font::bold(11.0);
 const LINE_HEIGHT: f64 = 18.0;
+/// How many lines a text can wrap to, without a box and inside one.
+const LINES_MAX: usize = 3;
+const BOXED_LINES_MAX: usize = 2;
 /// The space inside the table's frame, and outside it.
 const PADDING: f64 = 5.0;
 const CELL_WIDTH_MAX: f64 = 124.0;
@@ -106,25 +109,23 @@ impl Canvas<'_> {
                 cursor = Point::new(start, cursor.y + line_height(SMALL_FONT) + 2.0);
             }
 
-            for (nth, term) in terms.into_iter().enumerate() {
-                let sample = Rect::new(
-                    cursor.x + nth as f64 * SAMPLE_WIDTH,
-                    cursor.y - SAMPLE_HEIGHT / 2.0,
-                    SAMPLE_WIDTH,
-                    SAMPLE_HEIGHT,
-                );
-                shapes.extend(entry_box(sample, state, self.entry_colors(term, state)).0);
-            }
-            shapes.push(Shape::text(
-                meaning,
-                cursor + Point::new(width - text_width / 2.0, 0.0),
-                SMALL_FONT,
-                MUTED,
-            ));
+            self.draw_samples(&terms, state, cursor, &mut shapes);
+            let text_center = cursor + Point::new(width - text_width / 2.0, 0.0);
+            shapes.push(Shape::text(meaning, text_center, SMALL_FONT, MUTED));
             cursor.x += width + MEANING_GAP;
         }
         *y = cursor.y + LINE_HEIGHT / 2.0;
         shapes
+    }
+
+    /// Draws one sample entry for each term, side by side. `start` is the middle of the first sample's left edge.
+    fn draw_samples(&self, terms: &[u64], state: EntryState, start: Point, shapes: &mut Vec<Shape>) {
+        let top = start.y - SAMPLE_HEIGHT / 2.0;
+        for (nth, &term) in terms.iter().enumerate() {
+            let area = Rect::new(start.x + nth as f64 * SAMPLE_WIDTH, top, SAMPLE_WIDTH, SAMPLE_HEIGHT);
+            let (frame, _ink) = entry_box(area, state, self.entry_colors(term, state));
+            shapes.extend(frame);
+        }
     }
 
     /// One term for each color that entries in this state have. With a single sample, the key would seem to explain the
@@ -143,11 +144,10 @@ impl Canvas<'_> {
     /// Moves `y` down past the row.
     fn draw_state_row(&self, row: &StateRow, y: &mut f64) -> Vec<Shape> {
         let width = self.cell_width();
-        let mut shapes = row
-            .title
-            .as_ref()
-            .map(|title| self.draw_row_title(title, y))
-            .unwrap_or_default();
+        let mut shapes = Vec::new();
+        if let Some(title) = &row.title {
+            shapes.extend(self.draw_row_title(title, y));
+        }
 
         let lines: Vec<_> = row.cells.iter().map(|(_, cell)| self.cell_lines(cell, width)).collect();
         let heights = lines
@@ -197,7 +197,7 @@ impl Canvas<'_> {
     /// A rule across the table, and a sentence below it. Moves `y` down past them.
     fn draw_row_title(&self, title: &Text, y: &mut f64) -> Vec<Shape> {
         let (left, right) = (self.left + PADDING, self.right - PADDING);
-        let lines = wrap_lines(&self.subject.localize(title), FONT, right - left, 3);
+        let lines = wrap_lines(&self.subject.localize(title), FONT, right - left, LINES_MAX);
         let height = lines.len() as f64 * line_height(FONT) + 4.0;
         let rule = shape::polyline([left, right].map(|x| Point::new(x, *y)));
         let mut shapes = vec![Shape::stroked(rule, Pen::new(EDGE, 1.0))];
@@ -236,19 +236,15 @@ impl Canvas<'_> {
         let lines = match cell.kind {
             CellKind::Entry { .. } | CellKind::Snapshot => {
                 let fitting = wordings.iter().find(|text| font.width(text) <= width - PADDING);
-                wrap_lines(
-                    fitting.unwrap_or(&wordings[wordings.len() - 1]),
-                    font,
-                    width - PADDING,
-                    2,
-                )
+                let shortest = &wordings[wordings.len() - 1];
+                wrap_lines(fitting.unwrap_or(shortest), font, width - PADDING, BOXED_LINES_MAX)
             }
             CellKind::Voter(_) => Vec::new(),
             // A role has no box, so it can use the gap between cells.
-            CellKind::Role(_) => wrap_lines(&wordings[0], font, width + PADDING, 3),
+            CellKind::Role(_) => wrap_lines(&wordings[0], font, width + PADDING, LINES_MAX),
             CellKind::Plain => wordings
                 .iter()
-                .flat_map(|line| wrap_lines(line, font, width, 3))
+                .flat_map(|line| wrap_lines(line, font, width, LINES_MAX))
                 .collect(),
         };
         (lines, font)

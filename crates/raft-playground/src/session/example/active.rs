@@ -104,10 +104,12 @@ impl ActiveExample {
         // A link may name a step that the example does not have.
         let stop = stop.min(example.stops.len().saturating_sub(1));
         let first_us = example.stops.first().map_or(0, |stop| stop.us);
-        let kind = match example.puzzle() {
-            Some(_) => ExampleKind::Puzzle,
-            None if example.has_goals() => ExampleKind::Tour,
-            None => ExampleKind::Plain,
+        let kind = if example.puzzle().is_some() {
+            ExampleKind::Puzzle
+        } else if example.has_goals() {
+            ExampleKind::Tour
+        } else {
+            ExampleKind::Plain
         };
         let mut open = ActiveExample {
             kind,
@@ -227,17 +229,25 @@ impl ActiveExample {
             return self.go_to_stop(self.reached, bench);
         }
 
-        // Real time is cluster time times the slowdown. Limit the run's real time, then solve for the slowdown.
-        let playback = &mut bench.playhead.playback;
-        let real_us = (distance_us * playback.slowdown_milli() / 1_000).clamp(RUN_US_MIN, RUN_US_MAX);
-        let slowdown_milli = match self.suggested_slowdown_milli() {
-            Some(suggested) if self.kind == ExampleKind::Tour => suggested,
-            _ => (real_us * 1_000 / distance_us).max(1),
-        };
+        let slowdown_milli = self.slowdown_milli_for_run(distance_us, bench.playhead.playback.slowdown_milli());
         self.run = RunToStop::At { slowdown_milli };
         self.task = None;
+        let playback = &mut bench.playhead.playback;
         playback.drop_remainder();
         playback.play();
+    }
+
+    /// The speed for a run across `distance_us` of cluster time, which must not be 0.
+    fn slowdown_milli_for_run(&self, distance_us: u64, usual_milli: u64) -> u64 {
+        // Real time is cluster time times the slowdown. Limit the run's real time, then solve for the slowdown.
+        let real_us = (distance_us * usual_milli / 1_000).clamp(RUN_US_MIN, RUN_US_MAX);
+        if self.kind == ExampleKind::Tour
+            && let Some(suggested) = self.suggested_slowdown_milli()
+        {
+            suggested
+        } else {
+            (real_us * 1_000 / distance_us).max(1)
+        }
     }
 
     pub(crate) fn go_to_previous_stop(&mut self, bench: &mut Workbench) {

@@ -48,6 +48,7 @@ pub struct Solution {
 
 /// Checks the code in a link to a solution.
 pub fn check_solution(puzzle: &Example, code: &str) -> AttemptResult {
+    // An example whose own code is unreadable is reported as not being a puzzle.
     let own = Code::decode(&puzzle.code).ok();
     let Some(mut attempt) = own.and_then(|own| PuzzleAttempt::new(puzzle, &own.recording)) else {
         return AttemptResult::Void(words::no_puzzle());
@@ -98,12 +99,15 @@ impl PuzzleAttempt {
 
     /// The slowest speed, from the default down to real time, at which the solution does not take too long.
     pub(super) fn suggested_slowdown_milli(&self) -> u64 {
-        let speeds = std::iter::successors(Some(speed::SLOWDOWN_MILLI_DEFAULT), |&milli| Some(speed::faster(milli)));
-        let is_fast_enough = |milli: &u64| self.example_duration_us * milli / 1_000 <= SOLUTION_US_MAX;
-        speeds
-            .take_while(|&milli| milli > REAL_TIME_MILLI)
-            .find(is_fast_enough)
-            .unwrap_or(REAL_TIME_MILLI)
+        let mut milli = speed::SLOWDOWN_MILLI_DEFAULT;
+        while milli > REAL_TIME_MILLI {
+            let real_us = self.example_duration_us * milli / 1_000;
+            if real_us <= SOLUTION_US_MAX {
+                return milli;
+            }
+            milli = speed::faster(milli);
+        }
+        REAL_TIME_MILLI
     }
 
     pub(crate) fn limits<'a>(&'a self, timeline: &'a Timeline) -> Limits<'a> {
@@ -240,9 +244,8 @@ impl PuzzleAttempt {
     }
 
     fn valid_forecast(&self, now: Moment) -> Option<&Forecast> {
-        self.forecast
-            .as_ref()
-            .filter(|forecast| self.is_under_way() && forecast.holds_at(now))
+        let forecast = self.forecast.as_ref()?;
+        (self.is_under_way() && forecast.holds_at(now)).then_some(forecast)
     }
 
     fn solution_us(&self) -> u64 {

@@ -103,11 +103,14 @@ impl TourStep {
 
     /// What the user should do next.
     pub(super) fn hint(&self, playhead: &Playhead, wrote_too_early: bool) -> Hint {
-        match (self.missing)(&TourState::of(playhead.timeline())) {
-            Some(hint) => hint,
-            None if playhead.is_playing() => Hint::Watch,
-            None if wrote_too_early => Hint::PlayBeforeWriting,
-            None => Hint::Play,
+        if let Some(hint) = (self.missing)(&TourState::of(playhead.timeline())) {
+            hint
+        } else if playhead.is_playing() {
+            Hint::Watch
+        } else if wrote_too_early {
+            Hint::PlayBeforeWriting
+        } else {
+            Hint::Play
         }
     }
 }
@@ -164,14 +167,15 @@ impl TourState<'_> {
 
     /// Suggests cutting the leader off from the majority, and then writing to that leader.
     fn suggest_write_to_minority(&self) -> Option<Hint> {
-        match (self.old_leader(), self.leader) {
-            (Some(old), _) => (!self.has_pending_request(old)).then_some(Hint::WriteTo(old.0)),
-            (None, Some(_)) if !self.has_cut_off_leader => Some(Hint::CutLeaderOff),
-            (None, Some(leader)) => {
-                (!self.has_pending_request(leader) && !self.has_pending_write(leader)).then_some(Hint::Write)
-            }
-            (None, None) => None,
+        if let Some(old) = self.old_leader() {
+            return (!self.has_pending_request(old)).then_some(Hint::WriteTo(old.0));
         }
+        let leader = self.leader?;
+        if !self.has_cut_off_leader {
+            return Some(Hint::CutLeaderOff);
+        }
+        let has_written = self.has_pending_request(leader) || self.has_pending_write(leader);
+        (!has_written).then_some(Hint::Write)
     }
 
     fn suggest_write_and_heal(&self) -> Option<Hint> {

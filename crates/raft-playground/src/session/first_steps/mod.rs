@@ -89,18 +89,28 @@ impl FirstSteps {
             Shortage::Disconnected => Intervention::Heal,
             Shortage::AllDown | Shortage::TooFewRunning => Intervention::Restart,
         });
-        match (step, repair) {
-            (_, None) if self.deferred == Some(step) => Stage::AwaitLeader,
-            (CRASH_LEADER, None) if self.crashed_leader_term.is_some() && situation.leaders.is_empty() => {
-                Stage::AwaitLeader
-            }
-            (CUT_LEADER_OFF, Some(repair)) => Stage::NoMajority(repair),
-            (CUT_LEADER_OFF, None) if let Some(old) = situation.cut_off_leader() => stage_of_split(old, situation),
-            (GO_BACK, _) if timeline.moment() < timeline.end() => repair
-                .or_else(|| suggested_change(timeline))
-                .map_or(Stage::Begin, Stage::ChangePast),
-            _ => Stage::Begin,
+        if repair.is_none() && self.awaits_leader(step, situation) {
+            return Stage::AwaitLeader;
         }
+        if step == CUT_LEADER_OFF {
+            if let Some(repair) = repair {
+                return Stage::NoMajority(repair);
+            }
+            situation
+                .cut_off_leader()
+                .map_or(Stage::Begin, |old| stage_of_split(old, situation))
+        } else if step == GO_BACK && timeline.moment() < timeline.end() {
+            let change = repair.or_else(|| suggested_change(timeline));
+            change.map_or(Stage::Begin, Stage::ChangePast)
+        } else {
+            Stage::Begin
+        }
+    }
+
+    /// Whether a step has been deferred, or has crashed a leader that has no successor yet.
+    fn awaits_leader(&self, step: usize, situation: &Situation) -> bool {
+        let awaits_successor = self.crashed_leader_term.is_some() && situation.leaders.is_empty();
+        self.deferred == Some(step) || (step == CRASH_LEADER && awaits_successor)
     }
 }
 
