@@ -97,13 +97,16 @@ impl Maelstrom {
         if !shim.is_some_and(|shim| shim.can_restart) {
             self.process = None;
         }
-        let (mut process, first_line) = match self.process.take() {
-            Some(process) => (process, Some(json!({ "restart": true }).to_string())),
-            None => (Process::start(&self.command, self.wait)?, shim.map(Shim::sources)),
+        let process = if let Some(mut running) = self.process.take() {
+            running.call(&json!({ "restart": true }).to_string())?;
+            running
+        } else {
+            let mut started = Process::start(&self.command, self.wait)?;
+            if let Some(shim) = shim {
+                started.call(&shim.sources())?;
+            }
+            started
         };
-        if let Some(line) = first_line {
-            process.call(&line)?;
-        }
         self.process = Some(process);
         self.term = 0;
         self.received = 0;
@@ -222,16 +225,7 @@ impl Server for Maelstrom {
 /// Converts a message's body to a trace's fields. Returns an empty object unless the message is one of Raft's two RPCs.
 fn to_trace_message(body: &Value) -> Value {
     let type_name = letters(body["type"].as_str().unwrap_or_default());
-    let mut message = Map::new();
-    for (key, value) in body.as_object().into_iter().flatten() {
-        let key = letters(key);
-        if let Some((field, _)) = FIELDS.iter().find(|(_, names)| names.contains(&key.as_str())) {
-            message.insert((*field).to_string(), value.clone());
-        } else if let ("entries", Some(entries)) = (key.as_str(), value.as_array()) {
-            let terms: Option<Vec<u64>> = entries.iter().map(|entry| Some(read_entry(entry)?.term)).collect();
-            message.insert(key, terms.map_or(json!(entries.len()), Value::from));
-        }
-    }
+    let mut message = to_trace_fields(body);
 
     let is_vote = type_name.contains("vote") && !type_name.contains("prevote");
     let is_append = type_name.contains("append");
@@ -253,4 +247,22 @@ fn to_trace_message(body: &Value) -> Value {
     }
     message.insert("type".to_string(), kind.into());
     message.into()
+}
+
+/// The body's fields that a trace knows, under the trace's names. Entries become a list of their terms, or just a count
+/// if a term cannot be read.
+fn to_trace_fields(body: &Value) -> Map<String, Value> {
+    let mut fields = Map::new();
+    for (key, value) in body.as_object().into_iter().flatten() {
+        let key = letters(key);
+        if let Some((field, _)) = FIELDS.iter().find(|(_, names)| names.contains(&key.as_str())) {
+            fields.insert((*field).to_string(), value.clone());
+        } else if key == "entries"
+            && let Some(entries) = value.as_array()
+        {
+            let terms: Option<Vec<u64>> = entries.iter().map(|entry| Some(read_entry(entry)?.term)).collect();
+            fields.insert(key, terms.map_or(json!(entries.len()), Value::from));
+        }
+    }
+    fields
 }

@@ -47,18 +47,21 @@ pub(crate) fn timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, Error>
         }
     }
 
-    times.sort_unstable();
-    retries.sort_unstable();
-    let first = times[times.len() / 2];
+    let first = median(times).expect("every sample has had an election");
     // Some servers hurry their first election, so that a cluster starts quickly.
-    let timeout_us = match retries.get(retries.len() / 2) {
-        Some(&retry) if retry > 2 * first => retry,
+    let timeout_us = match median(retries) {
+        Some(retry) if retry > 2 * first => retry,
         _ => first,
     };
     if timeout_us < TIMEOUT_US_MIN {
         return Err(Error(texts::early_election(timeout_us, texts::use_virtual_time())));
     }
     Ok(timeout_us)
+}
+
+fn median(mut values: Vec<u64>) -> Option<u64> {
+    values.sort_unstable();
+    values.get(values.len() / 2).copied()
 }
 
 /// Starts S1 alone, and wakes it whenever it asks until it campaigns.
@@ -95,6 +98,7 @@ fn measure_retry_us(cluster: &mut RunningCluster<'_>, since_us: u64, first: &Ans
     let mut wake_us = first.wake_us;
     for _ in 0..RETRY_ALARMS_MAX {
         now_us = wake_us?.max(now_us + 1);
+        // This measurement is optional, so a failed call only ends it.
         let answer = call_s1(cluster, now_us, &Input::Time).ok()?;
         // An unreported term (`None`) is less than any reported one.
         if answer.term > first.term {
@@ -129,15 +133,15 @@ fn call_s1(cluster: &mut RunningCluster<'_>, now_us: u64, input: &Input) -> Resu
 pub(crate) fn check_determinism(script: &FaultScript, used: &mut RunningCluster<'_>) -> Result<(), Error> {
     let first = record_calls(script, used)?;
     let second = record_calls(script, &mut used.fresh())?;
-    match first
-        .iter()
-        .zip(&second)
-        .find_map(|(one, other)| compare_answers(one, other))
-    {
-        Some(_) if script.lab.is_some() => Err(unrepeatable_solution(script.seed)),
-        Some(error) => Err(detect_real_clock(used).unwrap_or(in_seed(script.seed, &error))),
-        None => Ok(()),
+    let mut pairs = first.iter().zip(&second);
+    let Some(mismatch) = pairs.find_map(|(one, other)| compare_answers(one, other)) else {
+        return Ok(());
+    };
+
+    if script.lab.is_some() {
+        return Err(unrepeatable_solution(script.seed));
     }
+    Err(detect_real_clock(used).unwrap_or(in_seed(script.seed, &mismatch)))
 }
 
 fn record_calls(script: &FaultScript, cluster: &mut RunningCluster<'_>) -> Result<Vec<ServerCall>, Error> {

@@ -41,29 +41,18 @@ pub(crate) fn read_answer(line: Value) -> Result<Answer, String> {
             // A null vote means that the server has not voted. Any other null field counts as absent.
             "vote" => answer.vote = Some(read_vote(&value)?),
             _ if value.is_null() => (),
-            "role" => {
-                let role = value.as_str().and_then(internal::parse_role);
-                answer.role = Some(role.ok_or_else(|| wrong_value(&key, texts::a_role(), &value))?);
-            }
+            "role" => answer.role = Some(read_role(&value)?),
             "term" => answer.term = Some(read_number(&key, &value)?),
             "snapshot" => answer.snapshot = Some(read_number(&key, &value)?),
             "commit" => answer.commit = Some(read_number(&key, &value)?),
             "after" => after = Some(read_number(&key, &value)?),
-            "wake" => {
-                let us = value.as_f64().filter(|us| *us >= 0.0);
-                answer.wake_us = Some(us.ok_or_else(|| wrong_value(&key, texts::a_time(), &value))?.ceil() as u64);
-            }
+            "wake" => answer.wake_us = Some(read_time_us(&key, &value)?),
             "log" => log = Some(read_list(&key, value)?),
             "save" => answer.save = Some(value),
             "send" => answer.send = read_list(&key, value)?,
             "send_early" => answer.send_early = read_list(&key, value)?,
-            "replies" => {
-                let replies = read_list(&key, value)?;
-                answer.replies = replies.iter().map(read_reply).collect::<Result<_, _>>()?;
-            }
-            _ => {
-                return Err(texts::unknown_field(short(&key), FIELDS));
-            }
+            "replies" => answer.replies = read_replies(value)?,
+            _ => return Err(texts::unknown_field(short(&key), FIELDS)),
         }
     }
     answer.log = log.map(|entries| read_log(after, &entries)).transpose()?;
@@ -78,6 +67,19 @@ fn read_number(field: &str, value: &Value) -> Result<u64, String> {
     value
         .as_u64()
         .ok_or_else(|| wrong_value(field, texts::an_integer(), value))
+}
+
+/// Rounds a fraction of a microsecond up.
+fn read_time_us(field: &str, value: &Value) -> Result<u64, String> {
+    match value.as_f64() {
+        Some(us) if us >= 0.0 => Ok(us.ceil() as u64),
+        _ => Err(wrong_value(field, texts::a_time(), value)),
+    }
+}
+
+fn read_role(value: &Value) -> Result<Role, String> {
+    let role = value.as_str().and_then(internal::parse_role);
+    role.ok_or_else(|| wrong_value("role", texts::a_role(), value))
 }
 
 fn read_list(field: &str, value: Value) -> Result<Vec<Value>, String> {
@@ -96,12 +98,18 @@ fn read_vote(value: &Value) -> Result<Option<String>, String> {
     }
 }
 
+fn read_replies(value: Value) -> Result<Vec<Reply>, String> {
+    read_list("replies", value)?.iter().map(read_reply).collect()
+}
+
 fn read_reply(reply: &Value) -> Result<Reply, String> {
     let id = reply["id"]
         .as_u64()
         .ok_or_else(|| wrong_value("replies", &texts::replies(r#"{"id":…,"value":…}"#), reply))?;
-    let value = Some(&reply["value"]).filter(|value| !value.is_null());
-    let value = value.map(|value| read_number("value", value)).transpose()?;
+    let value = match &reply["value"] {
+        Value::Null => None,
+        value => Some(read_number("value", value)?),
+    };
     Ok(Reply { id, value })
 }
 

@@ -41,7 +41,7 @@ struct Changes {
 
 impl Changes {
     fn add(&mut self, key: &str, value: &Value) {
-        let _ = write!(self.fields, r#","{key}":{value}"#);
+        push_field(&mut self.fields, key, value);
     }
 }
 
@@ -103,21 +103,17 @@ impl Recorder {
         let mut line = format!(r#","send":{{"to":"S{}","id":{id}"#, to + 1);
         for key in ["type", "term", "ok", "index", "index_term", "commit", "entries"] {
             let value = &message[key];
-            let has_right_type = match key {
-                "type" => value.is_string(),
-                "ok" => value.is_boolean(),
-                _ => value.is_u64(),
-            };
-            if has_right_type {
-                let _ = write!(line, r#","{key}":{value}"#);
+            if has_right_type(key, value) {
+                push_field(&mut line, key, value);
             }
         }
         if let Value::Array(entries) = &message["entries"] {
-            let _ = write!(line, r#","entries":{}"#, self.entries_or_count(from, entries));
+            push_field(&mut line, "entries", &self.entries_or_count(from, entries));
         }
         line.push('}');
-        if let source @ Value::String(_) = &message["sent_at"] {
-            let _ = write!(line, r#","source":{source}"#);
+        let source = &message["sent_at"];
+        if source.is_string() {
+            push_field(&mut line, "source", source);
         }
         self.write_line(at_us, from, line);
     }
@@ -131,6 +127,21 @@ impl Recorder {
         }
         json!(entries.len())
     }
+}
+
+/// Whether the value has the type that the trace format requires for this field of a message.
+fn has_right_type(key: &str, value: &Value) -> bool {
+    match key {
+        "type" => value.is_string(),
+        "ok" => value.is_boolean(),
+        _ => value.is_u64(),
+    }
+}
+
+/// Appends a comma and a field to an unfinished JSON object.
+fn push_field(object: &mut String, key: &str, value: &Value) {
+    // Writing to a `String` cannot fail.
+    let _ = write!(object, r#","{key}":{value}"#);
 }
 
 /// The field that says that a message has arrived (`receive`) or is lost (`lose`).

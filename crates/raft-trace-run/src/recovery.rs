@@ -163,11 +163,7 @@ impl Recovery {
             shows_roles: habits.shows_roles(),
             absent: self.absent,
             lagging,
-            servers: if habits.shows_roles() {
-                servers.iter().enumerate().map(describe).collect()
-            } else {
-                vec![texts::roles_unknown().to_owned()]
-            },
+            servers: describe_servers(servers, habits),
         })
     }
 
@@ -229,17 +225,16 @@ impl Recovery {
 
     /// Decides whether clients send requests at this check, and to which server.
     fn keep_trying(&self, present: &[usize]) -> RecoveryStep {
-        let is_new_leader = self.leader_since == self.checks;
-        match self.leader {
-            Some(leader) if is_new_leader || self.checks.is_multiple_of(CHECKS_PER_RETRY) => {
-                RecoveryStep::SendRequests(leader.server)
+        if let Some(leader) = self.leader {
+            let is_new_leader = self.leader_since == self.checks;
+            if is_new_leader || self.checks.is_multiple_of(CHECKS_PER_RETRY) {
+                return RecoveryStep::SendRequests(leader.server);
             }
-            None if self.checks.is_multiple_of(CHECKS_PER_SERVER) => {
-                let turn = (self.checks / CHECKS_PER_SERVER) as usize;
-                RecoveryStep::SendRequests(present[turn % present.len()])
-            }
-            _ => RecoveryStep::Wait,
+        } else if self.checks.is_multiple_of(CHECKS_PER_SERVER) {
+            let turn = (self.checks / CHECKS_PER_SERVER) as usize;
+            return RecoveryStep::SendRequests(present[turn % present.len()]);
         }
+        RecoveryStep::Wait
     }
 
     /// Whether the server with the newest log has been a follower at every check.
@@ -304,6 +299,14 @@ fn sole_leader(servers: &[TracedState], present: &[usize]) -> Option<Leader> {
 /// Whether the server's current role shows that it has campaigned.
 fn has_campaigned(server: &TracedState) -> bool {
     !matches!(server.role, Role::Unknown | Role::Follower)
+}
+
+fn describe_servers(servers: &[TracedState], habits: Habits) -> Vec<String> {
+    if habits.shows_roles() {
+        servers.iter().enumerate().map(describe).collect()
+    } else {
+        vec![texts::roles_unknown().to_owned()]
+    }
 }
 
 fn describe((index, server): (usize, &TracedState)) -> String {

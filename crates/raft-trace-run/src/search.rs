@@ -26,7 +26,7 @@ use command_text::search as texts;
 use self::interrupt::Interrupt;
 pub use self::outcome::{Found, Totals, Warned};
 use crate::cluster::{RunningCluster, Subject};
-use crate::finding::{Judged, Warning};
+use crate::finding::Warning;
 use crate::judge::judge;
 use crate::probe::{self, in_seed};
 use crate::script::{CLUSTER_SIZES, FaultScript};
@@ -251,14 +251,18 @@ impl<'a> Search<'a> {
         {
             return Err(error);
         }
+        Ok(Outcome::Found(self.shrink_failure(case, &mut cluster)))
+    }
 
+    /// Announces a confirmed failure, and then shrinks its script.
+    fn shrink_failure(&self, case: Case, cluster: &mut RunningCluster<'_>) -> Found {
         let seed = case.script.seed;
         let steps = case.script.steps.len();
         (self.before_shrinking)(&Found::new(&case, steps));
         let progress = |steps| (self.progress)(Progress::Shrinking { seed, steps });
         let servers = self.options.servers.unwrap_or(SHRUNK_SERVERS);
-        let case = shrink(case, servers, &mut cluster, &progress, &|| self.interrupt.is_set());
-        Ok(Outcome::Found(Found::new(&replay_with_journal(case, &cluster), steps)))
+        let case = shrink(case, servers, cluster, &progress, &|| self.interrupt.is_set());
+        Found::new(&replay_with_journal(case, cluster), steps)
     }
 
     /// Measures the election timeout, which scales every script, and checks that the servers are deterministic.
@@ -341,26 +345,28 @@ impl<'a> Search<'a> {
 
         let judged = judge(&played);
         let mut shared = lock(shared);
-        match judged {
-            Err(error) => shared.add_failure(seed, Err(in_seed(seed, &error))),
-            Ok(Judged {
-                failure: Some(verdict), ..
-            }) => {
-                let case = Case {
-                    script,
-                    played,
-                    verdict,
-                };
-                shared.add_failure(seed, Ok(case));
+        let judged = match judged {
+            Ok(judged) => judged,
+            Err(error) => {
+                shared.add_failure(seed, Err(in_seed(seed, &error)));
+                return;
             }
-            Ok(Judged { warnings, .. }) => {
-                shared.add_warnings(warnings, &script);
-                // A lab's first script is played even if its seed was not asked for.
-                if self.options.seeds.contains(&seed) {
-                    shared.totals.add(&played);
-                    (self.progress)(Progress::Played(shared.totals.seeds));
-                }
-            }
+        };
+        if let Some(verdict) = judged.failure {
+            let case = Case {
+                script,
+                played,
+                verdict,
+            };
+            shared.add_failure(seed, Ok(case));
+            return;
+        }
+
+        shared.add_warnings(judged.warnings, &script);
+        // A lab's first script is played even if its seed was not asked for.
+        if self.options.seeds.contains(&seed) {
+            shared.totals.add(&played);
+            (self.progress)(Progress::Played(shared.totals.seeds));
         }
     }
 

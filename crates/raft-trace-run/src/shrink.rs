@@ -7,7 +7,7 @@
 use std::time::{Duration, Instant};
 
 use crate::cluster::RunningCluster;
-use crate::finding::{Finding, Judged, Judgement};
+use crate::finding::{Finding, Judgement};
 use crate::judge::judge;
 use crate::script::FaultScript;
 use crate::world::{PlayedRun, play};
@@ -99,17 +99,24 @@ impl Shrinker<'_, '_> {
         let before = self.best.script.steps.len();
         let mut chunk_len = before;
         while chunk_len > 0 {
-            // Work backwards, because the history before a removed step stays the same.
-            let mut end = self.best.script.steps.len();
-            while end > 0 {
-                let start = end.saturating_sub(chunk_len);
-                self.try_change(|script| _ = script.steps.drain(start..end));
-                // A successful change also drops the steps after the failure, so fewer than `start` may remain.
-                end = start.min(self.best.script.steps.len());
-            }
+            self.remove_chunks(chunk_len);
             chunk_len /= 2;
         }
         self.best.script.steps.len() < before
+    }
+
+    /// Tries to remove each chunk of `chunk_len` consecutive steps.
+    fn remove_chunks(&mut self, chunk_len: usize) {
+        // Work backwards, because the history before a removed step stays the same.
+        let mut end = self.best.script.steps.len();
+        while end > 0 {
+            let start = end.saturating_sub(chunk_len);
+            self.try_change(|script| {
+                script.steps.drain(start..end);
+            });
+            // A successful change also drops the steps after the failure, so fewer than `start` may remain.
+            end = start.min(self.best.script.steps.len());
+        }
     }
 
     /// Returns whether the changed script has become the best one.
@@ -141,7 +148,8 @@ impl Shrinker<'_, '_> {
     /// Ends the script at its finding.
     fn end_at_finding(&mut self) {
         let Case { script, verdict, .. } = &self.best;
-        if verdict.at_us < script.end_us && !matches!(verdict.finding, Finding::NoLeader | Finding::NoProgress) {
+        let is_stall = matches!(verdict.finding, Finding::NoLeader | Finding::NoProgress);
+        if verdict.at_us < script.end_us && !is_stall {
             let mut script = FaultScript {
                 end_us: verdict.at_us + 1,
                 heals: false,
@@ -157,12 +165,9 @@ impl Shrinker<'_, '_> {
     fn keep_if_same_failure(&mut self, script: FaultScript) -> bool {
         self.plays += 1;
         let played = play(&script, self.cluster);
-        let Ok(Judged {
-            failure: Some(verdict), ..
-        }) = judge(&played)
-        else {
-            return false;
-        };
+        // A run that cannot be judged does not reproduce the failure.
+        let Ok(judged) = judge(&played) else { return false };
+        let Some(verdict) = judged.failure else { return false };
         // A process that was killed because of an interrupt has not failed.
         if (self.is_interrupted)() || !verdict.is_same_failure(&self.best.verdict) {
             return false;

@@ -43,19 +43,13 @@ fn encodings_and_line_ends_make_no_difference() {
     let expected = read(plain.as_bytes());
     assert!(broken(&expected).contains(&Guarantee::OneVotePerTerm));
 
-    let utf16 = |to_bytes: fn(u16) -> [u8; 2]| -> Vec<u8> {
-        let marked = format!("\u{feff}{plain}");
-        marked.encode_utf16().flat_map(to_bytes).collect()
-    };
-    let mut gzip = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
-    gzip.write_all(plain.as_bytes()).unwrap();
-    let gzip = gzip.finish().unwrap();
+    let gzip = compress(&plain);
 
     for (name, bytes) in [
         ("CRLF", plain.replace('\n', "\r\n").into_bytes()),
         ("BOM", format!("\u{feff}{plain}").into_bytes()),
-        ("UTF-16 LE", utf16(u16::to_le_bytes)),
-        ("UTF-16 BE", utf16(u16::to_be_bytes)),
+        ("UTF-16 LE", utf16(&plain, u16::to_le_bytes)),
+        ("UTF-16 BE", utf16(&plain, u16::to_be_bytes)),
         ("gzip", gzip.clone()),
         ("no last line end", plain.trim_end().as_bytes().to_vec()),
     ] {
@@ -71,6 +65,18 @@ fn encodings_and_line_ends_make_no_difference() {
 
     let cut = raft_trace::read(&gzip[..gzip.len() / 2]).unwrap();
     assert!(events(&cut) > 0, "a truncated gzip file is read up to the cut");
+}
+
+/// Encodes the text with a byte order mark.
+fn utf16(text: &str, to_bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
+    let marked = format!("\u{feff}{text}");
+    marked.encode_utf16().flat_map(to_bytes).collect()
+}
+
+fn compress(text: &str) -> Vec<u8> {
+    let mut encoder = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
+    encoder.write_all(text.as_bytes()).unwrap();
+    encoder.finish().unwrap()
 }
 
 #[test]
@@ -157,14 +163,21 @@ fn one_server_in_term_0_again_is_a_violation() {
 
 /// Adds to the times of one server, as if its clock were wrong.
 fn with_wrong_clock(text: &str, server: &str, ahead_s: u64) -> String {
-    let change = |line: &str| {
-        let (seconds, rest) = line.strip_prefix("{\"t\":")?.split_once('.')?;
-        let is_wrong = line.contains(&format!("\"server\":\"{server}\""));
-        is_wrong.then(|| format!("{{\"t\":{}.{rest}", seconds.parse::<u64>().unwrap() + ahead_s))
-    };
-    text.lines()
-        .map(|line| change(line).unwrap_or_else(|| line.to_string()) + "\n")
-        .collect()
+    let server_field = format!("\"server\":\"{server}\"");
+    let mut skewed = String::new();
+    for line in text.lines() {
+        if line.contains(&server_field)
+            && let Some(from_time) = line.strip_prefix("{\"t\":")
+            && let Some((seconds, rest)) = from_time.split_once('.')
+        {
+            let seconds = seconds.parse::<u64>().unwrap() + ahead_s;
+            skewed += &format!("{{\"t\":{seconds}.{rest}");
+        } else {
+            skewed += line;
+        }
+        skewed.push('\n');
+    }
+    skewed
 }
 
 #[test]

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use raft_core::Log;
 use raft_scenario::included;
 use raft_scenario::{Play, Scenario};
-use raft_sim::{World, kv};
+use raft_sim::kv;
 use raft_trace::{Guarantee, History, Reader, Role, ServerId, State, Violation, Vote};
 
 /// A server of the simulation, as far as a trace shows it.
@@ -24,36 +24,36 @@ struct Checkpoint {
     servers: Vec<ExpectedServer>,
 }
 
-fn expected_servers(world: &World) -> Vec<ExpectedServer> {
-    let mut servers = Vec::new();
-    for server in world.servers() {
-        let log = server.log().clone();
-        servers.push(match server.node() {
-            None => ExpectedServer {
-                role: Role::Down,
-                term: None,
-                vote: Vote::Unknown,
-                commit: None,
-                log,
-            },
-            Some(node) => ExpectedServer {
-                role: match node.role() {
-                    raft_core::Role::Follower(_) => Role::Follower,
-                    raft_core::Role::PreCandidate(_) => Role::PreCandidate,
-                    raft_core::Role::Candidate(_) => Role::Candidate,
-                    raft_core::Role::Leader(_) => Role::Leader,
-                },
-                term: Some(node.current_term().0),
-                // The simulator counts servers from 1, and a history counts them from 0.
-                vote: node
-                    .voted_for()
-                    .map_or(Vote::None, |id| Vote::For(ServerId(id.0 as u16 - 1))),
-                commit: Some(node.commit_index().0),
-                log,
-            },
-        });
+fn expected_server(server: &raft_sim::Server) -> ExpectedServer {
+    let log = server.log().clone();
+    let Some(node) = server.node() else {
+        return ExpectedServer {
+            role: Role::Down,
+            term: None,
+            vote: Vote::Unknown,
+            commit: None,
+            log,
+        };
+    };
+
+    let role = match node.role() {
+        raft_core::Role::Follower(_) => Role::Follower,
+        raft_core::Role::PreCandidate(_) => Role::PreCandidate,
+        raft_core::Role::Candidate(_) => Role::Candidate,
+        raft_core::Role::Leader(_) => Role::Leader,
+    };
+    let vote = match node.voted_for() {
+        // The simulator counts servers from 1, and a history counts them from 0.
+        Some(id) => Vote::For(ServerId(id.0 as u16 - 1)),
+        None => Vote::None,
+    };
+    ExpectedServer {
+        role,
+        term: Some(node.current_term().0),
+        vote,
+        commit: Some(node.commit_index().0),
+        log,
     }
-    servers
 }
 
 /// Returns the trace, and a checkpoint for each step that has added lines to it.
@@ -67,7 +67,7 @@ fn write(play: &Play) -> (String, Vec<Checkpoint>) {
             lines += new.lines().count();
             checkpoints.push(Checkpoint {
                 lines,
-                servers: expected_servers(world),
+                servers: world.servers().iter().map(expected_server).collect(),
             });
         }
     });
@@ -89,13 +89,11 @@ fn compare(history: &History, state: &State, servers: &[ExpectedServer]) -> Resu
         let id = history.servers().iter().position(|server| *server == name);
         let server = state.server(ServerId(id.ok_or("a server is missing")? as u16));
 
-        let same_role = server.role == simulated.role;
+        let expected = (simulated.role, simulated.term, simulated.vote, simulated.commit);
+        let found = (server.role, server.term, server.vote, server.commit);
         // A server that is down has no term and no commit index, only what is on its disk.
-        let same_state =
-            (server.term, server.vote, server.commit) == (simulated.term, simulated.vote, simulated.commit);
-        if !same_role || !(same_state || simulated.role == Role::Down) {
-            let expected = (simulated.role, simulated.term, simulated.vote, simulated.commit);
-            let found = (server.role, server.term, server.vote, server.commit);
+        let are_both_down = server.role == Role::Down && simulated.role == Role::Down;
+        if found != expected && !are_both_down {
             return Err(format!("{name}: {found:?} instead of {expected:?}"));
         }
 

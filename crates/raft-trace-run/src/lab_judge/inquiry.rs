@@ -82,16 +82,17 @@ impl<'a> Inquiry<'a> {
     /// The event in which the server last started.
     pub(super) fn last_start(self, server: usize) -> Option<u32> {
         let mut events = 0..self.history.events().len() as u32;
-        events
-            .rfind(|&event| self.server(event) == server && self.has_change(event, |change| *change == Change::Started))
+        events.rfind(|&event| self.server(event) == server && self.is_start(event))
     }
 
     /// Whether the first step's server restarts before the second step.
     pub(super) fn restarts_between(self, first: &Step, second: &Step) -> bool {
-        let restarts = |event| {
-            self.server_id(event) == first.server && self.has_change(event, |change| *change == Change::Started)
-        };
-        (first.event + 1..=second.event).any(restarts)
+        let mut events = first.event + 1..=second.event;
+        events.any(|event| self.server_id(event) == first.server && self.is_start(event))
+    }
+
+    fn is_start(self, event: u32) -> bool {
+        self.has_change(event, |change| *change == Change::Started)
     }
 
     pub(super) fn first_mistake(self, is_wanted: &dyn Fn(&Mistake) -> bool) -> Option<Mistake> {
@@ -275,18 +276,17 @@ impl<'a> Inquiry<'a> {
     /// Where a request was sent, or a reply was decided.
     pub(super) fn place_of_message(self, flight: &Flight) -> Place {
         let sender = flight.message.from.map_or("?", |id| self.history.name(id));
-        let request = match flight.message.kind {
-            MessageKind::PreVoteReply => MessageKind::PreVote,
-            MessageKind::RequestVoteReply => MessageKind::RequestVote,
-            MessageKind::AppendEntriesReply => MessageKind::AppendEntries,
-            MessageKind::InstallSnapshotReply => MessageKind::InstallSnapshot,
-            MessageKind::Other => return Place::new(texts::sent_message(sender), &self.send_stack(flight)),
-            kind => return Place::new(texts::sent(sender, format!("{kind:?}")), &self.send_stack(flight)),
-        };
-        let request = format!("{request:?}");
-        let what = match self.format_fields(flight) {
-            Some(content) => texts::answered_with(sender, request, content),
-            None => texts::answered(sender, request),
+        let kind = flight.message.kind;
+        let what = if let Some(request) = request_answered_by(kind) {
+            let request = format!("{request:?}");
+            match self.format_fields(flight) {
+                Some(content) => texts::answered_with(sender, request, content),
+                None => texts::answered(sender, request),
+            }
+        } else if kind == MessageKind::Other {
+            texts::sent_message(sender)
+        } else {
+            texts::sent(sender, format!("{kind:?}"))
         };
         Place::new(what, &self.send_stack(flight))
     }
@@ -296,5 +296,16 @@ impl<'a> Inquiry<'a> {
         let source = flight.sent.and_then(|event| self.history.source(event));
         let positions = source.into_iter().flat_map(|source| source.split(" ← "));
         positions.map(str::to_owned).collect()
+    }
+}
+
+/// The kind of request that a reply answers. `None` if `kind` is not a reply.
+fn request_answered_by(kind: MessageKind) -> Option<MessageKind> {
+    match kind {
+        MessageKind::PreVoteReply => Some(MessageKind::PreVote),
+        MessageKind::RequestVoteReply => Some(MessageKind::RequestVote),
+        MessageKind::AppendEntriesReply => Some(MessageKind::AppendEntries),
+        MessageKind::InstallSnapshotReply => Some(MessageKind::InstallSnapshot),
+        _ => None,
     }
 }

@@ -124,10 +124,7 @@ impl Journal {
     pub(crate) fn life(&self, server: usize, at_us: u64) -> Vec<&Write> {
         let mut life: Vec<&Write> = Vec::new();
         for write in self.writes.iter().filter(|write| write.server == server) {
-            // A life's initial values are consecutive and share one time. Any other initial value shows a restart.
-            let begins_next_life =
-                write.is_initial() && life.last().is_some_and(|last| !last.is_initial() || last.us < write.us);
-            if begins_next_life {
+            if life.last().is_some_and(|previous| write.shows_restart_after(previous)) {
                 if write.us > at_us {
                     break;
                 }
@@ -200,27 +197,34 @@ impl Journal {
 
     /// `name` is in lowercase and has no underscores.
     fn kind_of_scalar(&self, write: &Write, name: &str) -> Field {
-        let has = |part| name.contains(part);
-        if write.is_to_guessed(&self.guess.commit) || (self.guess.commit.is_empty() && has("commit")) {
-            return Field::Commit;
+        let is_named_commit = self.guess.commit.is_empty() && name.contains("commit");
+        if write.is_to_guessed(&self.guess.commit) || is_named_commit {
+            Field::Commit
+        } else if write.is_to_guessed(&self.guess.vote) {
+            Field::Vote
+        } else if write.field.contains("Metadata.") {
+            // The term in a TinyKV snapshot's metadata is not the server's term.
+            Field::Other
+        } else {
+            kind_of_scalar_name(name)
         }
-        if write.is_to_guessed(&self.guess.vote) {
-            return Field::Vote;
-        }
-        // The term in a TinyKV snapshot's metadata is not the server's term.
-        if write.field.contains("Metadata.") {
-            return Field::Other;
-        }
+    }
+}
 
-        let is_index = has("last") || has("index") || has("idx");
-        match name {
-            "vote" | "votedfor" | "votefor" | "votedto" | "voteto" => Field::Vote,
-            "term" | "currentterm" | "curterm" | "currterm" => Field::Term,
-            "isleader" | "identity" => Field::Role,
-            _ if has("applied") || (has("apply") && is_index) => Field::Applied,
-            _ if has("role") || name.ends_with("state") || name.ends_with("status") => Field::Role,
-            _ => Field::Other,
-        }
+fn kind_of_scalar_name(name: &str) -> Field {
+    let has = |part| name.contains(part);
+    let is_index = has("last") || has("index") || has("idx");
+    let ends_like_role = name.ends_with("state") || name.ends_with("status");
+    if matches!(name, "vote" | "votedfor" | "votefor" | "votedto" | "voteto") {
+        Field::Vote
+    } else if matches!(name, "term" | "currentterm" | "curterm" | "currterm") {
+        Field::Term
+    } else if has("applied") || (has("apply") && is_index) {
+        Field::Applied
+    } else if matches!(name, "isleader" | "identity") || has("role") || ends_like_role {
+        Field::Role
+    } else {
+        Field::Other
     }
 }
 
@@ -259,6 +263,11 @@ impl Write {
     /// Whether this is the value with which the server has started.
     fn is_initial(&self) -> bool {
         self.is_first && self.stack.is_empty()
+    }
+
+    /// A life's initial values are consecutive and share one time. Any other initial value shows a restart.
+    fn shows_restart_after(&self, previous: &Write) -> bool {
+        self.is_initial() && (!previous.is_initial() || previous.us < self.us)
     }
 
     pub(crate) fn removes_entries(&self) -> bool {

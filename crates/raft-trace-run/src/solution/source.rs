@@ -3,7 +3,7 @@
 //! A stack is a list of positions such as `raft.go:12`. Nothing here parses Go: the builder, which compiles the
 //! solution, supplies an `Outline` of its declarations and their lines of code.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::PathBuf;
 
@@ -74,12 +74,8 @@ impl Outline {
             frames.retain(is_own);
         }
         // Show a closure and its enclosing function as one place.
-        let mut seen = Vec::new();
-        frames.retain(|frame| {
-            let is_new = !seen.contains(&frame.function());
-            seen.push(frame.function());
-            is_new
-        });
+        let mut seen = BTreeSet::new();
+        frames.retain(|frame| seen.insert(frame.function()));
         frames
     }
 
@@ -105,6 +101,7 @@ impl Outline {
 
     /// The numbered lines around the frame, each ending with a newline.
     pub(crate) fn quote(&self, frame: &Frame<'_>, is_marked: bool) -> String {
+        // A file that cannot be read is left unquoted.
         let bytes = self.paths.get(&frame.declaration.file).map(fs::read);
         let bytes = bytes.and_then(Result::ok).unwrap_or_default();
         frame.quote(&String::from_utf8_lossy(&bytes), is_marked)
@@ -160,18 +157,12 @@ impl<'a> Frame<'a> {
                 lines.insert(number, text.trim_end().replace('\t', "    "));
             }
         }
-        let indents = lines
-            .values()
-            .map(|text| text.bytes().take_while(|&byte| byte == b' ').count());
-        let indent = indents.min().unwrap_or(0);
+        let indent = lines.values().map(|text| indentation(text)).min().unwrap_or(0);
 
         let mut quote = String::new();
         for (number, text) in lines {
             let mark = if is_marked && number == self.line { '>' } else { ' ' };
-            let text = &text[indent..];
-            let shown: String = text.chars().take(COLUMNS_MAX).collect();
-            let ellipsis = if shown.len() < text.len() { "…" } else { "" };
-            quote += &format!("    {mark} {number:>4} | {}{ellipsis}\n", plain(&shown));
+            quote += &format!("    {mark} {number:>4} | {}\n", clip_line(&text[indent..]));
         }
         quote
     }
@@ -186,6 +177,17 @@ impl<'a> Frame<'a> {
         let end = numbers.len().min(slot + 1 + below);
         numbers[start..end].to_vec()
     }
+}
+
+fn indentation(line: &str) -> usize {
+    line.bytes().take_while(|&byte| byte == b' ').count()
+}
+
+/// Makes a line safe to print, and cuts it off after `COLUMNS_MAX` characters.
+fn clip_line(line: &str) -> String {
+    let shown: String = line.chars().take(COLUMNS_MAX).collect();
+    let ellipsis = if shown.len() < line.len() { "…" } else { "" };
+    format!("{}{ellipsis}", plain(&shown))
 }
 
 /// Joins the innermost positions into one line, as in `raft.go:40 in persist ← raft.go:12 in Start`. Shows up to

@@ -92,19 +92,14 @@ impl Contacts {
         let last_sent_us = self.sent_us.get(&(leader, happened.server));
         let silent_from_us = last_sent_us.max(self.elected_us.get(&leader))?;
         let silence_us = since(silent_from_us);
+        let is_leader_silent = silence_us > timeout_us / 2;
 
-        let (waited_us, causes) = if silence_us > timeout_us / 2 {
-            // The leader has been silent. If it does send heartbeats, either they are too rare or the timeout is too
-            // short, and the trace cannot tell which.
-            let mut causes = vec![Suspect::NoHeartbeats];
-            if self.pause_us.is_some() {
-                causes.push(Suspect::TimeoutTooShort);
-            }
-            (silence_us, causes)
+        let (waited_us, causes) = if is_leader_silent {
+            (silence_us, self.causes_of_silence())
         } else {
-            // The follower is only suspect if it has timed out soon after a heartbeat.
             let waited_us = since(self.heard_us.get(&happened.server)?);
-            if waited_us >= timeout_us / 3 {
+            let is_soon_after_heartbeat = waited_us < timeout_us / 3;
+            if !is_soon_after_heartbeat {
                 return None;
             }
             (waited_us, vec![Suspect::TimerNotReset, Suspect::TimeoutTooShort])
@@ -119,6 +114,16 @@ impl Contacts {
         let what = texts::timed_out(follower, waited_us / 1_000, leader, pace);
         Some(Evidence { event, what, causes })
     }
+
+    /// If a silent leader does send heartbeats, either they are too rare or the timeout is too short, and the trace
+    /// cannot tell which.
+    fn causes_of_silence(&self) -> Vec<Suspect> {
+        if self.pause_us.is_some() {
+            vec![Suspect::NoHeartbeats, Suspect::TimeoutTooShort]
+        } else {
+            vec![Suspect::NoHeartbeats]
+        }
+    }
 }
 
 /// The longest time between two messages of a leader to one follower, since the faults ended.
@@ -132,11 +137,7 @@ fn longest_pause_us(history: &History, healed_us: u64) -> Option<u64> {
         for change in changes {
             let Change::Sent(id) = *change else { continue };
             let message = &history.messages()[id.0 as usize].message;
-            let can_be_heartbeat = matches!(
-                message.kind,
-                MessageKind::AppendEntries | MessageKind::InstallSnapshot | MessageKind::Other
-            );
-            if sender.role == Role::Leader && can_be_heartbeat {
+            if sender.role == Role::Leader && can_be_heartbeat(message.kind) {
                 let last_us = sent_us.insert((happened.server, sender.term, message.to), happened.at_us);
                 longest_us = longest_us.max(last_us.map(|us| happened.at_us - us));
             }
@@ -144,6 +145,13 @@ fn longest_pause_us(history: &History, healed_us: u64) -> Option<u64> {
         state.advance(history);
     }
     longest_us
+}
+
+fn can_be_heartbeat(kind: MessageKind) -> bool {
+    matches!(
+        kind,
+        MessageKind::AppendEntries | MessageKind::InstallSnapshot | MessageKind::Other
+    )
 }
 
 /// Detects a server that has not voted but refuses a candidate whose log is at least as up to date as its own.

@@ -82,19 +82,16 @@ impl Exchange {
 
     /// A heading and one line for each message. `reply_fields` can supply the fields that a trace does not have.
     pub(crate) fn describe(&self, history: &History, reply_fields: impl Fn(&Flight) -> Option<String>) -> String {
-        let line = |flight: &Flight| {
-            let content = if is_reply(flight.message.kind) {
-                reply_content(&flight.message, reply_fields(flight))
-            } else {
-                request_content(&flight.message)
-            };
-            let name = |id: Option<ServerId>| id.map_or("?", |id| history.name(id));
-            let from = name(flight.message.from);
-            let to = name(flight.message.to);
-            let at_us = history.events()[flight.sent.unwrap_or(flight.ended) as usize].at_us;
-            (at_us, format!("{from} → {to}  {content}"))
-        };
-        let lines: Vec<_> = [Some(self.request), self.reply].iter().flatten().map(line).collect();
+        let mut lines = vec![message_line(
+            history,
+            &self.request,
+            &request_content(&self.request.message),
+        )];
+        if let Some(reply) = &self.reply {
+            let content = reply_content(&reply.message, reply_fields(reply));
+            lines.push(message_line(history, reply, &content));
+        }
+
         let count = grouped(self.count as u64);
         let heading = match self.reply {
             Some(_) => texts::repeated_exchange(&count),
@@ -146,6 +143,15 @@ fn is_request(kind: MessageKind) -> bool {
 
 fn is_reply(kind: MessageKind) -> bool {
     !is_request(kind) && !matches!(kind, MessageKind::TimeoutNow | MessageKind::Other)
+}
+
+/// A message's time, and a line with its sender, its receiver and `content`.
+fn message_line(history: &History, flight: &Flight, content: &str) -> (u64, String) {
+    let from = flight.message.from.map_or("?", |id| history.name(id));
+    let to = flight.message.to.map_or("?", |id| history.name(id));
+    let event = flight.sent.unwrap_or(flight.ended);
+    let at_us = history.events()[event as usize].at_us;
+    (at_us, format!("{from} → {to}  {content}"))
 }
 
 /// Formats a request's known fields with the names that the paper uses.

@@ -66,11 +66,7 @@ impl<'a> RejectedRequest<'a> {
         }
 
         // The follower may have acknowledged the very entry that it now says it lacks.
-        let accepted = || replies.iter().filter(|reply| reply.message.accepts == Some(true));
-        if self.previous_index > 0
-            && let Some(reply) =
-                accepted().find(|reply| reply.message.index.is_some_and(|index| index >= self.previous_index))
-        {
+        if let Some(reply) = replies.iter().find(|reply| self.acknowledges_previous_entry(reply)) {
             return self.detect_false_acknowledgement(reply);
         }
 
@@ -82,8 +78,12 @@ impl<'a> RejectedRequest<'a> {
             Some((snapshot, _)) => Some(snapshot.index?),
             None => None,
         };
-        let appended = accepted().filter_map(|reply| reply.message.index).max();
+        let appended = replies.iter().copied().filter_map(acknowledged_index).max();
         Some(self.explain_repetition(appended, installed))
+    }
+
+    fn acknowledges_previous_entry(&self, reply: &Flight) -> bool {
+        self.previous_index > 0 && acknowledged_index(reply).is_some_and(|index| index >= self.previous_index)
     }
 
     /// Returns evidence if the request's prevLogTerm differs from `actual`.
@@ -99,12 +99,8 @@ impl<'a> RejectedRequest<'a> {
     /// Detects that the follower sent `reply`, which acknowledges prevLogIndex, while it had a different entry there.
     fn detect_false_acknowledgement(&self, reply: &Flight) -> Option<Evidence> {
         let event = reply.sent? as usize;
-        let followers_entry = self
-            .history
-            .state(event + 1)
-            .server(self.follower)
-            .log
-            .get(self.previous_index)?;
+        let after_reply = self.history.state(event + 1);
+        let followers_entry = after_reply.server(self.follower).log.get(self.previous_index)?;
         let leaders_entry = self.end.server(self.leader).log.get(self.previous_index)?;
         // If the follower did have the leader's entry, it lost it later, which these messages do not explain.
         if self.history.are_same(followers_entry, leaders_entry) {
@@ -187,5 +183,14 @@ impl<'a> RejectedRequest<'a> {
 
     fn name(&self, id: ServerId) -> &'a str {
         self.history.name(id)
+    }
+}
+
+/// The index up to which a reply accepts entries. `None` for a rejection, or if the reply does not say.
+fn acknowledged_index(reply: &Flight) -> Option<u64> {
+    if reply.message.accepts == Some(true) {
+        reply.message.index
+    } else {
+        None
     }
 }

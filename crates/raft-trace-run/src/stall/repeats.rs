@@ -32,28 +32,11 @@ pub(crate) fn detect_stuck_candidate(history: &History, healed_us: u64) -> Optio
 
 /// Detects split votes: in almost every term since the faults ended, several servers campaign at once and none wins.
 pub(crate) fn detect_split_votes(history: &History, healed_us: u64, timeout_us: u64) -> Option<Evidence> {
-    // For each term, the event in which each candidate first asked for votes.
-    let mut terms: BTreeMap<u64, BTreeMap<ServerId, u32>> = BTreeMap::new();
-    let healed = history.position_at(healed_us);
-    let is_recent = |flight: &&Flight| flight.sent.is_some_and(|sent| sent >= healed as u32);
-    for &Flight { message, sent, .. } in history.messages().iter().filter(is_recent) {
-        match (message.kind, message.term, message.from, sent) {
-            (MessageKind::RequestVote, Some(term), Some(from), Some(sent)) => {
-                terms.entry(term).or_default().entry(from).or_insert(sent);
-            }
-            // Only a leader sends this, so one of the elections had a winner.
-            (MessageKind::AppendEntries, Some(term), ..) if terms.contains_key(&term) => return None,
-            _ => (),
-        }
-    }
-
-    // Candidates campaign at once if they start within a tenth of an election timeout.
-    let is_tie = |candidates: &&BTreeMap<ServerId, u32>| {
-        let times = candidates.values().map(|&event| history.events()[event as usize].at_us);
-        let spread_us = times.clone().max().unwrap_or(0) - times.min().unwrap_or(0);
-        candidates.len() > 1 && spread_us <= timeout_us / 10
-    };
-    let ties: Vec<_> = terms.values().filter(is_tie).collect();
+    let terms = failed_elections(history, healed_us)?;
+    let ties: Vec<&Candidates> = terms
+        .values()
+        .filter(|candidates| is_tie(history, candidates, timeout_us))
+        .collect();
     let is_almost_always = ties.len() * 10 >= terms.len() * 9;
     if ties.len() < REPEATS_MIN || !is_almost_always {
         return None;
@@ -65,6 +48,39 @@ pub(crate) fn detect_split_votes(history: &History, healed_us: u64, timeout_us: 
         what: texts::lockstep(last.len(), ties.len() - 1),
         causes: vec![Suspect::NotRandom],
     })
+}
+
+/// One term's candidates, each with the event in which it first asked for votes.
+type Candidates = BTreeMap<ServerId, u32>;
+
+/// The elections since the faults ended, by term. `None` if any of them had a winner.
+fn failed_elections(history: &History, healed_us: u64) -> Option<BTreeMap<u64, Candidates>> {
+    let healed = history.position_at(healed_us) as u32;
+    let mut terms: BTreeMap<u64, Candidates> = BTreeMap::new();
+    for &Flight { message, sent, .. } in history.messages() {
+        let Some(sent) = sent.filter(|&sent| sent >= healed) else {
+            continue;
+        };
+        let Some(term) = message.term else { continue };
+
+        // Only a leader sends AppendEntries.
+        if message.kind == MessageKind::AppendEntries && terms.contains_key(&term) {
+            return None;
+        }
+        if message.kind == MessageKind::RequestVote
+            && let Some(candidate) = message.from
+        {
+            terms.entry(term).or_default().entry(candidate).or_insert(sent);
+        }
+    }
+    Some(terms)
+}
+
+/// Whether there are several candidates, and all started within a tenth of an election timeout.
+fn is_tie(history: &History, candidates: &Candidates, timeout_us: u64) -> bool {
+    let times = candidates.values().map(|&event| history.events()[event as usize].at_us);
+    let spread_us = times.clone().max().unwrap_or(0) - times.min().unwrap_or(0);
+    candidates.len() > 1 && spread_us <= timeout_us / 10
 }
 
 /// Why a leader whose messages arrive still makes no progress.

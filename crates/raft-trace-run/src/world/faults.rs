@@ -19,10 +19,13 @@ const UNTIL_RESTORED: u64 = u64::MAX;
 
 impl VirtualWorld<'_, '_> {
     pub(super) fn run_script_step(&mut self, ScriptStep { target, action, .. }: ScriptStep) -> Result<(), Halt> {
-        let leaders = self.servers_where(|server| self.recorder.servers[server].role == Role::Leader);
         match target {
-            StepTarget::Leaders(_) if leaders != NO_SERVERS => self.apply_action(leaders, action),
-            StepTarget::Servers(group) | StepTarget::Leaders(group) => self.apply_action(group, action),
+            StepTarget::Servers(group) => self.apply_action(group, action),
+            StepTarget::Leaders(fallback) => {
+                let leaders = self.servers_where(|server| self.recorder.servers[server].role == Role::Leader);
+                let group = if leaders == NO_SERVERS { fallback } else { leaders };
+                self.apply_action(group, action)
+            }
             StepTarget::Next(trigger) => {
                 self.awaited_triggers.push((trigger, action));
                 Ok(())
@@ -166,15 +169,7 @@ impl VirtualWorld<'_, '_> {
         } else {
             NO_SERVERS
         };
-        let others = self.all_servers() & !absent;
-        let ending = match absent {
-            NO_SERVERS => texts::faults_end().to_owned(),
-            _ => texts::faults_end_except(self.names(absent).join(", "), self.names(others).join(", ")),
-        };
-        for line in &mut self.story {
-            line.until_us = line.until_us.min(self.now_us);
-        }
-        self.add_story_line(ending);
+        self.end_story(absent);
 
         self.awaited_triggers.clear();
         self.isolate(absent);
@@ -194,6 +189,19 @@ impl VirtualWorld<'_, '_> {
             self.handle_inputs(server)?;
         }
         Ok(absent)
+    }
+
+    /// Notes in the story that all faults end now, except that the `absent` servers stay cut off.
+    fn end_story(&mut self, absent: Group) {
+        let others = self.all_servers() & !absent;
+        let ending = match absent {
+            NO_SERVERS => texts::faults_end().to_owned(),
+            _ => texts::faults_end_except(self.names(absent).join(", "), self.names(others).join(", ")),
+        };
+        for line in &mut self.story {
+            line.until_us = line.until_us.min(self.now_us);
+        }
+        self.add_story_line(ending);
     }
 
     /// The largest minority, made up of the servers whose logs are most up to date.

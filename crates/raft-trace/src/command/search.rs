@@ -99,25 +99,17 @@ impl Reporter<'_> {
         time_limit: Duration,
     ) -> Result<Outcome, String> {
         let status = self.status;
-        let trace_file = self.trace_file;
         let show_progress = |progress| status.set(describe_progress(progress, options));
         let warn = |warnings: &[Warned], has_failed| {
             status.clear();
             self.print_warnings(warnings, has_failed, options.seeds.start);
         };
-        let announce = |found: &Found| {
-            status.clear();
-            save_unshrunk(found, trace_file);
-            let [steps, _after_shrinking] = found.steps;
-            show_progress(Progress::Shrinking {
-                seed: found.seed,
-                steps,
-            });
-        };
+        let announce = |found: &Found| self.announce_finding(found, options);
 
         show_progress(Progress::Played(0));
+        let has_time_limit = !self.flags.contains_id("seeds");
         let outcome = search
-            .time_limit((!self.flags.contains_id("seeds")).then_some(time_limit))
+            .time_limit(has_time_limit.then_some(time_limit))
             .interrupted_by(self.signals.flag())
             .on_progress(&show_progress)
             .on_warnings(&warn)
@@ -125,6 +117,16 @@ impl Reporter<'_> {
             .run();
         status.clear();
         outcome.map_err(|error| error.to_string())
+    }
+
+    /// Saves a finding, and shows that shrinking has begun.
+    fn announce_finding(&self, found: &Found, options: &Options) {
+        self.status.clear();
+        save_unshrunk(found, self.trace_file);
+        let seed = found.seed;
+        let [steps, _after_shrinking] = found.steps;
+        let progress = Progress::Shrinking { seed, steps };
+        self.status.set(describe_progress(progress, options));
     }
 
     pub(super) fn is_interrupted(&self) -> bool {

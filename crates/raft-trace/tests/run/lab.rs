@@ -183,21 +183,11 @@ fn a_failure_repeats_and_replays_in_a_lab() {
 
     // The saved trace says which line has sent each message.
     let [script, trace] = saved;
-    let trace = raft_trace::read(trace.as_bytes()).unwrap();
-    let history = &trace.runs[0].history;
-    let call = project.position("Call(\"Raft.RequestVote\"");
-    assert!(trace.skipped.is_empty(), "{:?}", trace.skipped);
-    let source = history.source(history.messages()[0].sent.unwrap());
-    assert_eq!(source.unwrap().split(" ← ").next(), Some(&*call));
+    check_source_of_first_message(&project, &trace);
 
-    // The solution's own output is shown in order, with the virtual time in the first ten columns.
+    // The solution's own output is shown in order.
     let text = project.expect("--debug --seeds 1000", exit::FINDING, "(rule commit-own-term-only)");
-    let is_printed = |line: &&str| line.contains(" s  S") && line.contains("  campaigns in term ");
-    let times = text
-        .lines()
-        .filter(is_printed)
-        .map(|line| line[..10].trim().parse::<f64>().unwrap());
-    let times: Vec<f64> = times.collect();
+    let times = campaign_times(&text);
     assert!(times.len() > 2 && times.is_sorted(), "{text}");
 
     // The replay passes once the bug is fixed.
@@ -207,6 +197,24 @@ fn a_failure_repeats_and_replays_in_a_lab() {
     // A damaged script is refused. The inserted digit turns 3 servers into 93, for example.
     project.write("raft-failure.script", &script.replace("\"servers\":", "\"servers\":9"));
     project.expect("--replay", exit::ERROR, "The saved script is damaged");
+}
+
+fn check_source_of_first_message(project: &Project, trace: &str) {
+    let trace = raft_trace::read(trace.as_bytes()).unwrap();
+    let history = &trace.runs[0].history;
+    let call = project.position("Call(\"Raft.RequestVote\"");
+    assert!(trace.skipped.is_empty(), "{:?}", trace.skipped);
+    let source = history.source(history.messages()[0].sent.unwrap());
+    assert_eq!(source.unwrap().split(" ← ").next(), Some(&*call));
+}
+
+/// When the solution printed that it campaigns. `--debug` puts the virtual time in the first ten columns.
+fn campaign_times(output: &str) -> Vec<f64> {
+    output
+        .lines()
+        .filter(|line| line.contains(" s  S") && line.contains("  campaigns in term "))
+        .map(|line| line[..10].trim().parse::<f64>().unwrap())
+        .collect()
 }
 
 #[test]

@@ -316,18 +316,9 @@ impl Raft {
         let ok = message["ok"] == true;
         match message["type"].as_str().unwrap() {
             "RequestVote" => self.answer_candidate(from, is_current, message),
-            "RequestVoteReply" if ok && (is_current || self.has(Bug::CountsStaleVotes)) => self.count_vote(from),
-            kind @ ("AppendEntries" | "InstallSnapshot") => {
-                let matched = if is_current { self.follow(message) } else { None };
-                let reply = json!({ "ok": matched.is_some(), "index": matched.unwrap_or(number(message, "index")) });
-                self.send(from, &format!("{kind}Reply"), reply);
-            }
-            "AppendEntriesReply" | "InstallSnapshotReply"
-                if (is_current || self.has(Bug::CountsStaleReply)) && self.role == Role::Leader =>
-            {
-                self.update_progress(from, ok, number(message, "index"));
-                self.advance_commit();
-            }
+            "RequestVoteReply" if ok => self.count_vote(from, is_current),
+            kind @ ("AppendEntries" | "InstallSnapshot") => self.answer_leader(from, is_current, kind, message),
+            "AppendEntriesReply" | "InstallSnapshotReply" => self.handle_follower_reply(from, is_current, message),
             _ => (),
         }
     }
@@ -362,8 +353,9 @@ impl Raft {
         self.send(candidate, "RequestVoteReply", json!({ "ok": ok }));
     }
 
-    fn count_vote(&mut self, voter: &str) {
-        if self.role != Role::Candidate {
+    fn count_vote(&mut self, voter: &str, is_current: bool) {
+        let counts = is_current || self.has(Bug::CountsStaleVotes);
+        if !counts || self.role != Role::Candidate {
             return;
         }
         self.votes.insert(voter.to_string());
@@ -383,6 +375,12 @@ impl Raft {
             self.progress.insert(to, Progress { next, matched });
         }
         self.replicate();
+    }
+
+    fn answer_leader(&mut self, leader: &str, is_current: bool, kind: &str, request: &Value) {
+        let matched = if is_current { self.follow(request) } else { None };
+        let reply = json!({ "ok": matched.is_some(), "index": matched.unwrap_or(number(request, "index")) });
+        self.send(leader, &format!("{kind}Reply"), reply);
     }
 
     /// Handles a request of the current leader. Returns the last index that is known to match, or `None` to reject it.
@@ -439,6 +437,14 @@ impl Raft {
             self.commit = index;
             self.applied = index;
             self.register = register;
+        }
+    }
+
+    fn handle_follower_reply(&mut self, follower: &str, is_current: bool, reply: &Value) {
+        let counts = is_current || self.has(Bug::CountsStaleReply);
+        if counts && self.role == Role::Leader {
+            self.update_progress(follower, reply["ok"] == true, number(reply, "index"));
+            self.advance_commit();
         }
     }
 

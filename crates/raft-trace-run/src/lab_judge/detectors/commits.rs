@@ -115,12 +115,13 @@ pub(super) fn commit_beyond_request(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
 /// A write lowers the commit index. Either that is the violation, or the server then fails to read up to that index
 /// because it has already applied more.
 pub(super) fn lowered_commit(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let write = match (clues.violation, clues.harm) {
-        (Some(violation), _) if violation.guarantee == Guarantee::CommitsNeverFall => {
-            inquiry.last_write(violation.event, Field::Commit)?
-        }
-        (_, Some(harm)) if harm.kind == HarmKind::Panic => fall_below_applied(inquiry, harm)?,
-        _ => return None,
+    let write = if let Some(violation) = clues.violation
+        && violation.guarantee == Guarantee::CommitsNeverFall
+    {
+        inquiry.last_write(violation.event, Field::Commit)?
+    } else {
+        let panic = clues.harm.filter(|harm| harm.kind == HarmKind::Panic)?;
+        fall_below_applied(inquiry, panic)?
     };
     (write.new < write.old).then(|| Proof::new(Cause::LoweredCommit, Place::of_write(write)))
 }
@@ -154,17 +155,7 @@ fn commits_behind_violation(clues: &Clues<'_>) -> impl Iterator<Item = Commit> {
 fn suspect_match_index_uses(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Vec<MatchIndexUse> {
     let mut found = Vec::new();
     for Commit { event, index } in commits_behind_violation(clues) {
-        let state = inquiry.history.state(event as usize + 1);
-        let servers = state.servers();
-        let committer = state.server(inquiry.server_id(event));
-
-        // A server has committed an entry that no majority has.
-        let holders = servers
-            .iter()
-            .filter(|server| inquiry.shares_entry(server, committer, index) == Some(true));
-        if holders.count() * 2 <= servers.len()
-            && inquiry.has_change(event, |change| matches!(change, Change::Commit(_)))
-        {
+        if commits_without_majority(inquiry, event, index) {
             found.push(MatchIndexUse {
                 event,
                 match_indexes: index..=u64::MAX,
@@ -195,6 +186,18 @@ fn suspect_match_index_uses(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Vec<Matc
     found
 }
 
+/// Whether the event moves its server's commit index, although no majority has that server's entry at `index`.
+fn commits_without_majority(inquiry: Inquiry<'_>, event: u32, index: u64) -> bool {
+    let state = inquiry.history.state(event as usize + 1);
+    let servers = state.servers();
+    let committer = state.server(inquiry.server_id(event));
+    let holders = servers
+        .iter()
+        .filter(|server| inquiry.shares_entry(server, committer, index) == Some(true));
+    let has_majority = holders.count() * 2 > servers.len();
+    !has_majority && inquiry.has_change(event, |change| matches!(change, Change::Commit(_)))
+}
+
 /// Compares a write to matchIndex with the replies that the leader had received by `event`.
 fn blame_match(inquiry: Inquiry<'_>, event: u32, follower: ServerId, write: &Write) -> Option<Proof> {
     let elected = inquiry.last_election(event)?;
@@ -206,18 +209,9 @@ fn blame_match(inquiry: Inquiry<'_>, event: u32, follower: ServerId, write: &Wri
         kinds.contains(&message.kind) && message.from == Some(follower) && message.accepts != Some(false)
     });
 
-    // Find the highest index that the follower has acknowledged in the leader's term. In the comparisons below, an
-    // unknown term (`None`) is less than any known one.
-    let mut acknowledged = 0;
-    for reply in replies.clone().filter(|reply| reply.message.term >= term) {
-        // A reply without an index may cover anything.
-        acknowledged = acknowledged.max(reply.message.index?);
-        // If the leader has only copied the value from a reply, the follower can be at fault.
-        let is_copied = !inquiry.run.is_tinykv && carries_index(inquiry, reply, write.new);
-        if is_copied || write.index() <= acknowledged {
-            return None;
-        }
-    }
+    // In the comparisons below, an unknown term (`None`) is less than any known one.
+    let current_replies = replies.clone().filter(|reply| reply.message.term >= term);
+    let acknowledged = acknowledged_below(inquiry, current_replies, write)?;
 
     let is_stale = |reply: &Flight| reply.message.term < term && inquiry.at_us(reply.ended) == write.us;
     let role = inquiry.last_write(elected, Field::Role);
@@ -235,6 +229,25 @@ fn blame_match(inquiry: Inquiry<'_>, event: u32, follower: ServerId, write: &Wri
     let follower = inquiry.history.name(follower);
     let what = texts::matched_beyond_replies(leader, &write.field, write.new, follower, acknowledged);
     Some(proof.with_evidence(inquiry.at_us(event), what))
+}
+
+/// The highest index that the replies acknowledge. `None` if any of them could justify the write to matchIndex.
+fn acknowledged_below<'a>(
+    inquiry: Inquiry<'_>,
+    replies: impl Iterator<Item = &'a Flight>,
+    write: &Write,
+) -> Option<u64> {
+    let mut acknowledged = 0;
+    for reply in replies {
+        // A reply without an index may cover anything.
+        acknowledged = acknowledged.max(reply.message.index?);
+        // If the leader has only copied the value from a reply, the follower can be at fault.
+        let is_copied = !inquiry.run.is_tinykv && carries_index(inquiry, reply, write.new);
+        if is_copied || write.index() <= acknowledged {
+            return None;
+        }
+    }
+    Some(acknowledged)
 }
 
 /// Whether a field of the reply, other than a term, is within one of `index`.

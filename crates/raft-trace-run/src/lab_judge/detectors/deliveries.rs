@@ -57,17 +57,7 @@ pub(super) fn applied_not_restored(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> O
     let journal = &inquiry.run.journal;
     // The writes come newest first, so the last one is the value with which the server started.
     let initial = applied_writes(inquiry, harm).last()?;
-    let restored = match harm.kind {
-        HarmKind::Repeat if harm.earlier.is_restart() => harm.earlier.index,
-        HarmKind::Panic if harm.index_out_of_range()? < 0 && inquiry.is_input_of_failing_line(harm, initial) => {
-            let snapshot_size = journal.last(harm.server, initial.us, Field::SavedSnapshot)?.new;
-            if snapshot_size <= 0 {
-                return None;
-            }
-            i64::try_from(inquiry.final_state(harm.server)?.snapshot).ok()?
-        }
-        _ => return None,
-    };
+    let restored = restored_index(inquiry, harm, initial)?;
 
     let only_rises = applied_writes(inquiry, harm).all(|write| write.is_first || write.old < write.new);
     if initial.new >= restored || !only_rises {
@@ -78,6 +68,24 @@ pub(super) fn applied_not_restored(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> O
     let line = Place::new(lab_code::built(name(harm.server)), &built.stack);
     let what = texts::began_below(name(harm.server), &initial.field, initial.new, restored);
     Some(Proof::new(Cause::AppliedNotRestored, line).with_evidence(initial.us, what))
+}
+
+/// The index at which the state machine restarted, if the `initial` value of lastApplied could explain the harm.
+fn restored_index(inquiry: Inquiry<'_>, harm: &Harm, initial: &Write) -> Option<i64> {
+    if harm.kind == HarmKind::Repeat && harm.earlier.is_restart() {
+        return Some(harm.earlier.index);
+    }
+
+    let reads_before_log = harm.kind == HarmKind::Panic && harm.index_out_of_range()? < 0;
+    if !reads_before_log || !inquiry.is_input_of_failing_line(harm, initial) {
+        return None;
+    }
+    let journal = &inquiry.run.journal;
+    let snapshot_size = journal.last(harm.server, initial.us, Field::SavedSnapshot)?.new;
+    if snapshot_size <= 0 {
+        return None;
+    }
+    i64::try_from(inquiry.final_state(harm.server)?.snapshot).ok()
 }
 
 /// The server skips an index but delivers it later, as in 1, 3, 2. The entries were reordered rather than lost.
@@ -106,19 +114,24 @@ pub(super) fn outdated_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Opti
     }
 
     // `Ready` only passes on the snapshot that an earlier step has accepted.
-    let writes = inquiry.run.journal.before(harm.server, harm.earlier.us);
-    let arrived_us = inquiry.at_us(inquiry.last_snapshot(harm.server)?.ended);
-    let mut step = writes.filter(|write| write.us == arrived_us);
-    let setback = step.rfind(|write| {
-        let lowers_index = matches!(write.kind, Field::Commit | Field::Applied) && write.new < write.old;
-        lowers_index || write.removes_entries()
-    })?;
+    let setback = setback_by_snapshot(inquiry, harm)?;
     // The function that reads the message's snapshot is the one that should have refused it.
     let focus = Focus::Using(vec!["Snapshot".to_owned()]);
     Some(Proof::new(
         Cause::OutdatedSnapshot,
         Place::of_write(setback).with_focus(focus),
     ))
+}
+
+/// The first write that lowered an index or removed entries when the server's last snapshot arrived.
+fn setback_by_snapshot<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> Option<&'a Write> {
+    let writes = inquiry.run.journal.before(harm.server, harm.earlier.us);
+    let arrived_us = inquiry.at_us(inquiry.last_snapshot(harm.server)?.ended);
+    let mut step = writes.filter(|write| write.us == arrived_us);
+    step.rfind(|write| {
+        let lowers_index = matches!(write.kind, Field::Commit | Field::Applied) && write.new < write.old;
+        lowers_index || write.removes_entries()
+    })
 }
 
 /// One write moves the last applied index over exactly the entries that are missing.

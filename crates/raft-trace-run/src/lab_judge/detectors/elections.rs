@@ -33,7 +33,7 @@ pub(super) fn too_few_votes(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<P
         let term = inquiry.state_after(event).term?;
         let servers = inquiry.history.servers().len();
         let votes = votes_received(inquiry, event, term)?;
-        if votes * 2 > servers {
+        if is_majority(votes, servers) {
             return None;
         }
 
@@ -62,28 +62,34 @@ pub(super) fn request_of_non_leader(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
     let violation = clues.violation?;
     let last_index = *indexes(violation)?.end();
     let steps = violation.steps();
-    let removes = |change: &Change| match *change {
-        Change::Log(slot) => (history.log_change(slot).0.removes_from).is_some_and(|first| first <= last_index),
-        _ => false,
-    };
     let is_involved = |flight: &&Flight| {
-        flight.message.kind == MessageKind::AppendEntries
-            && flight.arrived
-            && flight.ended <= violation.event
-            && (inquiry.has_change(flight.ended, removes) || steps.iter().any(|step| step.event == flight.ended))
+        let event = flight.ended;
+        let is_earlier_request =
+            flight.message.kind == MessageKind::AppendEntries && flight.arrived && event <= violation.event;
+        is_earlier_request
+            && (removes_entry_up_to(inquiry, event, last_index) || steps.iter().any(|step| step.event == event))
     };
 
     history.messages().iter().filter(is_involved).find_map(|flight| {
         let sent = flight.sent?;
         let term = flight.message.term?;
-        let has_majority = votes_received(inquiry, sent, term)? * 2 > history.servers().len();
-        if has_majority || has_led(history, inquiry.server_id(sent), term) {
+        let votes = votes_received(inquiry, sent, term)?;
+        if is_majority(votes, history.servers().len()) || has_led(history, inquiry.server_id(sent), term) {
             return None;
         }
 
         let what = texts::sent_without_winning(inquiry.name(sent), term);
         let proof = Proof::new(Cause::SendsWithoutLeading, inquiry.place_of_message(flight));
         Some(proof.with_evidence(inquiry.at_us(sent), what))
+    })
+}
+
+/// Whether the event removes an entry at or before `last_index` from its server's log.
+fn removes_entry_up_to(inquiry: Inquiry<'_>, event: u32, last_index: u64) -> bool {
+    inquiry.has_change(event, |change| {
+        let Change::Log(slot) = *change else { return false };
+        let (log_change, _entries) = inquiry.history.log_change(slot);
+        log_change.removes_from.is_some_and(|first| first <= last_index)
     })
 }
 
@@ -149,6 +155,10 @@ fn votes_received(inquiry: Inquiry<'_>, event: u32, term: u64) -> Option<usize> 
         .chain([inquiry.server_id(event)])
         .collect();
     Some(voters.len())
+}
+
+fn is_majority(votes: usize, servers: usize) -> bool {
+    votes * 2 > servers
 }
 
 fn vote_replies(inquiry: Inquiry<'_>, event: u32) -> impl Iterator<Item = &Flight> {

@@ -153,21 +153,24 @@ fn contradicted_acknowledgement(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Opti
                 && message.term == refused.message.term
         });
 
-    accepted.find_map(|reply| {
-        let sent = reply.sent?;
-        let index = reply.message.index?;
-        let request = inquiry.last_request(sent)?.message;
-        let last = inquiry.state_after(sent).log.last_index();
-        // Accepting a request whose previous entry is missing is another bug, which the trace checker finds.
-        let has_dropped_entries = request.index? <= last && last < index && !inquiry.takes_own_snapshot(sent);
-        if !has_dropped_entries || refused.message.index != Some(index) {
-            return None;
-        }
+    accepted.find_map(|reply| blame_dropped_entries(inquiry, reply, refused.message.index))
+}
 
-        let what = texts::acknowledged_beyond_log(inquiry.name(sent), index, last);
-        let proof = Proof::new(Cause::FalseAcknowledgement, inquiry.place_of_message(reply));
-        Some(proof.with_evidence(inquiry.at_us(sent), what))
-    })
+/// Blames a reply that acknowledges `refused_index`, although the follower's log ended before that index.
+fn blame_dropped_entries(inquiry: Inquiry<'_>, reply: &Flight, refused_index: Option<u64>) -> Option<Proof> {
+    let sent = reply.sent?;
+    let index = reply.message.index?;
+    let request = inquiry.last_request(sent)?.message;
+    let last = inquiry.state_after(sent).log.last_index();
+    // Accepting a request whose previous entry is missing is another bug, which the trace checker finds.
+    let has_dropped_entries = request.index? <= last && last < index && !inquiry.takes_own_snapshot(sent);
+    if !has_dropped_entries || refused_index != Some(index) {
+        return None;
+    }
+
+    let what = texts::acknowledged_beyond_log(inquiry.name(sent), index, last);
+    let proof = Proof::new(Cause::FalseAcknowledgement, inquiry.place_of_message(reply));
+    Some(proof.with_evidence(inquiry.at_us(sent), what))
 }
 
 /// A leader keeps sending a request that contradicts its own log.
@@ -187,17 +190,22 @@ pub(super) fn stabled_not_lowered(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Op
         .filter(|&event| inquiry.server(event) == harm.server)
         .find_map(|event| overwrite_of_entry(inquiry, event, index))?;
 
-    // `stabled` must have covered the entry just before the overwrite, and ever since.
-    let newest_first = inquiry.run.journal.latest(harm.server);
+    let is_stale = stays_stabled(inquiry, harm.server, index, overwrite.us);
+    is_stale.then(|| Proof::new(Cause::StabledNotLowered, Place::of_write(overwrite)))
+}
+
+/// Whether the server's `stabled` covered `index` just before `since_us`, and has done so ever since.
+fn stays_stabled(inquiry: Inquiry<'_>, server: usize, index: i64, since_us: u64) -> bool {
+    let newest_first = inquiry.run.journal.latest(server);
     for write in newest_first.filter(|write| write.name() == "stabled") {
         if write.new < index {
-            return None;
+            return false;
         }
-        if write.us < overwrite.us {
-            return Some(Proof::new(Cause::StabledNotLowered, Place::of_write(overwrite)));
+        if write.us < since_us {
+            return true;
         }
     }
-    None
+    false
 }
 
 /// The write that truncates the log, if the event receives an AppendEntries request that has the entry at `index`.

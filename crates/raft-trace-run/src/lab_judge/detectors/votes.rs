@@ -86,30 +86,35 @@ pub(super) fn unrecorded_vote(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option
 pub(super) fn replaced_vote(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let votes = DoubleVote::find(inquiry, clues).filter(|votes| !votes.has_restart)?;
     let record = votes.first_vote_write()?;
-    let outline = &inquiry.run.outline;
     if votes.writes_between(Field::Term).next().is_some() {
         return None;
     }
 
     let change = votes.next_change(record)?;
-    if votes.is_no_vote(change) {
-        return Some(Proof::new(Cause::ClearedVote, Place::of_write(change)));
-    }
+    let cause = if votes.is_no_vote(change) {
+        Cause::ClearedVote
+    } else {
+        cause_of_overwrite(inquiry, &votes, change)?
+    };
+    Some(Proof::new(cause, Place::of_write(change)))
+}
 
+/// Tells whether `change`, which replaces the first vote's candidate, records the second vote or is a stray write.
+fn cause_of_overwrite(inquiry: Inquiry<'_>, votes: &DoubleVote<'_>, change: &Write) -> Option<Cause> {
     // A solution that never clears this field must use another field to say whether the vote counts.
     let mut writes = inquiry.run.journal.all().iter();
-    if !writes.any(|write| write.field == record.field && votes.is_no_vote(write)) {
+    if !writes.any(|write| write.field == change.field && votes.is_no_vote(write)) {
         return None;
     }
 
+    let outline = &inquiry.run.outline;
     let granting = inquiry.send_stack(inquiry.vote_message(&votes.second)?);
     let is_second_vote = change.us == votes.second_us && outline.share_function(&change.stack, &granting);
-    let cause = if is_second_vote {
-        Cause::Breaks(Rule::OneVotePerTerm)
+    if is_second_vote {
+        Some(Cause::Breaks(Rule::OneVotePerTerm))
     } else {
-        Cause::OverwrittenVote
-    };
-    Some(Proof::new(cause, Place::of_write(change)))
+        Some(Cause::OverwrittenVote)
+    }
 }
 
 /// Two votes of one server in one term.

@@ -53,15 +53,15 @@ pub(in crate::lab_judge) fn explain(inquiry: Inquiry<'_>, harm: &Harm, broken: &
 /// Uses only the violations and mistakes that affect the entry on which the servers disagree.
 fn explain_disagreement(inquiry: Inquiry<'_>, harm: &Harm, broken: &[Violation]) -> Explanation {
     let index = u64::try_from(harm.offending.index).unwrap_or(0);
-    let is_earlier = |violation: &&Violation| {
+    let affects_log_up_to_index = |violation: &&Violation| {
         violation.guarantee.is_about_logs() && indexes(violation).is_some_and(|range| *range.start() <= index)
     };
-    let mut explanation = match broken.iter().find(is_earlier) {
-        Some(violation) => violations::explain_origin(inquiry, violation, broken, &[]),
-        None => match inquiry.first_mistake(&|mistake| affects_entry(mistake, index)) {
-            Some(mistake) => violations::of_mistake(inquiry, mistake),
-            None => explain_from_harm_alone(inquiry, harm, Vec::new(), BlindSpot::Conditions),
-        },
+    let mut explanation = if let Some(violation) = broken.iter().find(affects_log_up_to_index) {
+        violations::explain_origin(inquiry, violation, broken, &[])
+    } else if let Some(mistake) = inquiry.first_mistake(&|mistake| affects_entry(mistake, index)) {
+        violations::of_mistake(inquiry, mistake)
+    } else {
+        explain_from_harm_alone(inquiry, harm, Vec::new(), BlindSpot::Conditions)
     };
 
     explanation.places.insert(0, harm.offending.place());
@@ -121,11 +121,9 @@ fn explain_damaged_snapshot(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
         delivery_texts::handed_it_over(name(harm.server)),
         &harm.stack,
     )];
-    places.extend(
-        inquiry
-            .last_snapshot(harm.server)
-            .map(|flight| inquiry.place_of_message(flight)),
-    );
+    if let Some(flight) = inquiry.last_snapshot(harm.server) {
+        places.push(inquiry.place_of_message(flight));
+    }
     places.extend(last_erasure(inquiry, harm.server));
     explain_from_harm_alone(inquiry, harm, places, BlindSpot::SnapshotData)
 }
@@ -145,11 +143,9 @@ fn last_erasure(inquiry: Inquiry<'_>, server: usize) -> Option<Place> {
 fn explain_stop(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
     let writes = last_writes(inquiry, harm);
     let mut places = vec![harm.place()];
-    places.extend(
-        inquiry
-            .fatal_message(harm.server)
-            .map(|flight| inquiry.place_of_message(flight)),
-    );
+    if let Some(flight) = inquiry.fatal_message(harm.server) {
+        places.push(inquiry.place_of_message(flight));
+    }
     places.extend(writes.iter().map(|write| Place::of_write(write)));
 
     let mistake = removal_of_committed_entry(inquiry, harm);
@@ -181,12 +177,7 @@ fn last_writes<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> Vec<&'a Write> {
     }
 
     let mut writes = inquiry.failing_line_inputs(harm);
-    // Drop the fields that are unlikely to be a log index.
-    writes.retain(|write| match write.kind {
-        Field::Term | Field::Vote | Field::Role => false,
-        Field::Other => write.name() != "me" && !write.is_element(),
-        _ => true,
-    });
+    writes.retain(|write| may_be_log_index(write));
 
     // In a slice such as nextIndex, keep only the element closest to the panic's index.
     let index = harm.index_out_of_range();
@@ -195,6 +186,14 @@ fn last_writes<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> Vec<&'a Write> {
     writes.retain(|write| names.insert(write.name()));
     writes.truncate(WRITES_MAX);
     writes
+}
+
+fn may_be_log_index(write: &Write) -> bool {
+    match write.kind {
+        Field::Term | Field::Vote | Field::Role => false,
+        Field::Other => write.name() != "me" && !write.is_element(),
+        _ => true,
+    }
 }
 
 /// The mistake by which a server removed a committed entry, if it then reads beyond its log in a function that goes

@@ -45,14 +45,11 @@ pub(in crate::lab_judge) fn of_deadlock(inquiry: Inquiry<'_>, deadlock: &Deadloc
 /// A cluster whose writes are applied at other indexes than `Start` has returned.
 pub(in crate::lab_judge) fn of_misplaced_write(inquiry: Inquiry<'_>, note: &Note) -> Explanation {
     let run = inquiry.run;
-    let is_in_start = |write: &&Write| {
-        run.outline
-            .frames(&write.stack)
-            .iter()
-            .any(|frame| frame.function() == "Start")
-    };
-    let appends = run.journal.all().iter().filter(|write| write.is_log);
-    let append = appends.rev().find(is_in_start);
+    let append = run
+        .journal
+        .all()
+        .iter()
+        .rfind(|write| write.is_log && is_in_start(inquiry, write));
     let (headline, _place) = note.describe(&run.outline);
     Explanation {
         headline,
@@ -60,6 +57,12 @@ pub(in crate::lab_judge) fn of_misplaced_write(inquiry: Inquiry<'_>, note: &Note
         conclusion: Some(Conclusion::Unknown(BlindSpot::LocalVariables)),
         ..Explanation::default()
     }
+}
+
+/// Whether the solution's `Start` method is on the write's stack.
+fn is_in_start(inquiry: Inquiry<'_>, write: &Write) -> bool {
+    let frames = inquiry.run.outline.frames(&write.stack);
+    frames.iter().any(|frame| frame.function() == "Start")
 }
 
 /// The facts and hints for a cluster that is `stuck`, or else repeats an exchange so fast that it floods the network.
@@ -127,14 +130,8 @@ fn describe_observations(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stu
     if let Some(evidence) = &stall.evidence {
         seen.push((inquiry.at_us(evidence.event as u32), evidence.what.clone()));
     }
-
-    // Mention a cluster that was silent for the second half of the run.
-    let last_sent = inquiry.history.messages().last().and_then(|flight| flight.sent);
-    if let Some(stuck) = stuck
-        && let Some(sent) = last_sent
-        && inquiry.at_us(sent) < stuck.at_us / 2
-    {
-        seen.push((inquiry.at_us(sent), texts::last_message().to_owned()));
+    if let Some(silent_from_us) = start_of_silence_us(inquiry, stuck) {
+        seen.push((silent_from_us, texts::last_message().to_owned()));
     }
 
     seen.sort();
@@ -144,6 +141,14 @@ fn describe_observations(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stu
     }
 
     observations
+}
+
+/// The time of the last message, if a stuck cluster was silent for the second half of the run.
+fn start_of_silence_us(inquiry: Inquiry<'_>, stuck: Option<&Stuck>) -> Option<u64> {
+    let halfway_us = stuck?.at_us / 2;
+    let last_message = inquiry.history.messages().last()?;
+    let sent_us = inquiry.at_us(last_message.sent?);
+    (sent_us < halfway_us).then_some(sent_us)
 }
 
 /// The lines behind a request and a reply that keep repeating, and the lines that last set the sender's `nextIndex` and
