@@ -53,15 +53,8 @@ fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
         check_button(figure, commands, lang).map_err(|why| format!("`{commands}`: {why}"))?;
     }
 
-    // Each choice is a condition, and exactly one must hold after the exercise's commands.
     let mut session = play(figure, figure.exercise.as_deref(), lang)?;
-    let mut right = 0;
-    for choice in &figure.choices {
-        right += usize::from(session.holds(choice).map_err(|why| why.text(lang))?);
-    }
-    if figure.exercise.is_some() && right != 1 {
-        return Err(format!("{right} choices of its exercise are right"));
-    }
+    check_choices(figure, &session, lang)?;
 
     if let Some(commands) = &figure.picture {
         session = play(figure, Some(commands), lang)?;
@@ -75,6 +68,18 @@ fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
         locale: lang.into(),
     };
     Ok(still.draw(&session.scene(), session.now_us()).to_string())
+}
+
+/// Each choice is a condition, and exactly one must hold in `session`, which has run the exercise's commands.
+fn check_choices(figure: &Figure, session: &Session, lang: Lang) -> Result<(), String> {
+    let mut right = 0;
+    for choice in &figure.choices {
+        right += usize::from(session.holds(choice).map_err(|why| why.text(lang))?);
+    }
+    if figure.exercise.is_some() && right != 1 {
+        return Err(format!("{right} choices of its exercise are right"));
+    }
+    Ok(())
 }
 
 /// What a figure highlights after `commands`.
@@ -125,7 +130,9 @@ fn run_command(session: &mut Session, command: &str, lang: Lang) -> Result<(), S
         Some(("until", goal)) => {
             session.stop_when(goal).map_err(|why| why.text(lang))?;
             session.update(Action::Play);
-            (0..FRAMES_MAX).for_each(|_| session.tick(FRAME_US));
+            for _ in 0..FRAMES_MAX {
+                session.tick(FRAME_US);
+            }
             if session.take_wait() != Some(Wait::Reached) {
                 return Err(format!("`{goal}` does not come true in time"));
             }

@@ -222,23 +222,25 @@ fn measure_wasm(wasm: &Path) -> Result<[Measurement; 2], String> {
 /// The slowest of a thousand random seeks in ten minutes of history. Each is measured three times and the fastest
 /// counts, because such short times are easily disturbed.
 fn measure_slowest_seek() -> Measurement {
-    let mut timeline = Timeline::new(measured_cluster(), 1);
-    timeline.advance_to(Instant(600 * SECOND_US));
-    let mut random = Random::new(2);
-    // Each seek's target, and its fastest time so far.
-    let mut seeks: Vec<_> = (0..1_000)
-        .map(|_| (Instant(random.between(0, 600 * SECOND_US)), Duration::MAX))
-        .collect();
+    const HISTORY_US: u64 = 600 * SECOND_US;
+    const SEEKS: usize = 1_000;
+    const ROUNDS: usize = 3;
 
-    for _ in 0..3 {
-        for (at, best) in &mut seeks {
+    let mut timeline = Timeline::new(measured_cluster(), 1);
+    timeline.advance_to(Instant(HISTORY_US));
+    let mut random = Random::new(2);
+    let targets: Vec<Instant> = (0..SEEKS).map(|_| Instant(random.between(0, HISTORY_US))).collect();
+
+    let mut best_times = vec![Duration::MAX; targets.len()];
+    for _ in 0..ROUNDS {
+        for (&target, best) in targets.iter().zip(&mut best_times) {
             let start = Clock::now();
-            timeline.seek_to(*at);
+            timeline.seek_to(target);
             *best = start.elapsed().min(*best);
         }
     }
 
-    let slowest = seeks.iter().map(|(_, best)| *best).max().unwrap_or_default();
+    let slowest = best_times.into_iter().max().unwrap_or_default();
     Measurement {
         name: "slowest of 1,000 seeks in 10 minutes, native",
         figure: slowest.as_secs_f64() * 1e3,

@@ -166,20 +166,25 @@ impl Shrinker {
         self.try_script(&self.best.without(0, self.best.commands.len()));
         let mut size = self.best.commands.len().div_ceil(2);
         while size > 0 {
-            let mut end = self.best.commands.len();
-            let mut dropped = false;
-            // Starts at the end, because the last commands matter least often.
-            while end > 0 {
-                let start = end.saturating_sub(size);
-                dropped |= self.try_script(&self.best.without(start, end));
-                end = start.min(self.best.commands.len());
-            }
-
+            let dropped = self.drop_chunks_of(size);
             // Single commands are tried again until none can be dropped.
             if size > 1 || !dropped {
                 size /= 2;
             }
         }
+    }
+
+    /// Tries to leave out each chunk of `size` commands once. Returns whether any chunk was dropped.
+    fn drop_chunks_of(&mut self, size: usize) -> bool {
+        let mut end = self.best.commands.len();
+        let mut dropped = false;
+        // Starts at the end, because the last commands matter least often.
+        while end > 0 {
+            let start = end.saturating_sub(size);
+            dropped |= self.try_script(&self.best.without(start, end));
+            end = start.min(self.best.commands.len());
+        }
+        dropped
     }
 
     /// Tries fewer servers, no workload, and the default settings.
@@ -216,21 +221,25 @@ impl Shrinker {
     fn shorten_gaps(&mut self) {
         let mut position = 0;
         while position < self.best.commands.len() {
-            let before = match position {
-                0 => Instant(0),
-                _ => self.best.commands[position - 1].0,
-            };
-            let gap_us = self.best.commands[position].0.since_us(before);
-            for cut_us in [gap_us, gap_us / 2, gap_us / 4].into_iter().filter(|&us| us >= MS) {
-                let mut script = self.best.clone();
-                for (at, _) in &mut script.commands[position..] {
-                    *at = Instant(at.0 - cut_us);
-                }
-                if self.try_script(&script) {
-                    break;
-                }
-            }
+            self.shorten_gap_before(position);
             position += 1;
+        }
+    }
+
+    fn shorten_gap_before(&mut self, position: usize) {
+        let before = match position {
+            0 => Instant(0),
+            _ => self.best.commands[position - 1].0,
+        };
+        let gap_us = self.best.commands[position].0.since_us(before);
+        for cut_us in [gap_us, gap_us / 2, gap_us / 4].into_iter().filter(|&us| us >= MS) {
+            let mut script = self.best.clone();
+            for (at, _) in &mut script.commands[position..] {
+                *at = Instant(at.0 - cut_us);
+            }
+            if self.try_script(&script) {
+                break;
+            }
         }
     }
 
@@ -238,20 +247,27 @@ impl Shrinker {
     fn round_times(&mut self) {
         for unit in [100 * MS, 10 * MS, MS] {
             let mut position = 0;
-            while let Some(&(at, _)) = self.best.commands.get(position) {
-                let rounded_down = at.0 / unit * unit;
-                let rounded_up = at.0.div_ceil(unit) * unit;
-                for rounded in [rounded_down, rounded_up] {
-                    let mut script = self.best.clone();
-                    script.commands[position].0 = Instant(rounded);
-                    if rounded == at.0 || !script.commands.is_sorted_by_key(|&(at, _)| at) {
-                        continue;
-                    }
-                    if self.try_script(&script) {
-                        break;
-                    }
-                }
+            while position < self.best.commands.len() {
+                self.round_time(position, unit);
                 position += 1;
+            }
+        }
+    }
+
+    /// Rounds one command's time down, or else up, without reordering the commands.
+    fn round_time(&mut self, position: usize, unit_us: u64) {
+        let (Instant(at_us), _) = self.best.commands[position];
+        let rounded_down = at_us / unit_us * unit_us;
+        let rounded_up = at_us.div_ceil(unit_us) * unit_us;
+        if rounded_down == at_us {
+            return;
+        }
+        for rounded in [rounded_down, rounded_up] {
+            let mut script = self.best.clone();
+            script.commands[position].0 = Instant(rounded);
+            let keeps_order = script.commands.is_sorted_by_key(|&(at, _)| at);
+            if keeps_order && self.try_script(&script) {
+                return;
             }
         }
     }

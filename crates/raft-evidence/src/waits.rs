@@ -89,51 +89,59 @@ struct Refusals {
 
 impl WaitChecker {
     pub(crate) fn record(&mut self, event: &Event) {
-        match (&event.kind, event.server) {
-            (
-                EventKind::Called {
-                    client,
-                    serial,
-                    operation,
-                },
-                _,
-            ) => self.record_call(*client, *serial, operation),
-            (EventKind::Returned { client, .. }, _) => drop(self.writes.remove(client)),
-            (&EventKind::RequestDelivered { client, serial, .. }, _) => {
+        match &event.kind {
+            EventKind::Called {
+                client,
+                serial,
+                operation,
+            } => self.record_call(*client, *serial, operation),
+            EventKind::Returned { client, .. } => {
+                self.writes.remove(client);
+            }
+            &EventKind::RequestDelivered { client, serial, .. } => {
                 self.delivered = Some(Delivery {
                     event: event.id,
                     client,
                     serial,
                 });
             }
-            (EventKind::Proposed { .. }, Some(leader)) => self.record_proposal(leader, event.cause),
-            (
-                EventKind::Answered {
-                    client, serial, result, ..
-                },
-                Some(server),
-            ) => {
+            EventKind::Because(Reason::QuorumLost { .. }) => self.has_lost_quorum = true,
+            EventKind::Because(Reason::ConfigurationInForce { .. }) => self.reconfigured = event.server,
+            _ => {
+                if let Some(server) = event.server {
+                    self.record_on_server(server, event);
+                }
+            }
+        }
+    }
+
+    fn record_on_server(&mut self, server: NodeId, event: &Event) {
+        match &event.kind {
+            EventKind::Proposed { .. } => self.record_proposal(server, event.cause),
+            EventKind::Answered {
+                client, serial, result, ..
+            } => {
                 if let Some(write) = self.writes.get_mut(client).filter(|write| write.serial == *serial) {
                     write.record_answer(server, result);
                 }
             }
-            (EventKind::Sent { .. }, Some(server)) => drop(self.silences.remove(&server)),
-            (EventKind::Started { .. } | EventKind::Because(Reason::Elected { .. }), Some(server)) => {
+            EventKind::Sent { .. } => {
+                self.silences.remove(&server);
+            }
+            EventKind::Started { .. } | EventKind::Because(Reason::Elected { .. }) => {
                 self.silences.remove(&server);
                 for write in self.writes.values_mut() {
                     write.appended_by.take_if(|by| *by == server);
                     write.refusals = None;
                 }
             }
-            (EventKind::Because(Reason::EntriesAccepted { appended: 1.., .. }), Some(server)) => {
+            EventKind::Because(Reason::EntriesAccepted { appended: 1.., .. }) => {
                 let silence = self.silences.entry(server).or_insert(Silence {
                     first_accepted_at: event.at,
                     last_accepted_at: event.at,
                 });
                 silence.last_accepted_at = event.at;
             }
-            (EventKind::Because(Reason::QuorumLost { .. }), _) => self.has_lost_quorum = true,
-            (EventKind::Because(Reason::ConfigurationInForce { .. }), server) => self.reconfigured = server,
             _ => (),
         }
     }
@@ -166,11 +174,14 @@ impl WaitChecker {
 
         // Among the writes that this leader has refused, the larger ones have been overtaken. The others start over.
         for write in self.writes.values_mut() {
-            write
-                .refusals
-                .take_if(|refusals| refusals.leader == leader && bytes >= write.bytes);
-            if let Some(refusals) = &mut write.refusals {
-                refusals.is_overtaken |= refusals.leader == leader;
+            if let Some(refusals) = &mut write.refusals
+                && refusals.leader == leader
+            {
+                if write.bytes > bytes {
+                    refusals.is_overtaken = true;
+                } else {
+                    write.refusals = None;
+                }
             }
         }
     }

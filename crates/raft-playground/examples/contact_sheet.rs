@@ -14,7 +14,7 @@ use playground_text::Lang;
 use raft_playground::clip::{Clip, Look};
 use raft_playground::model::Highlight;
 use raft_playground::palette::Theme;
-use raft_playground::picture::svg::Colors;
+use raft_playground::picture::svg::{Colors, Element};
 use raft_playground::picture::{Arrangement, Still};
 use raft_playground::session::{Action, Session};
 use raft_playground::view::{Layers, ScenarioRun, library};
@@ -130,7 +130,49 @@ fn all_examples(seed: u64, lang: Lang) -> Vec<(String, Session)> {
 }
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let matches = Command::new("contact_sheet")
+    let matches = command_line().get_matches();
+    let folder: &PathBuf = matches.get_one("FOLDER").expect("clap requires it");
+    let styles: Vec<&String> = matches.get_many("STYLE").unwrap_or_default().collect();
+    let has = |word: &str| styles.iter().any(|style| *style == word);
+    let lang = if has("zh") { Lang::Zh } else { Lang::En };
+    let theme = if has("dark") { Theme::Dark } else { Theme::Light };
+    let mut pages = SIZES
+        .map(|_| String::from("<!doctype html><meta charset=utf-8><body style='display:flex;flex-wrap:wrap;gap:8px'>"));
+    let seed: Option<u64> = matches.get_one("seed").copied();
+    let sessions = if has("sequence") {
+        all_examples(seed.unwrap_or(0), lang)
+    } else if let Some(seed) = seed {
+        random_stops(seed, lang)
+    } else {
+        chosen_moments(lang)?
+    };
+
+    for (caption, mut session) in sessions {
+        let layers = session.scene().presentation().layers.unwrap_or(Layers::DEFAULT);
+        let style = Style { lang, theme, layers };
+        for (page, (_, size)) in pages.iter_mut().zip(SIZES) {
+            let picture = if has("sequence") {
+                draw_sequence(&mut session, size.0, style)
+            } else {
+                draw_ring(&mut session, size, style)
+            };
+            let (width, _) = size;
+            let caption = caption.replace('<', "&lt;");
+            write!(
+                page,
+                "<div style='width:{width}px;font:13px sans-serif'>{picture}<br>{caption}</div>"
+            )?;
+        }
+    }
+    fs::create_dir_all(folder)?;
+    for (page, (name, _)) in pages.iter().zip(SIZES) {
+        fs::write(folder.join(format!("{name}.html")), page)?;
+    }
+    Ok(())
+}
+
+fn command_line() -> Command {
+    Command::new("contact_sheet")
         .arg(
             Arg::new("FOLDER")
                 .required(true)
@@ -150,52 +192,35 @@ fn main() -> Result<(), Box<dyn Error>> {
                 .value_parser(value_parser!(u64))
                 .help("Draw random stops of the examples instead"),
         )
-        .get_matches();
-    let folder: &PathBuf = matches.get_one("FOLDER").expect("clap requires it");
-    let styles: Vec<&String> = matches.get_many("STYLE").unwrap_or_default().collect();
-    let has = |word: &str| styles.iter().any(|style| *style == word);
-    let lang = if has("zh") { Lang::Zh } else { Lang::En };
-    let theme = if has("dark") { Theme::Dark } else { Theme::Light };
-    let mut pages = SIZES
-        .map(|_| String::from("<!doctype html><meta charset=utf-8><body style='display:flex;flex-wrap:wrap;gap:8px'>"));
-    let sessions = match matches.get_one("seed").copied() {
-        seed if has("sequence") => all_examples(seed.unwrap_or(0), lang),
-        Some(seed) => random_stops(seed, lang),
-        None => chosen_moments(lang)?,
+}
+
+#[derive(Clone, Copy)]
+struct Style {
+    lang: Lang,
+    theme: Theme,
+    layers: Layers,
+}
+
+fn draw_sequence(session: &mut Session, width: f64, style: Style) -> Element {
+    let Style { lang, theme, layers } = style;
+    let look = Look {
+        width: Some(width),
+        theme,
+        layers,
+        ..Look::default()
     };
-    for (caption, mut session) in sessions {
-        let layers = session.scene().presentation().layers.unwrap_or(Layers::DEFAULT);
-        for (page, (_, size)) in pages.iter_mut().zip(SIZES) {
-            let picture = if has("sequence") {
-                let look = Look {
-                    width: Some(size.0),
-                    theme,
-                    layers,
-                    ..Look::default()
-                };
-                Clip::of_moment(&mut session, lang).sequence(None, &look)
-            } else {
-                let still = Still {
-                    size,
-                    highlight: Highlight::default(),
-                    arrangement: Arrangement::RingOnly,
-                    colors: Colors::Fixed(theme),
-                    layers,
-                    locale: lang.into(),
-                };
-                still.draw(&session.scene(), session.now_us())
-            };
-            let (width, _) = size;
-            let caption = caption.replace('<', "&lt;");
-            write!(
-                page,
-                "<div style='width:{width}px;font:13px sans-serif'>{picture}<br>{caption}</div>"
-            )?;
-        }
-    }
-    fs::create_dir_all(folder)?;
-    for (page, (name, _)) in pages.iter().zip(SIZES) {
-        fs::write(folder.join(format!("{name}.html")), page)?;
-    }
-    Ok(())
+    Clip::of_moment(session, lang).sequence(None, &look)
+}
+
+fn draw_ring(session: &mut Session, size: (f64, f64), style: Style) -> Element {
+    let Style { lang, theme, layers } = style;
+    let still = Still {
+        size,
+        highlight: Highlight::default(),
+        arrangement: Arrangement::RingOnly,
+        colors: Colors::Fixed(theme),
+        layers,
+        locale: lang.into(),
+    };
+    still.draw(&session.scene(), session.now_us())
 }

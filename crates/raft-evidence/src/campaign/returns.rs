@@ -153,26 +153,32 @@ impl Campaign {
         }
 
         for _ in 0..self.random.between(0, 3) {
-            match self.random.between(0, 3) {
-                0 => self.write_for_up_to(500 * MS)?,
-                1 => self.maybe_take_snapshot(),
-                2 => {
-                    let id = NodeId(self.random.between(1, Config::SERVERS_MAX));
-                    if id != absent {
-                        self.change_and_wait(Change::AddVoter(id))?;
-                    }
-                }
-                _ => {
-                    let to = self.random_server();
-                    self.issue(Command::TransferLeadership { to });
-                    self.advance_us(500 * MS)?;
-                }
-            }
+            self.make_random_change(absent)?;
         }
 
         if is_removed && flip_coin(&mut self.random) && may_lose_disk(&self.world, absent) {
             self.issue(Command::EraseDisk { server: absent });
             self.change_and_wait(Change::AddVoter(absent))?;
+        }
+        Ok(())
+    }
+
+    /// Writes, takes a snapshot, adds a voter other than `absent`, or transfers leadership.
+    fn make_random_change(&mut self, absent: NodeId) -> PhaseResult {
+        match self.random.between(0, 3) {
+            0 => self.write_for_up_to(500 * MS)?,
+            1 => self.maybe_take_snapshot(),
+            2 => {
+                let id = NodeId(self.random.between(1, Config::SERVERS_MAX));
+                if id != absent {
+                    self.change_and_wait(Change::AddVoter(id))?;
+                }
+            }
+            _ => {
+                let to = self.random_server();
+                self.issue(Command::TransferLeadership { to });
+                self.advance_us(500 * MS)?;
+            }
         }
         Ok(())
     }

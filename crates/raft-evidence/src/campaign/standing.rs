@@ -84,22 +84,7 @@ impl Campaign {
         let tolerates_any_fault = self.tolerates_any_fault();
         let ids: Vec<NodeId> = self.world.servers().iter().map(Server::id).collect();
 
-        // Take random servers out of the healthy set, as long as it keeps a majority.
-        let mut healthy = find_group(&self.world, &self.configuration_in_force());
-        let tries = if tolerates_any_fault {
-            self.random.between(0, ids.len() as u64)
-        } else {
-            1
-        };
-        for _ in 0..tries {
-            let server = ids[pick_index(&mut self.random, ids.len())];
-            let is_leader = self.world.leader() == Some(server);
-            let others: BTreeSet<NodeId> = healthy.iter().copied().filter(|&id| id != server).collect();
-            if has_majority(&self.configuration_in_force(), &others) && (tolerates_any_fault || !is_leader) {
-                healthy = others;
-            }
-        }
-
+        let healthy = self.choose_healthy(&ids);
         for &server in ids.iter().filter(|id| !healthy.contains(id)) {
             let fault = StandingFault::draw(&mut self.random, tolerates_any_fault);
             self.add_fault(server, &ids, fault);
@@ -113,6 +98,26 @@ impl Campaign {
             self.issue(Command::Crash { server });
             self.issue(Command::Restart { server });
         }
+    }
+
+    /// Chooses the servers that stay healthy. Random servers leave the working group, as long as it keeps a majority.
+    fn choose_healthy(&mut self, ids: &[NodeId]) -> BTreeSet<NodeId> {
+        let tolerates_any_fault = self.tolerates_any_fault();
+        let mut healthy = find_group(&self.world, &self.configuration_in_force());
+        let tries = if tolerates_any_fault {
+            self.random.between(0, ids.len() as u64)
+        } else {
+            1
+        };
+        for _ in 0..tries {
+            let server = ids[pick_index(&mut self.random, ids.len())];
+            let may_fail = tolerates_any_fault || self.world.leader() != Some(server);
+            let others: BTreeSet<NodeId> = healthy.iter().copied().filter(|&id| id != server).collect();
+            if has_majority(&self.configuration_in_force(), &others) && may_fail {
+                healthy = others;
+            }
+        }
+        healthy
     }
 
     fn add_fault(&mut self, server: NodeId, ids: &[NodeId], fault: StandingFault) {

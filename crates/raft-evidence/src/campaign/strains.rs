@@ -110,15 +110,19 @@ impl Campaign {
         // find the leader among many removed servers.
         while (!has_asked || self.is_waiting(large_writer)) && self.world.now() < deadline {
             if !has_asked && self.world.now() >= asks_at {
-                self.values_written += 1;
-                let value = format!("{:0width$}", self.values_written, width = LARGE_BYTES as usize);
-                self.issue(Command::put(large_writer, "a", value).to(leader));
+                self.write_large_value(large_writer, leader);
                 has_asked = true;
             }
             self.write_with_an_idle_client(leader, Some(large_writer));
             self.advance_us(10 * MS)?;
         }
         Ok(())
+    }
+
+    fn write_large_value(&mut self, writer: ClientId, leader: NodeId) {
+        self.values_written += 1;
+        let value = format!("{:0width$}", self.values_written, width = LARGE_BYTES as usize);
+        self.issue(Command::put(writer, "a", value).to(leader));
     }
 
     /// The leader is cut off with a write that it cannot commit, until the others have had time to elect another one.
@@ -143,23 +147,27 @@ impl Campaign {
         };
         self.issue(Command::SetDisk { server: None, disk });
         self.write_with_an_idle_client(leader, None);
-
-        // Wait up to 30 ms for the leader to send entries, and drop those messages.
-        for _ in 0..30 {
-            self.advance_us(MS)?;
-            let messages = entries_in_flight(&self.world);
-            for &message in &messages {
-                self.issue(Command::Drop { message });
-            }
-            if !messages.is_empty() {
-                break;
-            }
-        }
+        self.drop_next_entries()?;
 
         // Keep writing, a little more often than the leader sends heartbeats.
         for _ in 0..12 {
             self.write_with_an_idle_client(leader, None);
             self.advance_us(70 * MS)?;
+        }
+        Ok(())
+    }
+
+    /// Waits up to 30 ms for the leader to send entries, and drops those messages.
+    fn drop_next_entries(&mut self) -> PhaseResult {
+        for _ in 0..30 {
+            self.advance_us(MS)?;
+            let messages = entries_in_flight(&self.world);
+            if !messages.is_empty() {
+                for message in messages {
+                    self.issue(Command::Drop { message });
+                }
+                break;
+            }
         }
         Ok(())
     }

@@ -86,16 +86,7 @@ impl LivenessChecker {
         let is_in_group = self.group.contains(&server);
         let is_removed = self.leadership.was_led && is_in_group && !self.membership.is_member(world, server);
 
-        // The leader normally tells a removed server of its removal. The server can miss that message if it was away,
-        // if the leader has changed, or if the leader has compacted entries that the server lacks. In those cases its
-        // timeout is expected: it learns of the removal by campaigning.
-        let was_away = self
-            .membership
-            .removed_at
-            .get(&server)
-            .is_some_and(|&index| index <= self.unsettled_until);
-        let has_new_leader = self.leadership.leader.is_none_or(|(_, term)| term.next() != next_term);
-        let is_expected = is_removed && (was_away || has_new_leader || is_behind_leaders_snapshot(world, server));
+        let is_expected = is_removed && self.may_have_missed_removal(server, next_term, world);
         if self.leadership.is_led && (is_in_group || has_raised_term) && !is_expected {
             return Err(Outage::NeedlessTimeout);
         }
@@ -112,6 +103,19 @@ impl LivenessChecker {
             count_campaign(&mut self.leadership.campaigns, server)?;
         }
         Ok(())
+    }
+
+    /// The leader normally tells a removed server of its removal. The server can miss that message if it was away, if
+    /// the leader has changed, or if the leader has compacted entries that the server lacks. It then learns of the
+    /// removal by campaigning.
+    fn may_have_missed_removal(&self, server: NodeId, next_term: Term, world: &World) -> bool {
+        let was_away = self
+            .membership
+            .removed_at
+            .get(&server)
+            .is_some_and(|&index| index <= self.unsettled_until);
+        let has_new_leader = self.leadership.leader.is_none_or(|(_, term)| term.next() != next_term);
+        was_away || has_new_leader || is_behind_leaders_snapshot(world, server)
     }
 
     /// Checks a removed server that may have been away. It campaigns until it asks a server that knows of the removal.
@@ -135,18 +139,19 @@ impl LivenessChecker {
 
     /// Checks that a term which a removed server has started deposes no leader, unless Raft requires that.
     fn check_higher_term(&mut self, server: NodeId, mine: Term, theirs: Term, world: &World) -> Result<(), Outage> {
-        // Did a removed server start the term? If so, does this server lack the entry that removed it, or has it been
-        // added again since?
-        let last_index = world.server(server).map(|server| server.log().last_index());
-        let mut is_removed_term = false;
-        let mut lacks_removal = false;
-        let mut is_added_again = false;
-        for (_, removed) in self.leadership.removed_terms.iter().filter(|(term, _)| *term == theirs) {
-            is_removed_term = true;
-            // Without a committed removal the right side is `None`, and the comparison is false.
-            lacks_removal |= last_index < self.membership.removed_at.get(removed).copied();
-            is_added_again |= self.membership.is_member(world, *removed);
+        let removed_terms = self.leadership.removed_terms.iter();
+        let starters: Vec<NodeId> = removed_terms
+            .filter(|&&(term, _)| term == theirs)
+            .map(|&(_, removed)| removed)
+            .collect();
+        if starters.is_empty() {
+            return Ok(());
         }
+
+        let last_index = world.server(server).map(|server| server.log().last_index());
+        let mut removals = starters.iter().filter_map(|id| self.membership.removed_at.get(id));
+        let lacks_removal = removals.any(|&index| last_index < Some(index));
+        let is_added_again = starters.iter().any(|&id| self.membership.is_member(world, id));
 
         // A member must pass on the term of a server that is a member too, as far as it knows (§5.1).
         if is_added_again || (lacks_removal && self.membership.is_member(world, server)) {
@@ -157,7 +162,7 @@ impl LivenessChecker {
         if lacks_removal {
             self.leadership.removed_terms.push((theirs, server));
         }
-        if is_removed_term && self.leadership.leader == Some((server, mine)) {
+        if self.leadership.leader == Some((server, mine)) {
             return Err(Outage::RemovedDeposes);
         }
         Ok(())

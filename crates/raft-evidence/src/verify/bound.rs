@@ -116,28 +116,14 @@ impl Bound {
         disk.hard_state.current_term = terms.max().unwrap_or_default();
         disk
     }
-}
 
-impl fmt::Display for Bound {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Bound {
-            servers,
-            voters,
-            timeouts,
-            heartbeats,
-            crashes,
-            ..
-        } = self;
-        write!(f, "{servers} servers")?;
-        if voters < servers {
-            write!(f, " (initially {voters} of them voters)")?;
-        }
-        write!(f, ", {}", count(*timeouts, "election timeout", "election timeouts"))?;
+    fn write_event_limits(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, ", {}", count(self.timeouts, "election timeout", "election timeouts"))?;
         if self.campaigners < self.servers {
             write!(f, " (on servers 1 to {})", self.campaigners)?;
         }
-        write!(f, ", {}", count(*heartbeats, "heartbeat", "heartbeats"))?;
-        write!(f, ", {}", count(*crashes, "crash", "crashes"))?;
+        write!(f, ", {}", count(self.heartbeats, "heartbeat", "heartbeats"))?;
+        write!(f, ", {}", count(self.crashes, "crash", "crashes"))?;
         if self.compactions > 0 {
             write!(
                 f,
@@ -148,11 +134,10 @@ impl fmt::Display for Bound {
         for request in &self.requests {
             write!(f, ", {request}")?;
         }
-        f.write_str(if self.slow_disks {
-            "; writes take time and are lost in crashes"
-        } else {
-            "; writes are durable immediately"
-        })?;
+        Ok(())
+    }
+
+    fn write_initial_state(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(start) = self.start {
             write!(f, "; at the start, servers 1 to {} have elected S1", start.servers)?;
         }
@@ -165,11 +150,28 @@ impl fmt::Display for Bound {
     }
 }
 
-fn count(count: u8, one: &str, many: &str) -> String {
-    match count {
+impl fmt::Display for Bound {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Bound { servers, voters, .. } = self;
+        write!(f, "{servers} servers")?;
+        if voters < servers {
+            write!(f, " (initially {voters} of them voters)")?;
+        }
+        self.write_event_limits(f)?;
+        f.write_str(if self.slow_disks {
+            "; writes take time and are lost in crashes"
+        } else {
+            "; writes are durable immediately"
+        })?;
+        self.write_initial_state(f)
+    }
+}
+
+fn count(number: u8, one: &str, many: &str) -> String {
+    match number {
         0 => format!("no {many}"),
         1 => format!("one {one}"),
-        _ => format!("{count} {many}"),
+        _ => format!("{number} {many}"),
     }
 }
 

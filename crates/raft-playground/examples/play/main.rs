@@ -31,8 +31,7 @@ struct Options {
 
 fn main() -> ExitCode {
     play(&options()).unwrap_or_else(|message| {
-        // Write errors are ignored throughout, because a closed pipe must not cause a panic.
-        let _ = writeln!(std::io::stderr(), "{}", escaped(&message));
+        warn(&message);
         ExitCode::from(2)
     })
 }
@@ -69,11 +68,8 @@ fn play(options: &Options) -> Result<ExitCode, String> {
         names: presentation.names,
     };
     if decoded.is_guess {
-        let note = format!(
-            "{file}: {}",
-            problems::guessed_encoding(&decoded.encoding).text(Lang::En)
-        );
-        let _ = writeln!(std::io::stderr(), "{}", escaped(&note));
+        let note = problems::guessed_encoding(&decoded.encoding).text(Lang::En);
+        warn(&format!("{file}: {note}"));
     }
 
     if options.all_rules {
@@ -83,12 +79,10 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     let mut attempts = Attempts::new(scenario.clone());
     let play = attempts.play();
     if let Some(note) = attempts.note() {
-        let _ = writeln!(std::io::stderr(), "{}: {}", escaped(file), escaped(&note.text(locale)));
+        warn(&format!("{file}: {}", note.text(locale)));
     }
     if let Some(trace_file) = &options.trace {
-        let mut trace = String::new();
-        play.recording.write_trace(play.end, |_, lines| trace += lines);
-        std::fs::write(trace_file, trace).map_err(|error| format!("cannot write {trace_file}: {error}"))?;
+        write_trace(&play, trace_file)?;
     }
 
     if options.search.is_some() && scenario.puzzle.is_none() {
@@ -110,19 +104,26 @@ fn play(options: &Options) -> Result<ExitCode, String> {
         if let Some(puzzle) = &scenario.puzzle {
             report::omissions(puzzle, &mut out);
         }
-        links(
-            options,
-            &decoded.text,
-            &play,
-            findings.as_ref().zip(scenario.puzzle.as_ref()),
-            &mut out,
-        );
+        let search = findings.as_ref().zip(scenario.puzzle.as_ref());
+        links(options, &decoded.text, &play, search, &mut out);
     }
+    // A closed pipe is not an error.
     let _ = std::io::stdout().write_all(escaped(&out).as_bytes());
 
     // A shortcut solves the puzzle in fewer moves than its author did, or without the intended idea.
     let has_shortcut = findings.is_some_and(|findings| findings.shorter.or(findings.around).is_some());
     Ok(ExitCode::from(u8::from(has_shortcut || !play.failures.is_empty())))
+}
+
+/// Prints a line to standard error. Unlike `eprintln!`, it does not panic if the pipe is closed.
+fn warn(message: &str) {
+    let _ = writeln!(std::io::stderr(), "{}", escaped(message));
+}
+
+fn write_trace(play: &Play, trace_file: &str) -> Result<(), String> {
+    let mut trace = String::new();
+    play.recording.write_trace(play.end, |_, lines| trace += lines);
+    std::fs::write(trace_file, trace).map_err(|error| format!("cannot write {trace_file}: {error}"))
 }
 
 /// Adds the link that shows the scenario with this `text`, and the links to what a search has found.

@@ -84,17 +84,18 @@ impl Clip {
             timeout_us: session.world().settings().election_timeout_us_min,
         };
         let scene = session.scene();
-        clip.default_range = match scene.example.as_ref().zip(clip.example.as_ref()) {
-            Some(_) if clip.stops.is_empty() => clip.script_range(&script),
-            Some((open, _)) => clip.example_range(&script, open.reached),
-            None => clip.last_action_range(&script, now),
+        let (Some(open), Some(_)) = (&scene.example, &clip.example) else {
+            clip.default_range = clip.last_action_range(&script, now);
+            return clip;
         };
 
+        clip.default_range = if clip.stops.is_empty() {
+            clip.script_range(&script)
+        } else {
+            clip.example_range(&script, open.reached)
+        };
         // Leave out whatever happens before the example's start.
-        if let Some(open) = &scene.example
-            && clip.example.is_some()
-            && clip.default_range.contains(&open.example.start_us)
-        {
+        if clip.default_range.contains(&open.example.start_us) {
             clip.default_range = open.example.start_us..=*clip.default_range.end();
         }
         clip
@@ -254,15 +255,7 @@ impl Clip {
     pub fn link(&mut self, range: &Range) -> Option<LinkTarget> {
         let from = *range.start();
         if let Some(example) = self.example.as_ref().filter(|example| !example.id.is_empty()) {
-            // Links count stops from 1, and name the stop at or before the start.
-            // For stops at 10 and 20 ms, a start at 20 ms gives step 2, and one at 15 ms gives step 1 and the time.
-            let before = example.stops.iter().take_while(|stop| stop.us < from).count();
-            let is_at_stop = example.stops.get(before).is_some_and(|stop| stop.us == from);
-            return Some(LinkTarget::Example {
-                id: Rc::clone(&example.id),
-                step: (before + usize::from(is_at_stop)).max(1),
-                us: (!is_at_stop && before > 0).then_some(from),
-            });
+            return Some(link_into_example(example, from));
         }
         self.player.go_to_position(Position::at(from.saturating_sub(1)));
         self.player
@@ -302,6 +295,18 @@ impl Clip {
             highlight: look.highlight.clone(),
             locale: self.locale,
         }
+    }
+}
+
+fn link_into_example(example: &Example, start_us: u64) -> LinkTarget {
+    // Links count stops from 1, and name the stop at or before the start.
+    // For stops at 10 and 20 ms, a start at 20 ms gives step 2, and one at 15 ms gives step 1 and the time.
+    let before = example.stops.iter().take_while(|stop| stop.us < start_us).count();
+    let is_at_stop = example.stops.get(before).is_some_and(|stop| stop.us == start_us);
+    LinkTarget::Example {
+        id: Rc::clone(&example.id),
+        step: (before + usize::from(is_at_stop)).max(1),
+        us: (!is_at_stop && before > 0).then_some(start_us),
     }
 }
 

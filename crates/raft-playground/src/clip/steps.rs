@@ -13,7 +13,7 @@ use super::{Clip, Range};
 use crate::model::example::Stop;
 use crate::model::prose::{self, Span};
 use crate::model::trace::TraceViolation;
-use crate::model::{Story, StoryKind};
+use crate::model::{Scene, Story, StoryKind};
 use crate::picture::{Picture, Still};
 use crate::session::Position;
 use crate::view::Layers;
@@ -225,40 +225,32 @@ impl Clip {
         let mut us = *range.end();
         for _ in 0..SCENES_MAX {
             let scene = self.scene_at(Position::at(us));
-            // The automatic clients' writes would drown out everything else. Only the reader's clients have lines of
-            // their own.
-            let is_workload = |line: &Story| {
-                scene.cluster.writes_per_second > 0 && matches!(line.kind, StoryKind::Appended | StoryKind::Committed)
-            };
-            let is_wanted =
-                |line: &&Story| line.kind.is_important() && range.contains(&line.at_us) && !is_workload(line);
             // Successive scenes can overlap, so take only the lines that are older than those collected so far.
             let oldest_event = lines.last().map_or(u64::MAX, |oldest| oldest.event);
-            lines.extend(
-                scene
-                    .story
-                    .iter()
-                    .filter(is_wanted)
-                    .filter(|line| line.event < oldest_event)
-                    .cloned(),
-            );
+            let unread = scene.story.iter().filter(|line| line.event < oldest_event);
+            let wanted = unread.filter(|line| range.contains(&line.at_us) && deserves_caption(line, &scene));
+            lines.extend(wanted.cloned());
 
-            match scene.story.last() {
-                // Other lines may have the same time as the oldest one, so read that time again unless doing so makes
-                // no progress.
-                Some(oldest) if oldest.at_us >= *range.start() && us > 0 && lines.len() < count => {
-                    us = oldest.at_us.min(us - 1);
-                }
-                _ => break,
-            }
+            let Some(oldest) = scene.story.last() else { break };
+            let covers_range = oldest.at_us < *range.start() || us == 0;
             let is_start_of_story = scene.story_before == 0 && scene.story.len() == 1;
-            if is_start_of_story {
+            if covers_range || is_start_of_story || lines.len() >= count {
                 break;
             }
+            // Other lines may have the same time as the oldest one, so read that time again unless doing so makes no
+            // progress.
+            us = oldest.at_us.min(us - 1);
         }
         lines.reverse();
         lines
     }
+}
+
+fn deserves_caption(line: &Story, scene: &Scene) -> bool {
+    // The automatic clients' writes would drown out everything else. Only the reader's clients have lines of their own.
+    let is_workload =
+        scene.cluster.writes_per_second > 0 && matches!(line.kind, StoryKind::Appended | StoryKind::Committed);
+    line.kind.is_important() && !is_workload
 }
 
 /// Shortens the lines between two stops. Keeps the first line, which replaces the earlier stop's caption, the last

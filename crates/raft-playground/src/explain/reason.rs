@@ -50,7 +50,18 @@ pub(crate) fn why(timeline: &Timeline, narrator: &Narrator, event: u64, server: 
         // An acknowledgment does not always lead to another message.
         Reason::FollowerMatched { .. } if is_decision_itself => return None,
         Reason::HeartbeatDue => (why_at_heartbeat(timeline, EventId(event)), Paper("5.2")),
+        // The reason is about the ignored message, not about this reply to it.
+        Reason::Ignored { from, .. } if !is_decision_itself => {
+            let (why, section) = explain_decision()?;
+            (reasons::answers_ignored(from.0, why), section)
+        }
+        _ => usual_sentence(&reason).or_else(explain_decision)?,
+    })
+}
 
+/// Why a decision leads to a message, for the decisions whose sentence does not depend on the circumstances.
+fn usual_sentence(reason: &Reason) -> Option<(Text, Section)> {
+    Some(match reason {
         Reason::Appended { .. } => (reasons::new_entry(), Paper("5.3")),
         Reason::EntriesAccepted { matched, .. } => (reasons::log_matches(matched.0), Paper("5.3")),
         Reason::FollowerMatched { from, matched } => (reasons::follower_acknowledged(from.0, matched.0), Paper("5.3")),
@@ -65,12 +76,7 @@ pub(crate) fn why(timeline: &Timeline, narrator: &Narrator, event: u64, server: 
         Reason::SnapshotInstalled { last, .. } => (reasons::log_matches(last.index.0), Paper("7")),
         Reason::TransferBegan { to } | TimeoutNowSent { to } => (reasons::hands_over(to.0), Dissertation("3.10")),
         ReadIndexStarted { .. } => (reasons::read_waits(), Paper("8")),
-        // The reason is about the ignored message, not about this reply to it.
-        Reason::Ignored { from, .. } if !is_decision_itself => {
-            let (why, section) = explain_decision()?;
-            (reasons::answers_ignored(from.0, why), section)
-        }
-        _ => explain_decision()?,
+        _ => return None,
     })
 }
 

@@ -27,43 +27,58 @@ pub fn headline(scene: &Scene, layers: Layers) -> Headline {
         return news_headline(scene, layers);
     }
 
-    let pending = situation.main_write().filter(|write| !write.is_committed());
-    let (main, consequence) = match (situation.shortage, &situation.leaders[..]) {
-        (Some(Shortage::AllDown), _) => (words::all_down(), Some(words::disks_remain())),
-        (Some(Shortage::TooFewRunning), _) => (words::too_few(), Some(words::bring_one_back())),
-        (Some(Shortage::Disconnected), _) => (words::no_side(), Some(words::heal_to_go_on())),
-        // A stalled disk can block every election, so it matters more than a pending write.
-        (None, []) if !situation.stalled.is_empty() => {
-            return Headline {
-                main: describe_election(situation),
-                detail: Some(words::cannot_save_votes(names(&situation.stalled))),
-            };
+    let (main, consequence) = if let Some(shortage) = situation.shortage {
+        describe_shortage(shortage)
+    } else {
+        match &situation.leaders[..] {
+            // A stalled disk can block every election, so it matters more than a pending write.
+            [] if !situation.stalled.is_empty() => return stalled_election_headline(situation),
+            [] => (describe_election(situation), down_names(situation).map(words::down)),
+            [leader] if leader.standing == Standing::Sound => return sound_leader_headline(situation, leader, layers),
+            [new, old, ..] if new.standing == Standing::Sound => describe_two_leaders(new, old),
+            [leader, ..] => describe_troubled_leader(situation, leader),
         }
-        (None, []) => (describe_election(situation), down_names(situation).map(words::down)),
-        (None, [leader]) if leader.standing == Standing::Sound => {
-            return sound_leader_headline(situation, leader, layers);
-        }
-        (None, [new, old, ..]) if new.standing == Standing::Sound => match old.standing {
-            Standing::CutOff if !old.hears_newer_leader => (words::split(new.server, old.server), accepts_in_vain(old)),
-            _ => (
-                words::has_not_heard(new.server, old.server),
-                Some(words::will_step_down(old.server)),
-            ),
-        },
-        (None, [leader, ..]) => describe_troubled_leader(situation, leader),
     };
+    let detail = describe_affected_write(situation, layers).or(consequence);
+    Headline { main, detail }
+}
 
-    // The old leader's log still shows a write that the client has since taken elsewhere.
-    let retried = match situation.main_write() {
-        Some(write) if situation.leaders.len() > 1 => describe_detour(write, layers),
-        _ => None,
-    };
+fn stalled_election_headline(situation: &Situation) -> Headline {
     Headline {
-        main,
-        detail: pending
-            .map(|write| describe_fate(write, layers))
-            .or(retried)
-            .or(consequence),
+        main: describe_election(situation),
+        detail: Some(words::cannot_save_votes(names(&situation.stalled))),
+    }
+}
+
+fn describe_shortage(shortage: Shortage) -> (Text, Option<Text>) {
+    match shortage {
+        Shortage::AllDown => (words::all_down(), Some(words::disks_remain())),
+        Shortage::TooFewRunning => (words::too_few(), Some(words::bring_one_back())),
+        Shortage::Disconnected => (words::no_side(), Some(words::heal_to_go_on())),
+    }
+}
+
+fn describe_two_leaders(new: &Leader, old: &Leader) -> (Text, Option<Text>) {
+    if old.standing == Standing::CutOff && !old.hears_newer_leader {
+        (words::split(new.server, old.server), accepts_in_vain(old))
+    } else {
+        (
+            words::has_not_heard(new.server, old.server),
+            Some(words::will_step_down(old.server)),
+        )
+    }
+}
+
+/// Describes the user's write, if the cluster's trouble affects it.
+fn describe_affected_write(situation: &Situation, layers: Layers) -> Option<Text> {
+    let write = situation.main_write()?;
+    if !write.is_committed() {
+        Some(describe_fate(write, layers))
+    } else if situation.leaders.len() > 1 {
+        // The old leader's log still shows a write that the client has since taken elsewhere.
+        describe_detour(write, layers)
+    } else {
+        None
     }
 }
 

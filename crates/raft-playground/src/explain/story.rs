@@ -83,14 +83,26 @@ impl StateBefore {
         self.roles
             .extend(servers.map(|server| (server.id(), flight::role(server))));
 
+        self.update_configurations(timeline);
+        self.update_faults(timeline);
+
+        self.ballots.clear();
+        self.ballots.extend(world.running_nodes().filter_map(Ballot::of));
+        self.update_calls(timeline);
+    }
+
+    fn update_configurations(&mut self, timeline: &Timeline) {
+        let world = timeline.world();
         let current = || world.running_nodes().map(|node| (node.id(), node.configuration()));
         if !current().eq(self.configurations.iter().map(|(id, members)| (*id, members))) {
             self.configurations = current().map(|(id, members)| (id, members.clone())).collect();
         }
+    }
 
+    fn update_faults(&mut self, timeline: &Timeline) {
         self.stalled_disks.clear();
         self.drifting_clocks.clear();
-        for server in world.servers() {
+        for server in timeline.world().servers() {
             if server.disk().is_stalled() {
                 self.stalled_disks.push(server.id());
             }
@@ -98,10 +110,10 @@ impl StateBefore {
                 self.drifting_clocks.push(server.id());
             }
         }
+    }
 
-        self.ballots.clear();
-        self.ballots.extend(world.running_nodes().filter_map(Ballot::of));
-
+    fn update_calls(&mut self, timeline: &Timeline) {
+        let world = timeline.world();
         let known = self.calls.iter().map(|(client, serial, _)| (*client, *serial));
         if !known.eq(world.calls().map(|(client, serial, _)| (client, serial))) {
             self.calls.clear();
@@ -239,20 +251,20 @@ impl Narrator {
             return last.is_some_and(|line| line.story.what == story.what);
         }
 
+        let is_same = |line: &StoryLine| (&line.story.what, &line.story.why) == (&story.what, &story.why);
+        // The same disabled rule can affect every heartbeat.
+        let is_heartbeat = matches!(
+            event.kind,
+            EventKind::Because(Reason::EntriesAccepted { appended: 0, .. })
+        );
+        if is_heartbeat && story.missing_rule.is_some() {
+            return actor_lines.next().is_some_and(is_same);
+        }
+
         let is_on_cut_link = match (&event.kind, event.server) {
             (EventKind::Lost { from, .. }, Some(to)) => timeline.world().network().is_cut(*from, to),
             _ => false,
         };
-        let is_same = |line: &StoryLine| (&line.story.what, &line.story.why) == (&story.what, &story.why);
-        // The same disabled rule can affect every heartbeat.
-        if story.missing_rule.is_some()
-            && matches!(
-                event.kind,
-                EventKind::Because(Reason::EntriesAccepted { appended: 0, .. })
-            )
-        {
-            return actor_lines.next().is_some_and(is_same);
-        }
         is_on_cut_link && actor_lines.take(LINES_SHOWN).any(is_same)
     }
 }

@@ -11,6 +11,10 @@ use crate::model::LinkView;
 
 /// The number of straight segments that approximate a wall when it is intersected with a link.
 const PIECES: u32 = 12;
+/// Where a wall's control points are, as a share of the way from its gaps to the hub.
+const WALL_BEND: f64 = 0.7;
+/// Where a barrier is that cannot be in the middle of its link, as a share of the link's length.
+const OFF_CENTER: f64 = 0.66;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Barriers {
@@ -27,6 +31,14 @@ pub struct Barrier {
     pub at: Point,
     /// Whether messages still get through from `to` to `from`.
     pub is_one_way: bool,
+}
+
+impl Barrier {
+    fn blocks(&self, from: u64, to: u64) -> bool {
+        let is_forward = (self.from, self.to) == (from, to);
+        let is_backward = (self.to, self.from) == (from, to);
+        is_forward || (is_backward && !self.is_one_way)
+    }
 }
 
 impl Barriers {
@@ -49,10 +61,7 @@ impl Barriers {
 
     /// Where a message from one server to another is stopped, if it is.
     pub fn stop(&self, ring: &Ring, from: u64, to: u64) -> Option<Point> {
-        let blocks = |barrier: &&Barrier| {
-            (barrier.from, barrier.to) == (from, to) || !barrier.is_one_way && (barrier.to, barrier.from) == (from, to)
-        };
-        if let Some(barrier) = self.on_links.iter().find(blocks) {
+        if let Some(barrier) = self.on_links.iter().find(|barrier| barrier.blocks(from, to)) {
             return Some(barrier.at);
         }
         let link = [ring.center(from), ring.center(to)];
@@ -80,13 +89,7 @@ fn group_servers(servers: usize, links: &[LinkView]) -> Vec<usize> {
 fn walls_between(ring: &Ring, group_of: &[usize]) -> Vec<Curve> {
     let servers = group_of.len();
     let hub = ring.hub();
-    let borders = (0..servers).filter(|&nth| group_of[nth] != group_of[(nth + 1) % servers]);
-    let gap = |nth: usize| {
-        ring.seats[nth]
-            .center
-            .toward(ring.seats[(nth + 1) % servers].center, 0.5)
-    };
-    let gaps: Vec<Point> = borders.map(gap).collect();
+    let gaps = gaps_between(ring, group_of);
     // Each group has one server whose index is its label. A group that is scattered around the ring adds extra gaps.
     let group_count = (0..servers).filter(|&nth| group_of[nth] == nth).count();
     if gaps.len() != group_count {
@@ -104,11 +107,23 @@ fn walls_between(ring: &Ring, group_of: &[usize]) -> Vec<Curve> {
         }
         [one, other] => {
             // The wall bends toward the hub to clear a server that is alone on its side.
-            let bend = |gap: Point| gap.toward(hub, 0.7);
+            let bend = |gap: Point| gap.toward(hub, WALL_BEND);
             vec![Curve([outside(one), bend(one), bend(other), outside(other)])]
         }
         _ => gaps.iter().map(|&gap| Curve::straight(hub, outside(gap))).collect(),
     }
+}
+
+/// The points halfway between neighbors that are in different groups.
+fn gaps_between(ring: &Ring, group_of: &[usize]) -> Vec<Point> {
+    let mut gaps = Vec::new();
+    for (nth, &group) in group_of.iter().enumerate() {
+        let next = (nth + 1) % group_of.len();
+        if group != group_of[next] {
+            gaps.push(ring.seats[nth].center.toward(ring.seats[next].center, 0.5));
+        }
+    }
+    gaps
 }
 
 /// Moves a point outward by a little more than a server's outer radius (its reach), or until a label or the frame is in
@@ -142,7 +157,6 @@ fn barrier_on(ring: &Ring, link: &LinkView) -> Barrier {
     let [start, end] = ring.link(from, to);
     // Opposite servers' links all cross at the hub, where a barrier would seem to belong to all of them.
     let is_diameter = ring.seats.len() > 2 && start.toward(end, 0.5).distance(ring.hub()) < 1.0;
-    const OFF_CENTER: f64 = 0.66;
     let share = if is_one_way || is_diameter { OFF_CENTER } else { 0.5 };
     Barrier {
         from,

@@ -97,11 +97,7 @@ impl Font {
     pub fn width_in_any_font(self, text: &str) -> f64 {
         let hundredths = text.chars().map(|letter| {
             let own = self.letter_width(letter).unwrap_or(UNKNOWN);
-            let fallback = match letter {
-                ' '..='~' if !self.is_code => FALLBACK[letter as usize - ' ' as usize],
-                _ => 0,
-            };
-            f64::from(own).max(f64::from(fallback) * if self.is_bold { FALLBACK_BOLD_RATIO } else { 1.0 })
+            f64::from(own).max(self.fallback_width(letter))
         });
         hundredths.sum::<f64>() * self.size() / 100.0
     }
@@ -165,6 +161,19 @@ impl Font {
         let tenths = (10.0 * self.size() * width_max / self.width(text).max(1.0)).floor();
         let size = (tenths / 10.0).max(size_min);
         Font::regular(size.min(self.size())).with_weight(self.is_bold)
+    }
+
+    /// A letter's width in the widest fallback font, in hundredths of an em; 0 if it is not known.
+    fn fallback_width(self, letter: char) -> f64 {
+        if self.is_code || !matches!(letter, ' '..='~') {
+            return 0.0;
+        }
+        let regular = f64::from(FALLBACK[letter as usize - ' ' as usize]);
+        if self.is_bold {
+            regular * FALLBACK_BOLD_RATIO
+        } else {
+            regular
+        }
     }
 
     /// A letter's width in hundredths of an em, if it is known.

@@ -212,11 +212,15 @@ impl Curve {
     ///
     /// The result is approximate, because each curve is replaced by straight pieces.
     pub fn crossing(&self, other: &Curve) -> Option<Point> {
+        self.straight_pieces()
+            .find_map(|own| other.straight_pieces().find_map(|piece| crossing(own, piece)))
+    }
+
+    /// The segments that approximate the curve, from its start to its end.
+    fn straight_pieces(self) -> impl Iterator<Item = [Point; 2]> {
         const PIECES: u32 = 12;
-        let pieces = |curve: Curve| {
-            (0..PIECES).map(move |nth| [nth, nth + 1].map(|end| curve.at(f64::from(end) / f64::from(PIECES))))
-        };
-        pieces(*self).find_map(|own| pieces(*other).find_map(|piece| crossing(own, piece)))
+        let joint = move |nth: u32| self.at(f64::from(nth) / f64::from(PIECES));
+        (0..PIECES).map(move |nth| [joint(nth), joint(nth + 1)])
     }
 
     /// The part of the curve between two parameters.

@@ -55,8 +55,10 @@ impl RingSpec {
 
     /// Whether messages have text labels at this level of detail. Otherwise, most are drawn only as symbols.
     pub(super) fn has_words(&self, detail: Detail) -> bool {
+        if self.is_busy {
+            return false;
+        }
         match self.seats() {
-            _ if self.is_busy => false,
             ..=3 => detail >= Detail::Compact,
             4 | 5 => detail == Detail::Full || (detail == Detail::Compact && self.width >= WIDE_ENOUGH_FOR_WORDS),
             _ => false,
@@ -177,10 +179,13 @@ impl Ring {
         } = self.spec;
         // Automatic clients have the lowest numbers, but the expected clients get the first, largest places. With two
         // automatic clients and one expected client, clients 1, 2, 3 and 4 get places 1, 2, 0 and 3.
-        let place = match usize::try_from(client.checked_sub(1)?).ok()? {
-            nth if nth < automatic_clients => nth + clients,
-            nth if nth < automatic_clients + clients => nth - automatic_clients,
-            nth => nth,
+        let nth = usize::try_from(client.checked_sub(1)?).ok()?;
+        let place = if nth < automatic_clients {
+            nth + clients
+        } else if nth < automatic_clients + clients {
+            nth - automatic_clients
+        } else {
+            nth
         };
         self.clients.get(place).copied()
     }

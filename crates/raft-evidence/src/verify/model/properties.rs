@@ -250,14 +250,8 @@ fn logs_match(one: &Log<u64>, other: &Log<u64>) -> bool {
     let first = one.first_index().max(other.first_index());
     let common = one.iter_from(first).zip(other.iter_from(first));
     // After a difference, no later entry can have the same term in both logs.
-    let mut differ = false;
-    for ((_, one), (_, other)) in common {
-        differ |= one != other;
-        if differ && one.term == other.term {
-            return false;
-        }
-    }
-    true
+    let mut from_first_difference = common.skip_while(|((_, one), (_, other))| one == other);
+    from_first_difference.all(|((_, one), (_, other))| one.term != other.term)
 }
 
 /// "If a log entry is committed in a given term, then that entry will be present in the logs of the leaders for all
@@ -284,22 +278,29 @@ pub(super) fn extends_log(after: &Log<u64>, before: &Log<u64>) -> bool {
     after.last_index() >= before.last_index() && common.all(|(before, after)| before == after)
 }
 
-/// Each snapshot names the committed configuration at its index (§7), and each server uses the latest configuration in
-/// its log or snapshot (§6). Only the empty first snapshot of a new server names nobody.
 fn members_match_log(cluster: &ClusterModel, state: &ClusterState) -> bool {
-    state.servers.iter().all(|server| {
-        let node = &server.node;
-        let snapshot = server.node.snapshot();
-        let covered = (1..=snapshot.last.index.0).zip(&state.history.committed);
-        let is_snapshot_right = match covered.filter_map(|(_, known)| configuration_in(&known.entry)).last() {
-            Some(committed) => snapshot.configuration == *committed,
-            None => snapshot.last.index == Index(0) || snapshot.configuration == cluster.bound.initial_members(),
-        };
+    state
+        .servers
+        .iter()
+        .all(|server| snapshot_has_committed_members(server, &cluster.bound, state) && uses_latest_members(server))
+}
 
-        let entries = node.log().iter_from(snapshot.last.index.next());
-        let latest = entries.filter_map(|(_, entry)| configuration_in(entry)).last();
-        is_snapshot_right && node.configuration() == latest.unwrap_or(&snapshot.configuration)
-    })
+/// A snapshot names the committed configuration at its index (§7). Only a new server's empty snapshot names nobody.
+fn snapshot_has_committed_members(server: &SharedServer, bound: &Bound, state: &ClusterState) -> bool {
+    let snapshot = server.node.snapshot();
+    let covered = (1..=snapshot.last.index.0).zip(&state.history.committed);
+    match covered.filter_map(|(_, known)| configuration_in(&known.entry)).last() {
+        Some(committed) => snapshot.configuration == *committed,
+        None => snapshot.last.index == Index(0) || snapshot.configuration == bound.initial_members(),
+    }
+}
+
+/// A server uses the latest configuration in its log or snapshot (§6).
+fn uses_latest_members(server: &SharedServer) -> bool {
+    let snapshot = server.node.snapshot();
+    let entries = server.node.log().iter_from(snapshot.last.index.next());
+    let latest = entries.filter_map(|(_, entry)| configuration_in(entry)).last();
+    server.node.configuration() == latest.unwrap_or(&snapshot.configuration)
 }
 
 fn configuration_in(entry: &Entry<u64>) -> Option<&Configuration> {

@@ -78,13 +78,7 @@ pub(super) fn causes(
         mut causes,
         mut contributing,
     } = chain_of_lines(timeline, narrator, event, before);
-    contributing.extend(reconnection(timeline, narrator, event));
-    contributing.extend(disk_fault(narrator, event, before));
-    if matches!(event.kind, EventKind::Violated(_)) || timeline.world().is_violation(event.id) {
-        contributing.extend(rules_off(narrator, event));
-    }
-    let unanswered = retry::why_unanswered(timeline, narrator, event, before);
-    contributing.extend(unanswered.map(EventCause::user_action));
+    contributing.extend(contributing_actions(timeline, narrator, event, before));
 
     let oldest = before.last().unwrap_or(event);
     let root = if causes.len() > LINES_MAX || oldest.cause.is_some() {
@@ -109,6 +103,19 @@ pub(super) fn causes(
     (causes, root)
 }
 
+/// The user's actions that made an event possible, although they are not in its chain.
+fn contributing_actions(timeline: &Timeline, narrator: &Narrator, event: &Event, before: &[Event]) -> Vec<EventCause> {
+    let mut actions = Vec::new();
+    actions.extend(reconnection(timeline, narrator, event));
+    actions.extend(disk_fault(narrator, event, before));
+    if matches!(event.kind, EventKind::Violated(_)) || timeline.world().is_violation(event.id) {
+        actions.extend(rules_off(narrator, event));
+    }
+    let unanswered = retry::why_unanswered(timeline, narrator, event, before);
+    actions.extend(unanswered.map(EventCause::user_action));
+    actions
+}
+
 struct ChainLines {
     /// Latest first. A line beyond `LINES_MAX` signals that the chain continues.
     causes: Vec<EventCause>,
@@ -121,15 +128,15 @@ fn chain_of_lines(timeline: &Timeline, narrator: &Narrator, event: &Event, befor
     let mut causes: Vec<EventCause> = Vec::new();
     let mut contributing: Vec<EventCause> = earlier_decision(timeline, narrator, event).into_iter().collect();
 
-    // `later` is the link that was visited last, and `rest` holds the older links that are still to come.
-    let mut later = event;
+    // `visited` is the link that was looked at last, and `rest` holds the older links that are still to come.
+    let mut visited = event;
     let mut last_step = event.step;
     let mut rest = before;
     while causes.len() <= LINES_MAX
         && let Some((cause, older)) = rest.split_first()
     {
-        let effect = later;
-        later = cause;
+        let effect = visited;
+        visited = cause;
         rest = older;
         contributing.extend(why_leader_was_silent(timeline, narrator, effect, cause));
 
@@ -143,13 +150,14 @@ fn chain_of_lines(timeline: &Timeline, narrator: &Narrator, event: &Event, befor
         // or else its first event.
         let (same_step, earlier) = older.split_at(older.partition_point(|other| other.step == last_step));
         let is_elected = matches!(cause.kind, EventKind::Because(Reason::Elected { .. }));
-        let (described, remaining) = match same_step.last() {
-            Some(first) if story_line.is_none() && !is_elected => (first, earlier),
-            _ => (cause, older),
-        };
-        later = described;
-        rest = remaining;
-        causes.push(describe_step(timeline, described, effect, remaining, story_line));
+        if story_line.is_none()
+            && !is_elected
+            && let Some(first) = same_step.last()
+        {
+            visited = first;
+            rest = earlier;
+        }
+        causes.push(describe_step(timeline, visited, effect, rest, story_line));
     }
     ChainLines { causes, contributing }
 }
@@ -220,15 +228,11 @@ fn first_asked(called: &Event, effect: &Event) -> Option<Text> {
 
 /// The server or client that an event happened to.
 fn actor_of(event: &Event) -> Option<Actor> {
-    match (&event.kind, event.server) {
-        (
-            EventKind::Called { client, .. }
-            | EventKind::Returned { client, .. }
-            | EventKind::TurnedAway { client, .. }
-            | EventKind::ClientTimedOut { client, .. },
-            _,
-        ) => Some(Actor::Client(client.0)),
-        (_, Some(NodeId(server))) => Some(Actor::Server(server)),
-        _ => None,
+    match &event.kind {
+        EventKind::Called { client, .. }
+        | EventKind::Returned { client, .. }
+        | EventKind::TurnedAway { client, .. }
+        | EventKind::ClientTimedOut { client, .. } => Some(Actor::Client(client.0)),
+        _ => event.server.map(|NodeId(server)| Actor::Server(server)),
     }
 }

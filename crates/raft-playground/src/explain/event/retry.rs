@@ -32,48 +32,32 @@ pub(super) fn why_unanswered<'a>(
         return None;
     };
     let attempt = FailedAttempt {
+        timeline,
+        narrator,
+        causes,
         asked,
         gave_up: event,
         server: to,
     };
-
-    // Each suspect returns the line about its command, if it applies.
-    let dropped = |lost: EventId| {
-        let command = timeline.event(timeline.event(lost)?.cause?)?;
-        let is_drop = matches!(command.kind, EventKind::Commanded(Command::Drop { .. }));
-        if is_drop { narrator.line(lost.0) } else { None }
-    };
-    let server_fault = |until: EventId| {
-        let operation = causes.iter().find_map(|cause| match &cause.kind {
-            EventKind::Called { operation, .. } => Some(operation),
-            _ => None,
-        })?;
-        blocking_fault(timeline, narrator, &attempt, Some(operation), until)
-    };
-    // A paused server does not receive messages.
-    let stopped = || blocking_fault(timeline, narrator, &attempt, None, event.id);
-    let lossy = || last_setting_at_least(narrator, event.id, LOSS_PPM_MIN, loss_ppm);
-    let slow = || last_setting_at_least(narrator, event.id, LONG_US, latency_us_max);
-    let slow_disk = || last_setting_at_least(narrator, event.id, LONG_US, disk_write_us_max);
     let (fate, answer) = trace_request(timeline, asked, request, event);
-    let delayed = || {
-        last_setting_at_least(narrator, event.id, LONG_US, |command| match command {
-            Command::Delay { message, by_us } if *message == request || Some(*message) == answer => Some(*by_us),
-            _ => None,
-        })
-    };
 
     match fate {
-        RequestFate::Lost(lost) => dropped(lost).or_else(|| server_fault(event.id)).or_else(lossy),
-        RequestFate::AnswerLost(lost) => dropped(lost).or_else(lossy),
-        RequestFate::InFlight => stopped().or_else(delayed).or_else(slow),
+        RequestFate::Lost(lost) => attempt
+            .dropped_message(lost)
+            .or_else(|| attempt.cluster_fault(event.id))
+            .or_else(|| attempt.lossy_network()),
+        RequestFate::AnswerLost(lost) => attempt.dropped_message(lost).or_else(|| attempt.lossy_network()),
+        // A paused server does not receive messages.
+        RequestFate::InFlight => attempt
+            .server_fault(event.id)
+            .or_else(|| attempt.slow_delivery(request, answer)),
         // A refusal needs no majority, so only the server's own faults can explain it.
-        RequestFate::Answered(answered) if turned_away_by.is_some() => {
-            blocking_fault(timeline, narrator, &attempt, None, answered)
-        }
+        RequestFate::Answered(answered) if turned_away_by.is_some() => attempt.server_fault(answered),
         // The answer is in flight, but too late.
-        RequestFate::Answered(answered) => server_fault(answered).or_else(delayed).or_else(slow),
-        RequestFate::Arrived => server_fault(event.id).or_else(slow_disk),
+        RequestFate::Answered(answered) => attempt
+            .cluster_fault(answered)
+            .or_else(|| attempt.slow_delivery(request, answer)),
+        RequestFate::Arrived => attempt.cluster_fault(event.id).or_else(|| attempt.slow_disk()),
     }
 }
 
@@ -170,45 +154,80 @@ fn trace_request(
 }
 
 /// A request that a client sent to one server and then gave up on.
-struct FailedAttempt<'a> {
+struct FailedAttempt<'a, 'story> {
+    timeline: &'a Timeline,
+    narrator: &'story Narrator,
+    causes: &'a [Event],
     asked: &'a Event,
     gave_up: &'a Event,
     server: NodeId,
 }
 
-/// The line about the fault that kept the server from answering between the request and an event. The server is assumed
-/// to be the leader, because any other server would have rejected the request. If `operation` is `None`, only the
-/// server's own faults count.
-fn blocking_fault<'a>(
-    timeline: &Timeline,
-    narrator: &'a Narrator,
-    attempt: &FailedAttempt<'_>,
-    operation: Option<&Operation>,
-    until: EventId,
-) -> Option<&'a StoryLine> {
-    let FailedAttempt { asked, gave_up, server } = *attempt;
-    // Use the configuration and rules from the time when the client gave up.
-    let (configuration, rules) = timeline.configuration_after(gave_up, server)?;
-    let is_quorum = |answers: &dyn Fn(NodeId) -> bool| configuration.quorum_value(rules, answers);
-    let members: Vec<NodeId> = configuration.members().collect();
+/// The suspects. Each returns the line about its command, if it applies.
+impl<'story> FailedAttempt<'_, 'story> {
+    fn dropped_message(&self, lost: EventId) -> Option<&'story StoryLine> {
+        let command = self.timeline.event(self.timeline.event(lost)?.cause?)?;
+        let is_drop = matches!(command.kind, EventKind::Commanded(Command::Drop { .. }));
+        if is_drop { self.narrator.line(lost.0) } else { None }
+    }
 
-    // Follow the faults through the story. Blame the line that began the ongoing outage, or else the line that began
-    // the last outage that ended after the request.
-    let mut faults = Faults::default();
-    let mut ongoing: Option<&StoryLine> = None;
-    let mut ended = None;
-    for line in narrator.lines_between(0, until.0) {
-        faults.update(&line.event, &members);
-        match (ongoing, faults.can_answer(server, operation, is_quorum)) {
-            (None, false) => ongoing = Some(line),
-            (Some(fault), true) => {
-                if line.event.id > asked.id {
-                    ended = Some(fault);
+    fn lossy_network(&self) -> Option<&'story StoryLine> {
+        last_setting_at_least(self.narrator, self.gave_up.id, LOSS_PPM_MIN, loss_ppm)
+    }
+
+    /// A delay of the request or the answer, or else a slow network.
+    fn slow_delivery(&self, request: MessageId, answer: Option<MessageId>) -> Option<&'story StoryLine> {
+        let delay_us = |command: &Command| match command {
+            Command::Delay { message, by_us } if *message == request || Some(*message) == answer => Some(*by_us),
+            _ => None,
+        };
+        last_setting_at_least(self.narrator, self.gave_up.id, LONG_US, delay_us)
+            .or_else(|| last_setting_at_least(self.narrator, self.gave_up.id, LONG_US, latency_us_max))
+    }
+
+    fn slow_disk(&self) -> Option<&'story StoryLine> {
+        last_setting_at_least(self.narrator, self.gave_up.id, LONG_US, disk_write_us_max)
+    }
+
+    /// A fault of the server itself.
+    fn server_fault(&self, until: EventId) -> Option<&'story StoryLine> {
+        self.blocking_fault(None, until)
+    }
+
+    /// A fault of the server, or of the majority that the request needs.
+    fn cluster_fault(&self, until: EventId) -> Option<&'story StoryLine> {
+        let operation = self.causes.iter().find_map(|cause| match &cause.kind {
+            EventKind::Called { operation, .. } => Some(operation),
+            _ => None,
+        })?;
+        self.blocking_fault(Some(operation), until)
+    }
+
+    /// The fault that kept the server from answering between the request and an event. The server is assumed to be the
+    /// leader, because any other server would have rejected the request. If `operation` is `None`, only the server's
+    /// own faults count.
+    fn blocking_fault(&self, operation: Option<&Operation>, until: EventId) -> Option<&'story StoryLine> {
+        // Use the configuration and rules from the time when the client gave up.
+        let (configuration, rules) = self.timeline.configuration_after(self.gave_up, self.server)?;
+        let is_quorum = |answers: &dyn Fn(NodeId) -> bool| configuration.quorum_value(rules, answers);
+        let members: Vec<NodeId> = configuration.members().collect();
+
+        // Follow the faults through the story. Blame the line that began the ongoing outage, or else the line that
+        // began the last outage that ended after the request.
+        let mut faults = Faults::default();
+        let mut ongoing: Option<&StoryLine> = None;
+        let mut ended = None;
+        for line in self.narrator.lines_between(0, until.0) {
+            faults.update(&line.event, &members);
+            if faults.can_answer(self.server, operation, is_quorum) {
+                if ongoing.is_some() && line.event.id > self.asked.id {
+                    ended = ongoing;
                 }
                 ongoing = None;
+            } else if ongoing.is_none() {
+                ongoing = Some(line);
             }
-            _ => {}
         }
+        ongoing.or(ended)
     }
-    ongoing.or(ended)
 }

@@ -43,21 +43,30 @@ impl StepContext<'_> {
         let line = Story::new(event, Actor::Client(client.0), what).of_kind(Notable);
 
         let has_leases = self.world().settings_of(to).lease_drift_ppm_max.is_some();
-        // A leader that does not yet know that it has been deposed still accepts requests.
-        let line = match (self.role(to), operation) {
-            (Some(Role::Crashed), _) => return Some(line),
-            (
-                _,
-                Operation::Read {
-                    mode: ReadMode::Lease, ..
-                },
-            ) if !has_leases => return Some(line),
-            _ if !operation.is_linearizable() => line.because(reasons::anybody_reads()),
-            (Some(Role::Leader), Operation::Write(_)) => line.because(reasons::leader_takes_writes()),
-            (Some(Role::Leader), Operation::Read { .. }) => line
-                .because(reasons::leader_takes_reads())
-                .without(self.if_disabled(Rule::ConfirmLeadershipForReads)),
-            _ => line.because(reasons::only_leaders_answer()),
+        let wants_lease = matches!(
+            operation,
+            Operation::Read {
+                mode: ReadMode::Lease,
+                ..
+            }
+        );
+        let role = self.role(to);
+        if role == Some(Role::Crashed) || (wants_lease && !has_leases) {
+            return Some(line);
+        }
+
+        let line = if !operation.is_linearizable() {
+            line.because(reasons::anybody_reads())
+        } else if role == Some(Role::Leader) {
+            // A leader that does not yet know that it has been deposed still accepts requests.
+            match operation {
+                Operation::Write(_) => line.because(reasons::leader_takes_writes()),
+                Operation::Read { .. } => line
+                    .because(reasons::leader_takes_reads())
+                    .without(self.if_disabled(Rule::ConfirmLeadershipForReads)),
+            }
+        } else {
+            line.because(reasons::only_leaders_answer())
         };
         Some(line.see(Paper("8")))
     }
@@ -203,17 +212,22 @@ impl StepContext<'_> {
     pub(super) fn why_repeated(&self, command: &kv::Command, first: Index) -> Text {
         let call = self.world().client(command.client).and_then(Client::call);
         let has_retried = call.is_some_and(|call| call.serial == command.serial && call.tries > 1);
-        let mut commands = self.timeline.recording().commands.iter();
-        let may_duplicate = self.world().config().network.duplication_ppm > 0
-            || commands.any(|(moment, command)| {
-                moment.step < self.world().steps()
-                    && matches!(command, Command::Duplicate { .. } | Command::SetDuplication { .. })
-            });
-        if has_retried && !may_duplicate {
+        if has_retried && !self.may_have_duplicated() {
             reasons::client_repeated(first.0)
         } else {
             reasons::request_repeated(first.0)
         }
+    }
+
+    /// Whether the network can have duplicated a message by now.
+    fn may_have_duplicated(&self) -> bool {
+        if self.world().config().network.duplication_ppm > 0 {
+            return true;
+        }
+        let commands = self.timeline.recording().commands.iter();
+        commands
+            .filter(|(moment, _)| moment.step < self.world().steps())
+            .any(|(_, command)| matches!(command, Command::Duplicate { .. } | Command::SetDuplication { .. }))
     }
 
     /// The line about a client receiving its answer. The server's own line already explains the answer.
@@ -281,16 +295,15 @@ impl StepContext<'_> {
             };
             return Some(Story::new(event, Actor::Cluster, what));
         };
-        let (why, section) = match (why, command) {
-            (Refusal::NotAVoter, Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. })
-                if to.0 != server
-                    && self
-                        .joint_before(NodeId(server))
-                        .is_some_and(|joint| joint.is_voter(*to)) =>
-            {
-                (reasons::successor_is_leaving(to.0), Some(Paper("6")))
-            }
-            _ => refusal(why),
+        let (why, section) = if matches!(why, Refusal::NotAVoter)
+            && let Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. } = command
+            && to.0 != server
+            && let Some(joint) = self.joint_before(NodeId(server))
+            && joint.is_voter(*to)
+        {
+            (reasons::successor_is_leaving(to.0), Some(Paper("6")))
+        } else {
+            refusal(why)
         };
         let what = match label::request_to_leader(command) {
             Some(request) => story::refused(server, request),

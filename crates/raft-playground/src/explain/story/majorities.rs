@@ -96,39 +96,42 @@ impl StepContext<'_> {
         let term = world.term_at(leader, index).unwrap_or_default();
         let lacking = names_where(&counted, |id| !world.has_on_disk(id, index, term));
         if !lacking.is_empty() {
-            let misleading = [
-                Rule::PersistBeforeAcknowledge,
-                Rule::AcknowledgeOnlyTheRequest,
-                Rule::HintIsNotMatch,
-            ];
-            let culprit = misleading.into_iter().find_map(|rule| self.if_disabled(rule));
-            let line = Story { why: None, ..line }.without(culprit);
-            return line.and(reasons::counts_missing_copy(index.0, lacking));
+            return self.with_missing_copies(index, lacking, line);
         }
 
-        match (
-            Majority::among(members.outgoing(), &counted),
-            Majority::among(members.voters(), &counted),
-        ) {
-            (Some(old), Some(new)) => {
-                let why = reasons::stored_on_both_majorities(index.0, old.names, old.voters, new.names, new.voters);
-                line.because(why).see(Paper("6"))
-            }
-            _ if members.is_joint() => line
-                .because(reasons::needs_both_majorities())
-                .without(missing_joint_rule(world.rules()))
-                .see(Paper("6")),
-            (_, Some(majority)) => {
-                let count = majority.names.len() as u64;
-                line.because(reasons::stored_on_majority(
-                    index.0,
-                    majority.names,
-                    count,
-                    majority.voters,
-                ))
-            }
-            // A leader that the commit has removed no longer knows whom it counted.
-            _ => line,
+        if members.is_joint() {
+            return self.with_joint_majorities(index, members, &counted, line);
+        }
+        // A leader that the commit has removed no longer knows whom it counted.
+        let Some(Majority { names, voters }) = Majority::among(members.voters(), &counted) else {
+            return line;
+        };
+        let count = names.len() as u64;
+        line.because(reasons::stored_on_majority(index.0, names, count, voters))
+    }
+
+    /// Names the servers that were counted without having the entry on disk, and the disabled rule that allowed it.
+    fn with_missing_copies(&self, index: Index, lacking: Vec<Text>, line: Story) -> Story {
+        let misleading = [
+            Rule::PersistBeforeAcknowledge,
+            Rule::AcknowledgeOnlyTheRequest,
+            Rule::HintIsNotMatch,
+        ];
+        let culprit = misleading.into_iter().find_map(|rule| self.if_disabled(rule));
+        let line = Story { why: None, ..line }.without(culprit);
+        line.and(reasons::counts_missing_copy(index.0, lacking))
+    }
+
+    fn with_joint_majorities(&self, index: Index, members: &Configuration, counted: &[NodeId], line: Story) -> Story {
+        if let Some(old) = Majority::among(members.outgoing(), counted)
+            && let Some(new) = Majority::among(members.voters(), counted)
+        {
+            let why = reasons::stored_on_both_majorities(index.0, old.names, old.voters, new.names, new.voters);
+            line.because(why).see(Paper("6"))
+        } else {
+            line.because(reasons::needs_both_majorities())
+                .without(missing_joint_rule(self.world().rules()))
+                .see(Paper("6"))
         }
     }
 

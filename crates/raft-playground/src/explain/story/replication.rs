@@ -57,10 +57,13 @@ impl StepContext<'_> {
         if let Some(ms) = self.timeout_after_last_heartbeat_ms(id, from) {
             line = line.and(reasons::entries_restart_timer(ms));
         }
-        match self.payload(id, entries.first, entries.last) {
-            _ if truncated > 0 => line.of_kind(Notable),
-            Some(Payload::NoOp) => line.of_kind(Consequence),
-            _ => line,
+        let is_no_op = matches!(self.payload(id, entries.first, entries.last), Some(Payload::NoOp));
+        if truncated > 0 {
+            line.of_kind(Notable)
+        } else if is_no_op {
+            line.of_kind(Consequence)
+        } else {
+            line
         }
     }
 
@@ -73,28 +76,35 @@ impl StepContext<'_> {
         truncated: u64,
     ) -> (Text, Option<Text>) {
         let server = id.0;
-        let from = from.0;
         let entries = self.entries_name(id, first, last);
-        let conflict = || {
-            if self.world().is_sound() {
-                reasons::never_committed(reasons::conflict(from))
-            } else {
-                reasons::conflict(from)
-            }
+        if truncated == 0 {
+            return (story::appended(server, entries), self.why_entries_fit(id, from, first));
+        }
+
+        let what = match self.deleted_entry_names(id, first, truncated) {
+            Some(old) => story::replaced_these(server, old, entries),
+            None => story::replaced(server, truncated, entries),
         };
-        if let Some(old) = self.deleted_entry_names(id, first, truncated) {
-            return (story::replaced_these(server, old, entries), Some(conflict()));
-        }
-        if truncated > 0 {
-            return (story::replaced(server, truncated, entries), Some(conflict()));
-        }
+        let conflict = reasons::conflict(from.0);
+        let why = if self.world().is_sound() {
+            reasons::never_committed(conflict)
+        } else {
+            conflict
+        };
+        (what, Some(why))
+    }
+
+    /// Why entries that begin at `first` passed a follower's consistency check (§5.3).
+    fn why_entries_fit(&self, id: NodeId, from: NodeId, first: Index) -> Option<Text> {
         let previous = first.previous();
-        let why = self.world().term_at(id, previous).map(|term| match previous {
-            Index(0) => reasons::from_first_entry(from),
-            _ if self.world().is_sound() => reasons::previous_matches(from, previous.0, term.0),
-            _ => reasons::has_previous(from, previous.0, term.0),
-        });
-        (story::appended(server, entries), why)
+        let term = self.world().term_at(id, previous)?;
+        Some(if previous == Index(0) {
+            reasons::from_first_entry(from.0)
+        } else if self.world().is_sound() {
+            reasons::previous_matches(from.0, previous.0, term.0)
+        } else {
+            reasons::has_previous(from.0, previous.0, term.0)
+        })
     }
 
     /// The names of the entries that a server has just deleted, if there are only a few. A write that a client retried

@@ -22,19 +22,11 @@ pub(super) fn why_leader_was_silent(
     let (EventKind::TimerFired, EventKind::Delivered { from, .. }) = (&timeout.kind, &heard.kind) else {
         return None;
     };
-    let (from, to) = (*from, timeout.server?);
+    let to = timeout.server?;
 
     // The last message may have been in flight when the sender crashed or was cut off.
     let sent = heard.cause?;
-    let lines = || narrator.lines_between(sent.0, timeout.id.0).iter().rev();
-    let crashed =
-        |line: &&StoryLine| matches!(line.event.kind, EventKind::Crashed { .. }) && line.event.server == Some(from);
-    let cut_off = || {
-        lines()
-            .take_while(|line| !ends_silence(&line.event, from, to))
-            .find(|line| begins_silence(&line.event, from, to))
-    };
-    let silenced = lines().find(crashed).or_else(cut_off)?;
+    let silenced = cause_of_silence(narrator.lines_between(sent.0, timeout.id.0), *from, to)?;
 
     // The silence matters only if the timer that fired was the election timer.
     let is_election_timeout = |reason: &Reason| {
@@ -47,6 +39,21 @@ pub(super) fn why_leader_was_silent(
     decisions
         .any(|reason| is_election_timeout(&reason))
         .then(|| EventCause::user_action(silenced))
+}
+
+/// The line about `from`'s last crash, or else about the last fault that still keeps `to` from hearing `from`.
+fn cause_of_silence(lines: &[StoryLine], from: NodeId, to: NodeId) -> Option<&StoryLine> {
+    let crash = lines
+        .iter()
+        .rfind(|line| matches!(line.event.kind, EventKind::Crashed { .. }) && line.event.server == Some(from));
+    if crash.is_some() {
+        return crash;
+    }
+    lines
+        .iter()
+        .rev()
+        .take_while(|line| !ends_silence(&line.event, from, to))
+        .find(|line| begins_silence(&line.event, from, to))
 }
 
 /// Whether an event, other than a crash, keeps `to` from hearing `from`.
