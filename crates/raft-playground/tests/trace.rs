@@ -52,6 +52,14 @@ fn names(scene: &Scene) -> Vec<String> {
         .collect()
 }
 
+fn count_servers(scene: &Scene, membership: Membership) -> usize {
+    scene
+        .servers
+        .iter()
+        .filter(|server| server.membership == membership)
+        .count()
+}
+
 #[test]
 fn a_trace_opens_at_its_first_violation_with_the_causes() {
     let mut viewer = open(&trace_of("persist-vote")).expect("a trace");
@@ -104,20 +112,12 @@ fn servers_have_their_own_names_and_come_and_go() {
     viewer.update(Action::SeekTo { us: 0 });
     let scene = viewer.scene();
     assert_eq!(names(&scene)[..2], ["node-0", "node-1"]);
-    let unknown = scene
-        .servers
-        .iter()
-        .filter(|server| server.membership == Membership::Unknown);
     assert_eq!(scene.servers.len(), 12);
-    assert_eq!(unknown.count(), 11);
+    assert_eq!(count_servers(&scene, Membership::Unknown), 11);
 
     viewer.update(Action::SeekTo { us: u64::MAX });
     let scene = viewer.scene();
-    let members = scene
-        .servers
-        .iter()
-        .filter(|server| server.membership == Membership::Voter);
-    assert_eq!(members.count(), 1);
+    assert_eq!(count_servers(&scene, Membership::Voter), 1);
     assert_eq!(scene.leader, Some(1));
 }
 
@@ -320,21 +320,20 @@ fn a_trace_opens_where_its_test_failed() {
     let two_leaders = r#"{"t":3,"server":"S2","role":"leader","term":2}
         {"t":3,"server":"S2","event":"test failed: Election Safety is broken"}"#;
     let no_hints = r#"{"t":2,"server":"S1","event":"no hints"}"#;
-    for (lines, expected) in [
-        (&[start, panic][..], &["S1 panics", "S1’s term decreased"][..]),
-        (&[start, no_hints, panic], &["S1 panics"]),
-        (&[start, two_leaders], &["Two leaders in term 2", "S1’s term decreased"]),
-    ] {
-        let mut viewer = open(&(lines.join("\n") + "\n{\"t\":4,\"server\":\"S1\",\"term\":5}")).expect("a trace");
-        let scene = viewer.scene();
-        let broken = trace_view(&scene).broken.iter();
-        assert_eq!(
-            broken
-                .map(|violation| violation.headline.text(Lang::En))
-                .collect::<Vec<_>>(),
-            expected
-        );
-        assert_eq!(cursor_us(&viewer), 3_000_000);
-        assert!(scene.properties[0].violation.is_some());
-    }
+    check_opens_at_failure(&[start, panic], &["S1 panics", "S1’s term decreased"]);
+    check_opens_at_failure(&[start, no_hints, panic], &["S1 panics"]);
+    check_opens_at_failure(&[start, two_leaders], &["Two leaders in term 2", "S1’s term decreased"]);
+}
+
+/// Checks that a trace whose test fails at 3 s opens there, even though another event follows.
+#[track_caller]
+fn check_opens_at_failure(lines: &[&str], expected_headlines: &[&str]) {
+    let later_event = r#"{"t":4,"server":"S1","term":5}"#;
+    let mut viewer = open(&format!("{}\n{later_event}", lines.join("\n"))).expect("a trace");
+    let scene = viewer.scene();
+    let broken = trace_view(&scene).broken.iter();
+    let headlines: Vec<String> = broken.map(|violation| violation.headline.text(Lang::En)).collect();
+    assert_eq!(headlines, expected_headlines);
+    assert_eq!(cursor_us(&viewer), 3_000_000);
+    assert!(scene.properties[0].violation.is_some());
 }

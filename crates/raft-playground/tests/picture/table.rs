@@ -58,8 +58,17 @@ fn pointer(table: &[Word], server: &str, label: &str) -> Rect {
 
 /// The horizontal center of an index's column.
 fn column(table: &[Word], index: &str) -> f64 {
-    let heading = table.iter().find(|word| word.text == index).expect("an index");
-    heading.bounds.center().x
+    center_x(table, index).expect("an index")
+}
+
+/// The horizontal center of the first word with this text.
+fn center_x(table: &[Word], text: &str) -> Option<f64> {
+    let word = table.iter().find(|word| word.text == text)?;
+    Some(word.bounds.center().x)
+}
+
+fn contains_word(table: &[Word], text: &str) -> bool {
+    table.iter().any(|word| word.text == text)
 }
 
 fn text(row: &[&Word]) -> String {
@@ -107,11 +116,12 @@ fn an_author_leaves_out_rows_and_no_ops() {
     let script = "servers: 3\nat 0 ms: time out S1\nwhen S1 has all matched: write x=1 by c1\n\
         when everybody has x=1: say: Done.";
     let words = table(&format!("hide: S3, no-ops\n{script}")).unwrap();
-    let has = |text: &str| words.iter().any(|word| word.text == text);
-    assert!(
-        has("S2") && has("2") && !has("S3") && !has("no-op") && !has("1"),
-        "{words:?}"
-    );
+    for shown in ["S2", "2"] {
+        assert!(contains_word(&words, shown), "{words:?}");
+    }
+    for hidden in ["S3", "no-op", "1"] {
+        assert!(!contains_word(&words, hidden), "{words:?}");
+    }
 
     // S3 has another entry at the no-op's index, so the column stays.
     let words = table(&format!("hide: no-ops\n{GIVEN_LOGS}when S1 leads: say: Elected.")).unwrap();
@@ -131,17 +141,10 @@ fn without_the_followers_pointers_one_line_spans_the_committed_entries() {
     let script = "servers: 3\nhide: nextIndex, matchIndex\nlog of S1, S2, S3: 1:a=1 1:b=2\nleader: S1\n\
         when S1 has committed 3: isolate S1; write c=3 by c1 to S1\nwhen S1 logged c=3: say: Stuck.";
     let words = table(script).unwrap();
-    let x_of = |text: &str| {
-        words
-            .iter()
-            .find(|word| word.text == text)
-            .map(|word| word.bounds.center().x)
-    };
 
     // Entry 2 is in the middle of the three committed entries.
-    assert!(
-        (x_of("committed entries").unwrap() - x_of("b=2").unwrap()).abs() < 1.0,
-        "{words:?}"
-    );
-    assert!(x_of("c=3").is_some() && x_of("commitIndex").is_none(), "{words:?}");
+    let offset = center_x(&words, "committed entries").unwrap() - center_x(&words, "b=2").unwrap();
+    assert!(offset.abs() < 1.0, "{words:?}");
+    assert!(contains_word(&words, "c=3"), "{words:?}");
+    assert!(!contains_word(&words, "commitIndex"), "{words:?}");
 }

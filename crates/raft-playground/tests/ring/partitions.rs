@@ -27,10 +27,9 @@ fn reach_symbol(scene: &Scene, from: u64, to: u64) -> char {
     if from == to {
         return '-';
     }
-    let is_cut = scene.links.iter().any(|link| match (link.a, link.b) {
-        ends if ends == (from, to) => link.cut_a_to_b,
-        ends if ends == (to, from) => link.cut_b_to_a,
-        _ => false,
+    let is_cut = scene.links.iter().any(|link| {
+        let ends = (link.a, link.b);
+        (ends == (from, to) && link.cut_a_to_b) || (ends == (to, from) && link.cut_b_to_a)
     });
     if is_cut { '.' } else { '1' }
 }
@@ -107,23 +106,6 @@ fn a_line_partitions_the_ring() {
 
 #[test]
 fn a_line_keeps_cuts_but_a_preset_does_not() {
-    let cuts = |session: &Session| -> Vec<(u64, u64)> {
-        let cuts = session.world().network().cuts();
-        cuts.map(|(from, to)| (from.0, to.0)).collect()
-    };
-    let both_directions = |links: &[(u64, u64)]| {
-        let mut directed: Vec<_> = links.iter().flat_map(|&(a, b)| [(a, b), (b, a)]).collect();
-        directed.sort_unstable();
-        directed
-    };
-    let commands = |session: &Session| session.timeline().recording().commands.len();
-
-    // Draws a line, and returns how many commands that records.
-    let draw = |session: &mut Session, sides: [bool; 5]| {
-        let before = commands(session);
-        session.update(Action::PartitionAlongLine { sides: sides.into() });
-        commands(session) - before
-    };
     let mut session = session_with_leader();
     session.update(Action::ToggleLink { a: 1, b: 2 });
 
@@ -132,12 +114,12 @@ fn a_line_keeps_cuts_but_a_preset_does_not() {
     let around_s4 = [false, false, false, true, false];
 
     // This takes three commands: the partition, and one for each direction of the earlier cut between S1 and S2.
-    assert_eq!(draw(&mut session, around_s3_s4), 3);
+    assert_eq!(draw_line(&mut session, around_s3_s4), 3);
     let first = [(1, 2), (1, 3), (1, 4), (2, 3), (2, 4), (3, 5), (4, 5)];
     assert_eq!(cuts(&session), both_directions(&first));
-    assert_eq!(draw(&mut session, around_s3_s4), 0, "these links are already cut");
-    assert_eq!(draw(&mut session, [true; 5]), 0, "all are on one side");
-    draw(&mut session, around_s4);
+    assert_eq!(draw_line(&mut session, around_s3_s4), 0, "these links are already cut");
+    assert_eq!(draw_line(&mut session, [true; 5]), 0, "all are on one side");
+    draw_line(&mut session, around_s4);
     assert_eq!(
         cuts(&session),
         both_directions(&[&first[..], &[(3, 4)]].concat()),
@@ -146,14 +128,14 @@ fn a_line_keeps_cuts_but_a_preset_does_not() {
 
     // On an intact network, each line is a single partition command.
     session.issue(Command::HealAll);
-    assert_eq!(draw(&mut session, around_s3_s4), 1);
-    assert_eq!(draw(&mut session, around_s4), 1);
+    assert_eq!(draw_line(&mut session, around_s3_s4), 1);
+    assert_eq!(draw_line(&mut session, around_s4), 1);
 
     // A one-way cut stays one-way.
     session.issue(Command::HealAll);
     let (from, to) = (NodeId(4), NodeId(3));
     session.issue(Command::Cut { from, to });
-    assert_eq!(draw(&mut session, around_s3_s4), 2);
+    assert_eq!(draw_line(&mut session, around_s3_s4), 2);
     let network = session.world().network();
     assert!(network.is_cut(from, to) && !network.is_cut(to, from));
 
@@ -161,4 +143,23 @@ fn a_line_keeps_cuts_but_a_preset_does_not() {
     session.update(Action::Partition(Preset::EachAlone));
     session.update(Action::Partition(Preset::LeaderDeaf));
     assert_eq!(cuts(&session).len(), 4);
+}
+
+/// Draws a line, and returns how many commands that records.
+fn draw_line(session: &mut Session, sides: [bool; 5]) -> usize {
+    let before = session.timeline().recording().commands.len();
+    session.update(Action::PartitionAlongLine { sides: sides.into() });
+    session.timeline().recording().commands.len() - before
+}
+
+/// The sender and receiver of each cut link.
+fn cuts(session: &Session) -> Vec<(u64, u64)> {
+    let links = session.world().network().cuts();
+    links.map(|(from, to)| (from.0, to.0)).collect()
+}
+
+fn both_directions(links: &[(u64, u64)]) -> Vec<(u64, u64)> {
+    let mut directed: Vec<_> = links.iter().flat_map(|&(a, b)| [(a, b), (b, a)]).collect();
+    directed.sort_unstable();
+    directed
 }

@@ -34,14 +34,23 @@ enum Meaning {
 }
 
 fn meaning(actor: Actor, event: &Event) -> Result<Meaning, String> {
-    let is_here = event.server.map(|server| Actor::Server(server.0)) == Some(actor);
+    // These events need not be drawn on their own server's lifeline.
+    match event.kind {
+        EventKind::Asked { client, message, .. } if actor == Actor::Client(client.0) => {
+            return Ok(Meaning::Sends(message));
+        }
+        EventKind::Duplicated { message, .. } => return Ok(Meaning::Sends(message)),
+        EventKind::Commanded(_) => return Ok(Meaning::Other),
+        _ => {}
+    }
+    // An outdated answer arrives without an event of its own.
+    if actor.server().is_none() {
+        return Ok(Meaning::Other);
+    }
+    if event.server.map(|server| Actor::Server(server.0)) != Some(actor) {
+        return Err(format!("{event:?} is drawn on {actor:?}"));
+    }
     Ok(match event.kind {
-        EventKind::Asked { client, message, .. } if actor == Actor::Client(client.0) => Meaning::Sends(message),
-        EventKind::Duplicated { message, .. } => Meaning::Sends(message),
-        // An outdated answer arrives without an event of its own, and a command belongs to no server.
-        _ if actor.server().is_none() => Meaning::Other,
-        EventKind::Commanded(_) => Meaning::Other,
-        _ if !is_here => return Err(format!("{event:?} is drawn on {actor:?}")),
         EventKind::Sent { message, .. } | EventKind::Answered { message, .. } => Meaning::Sends(message),
         EventKind::Delivered { message, .. }
         | EventKind::Undeliverable { message, .. }
@@ -74,15 +83,8 @@ fn check_order(drawing: &Drawing, events: &HashMap<u64, Event>) -> Result<usize,
         }
     }
 
-    for (actor, mut points) in lifelines {
-        points.sort_by_key(|&(event, _)| event);
-        for pair in points.windows(2) {
-            let (earlier, above) = pair[0];
-            let (later, below) = pair[1];
-            if earlier < later && !std::ptr::eq(above, below) && above.y >= below.y {
-                return Err(format!("on {actor:?}, “{}” is not above “{}”", above.text, below.text));
-            }
-        }
+    for (actor, points) in lifelines {
+        check_lifeline(actor, points)?;
     }
 
     let mut late = 0;
@@ -93,6 +95,19 @@ fn check_order(drawing: &Drawing, events: &HashMap<u64, Event>) -> Result<usize,
         }
     }
     Ok(late)
+}
+
+/// Checks that later events are drawn lower on one lifeline. Each point is an event's id and its part.
+fn check_lifeline(actor: Actor, mut points: Vec<(u64, &Part)>) -> Result<(), String> {
+    points.sort_by_key(|&(event, _)| event);
+    for pair in points.windows(2) {
+        let (earlier, above) = pair[0];
+        let (later, below) = pair[1];
+        if earlier < later && !std::ptr::eq(above, below) && above.y >= below.y {
+            return Err(format!("on {actor:?}, “{}” is not above “{}”", above.text, below.text));
+        }
+    }
+    Ok(())
 }
 
 /// No crash, election or commit is left out, unless a line says so.
@@ -167,11 +182,7 @@ fn check_layout(drawing: &Drawing) -> Result<(), String> {
 /// Checks an article's width in English and a phone's in Chinese. Returns how many messages are late: they arrive below
 /// the row in which they leave.
 fn check(session: &mut Session) -> Result<usize, String> {
-    let mut events = HashMap::new();
-    let now = Instant(session.now_us());
-    session.timeline().replay_between(Instant(0), now, |event| {
-        events.insert(event.id.0, event.clone());
-    });
+    let events = events_until(session, Instant(session.now_us()));
     let mut late = 0;
     let layers = Layers::parse("+states +disks").expect("known layers");
     for (width, lang) in [(668.0, Lang::En), (360.0, Lang::Zh)] {
@@ -181,6 +192,15 @@ fn check(session: &mut Session) -> Result<usize, String> {
         check_layout(&drawing)?;
     }
     Ok(late)
+}
+
+/// The events from the start of the run, by id.
+fn events_until(session: &Session, end: Instant) -> HashMap<u64, Event> {
+    let mut events = HashMap::new();
+    session.timeline().replay_between(Instant(0), end, |event| {
+        events.insert(event.id.0, event.clone());
+    });
+    events
 }
 
 #[test]
@@ -245,12 +265,7 @@ fn unruly_network() -> Vec<Command> {
 fn swapped_rows_are_noticed() {
     let mut session = shown(Session::new(7));
     session.seek_to_us(1_000_000);
-    let mut events = HashMap::new();
-    session
-        .timeline()
-        .replay_between(Instant(0), Instant(1_000_000), |event| {
-            events.insert(event.id.0, event.clone());
-        });
+    let events = events_until(&session, Instant(1_000_000));
     let mut drawing = draw_session(&mut session, Layers::DEFAULT, 668.0, Lang::En);
     let elected = drawing.parts.iter_mut().find(|part| part.text.contains("leader"));
     elected.expect("a leader").y = 0.0;

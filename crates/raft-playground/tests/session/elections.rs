@@ -1,10 +1,8 @@
 //! What the scene shows of an election: roles, votes and timers.
-//!
-//! Server ids count from 1, so a server's position in the scene's lists is its id minus one.
 
 use playground_text::{Text, reasons, story};
 use raft_core::{ElectionStyle, Settings};
-use raft_playground::model::{MessageKind, Role, Scene, Story, TimerKind, VoteState};
+use raft_playground::model::{MessageKind, Role, Scene, ServerView, Story, TimerKind, VoteState};
 use raft_playground::session::{Action, Session};
 use raft_sim::Config;
 
@@ -20,6 +18,20 @@ fn playing_session_with(raft: Settings, seed: u64) -> Session {
     session.update(Action::SetSlowdown { milli: 1_000 });
     session.update(Action::Play);
     session
+}
+
+/// Server ids count from 1.
+fn server_view(scene: &Scene, id: u64) -> &ServerView {
+    &scene.servers[id as usize - 1]
+}
+
+fn first_in_role(scene: &Scene, role: Role) -> Option<&ServerView> {
+    scene.servers.iter().find(|server| server.role == role)
+}
+
+fn vote_states(scene: &Scene, candidate: u64) -> Vec<VoteState> {
+    let votes = &server_view(scene, candidate).votes;
+    votes.iter().map(|vote| vote.state).collect()
 }
 
 #[test]
@@ -52,34 +64,27 @@ fn a_session_opens_just_before_the_first_election() {
 fn a_leader_crashes_and_another_one_is_elected() {
     let mut session = playing_session(7);
     let first = newest_leader(&play_until(&mut session, |scene| newest_leader(scene).is_some())).unwrap();
-    let term = session.scene().servers[first as usize - 1].term;
+    let term = server_view(&session.scene(), first).term;
     session.update(Action::Toggle { server: first });
     let scene = session.scene();
-    assert_eq!(scene.servers[first as usize - 1].role, Role::Crashed);
+    assert_eq!(server_view(&scene, first).role, Role::Crashed);
     assert_eq!(scene.leader, None);
     assert_eq!(newest_leader(&scene), None);
 
     let second = newest_leader(&play_until(&mut session, |scene| newest_leader(scene).is_some())).unwrap();
     assert_ne!(first, second);
-    assert!(session.scene().servers[second as usize - 1].term > term);
+    assert!(server_view(&session.scene(), second).term > term);
 
     session.update(Action::Toggle { server: first });
-    let scene = play_until(&mut session, |scene| {
-        scene.servers[first as usize - 1].leader == Some(second)
-    });
-    assert_eq!(scene.servers[first as usize - 1].role, Role::Follower);
+    let scene = play_until(&mut session, |scene| server_view(scene, first).leader == Some(second));
+    assert_eq!(server_view(&scene, first).role, Role::Follower);
 }
 
 #[test]
 fn a_candidates_votes_are_on_their_way_then_granted() {
     let mut session = playing_session(7);
-    let is_candidate = |scene: &Scene| scene.servers.iter().any(|server| server.role == Role::Candidate);
-    let scene = play_until(&mut session, is_candidate);
-    let candidate = scene
-        .servers
-        .iter()
-        .find(|server| server.role == Role::Candidate)
-        .unwrap();
+    let scene = play_until(&mut session, |scene| first_in_role(scene, Role::Candidate).is_some());
+    let candidate = first_in_role(&scene, Role::Candidate).unwrap();
     assert_eq!(candidate.votes.len(), 5);
     assert_eq!(candidate.vote_tally().unwrap().groups[0].needed, 3);
     assert!(
@@ -91,42 +96,29 @@ fn a_candidates_votes_are_on_their_way_then_granted() {
     // The candidate's own vote is granted first.
     let id = candidate.id;
     let granted = |scene: &Scene| {
-        let votes = scene.servers[id as usize - 1].votes.iter();
+        let votes = server_view(scene, id).votes.iter();
         votes.filter(|vote| vote.state == VoteState::Granted).count()
     };
     let scene = play_until(&mut session, |scene| granted(scene) == 1);
-    let votes = &scene.servers[id as usize - 1].votes;
+    let votes = &server_view(&scene, id).votes;
     let own = votes.iter().find(|vote| vote.state == VoteState::Granted).unwrap();
     assert_eq!(own.from, id);
     play_until(&mut session, |scene| newest_leader(scene) == Some(id));
-    assert!(session.scene().servers[id as usize - 1].votes.is_empty());
+    assert!(server_view(&session.scene(), id).votes.is_empty());
 }
 
 #[test]
 fn a_crashed_servers_vote_is_shown_as_missing() {
+    use VoteState::{Granted, Missing};
+
     let mut session = playing_session(7);
     for server in 1..=4 {
         crash(&mut session, server);
     }
-    let candidate = |scene: &Scene| scene.servers[4].clone();
-    let scene = play_until(&mut session, |scene| {
-        candidate(scene)
-            .votes
-            .iter()
-            .any(|vote| vote.state == VoteState::Missing)
-    });
-    assert_eq!(candidate(&scene).role, Role::Candidate);
-    play_until(&mut session, |scene| {
-        let states: Vec<VoteState> = candidate(scene).votes.iter().map(|vote| vote.state).collect();
-        states
-            == [
-                VoteState::Missing,
-                VoteState::Missing,
-                VoteState::Missing,
-                VoteState::Missing,
-                VoteState::Granted,
-            ]
-    });
+    let scene = play_until(&mut session, |scene| vote_states(scene, 5).contains(&Missing));
+    assert_eq!(server_view(&scene, 5).role, Role::Candidate);
+    let only_own_vote = [Missing, Missing, Missing, Missing, Granted];
+    play_until(&mut session, |scene| vote_states(scene, 5) == only_own_vote);
 }
 
 /// A server asks whether it could win, and campaigns only if a majority says yes (dissertation, §9.6).
@@ -137,15 +129,8 @@ fn pre_vote_is_shown_and_explained() {
         ..Settings::default()
     };
     let mut session = playing_session_with(raft, 7);
-    let asking = |scene: &Scene| {
-        scene
-            .servers
-            .iter()
-            .find(|server| server.role == Role::PreCandidate)
-            .cloned()
-    };
-    let scene = play_until(&mut session, |scene| asking(scene).is_some());
-    let server = asking(&scene).unwrap();
+    let scene = play_until(&mut session, |scene| first_in_role(scene, Role::PreCandidate).is_some());
+    let server = first_in_role(&scene, Role::PreCandidate).unwrap();
     assert_eq!(server.term, 0, "nothing is promised yet");
     assert_eq!(server.voted_for, None, "nothing is promised yet");
     let kinds: Vec<MessageKind> = scene.messages.iter().map(|message| message.kind).collect();

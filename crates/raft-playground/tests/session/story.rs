@@ -71,12 +71,14 @@ fn the_story_follows_one_write() {
     let scene = session.scene();
     let mut lines: Vec<_> = scene.story.iter().filter(|line| line.at_us >= SECOND_US).collect();
     lines.reverse();
+
     let entry = || "x=1".into();
     let appended = |server| story::appended(server, entry());
     assert_eq!(lines[0].what, story::client_asked_to_write(1, leader, "x=1"));
     assert_eq!(lines[0].why, Some(reasons::leader_takes_writes()));
     assert_eq!(lines[1].what, appended(leader));
     assert_eq!(lines[1].why, Some(reasons::client_wrote(2)));
+
     let mut followers: Vec<u64> = (1..=5).filter(|&server| server != leader).collect();
     let position = |what: Text| lines.iter().position(|line| line.what == what).unwrap();
     let committed = position(story::committed(leader, entry()));
@@ -91,18 +93,26 @@ fn the_story_follows_one_write() {
 
     // The majority is the leader and the followers that replied first, which appended the entry before the commit.
     followers.retain(|&server| position(appended(server)) < committed);
-    let stored_on = |mut servers: [u64; 3]| {
-        servers.sort_unstable();
-        let servers = servers.into_iter().map(story::server).collect();
-        Some(reasons::stored_on_majority(2, servers, 3, 5))
-    };
-    let pairs = followers.iter().flat_map(|&a| followers.iter().map(move |&b| (a, b)));
-    let mut majorities = pairs.filter(|(a, b)| a < b).map(|(a, b)| stored_on([leader, a, b]));
+    let commit = lines[committed];
+    let possible = possible_commit_reasons(leader, &followers);
     assert!(
-        majorities.any(|why| why == lines[committed].why),
-        "{:?}",
-        lines[committed]
+        possible.iter().any(|why| commit.why.as_ref() == Some(why)),
+        "{commit:?}"
     );
+}
+
+/// The reason for committing entry 2, for each majority that the leader forms with two of these followers.
+fn possible_commit_reasons(leader: u64, followers: &[u64]) -> Vec<Text> {
+    let mut possible = Vec::new();
+    for (position, &first) in followers.iter().enumerate() {
+        for &second in &followers[position + 1..] {
+            let mut majority = [leader, first, second];
+            majority.sort_unstable();
+            let names = majority.into_iter().map(story::server).collect();
+            possible.push(reasons::stored_on_majority(2, names, 3, 5));
+        }
+    }
+    possible
 }
 
 #[test]

@@ -5,7 +5,7 @@
 use std::rc::Rc;
 
 use playground_text::{Text, reasons, story};
-use raft_playground::model::{Actor, LogRow, Story};
+use raft_playground::model::{Actor, LogRow, Scene, Story};
 use raft_playground::session::Action;
 
 use super::{SECOND_US, applied_values, crash, play_until, play_until_leader, playing_session, write, write_next};
@@ -16,6 +16,14 @@ fn entry_labels(row: &LogRow) -> String {
     labels.join(" ")
 }
 
+fn all_have_commit_index(scene: &Scene, index: u64) -> bool {
+    scene.logs.iter().all(|row| row.commit_index == index)
+}
+
+fn story_line<'a>(scene: &'a Scene, what: &Text) -> Option<&'a Story> {
+    scene.story.iter().find(|line| line.what == *what)
+}
+
 #[test]
 fn a_write_reaches_every_log_and_every_map() {
     let mut session = playing_session(7);
@@ -23,7 +31,7 @@ fn a_write_reaches_every_log_and_every_map() {
     session.update(Action::WriteNext);
     play_until(&mut session, |scene| scene.clients[0].call.is_none());
     write(&mut session, "color", "blue");
-    let scene = play_until(&mut session, |scene| scene.logs.iter().all(|row| row.commit_index == 3));
+    let scene = play_until(&mut session, |scene| all_have_commit_index(scene, 3));
     for row in scene.logs.iter() {
         assert_eq!(entry_labels(row), "— x=1 color=blue");
         assert_eq!(applied_values(row), "color=blue x=1");
@@ -44,7 +52,7 @@ fn a_write_reaches_every_log_and_every_map() {
 fn crash_losses_are_shown() {
     let mut session = playing_session(7);
     let leader = play_until_leader(&mut session);
-    play_until(&mut session, |scene| scene.logs.iter().all(|row| row.commit_index == 1));
+    play_until(&mut session, |scene| all_have_commit_index(scene, 1));
     let row = &write_next(&mut session).logs[leader as usize - 1];
     assert_eq!(row.durable_index, 1);
     assert!(!row.entries.get(1).unwrap().durable, "the write is not durable yet");
@@ -77,11 +85,9 @@ fn a_follower_redirects_a_write() {
         value: "1".into(),
     });
     let refused = story::rejected_write(follower, "x=1");
-    let scene = play_until(&mut session, |scene| {
-        scene.story.iter().any(|line| line.what == refused)
-    });
-    let story = scene.story.iter().find(|line| line.what == refused).unwrap();
-    assert_eq!(story.why, Some(reasons::not_leader(leader)));
+    let scene = play_until(&mut session, |scene| story_line(scene, &refused).is_some());
+    let refusal = story_line(&scene, &refused).unwrap();
+    assert_eq!(refusal.why, Some(reasons::not_leader(leader)));
 }
 
 /// A client does not need to know who the leader is, or whether there is one: it retries until it gets an answer.

@@ -116,18 +116,24 @@ fn crash_causes_include_the_disk_fault() {
 #[test]
 fn commit_causes_skip_an_overtaking_heartbeat() {
     // The write is issued at various moments between two heartbeats.
-    for (seed, wait_us) in (1..8).flat_map(|seed| (0..50_000).step_by(2_000).map(move |wait_us| (seed, wait_us))) {
-        let mut session = session_with_leader(seed);
-        session.seek_to_us(SECOND_US + wait_us);
-        session.update(Action::WriteNext);
-        session.seek_to_us(2 * SECOND_US);
-        let story = session.scene().story.clone();
-        let later_lines = story.iter().filter(|line| line.at_us > SECOND_US);
-        for line in later_lines.filter(|line| english(&line.what).contains("x=1")) {
-            let why = select_event(&mut session, line.event);
-            // The causes must end at the user's write, not at a heartbeat timer.
-            assert_eq!(why.root, RootCause::ByHand, "seed {seed}: {:?}", cause_chain(&why));
+    for seed in 1..8 {
+        for wait_us in (0..50_000).step_by(2_000) {
+            check_causes_end_at_write(seed, wait_us);
         }
+    }
+}
+
+fn check_causes_end_at_write(seed: u64, wait_us: u64) {
+    let mut session = session_with_leader(seed);
+    session.seek_to_us(SECOND_US + wait_us);
+    session.update(Action::WriteNext);
+    session.seek_to_us(2 * SECOND_US);
+    let story = session.scene().story.clone();
+    let later_lines = story.iter().filter(|line| line.at_us > SECOND_US);
+    for line in later_lines.filter(|line| english(&line.what).contains("x=1")) {
+        let why = select_event(&mut session, line.event);
+        // The causes must end at the user's write, not at a heartbeat timer.
+        assert_eq!(why.root, RootCause::ByHand, "seed {seed}: {:?}", cause_chain(&why));
     }
 }
 
@@ -137,16 +143,7 @@ fn causes_include_earlier_decisions() {
     let mut denials = 0;
     let mut commits = 0;
     for seed in 0..60 {
-        let mut session = Session::new(seed);
-        session.seek_to_us(SECOND_US);
-        session.update(Action::WriteNext);
-        session.seek_to_us(SECOND_US + 20_000);
-
-        // The next leader announces this leader's commit, or commits its entry.
-        if let Some(server) = session.scene().leader {
-            session.update(Action::Crash { server });
-        }
-        session.seek_to_us(2 * SECOND_US);
+        let mut session = session_with_crash_after_write(seed);
         for event in session.timeline().events().to_vec() {
             let Some(NodeId(server)) = event.server else { continue };
             match event.kind {
@@ -154,11 +151,7 @@ fn causes_include_earlier_decisions() {
                     by: VoteDenial::AlreadyVoted { for_ },
                     ..
                 }) => {
-                    let lines = cause_chain(&select_event(&mut session, event.id.0));
-                    let itself = format!("S{server} became a candidate in term ");
-                    let other = format!("S{server} voted for S{} in term ", for_.0);
-                    let own = if for_.0 == server { itself } else { other };
-                    assert!(lines.iter().any(|line| line.starts_with(&own)), "{own}: {lines:?}");
+                    assert_caused_by_vote(&mut session, &event, server, for_.0);
                     denials += 1;
                 }
                 EventKind::Applied { index, .. } | EventKind::Because(Reason::CommitLearned { index, .. }) => {
@@ -170,6 +163,32 @@ fn causes_include_earlier_decisions() {
         }
     }
     assert!(denials > 0 && commits > 100, "{denials} denials, {commits} commits");
+}
+
+/// A two-second run in which the leader crashes 20 ms after a write.
+fn session_with_crash_after_write(seed: u64) -> Session {
+    let mut session = Session::new(seed);
+    session.seek_to_us(SECOND_US);
+    session.update(Action::WriteNext);
+    session.seek_to_us(SECOND_US + 20_000);
+
+    // The next leader announces this leader's commit, or commits its entry.
+    if let Some(server) = session.scene().leader {
+        session.update(Action::Crash { server });
+    }
+    session.seek_to_us(2 * SECOND_US);
+    session
+}
+
+/// Checks that a denial goes back to the voter's earlier vote for `candidate`.
+fn assert_caused_by_vote(session: &mut Session, denial: &Event, voter: u64, candidate: u64) {
+    let lines = cause_chain(&select_event(session, denial.id.0));
+    let vote = if candidate == voter {
+        format!("S{voter} became a candidate in term ")
+    } else {
+        format!("S{voter} voted for S{candidate} in term ")
+    };
+    assert!(lines.iter().any(|line| line.starts_with(&vote)), "{vote}: {lines:?}");
 }
 
 /// Checks that an event goes back to the first commit that covered `index`.

@@ -4,11 +4,35 @@ use playground_text::{Lang, events, story};
 use raft_core::Rule;
 use raft_playground::model::network::Preset;
 use raft_playground::model::rules::rule_texts;
-use raft_playground::model::{Role, Scene, Selection};
+use raft_playground::model::{Role, Scene, Selection, ViolationView};
 use raft_playground::session::{Action, Command, Session};
+use raft_scenario::included::Included;
 
 use super::{SECOND_US, cause_chain, english, select_event};
 use crate::controls::Controls;
+
+fn violations(scene: &Scene) -> impl Iterator<Item = &ViolationView> {
+    scene
+        .properties
+        .iter()
+        .filter_map(|property| property.violation.as_ref())
+}
+
+/// Every server grants every vote, and all campaign at once, so a term can have two leaders.
+fn session_with_unsafe_elections(seed: u64) -> Session {
+    let mut session = Session::new(seed);
+    for rule in [Rule::OneVotePerTerm, Rule::RandomizedTimeouts] {
+        session.issue(Command::SetRule { rule, on: false });
+    }
+    session
+}
+
+fn session_at_end_of(included: &Included) -> Session {
+    let play = included.scenario().play();
+    let code = raft_sim::Code::new(play.recording.clone(), play.end, play.trace_hash).encode();
+    let (session, _) = Session::with_code(&code).unwrap();
+    session
+}
 
 #[test]
 fn violation_causes_include_the_disabled_rule() {
@@ -36,7 +60,7 @@ fn violation_causes_include_the_disabled_rule() {
         let violation = loop {
             session.update(Action::StepForward);
             let scene = session.scene();
-            if let Some(violation) = scene.properties.iter().find_map(|property| property.violation.as_ref()) {
+            if let Some(violation) = violations(&scene).next() {
                 break violation.event;
             }
             assert!(session.now_us() < 5 * SECOND_US, "seed {seed}: no violation");
@@ -76,29 +100,18 @@ fn assert_commits_claim_only_real_majorities(scene: &Scene) {
 
 #[test]
 fn time_stops_where_a_property_is_violated() {
-    let has_violation = |scene: &Scene| scene.properties.iter().any(|property| property.violation.is_some());
-
-    // Every server grants every vote, and all campaign at once, so some term has two leaders.
     for seed in 0..50 {
-        let mut session = Session::new(seed);
-        for rule in [Rule::OneVotePerTerm, Rule::RandomizedTimeouts] {
-            session.issue(Command::SetRule { rule, on: false });
-        }
+        let mut session = session_with_unsafe_elections(seed);
         session.update(Action::SetSlowdown { milli: 100 });
         session.update(Action::Play);
         for _ in 0..40 {
             session.tick(16_667);
         }
         let scene = session.scene();
-        if !has_violation(&scene) {
+        let Some(violation) = violations(&scene).next() else {
             continue;
-        }
+        };
         assert!(!session.is_playing(), "seed {seed}");
-        let violation = scene
-            .properties
-            .iter()
-            .find_map(|property| property.violation.as_ref())
-            .unwrap();
         assert_eq!(violation.at_us, session.now_us(), "paused at the violation");
         assert!(violation.without.contains(&Rule::OneVotePerTerm));
         assert!(
@@ -121,35 +134,18 @@ fn time_stops_where_a_property_is_violated() {
 /// Time also stops at a violation when the user steps from event to event or follows a write.
 #[test]
 fn every_way_forward_stops_where_a_property_is_violated() {
-    let violated = |session: &Session| {
-        session
-            .world()
-            .properties()
-            .is_some_and(|properties| properties.violations().next().is_some())
-    };
     let mut stopped = [0; 2];
     for seed in 0..50 {
         for (way, action) in [Action::StepForward, Action::NextStage].into_iter().enumerate() {
-            let mut session = Session::new(seed);
-            for rule in [Rule::OneVotePerTerm, Rule::RandomizedTimeouts] {
-                session.issue(Command::SetRule { rule, on: false });
-            }
+            let mut session = session_with_unsafe_elections(seed);
             // A write that is still looking for a leader always has a next stage.
             session.update(Action::WriteNext);
 
-            // Repeat the action until there is a violation, two seconds have passed, or it makes no more progress.
-            let mut steps_before = None;
-            while !violated(&session)
-                && session.now_us() < 2 * SECOND_US
-                && steps_before != Some(session.world().steps())
-            {
-                steps_before = Some(session.world().steps());
-                session.update(action.clone());
-            }
-            if violated(&session) {
+            repeat_until_violation(&mut session, &action);
+            if has_violation(&session) {
                 let scene = session.scene();
                 assert_eq!(scene.selection, Selection::Guarantees, "seed {seed}");
-                let violation = scene.properties.iter().find_map(|property| property.violation.as_ref());
+                let violation = violations(&scene).next();
                 assert_eq!(violation.unwrap().at_us, session.now_us(), "at the violation");
                 stopped[way] += 1;
             }
@@ -158,20 +154,28 @@ fn every_way_forward_stops_where_a_property_is_violated() {
     assert!(stopped.iter().all(|&times| times > 0), "{stopped:?}");
 }
 
+/// Repeats the action until there is a violation, two seconds have passed, or it makes no more progress.
+fn repeat_until_violation(session: &mut Session, action: &Action) {
+    while !has_violation(session) && session.now_us() < 2 * SECOND_US {
+        let steps_before = session.world().steps();
+        session.update(action.clone());
+        if session.world().steps() == steps_before {
+            break;
+        }
+    }
+}
+
+fn has_violation(session: &Session) -> bool {
+    let properties = session.world().properties();
+    properties.is_some_and(|properties| properties.violations().next().is_some())
+}
+
 #[test]
 fn a_stale_read_shows_both_answers_and_the_server() {
-    let play = raft_scenario::included::named("confirm-leadership-for-reads")
-        .unwrap()
-        .scenario()
-        .play();
-    let code = raft_sim::Code::new(play.recording.clone(), play.end, play.trace_hash).encode();
-    let (mut session, _) = Session::with_code(&code).unwrap();
+    let included = raft_scenario::included::named("confirm-leadership-for-reads").unwrap();
+    let mut session = session_at_end_of(included);
     let scene = session.scene();
-    let mut violations = scene
-        .properties
-        .iter()
-        .filter_map(|property| property.violation.as_ref());
-    let violation = violations.next().unwrap();
+    let violation = violations(&scene).next().unwrap();
     let facts = violation.facts.sentence(Lang::En);
     assert_eq!(
         facts,
@@ -198,16 +202,10 @@ fn a_stale_read_shows_both_answers_and_the_server() {
 fn violation_answers_survive_redraws() {
     let mut with_answers = 0;
     for included in raft_scenario::included::all() {
-        let play = included.scenario().play();
-        let code = raft_sim::Code::new(play.recording.clone(), play.end, play.trace_hash).encode();
-        let (mut session, _) = Session::with_code(&code).unwrap();
+        let mut session = session_at_end_of(included);
         let answers = |session: &mut Session| -> Vec<Vec<_>> {
             let scene = session.scene();
-            let violation = scene
-                .properties
-                .iter()
-                .filter_map(|property| property.violation.as_ref());
-            violation.map(|violation| violation.answers.to_vec()).collect()
+            violations(&scene).map(|violation| violation.answers.to_vec()).collect()
         };
         let first = answers(&mut session);
         session.update(Action::Select(Selection::Server(1)));
