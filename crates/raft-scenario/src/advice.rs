@@ -141,14 +141,19 @@ pub(crate) fn advice(before: &str, after: &str) -> Option<Text> {
 fn surrounds_error(phrase: &str, before: &str, after: &str) -> bool {
     let phrase: Vec<&str> = phrase.split(' ').collect();
     (0..phrase.len()).any(|split| {
-        let mut earlier = words(before).rev();
-        let mut later = words(after);
-        phrase[..split]
-            .iter()
-            .rev()
-            .all(|word| matches_word(earlier.next(), word))
-            && phrase[split..].iter().all(|word| matches_word(later.next(), word))
+        let (first_part, rest) = phrase.split_at(split);
+        ends_with_words(before, first_part) && starts_with_words(after, rest)
     })
+}
+
+fn ends_with_words(text: &str, phrase: &[&str]) -> bool {
+    let mut tokens = words(text).rev();
+    phrase.iter().rev().all(|word| matches_word(tokens.next(), word))
+}
+
+fn starts_with_words(text: &str, phrase: &[&str]) -> bool {
+    let mut tokens = words(text);
+    phrase.iter().all(|word| matches_word(tokens.next(), word))
 }
 
 fn try_like(example: &str) -> Text {
@@ -162,15 +167,22 @@ fn words(text: &str) -> impl DoubleEndedIterator<Item = &str> {
 /// Whether the author's token matches a word of a phrase: a pattern like "S#" or "#%", a keyword, or a sign.
 fn matches_word(token: Option<&str>, word: &str) -> bool {
     let token = token.unwrap_or_default();
-    match word.split_once('#') {
-        Some((prefix, suffix)) => token.split_at_checked(prefix.len()).is_some_and(|(start, number)| {
-            start.eq_ignore_ascii_case(prefix)
-                && number.starts_with(|char: char| char.is_ascii_digit())
-                && number.ends_with(suffix)
-        }),
-        None if word.starts_with(char::is_alphabetic) => is_keyword(token, word),
-        None => token.starts_with(word),
+    if let Some((prefix, suffix)) = word.split_once('#') {
+        is_number_between(token, prefix, suffix)
+    } else if word.starts_with(char::is_alphabetic) {
+        is_keyword(token, word)
+    } else {
+        token.starts_with(word)
     }
+}
+
+fn is_number_between(token: &str, prefix: &str, suffix: &str) -> bool {
+    let Some((start, number)) = token.split_at_checked(prefix.len()) else {
+        return false;
+    };
+    start.eq_ignore_ascii_case(prefix)
+        && number.starts_with(|char: char| char.is_ascii_digit())
+        && number.ends_with(suffix)
 }
 
 #[cfg(test)]

@@ -72,15 +72,7 @@ impl Condition {
             Condition::Either(groups) => {
                 truth::any(groups.iter().map(|group| Condition::truth_of_all(group, context)))?
             }
-
-            // States of servers. Without a leader, "the leader leads" is false rather than unknown.
-            Condition::Server(ServerSelector::Leader, ServerState::Leads(_)) if world.leader().is_none() => false,
-            // "nobody believes S1 leads" is about the servers that are up.
-            Condition::Server(who @ ServerSelector::Anybody, state) if state.is_volatile_knowledge() => who
-                .holds_for(world, |id| {
-                    Ok(world.node_of(id).is_some() && state.evaluate(id, context)?)
-                })?,
-            Condition::Server(who, state) => who.holds_for(world, |id| state.evaluate(id, context))?,
+            Condition::Server(who, state) => servers_are_in_state(who, state, context)?,
 
             // Events on servers.
             Condition::Happened(who, event) => {
@@ -94,11 +86,7 @@ impl Condition {
             Condition::HappenedTimes(who, event, times) => {
                 who.holds_for(world, |id| event.has_happened(id, *times, context))?
             }
-            Condition::Ever(event) => {
-                let mut servers = world.servers().iter();
-                servers.any(|server| tally.event_count(event, server.id(), Epoch::FIRST, world) > 0)
-                    || event.is_committed_at_start(context)
-            }
+            Condition::Ever(event) => event.has_ever_happened(context) || event.is_committed_at_start(context),
 
             // Clients.
             Condition::Client(client, ClientState::Waits) => world.client(*client).and_then(Client::call).is_some(),
@@ -144,6 +132,13 @@ impl EventFilter {
         }
     }
 
+    /// Whether the event has happened on any server, even before `context.since`.
+    fn has_ever_happened(&self, context: Context<'_>) -> bool {
+        let Context { world, tally, .. } = context;
+        let mut servers = world.servers().iter();
+        servers.any(|server| tally.event_count(self, server.id(), Epoch::FIRST, world) > 0)
+    }
+
     /// For "x=1 is committed" or "entry 2 is committed": whether that entry is already committed in the logs that the
     /// header gives. No event shows this, because servers start with a commit index of 0.
     fn is_committed_at_start(&self, context: Context<'_>) -> bool {
@@ -179,6 +174,23 @@ impl EventFilter {
             _ => fits(None),
         }
     }
+}
+
+fn servers_are_in_state(who: &ServerSelector, state: &ServerState, context: Context<'_>) -> Truth {
+    let world = context.world;
+    // Without a leader, "the leader leads" is false rather than unknown.
+    if matches!((who, state), (ServerSelector::Leader, ServerState::Leads(_))) && world.leader().is_none() {
+        return Ok(false);
+    }
+    // "nobody believes S1 leads" is about the servers that are up.
+    let must_be_up = matches!(who, ServerSelector::Anybody) && state.is_volatile_knowledge();
+    who.holds_for(world, |id| {
+        if must_be_up && world.node_of(id).is_none() {
+            Ok(false)
+        } else {
+            state.evaluate(id, context)
+        }
+    })
 }
 
 /// Whether `who` selects the server `meant`. Without a selector, whether `meant` is `None`.

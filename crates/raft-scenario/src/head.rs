@@ -113,13 +113,7 @@ impl Head {
             }
             self.has_version = true;
         } else if !is_prose && line.accept("leader") {
-            line.expect_colon(&start)?;
-            line.refuse_displayed_name()?;
-            let opening = Opening {
-                leader: line.server()?,
-                line: start.number(),
-                text: line.written_since(&start).to_owned(),
-            };
+            let opening = parse_opening(line, &start)?;
             set_once(&mut self.opening, opening, start, grammar::this_setting())?;
         } else if !is_prose && let Some(timeouts) = timeouts::parse(line)? {
             timeouts.apply_to(&mut self.manual_timeouts);
@@ -139,22 +133,25 @@ impl Head {
             set_once(&mut self.wait_us_max, us, start, grammar::patience())?;
         } else if Instruction::is_change_of_links(start) {
             let change = Instruction::parse_link_change(line)?.expect("the line begins with a link setting");
-            let text = line.written_since(&start).to_string();
-            self.initial_actions
-                .push((start.number(), text, ScriptAction::Do(change)));
+            self.add_initial_action(change, &start, line);
         } else {
             let (setting, servers) =
                 Setting::parse(line)?.ok_or_else(|| self.unknown_line_error(start, continuation, is_prose))?;
             if let Some(who) = servers {
-                let action = ScriptAction::Do(Instruction::set_for_servers(who, setting));
-                let text = line.written_since(&start).to_string();
-                self.initial_actions.push((start.number(), text, action));
+                self.add_initial_action(Instruction::set_for_servers(who, setting), &start, line);
                 return line.expect_end();
             }
             self.add_setting(setting, start)?;
         }
         line.accept_sign(".");
         line.expect_end()
+    }
+
+    /// Adds the instruction that is written between `start` and `end`, to be carried out before the script.
+    fn add_initial_action(&mut self, instruction: Instruction, start: &Line<'_>, end: &Line<'_>) {
+        let text = end.written_since(start).to_string();
+        let action = ScriptAction::Do(instruction);
+        self.initial_actions.push((start.number(), text, action));
     }
 
     /// Adds a setting for the whole cluster. It must not repeat or contradict an earlier one.
@@ -192,16 +189,22 @@ impl Head {
         let what = grammar::setting_or_step();
         let error = with_time_hint(start, start.expected(what));
         let written = start.rest_as_written();
-        let is_first = self.title.en.is_none() && self.title.zh.is_none() && self.settings.is_empty();
         let mut rest = start.quiet_copy();
         let is_instruction = rest.accept("expect") || (Instruction::parse(&mut rest).is_ok() && rest.is_at_end());
-        match continuation {
-            _ if is_instruction => start.suggest_rest(error, &format!("at 0 ms: {written}")),
-            Continuation::Nothing if is_prose && is_first && error.hint.is_none() => {
-                start.suggest_rest(error, &format!("title: {written}"))
-            }
-            Continuation::Text(_) if is_prose && error.hint.is_none() => error.with_hint(hints::indent()),
-            _ => error,
+        if is_instruction {
+            return start.suggest_rest(error, &format!("at 0 ms: {written}"));
+        }
+        if !is_prose || error.hint.is_some() {
+            return error;
+        }
+
+        let is_first = self.title.en.is_none() && self.title.zh.is_none() && self.settings.is_empty();
+        if is_first && matches!(continuation, Continuation::Nothing) {
+            start.suggest_rest(error, &format!("title: {written}"))
+        } else if matches!(continuation, Continuation::Text(_)) {
+            error.with_hint(hints::indent())
+        } else {
+            error
         }
     }
 
@@ -218,6 +221,17 @@ impl Head {
             _ => Err(start.error(ParseErrorKind::NumberOfTasks)),
         }
     }
+}
+
+/// Parses ": S1" after "leader".
+fn parse_opening(line: &mut Line<'_>, start: &Line<'_>) -> Result<Opening, ParseError> {
+    line.expect_colon(start)?;
+    line.refuse_displayed_name()?;
+    Ok(Opening {
+        leader: line.server()?,
+        line: start.number(),
+        text: line.written_since(start).to_owned(),
+    })
 }
 
 /// Stores the value of a heading that may appear only once. `what` names the heading in the error.

@@ -193,19 +193,27 @@ impl<'a> Line<'a> {
             let start = *self;
             return self.read_to_closing_quote(&start, &['\'', '’']);
         }
-
-        // A single word is normalized to ASCII even in double quotes. Any other quotation is kept as written.
-        let is_quoted = self.accept_sign("\"");
-        let start = *self;
+        if self.accept_sign("\"") {
+            return self.read_double_quoted();
+        }
         let word = self.peek();
-        if !is_quoted && word.is_empty() {
+        if word.is_empty() {
             return Err(self.expected(what));
         }
         self.skip(word.len());
-        if !is_quoted || self.accept_sign("\"") {
-            return Ok(word);
+        Ok(word)
+    }
+
+    /// Reads what follows an opening double quote. A single word is normalized to ASCII; other text is kept as written.
+    fn read_double_quoted(&mut self) -> Result<&'a str, ParseError> {
+        let start = *self;
+        let word = self.peek();
+        self.skip(word.len());
+        if self.accept_sign("\"") {
+            Ok(word)
+        } else {
+            self.read_to_closing_quote(&start, &['"'])
         }
-        self.read_to_closing_quote(&start, &['"'])
     }
 
     /// Moves past the closing quotation mark, and returns what was written between `start` and that mark.

@@ -76,30 +76,38 @@ impl MessageFilter {
     pub(crate) fn with_clauses(mut self, line: &mut Line<'_>) -> Result<MessageFilter, ParseError> {
         loop {
             let start = *line;
-            if self.of_term.is_none() && line.accept("of term") {
-                self.of_term = Some(line.term()?);
-            } else if self.with_entry.is_none() && self.with_write.is_none() && line.accept("with") {
-                match line.optional(Line::key_value) {
-                    Some(write) => self.with_write = Some(write),
-                    None => {
-                        // "with entry 2" or just "with 2".
-                        line.accept("entry");
-                        self.with_entry = Some(line.index()?);
-                    }
-                }
-            } else if self.number.is_none() && line.accept("number") {
-                self.number = Some(MessageId(line.integer(grammar::number())?));
-            } else if self.from.is_none() && line.accept("from") {
-                self.from = Some(Endpoint::parse(line)?);
-            } else if self.to.is_none() && line.accept("to") {
-                self.to = Some(Endpoint::parse(line)?);
-            } else {
+            if !self.parse_clause(line)? {
                 return Ok(self);
             }
             if !self.is_possible() {
                 return Err(start.error(ParseErrorKind::Unmeant(mistakes::impossible_message())));
             }
         }
+    }
+
+    /// Parses a clause that the filter does not have yet. Returns `false` if none follows.
+    fn parse_clause(&mut self, line: &mut Line<'_>) -> Result<bool, ParseError> {
+        if self.of_term.is_none() && line.accept("of term") {
+            self.of_term = Some(line.term()?);
+        } else if self.with_entry.is_none() && self.with_write.is_none() && line.accept("with") {
+            match line.optional(Line::key_value) {
+                Some(write) => self.with_write = Some(write),
+                None => {
+                    // "with entry 2" or just "with 2".
+                    line.accept("entry");
+                    self.with_entry = Some(line.index()?);
+                }
+            }
+        } else if self.number.is_none() && line.accept("number") {
+            self.number = Some(MessageId(line.integer(grammar::number())?));
+        } else if self.from.is_none() && line.accept("from") {
+            self.from = Some(Endpoint::parse(line)?);
+        } else if self.to.is_none() && line.accept("to") {
+            self.to = Some(Endpoint::parse(line)?);
+        } else {
+            return Ok(false);
+        }
+        Ok(true)
     }
 
     /// Whether any message could match.
@@ -238,13 +246,13 @@ fn has_entry(packet: &Packet, index: Index) -> bool {
 fn has_write(packet: &Packet, (key, value): &(Arc<str>, Arc<str>)) -> bool {
     let is_wanted = |write: &kv::Write| (write.key(), write.value()) == (key, value);
     match packet {
-        Packet::Raft(message) => match &message.body {
-            Body::AppendEntries(request) => request.entries.iter().any(|entry| match &entry.payload {
-                Payload::Command(command) => is_wanted(&command.write),
-                Payload::NoOp | Payload::Configuration(_) => false,
-            }),
-            _ => false,
-        },
+        Packet::Raft(message) => {
+            let Body::AppendEntries(request) = &message.body else {
+                return false;
+            };
+            let mut payloads = request.entries.iter().map(|entry| &entry.payload);
+            payloads.any(|payload| matches!(payload, Payload::Command(command) if is_wanted(&command.write)))
+        }
         Packet::Request(request) => matches!(&request.operation, Operation::Write(write) if is_wanted(write)),
         Packet::Reply(_) => false,
     }

@@ -70,9 +70,10 @@ pub(crate) fn with_nearest(mut error: ParseError, written: &str, grammar: &Gramm
         Some(NearestLines::Example(line))
     } else if let Some(line) = other_notations.find(|line| grammar.accepts(line)) {
         Some(NearestLines::Rewordings(vec![line]))
+    } else if let Some(lines) = grammar.find_rewordings(&clause) {
+        Some(lines)
     } else {
-        let example = || grammar.find_example(written, error.column).map(NearestLines::Example);
-        grammar.find_rewordings(&clause).or_else(example)
+        grammar.find_example(written, error.column).map(NearestLines::Example)
     };
     error.nearest = nearest.map(Box::new);
     error
@@ -97,7 +98,13 @@ impl Grammar<'_> {
                 return Some(NearestLines::Rewordings(vec![self.replace_clause(clause, &wording)?]));
             }
         }
-        let mut words = Words::of(&clause.text, (self.source)("").line().names())?;
+        self.search_for_rewordings(clause)
+    }
+
+    fn search_for_rewordings(&self, clause: &Clause) -> Option<NearestLines> {
+        // Every line carries the script's names, even an empty one.
+        let names = (self.source)("").line().names();
+        let mut words = Words::of(&clause.text, names)?;
 
         let mut drafts = self.search(&clause.before, &clause.after, &mut words);
         if clause.has_advice {
@@ -182,6 +189,7 @@ impl Grammar<'_> {
         let error = (self.parse)(&source).err()?;
         let mut offers = source.tried_after(&beginning);
         offers.retain(|(_, offer)| *offer != Offer::Never);
-        (!offers.is_empty() || error.column > beginning.chars().count()).then_some(offers)
+        let reached_probe = !offers.is_empty() || error.column > beginning.chars().count();
+        reached_probe.then_some(offers)
     }
 }

@@ -71,47 +71,40 @@ const TEXT_KEYWORDS: &[TextKeyword] = &[
 impl CaptionLine {
     /// Returns `None` if the line is not part of a caption.
     pub(crate) fn parse(line: &mut Line<'_>, is_sequence: bool) -> Result<Option<CaptionLine>, ParseError> {
-        for &TextKeyword {
-            names,
-            is_chinese,
-            is_question,
-        } in TEXT_KEYWORDS
-        {
-            let start = *line;
-            if line.accept_any(names) {
-                // "ask S2 to remove S3" is an instruction.
-                if is_question && !line.clone().accept_sign(":") && asks_server(*line) {
-                    *line = start;
-                    return Ok(None);
-                }
-                line.expect_colon(&start)?;
-                return Ok(Some(CaptionLine::Words {
-                    is_chinese,
-                    is_question,
-                }));
-            }
-        }
-
         let start = *line;
-        for (name, kind) in [
-            ("choice", CaptionLine::Choice),
-            ("goal", CaptionLine::Goal),
-            ("目标", CaptionLine::Goal),
-        ] {
-            if line.accept(name) {
-                return line.expect_colon(&start).map(|()| Some(kind));
+        let kind = if let Some(keyword) = TEXT_KEYWORDS.iter().find(|keyword| line.accept_any(keyword.names)) {
+            // "ask S2 to remove S3" is an instruction.
+            if keyword.is_question && !line.clone().accept_sign(":") && asks_server(*line) {
+                *line = start;
+                return Ok(None);
             }
-        }
-        if is_sequence && line.accept_any(&["show", "layers", "hide", "lifelines"]) {
-            return line.expect_colon(&start).map(|()| Some(CaptionLine::DisplaySetting));
-        }
+            CaptionLine::Words {
+                is_chinese: keyword.is_chinese,
+                is_question: keyword.is_question,
+            }
+        } else if line.accept("choice") {
+            CaptionLine::Choice
+        } else if line.accept("goal") || line.accept("目标") {
+            CaptionLine::Goal
+        } else if is_sequence && line.accept_any(&["show", "layers", "hide", "lifelines"]) {
+            CaptionLine::DisplaySetting
+        } else {
+            return CaptionLine::parse_annotation(line, is_sequence);
+        };
+        line.expect_colon(&start)?;
+        Ok(Some(kind))
+    }
+
+    /// Parses "note on …" or "look at …". Returns `None` for any other line.
+    fn parse_annotation(line: &mut Line<'_>, is_sequence: bool) -> Result<Option<CaptionLine>, ParseError> {
+        let start = *line;
         if line.accept_any(&["note on", "note"]) {
-            return CaptionLine::parse_note(line, &start, is_sequence).map(Some);
+            CaptionLine::parse_note(line, &start, is_sequence).map(Some)
+        } else if line.accept("look at") {
+            CaptionLine::parse_highlights(line).map(Some)
+        } else {
+            Ok(None)
         }
-        if !line.accept("look at") {
-            return Ok(None);
-        }
-        CaptionLine::parse_highlights(line).map(Some)
     }
 
     fn parse_highlights(line: &mut Line<'_>) -> Result<CaptionLine, ParseError> {
@@ -125,21 +118,7 @@ impl CaptionLine {
     }
 
     fn parse_note(line: &mut Line<'_>, start: &Line<'_>, is_sequence: bool) -> Result<CaptionLine, ParseError> {
-        // Look ahead for a client or the operator. Without a sequence diagram they are invalid, so the lookahead uses a
-        // quiet copy, whose keywords the editor does not offer.
-        let is_server = |lifeline: &Lifeline| matches!(lifeline, Lifeline::Server(_));
-        let mut ahead = if is_sequence { *line } else { line.quiet_copy() };
-        let names_non_server = ahead
-            .optional(Lifeline::parse_list)
-            .is_some_and(|list| !list.iter().all(is_server));
-        if names_non_server && !is_sequence {
-            return Err(line.error(ParseErrorKind::Invalid(mistakes::note_needs_sequence())));
-        }
-        let owner = if names_non_server {
-            NoteOwner::Lifelines(Lifeline::parse_list(line)?)
-        } else {
-            NoteOwner::Servers(ServerSelector::parse_joined(line)?)
-        };
+        let owner = parse_note_owner(line, is_sequence)?;
         line.expect_colon(start)?;
         let columns_max = if is_sequence {
             SEQUENCE_NOTE_COLUMNS_MAX
@@ -152,6 +131,23 @@ impl CaptionLine {
             NoteOwner::Lifelines(lifelines) => CaptionLine::Note(lifelines, text),
         })
     }
+}
+
+fn parse_note_owner(line: &mut Line<'_>, is_sequence: bool) -> Result<NoteOwner, ParseError> {
+    // Look ahead for a client or the operator. Without a sequence diagram they are invalid, so the lookahead uses a
+    // quiet copy, whose keywords the editor does not offer.
+    let is_server = |lifeline: &Lifeline| matches!(lifeline, Lifeline::Server(_));
+    let mut ahead = if is_sequence { *line } else { line.quiet_copy() };
+    let names_non_server = ahead
+        .optional(Lifeline::parse_list)
+        .is_some_and(|list| !list.iter().all(is_server));
+    if !names_non_server {
+        return ServerSelector::parse_joined(line).map(NoteOwner::Servers);
+    }
+    if !is_sequence {
+        return Err(line.error(ParseErrorKind::Invalid(mistakes::note_needs_sequence())));
+    }
+    Lifeline::parse_list(line).map(NoteOwner::Lifelines)
 }
 
 /// Reads the rest of the line as a note. A bar separates the English text from the Chinese one.

@@ -93,41 +93,40 @@ pub(super) fn parse_committed(line: &mut Line<'_>) -> Result<Condition, ParseErr
 
 /// Parses a variable and its value, like "the term of S1 is 2". Returns `None` if something else follows.
 pub(super) fn parse_variable(line: &mut Line<'_>) -> Result<Option<Condition>, ParseError> {
-    type Build = fn(ServerSelector, u64) -> Condition;
-    fn leader_believes(belief: Belief) -> Condition {
-        Condition::Server(ServerSelector::Leader, ServerState::Believes(belief))
-    }
-    const LEADER_INDEXES: [(&[&str], Build); 2] = [
-        (&["nextIndex of", "next index of"], |who, index| {
-            leader_believes(Belief::NextIndex(who, Index(index)))
-        }),
-        (&["matchIndex of", "match index of"], |who, index| {
-            leader_believes(Belief::MatchIndex(who, Index(index)))
-        }),
-    ];
-
-    // `line` only advances once a variable's name has matched. The leader's variables are tried first.
-    let mut ahead = *line;
-    ahead.accept_synonyms(&["the"]);
-    if let Some((_, build)) = LEADER_INDEXES.iter().find(|(names, _)| ahead.accept_any(names)) {
-        *line = ahead;
-        let parse_predicate = |line: &mut Line<'_>| line.expect("is").and_then(|()| line.integer(grammar::number()));
-        return parse_about_servers(line, parse_predicate, |who, value| build(who, *value)).map(Some);
-    }
-
-    let counter = if ahead.accept_any(&["commitIndex of", "commit index of"]) {
-        Counter::CommitIndex
-    } else if ahead.accept_any(&["currentTerm of", "term of"]) {
-        Counter::Term
+    let start = *line;
+    line.accept_synonyms(&["the"]);
+    if line.accept_any(&["nextIndex of", "next index of"]) {
+        parse_leader_index(line, Belief::NextIndex).map(Some)
+    } else if line.accept_any(&["matchIndex of", "match index of"]) {
+        parse_leader_index(line, Belief::MatchIndex).map(Some)
+    } else if line.accept_any(&["commitIndex of", "commit index of"]) {
+        parse_counter(line, Counter::CommitIndex).map(Some)
+    } else if line.accept_any(&["currentTerm of", "term of"]) {
+        parse_counter(line, Counter::Term).map(Some)
     } else {
-        return Ok(None);
-    };
-    *line = ahead;
+        *line = start;
+        Ok(None)
+    }
+}
+
+/// Parses "S2 is 3" after the name of an index that the leader keeps for each follower.
+fn parse_leader_index(
+    line: &mut Line<'_>,
+    belief: fn(ServerSelector, Index) -> Belief,
+) -> Result<Condition, ParseError> {
+    let parse_predicate = |line: &mut Line<'_>| line.expect("is").and_then(|()| line.integer(grammar::number()));
+    parse_about_servers(line, parse_predicate, |who, index| {
+        let state = ServerState::Believes(belief(who, Index(*index)));
+        Condition::Server(ServerSelector::Leader, state)
+    })
+}
+
+/// Parses "S2 is 3", or another comparison, after the counter's name.
+fn parse_counter(line: &mut Line<'_>, counter: Counter) -> Result<Condition, ParseError> {
     let parse_predicate = |line: &mut Line<'_>| line.expect("is").and_then(|()| counter.parse_comparison(line));
     parse_about_servers(line, parse_predicate, |who, state| {
         Condition::Server(who, state.clone())
     })
-    .map(Some)
 }
 
 /// Parses servers, an optional "not" and a predicate, as in "S1 is not stalled" after "the disk of".

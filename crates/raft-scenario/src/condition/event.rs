@@ -34,36 +34,26 @@ const EVENTS: &[(&[&str], ServerEvent)] = &[
 impl EventFilter {
     /// Returns `None` if the text does not continue with an event.
     pub(super) fn parse(line: &mut Line<'_>) -> Result<Option<EventFilter>, ParseError> {
-        let without_peer = |event| EventFilter::Event(event, None);
-        let with_peer =
-            |event, line: &mut Line<'_>| ServerSelector::parse(line).map(|who| EventFilter::Event(event, Some(who)));
         let filter = if line.accept("granted") {
-            with_peer(ServerEvent::Granted, line)?
+            EventFilter::parse_peer(line, ServerEvent::Granted)?
         } else if line.accept("denied") {
-            let to = ServerSelector::parse(line)?;
-            let because = line.after_keyword(&["because of its", "because of the"], DenialReason::parse)?;
-            EventFilter::Event(ServerEvent::Denied(because), Some(to))
+            EventFilter::parse_denial(line)?
         } else if line.accept("was elected") {
             without_peer(ServerEvent::Elected(line.optional_term()?))
         } else if line.accept("gave way to") {
-            with_peer(ServerEvent::Conceded, line)?
+            EventFilter::parse_peer(line, ServerEvent::Conceded)?
         } else if line.accept_any(&["rejected the term of", "refused the term of"]) {
-            with_peer(ServerEvent::RejectedTerm, line)?
+            EventFilter::parse_peer(line, ServerEvent::RejectedTerm)?
         } else if line.accept_any(&["rejected the entries of", "refused the entries of"]) {
-            with_peer(ServerEvent::RejectedEntries, line)?
+            EventFilter::parse_peer(line, ServerEvent::RejectedEntries)?
         } else if line.accept("refused to") {
-            let start = *line;
-            // Requests are compared as text, so reword the author's request in its standard form.
-            let request = AdminRequest::parse(line)?.and_then(|(request, _)| request.plain_command());
-            let what = request.and_then(|command| describe_request(&command));
-            let what = what.ok_or_else(|| start.expected(grammar::request()))?;
-            without_peer(ServerEvent::RefusedTo(what))
+            without_peer(ServerEvent::parse_refused_request(line)?)
         } else if line.accept_any(&["removed", "cut off"]) {
             without_peer(ServerEvent::parse_truncated(line)?)
         } else if line.accept("applied") {
             without_peer(ServerEvent::parse_applied(line)?)
         } else if line.accept("ignored") {
-            with_peer(ServerEvent::Ignored, line)?
+            EventFilter::parse_peer(line, ServerEvent::Ignored)?
         } else if line.accept("sent") {
             EventFilter::parse_message(line, MessageFate::Sent)?
         } else if line.optional(received_whole_snapshot).is_some() {
@@ -73,16 +63,29 @@ impl EventFilter {
         } else if line.accept("missed") {
             EventFilter::parse_message(line, MessageFate::Missed)?
         } else if line.accept("began to transfer leadership to") {
-            with_peer(ServerEvent::BeganTransfer, line)?
+            EventFilter::parse_peer(line, ServerEvent::BeganTransfer)?
         } else if line.accept("gave up the transfer to") {
-            with_peer(ServerEvent::AbandonedTransfer, line)?
+            EventFilter::parse_peer(line, ServerEvent::AbandonedTransfer)?
         } else if line.accept("would vote for") {
-            with_peer(ServerEvent::GrantedPreVote, line)?
+            EventFilter::parse_peer(line, ServerEvent::GrantedPreVote)?
         } else {
             let event = EVENTS.iter().find(|(words, _)| line.accept_any(words));
             return Ok(event.map(|(_, event)| without_peer(event.clone())));
         };
         Ok(Some(filter))
+    }
+
+    /// Parses the other server that the event involves.
+    fn parse_peer(line: &mut Line<'_>, event: ServerEvent) -> Result<EventFilter, ParseError> {
+        let peer = ServerSelector::parse(line)?;
+        Ok(EventFilter::Event(event, Some(peer)))
+    }
+
+    /// Parses "S2" or "S2 because of its log", after "denied".
+    fn parse_denial(line: &mut Line<'_>) -> Result<EventFilter, ParseError> {
+        let to = ServerSelector::parse(line)?;
+        let because = line.after_keyword(&["because of its", "because of the"], DenialReason::parse)?;
+        Ok(EventFilter::Event(ServerEvent::Denied(because), Some(to)))
     }
 
     fn parse_message(line: &mut Line<'_>, fate: MessageFate) -> Result<EventFilter, ParseError> {
@@ -96,7 +99,21 @@ impl EventFilter {
     }
 }
 
+fn without_peer(event: ServerEvent) -> EventFilter {
+    EventFilter::Event(event, None)
+}
+
 impl ServerEvent {
+    /// Parses a request like "remove S3", after "refused to".
+    fn parse_refused_request(line: &mut Line<'_>) -> Result<ServerEvent, ParseError> {
+        let start = *line;
+        // Requests are compared as text, so reword the author's request in its standard form.
+        let request = AdminRequest::parse(line)?.and_then(|(request, _)| request.plain_command());
+        let what = request.and_then(|command| describe_request(&command));
+        let what = what.ok_or_else(|| start.expected(grammar::request()))?;
+        Ok(ServerEvent::RefusedTo(what))
+    }
+
     /// Parses "entries" or "2 entries", after "removed".
     fn parse_truncated(line: &mut Line<'_>) -> Result<ServerEvent, ParseError> {
         if line.accept_any(&["entries", "an entry", "any entries"]) {

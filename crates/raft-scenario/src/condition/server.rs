@@ -38,6 +38,21 @@ impl Membership {
     }
 }
 
+const LEADS: &[&str] = &[
+    "leads",
+    "is the leader",
+    "is leader",
+    "becomes the leader",
+    "becomes leader",
+];
+const CAUGHT_UP: &[&str] = &[
+    "has caught up",
+    "is caught up",
+    "caught up",
+    "catches up",
+    "is up to date",
+];
+
 /// The states that take no arguments.
 const STATES: &[(&[&str], ServerState)] = &[
     (&["waits", "is waiting"], ServerState::Waits),
@@ -65,96 +80,112 @@ const STATES: &[(&[&str], ServerState)] = &[
 
 impl ServerState {
     pub(super) fn parse(line: &mut Line<'_>) -> Result<ServerState, ParseError> {
-        // If the script uses a key named "lease", then "has no lease" is about that key rather than the leader's lease.
+        // Each of these returns `None`, without moving the cursor, if none of its phrases follows.
+        let parsers = [
+            ServerState::parse_missing_key,
+            ServerState::parse_role_or_status,
+            ServerState::parse_knowledge_or_reach,
+            ServerState::parse_term_or_vote,
+            ServerState::parse_stored_data,
+        ];
+        for parse in parsers {
+            if let Some(state) = parse(line)? {
+                return Ok(state);
+            }
+        }
+        Err(line.expected(grammar::server_condition()))
+    }
+
+    /// If the script uses a key named "lease", then "has no lease" is about that key rather than the leader's lease.
+    fn parse_missing_key(line: &mut Line<'_>) -> Result<Option<ServerState>, ParseError> {
         let mut ahead = *line;
-        if ahead.accept("has") && ahead.is_after_no() && ahead.is_at_used_key() {
-            *line = ahead;
-            let key = line.key_after_no()?;
-            let value = line.accept_sign("=").then(|| line.word(grammar::value())).transpose()?;
-            return Ok(ServerState::Value(key, value.map(Into::into)));
+        let is_about_key = ahead.accept("has") && ahead.is_after_no() && ahead.is_at_used_key();
+        if !is_about_key {
+            return Ok(None);
         }
-        if line.accept_synonyms(&[
-            "has caught up",
-            "is caught up",
-            "caught up",
-            "catches up",
-            "is up to date",
-        ]) {
+        *line = ahead;
+        let key = line.key_after_no()?;
+        let value = line.accept_sign("=").then(|| line.word(grammar::value())).transpose()?;
+        Ok(Some(ServerState::Value(key, value.map(Into::into))))
+    }
+
+    /// Parses a role, "has caught up", or one of the [`STATES`].
+    fn parse_role_or_status(line: &mut Line<'_>) -> Result<Option<ServerState>, ParseError> {
+        let state = if line.accept_synonyms(CAUGHT_UP) {
             let with = line.after_keyword(&["with"], ServerSelector::parse)?;
-            return Ok(ServerState::SameLog(with.unwrap_or(ServerSelector::Leader)));
-        }
-
-        // Roles, and the states without arguments.
-        if line.accept_any(&["is a follower", "is follower"]) {
+            ServerState::SameLog(with.unwrap_or(ServerSelector::Leader))
+        } else if line.accept_any(&["is a follower", "is follower"]) {
             let leader = line.optional(|line| line.expect("of").and_then(|()| ServerSelector::parse(line)));
-            return ServerState::parse_follower(line, leader);
-        }
-        if let Some((_, state)) = STATES.iter().find(|(words, _)| line.accept_any(words)) {
-            return Ok(state.clone());
-        }
-        if line.accept_any(&[
-            "leads",
-            "is the leader",
-            "is leader",
-            "becomes the leader",
-            "becomes leader",
-        ]) {
-            return line.optional_term().map(ServerState::Leads);
-        }
-        if line.accept_any(&["is a candidate", "is candidate", "stands"]) {
-            return line.optional_term().map(ServerState::IsCandidate);
-        }
-        if line.accept_synonyms(&["follows nobody"]) {
-            return Ok(ServerState::Follows(Some(ServerSelector::Anybody)).negated());
-        }
-        if line.accept("follows") {
+            ServerState::parse_follower(line, leader)?
+        } else if let Some((_, state)) = STATES.iter().find(|(words, _)| line.accept_any(words)) {
+            state.clone()
+        } else if line.accept_any(LEADS) {
+            ServerState::Leads(line.optional_term()?)
+        } else if line.accept_any(&["is a candidate", "is candidate", "stands"]) {
+            ServerState::IsCandidate(line.optional_term()?)
+        } else if line.accept_synonyms(&["follows nobody"]) {
+            ServerState::Follows(Some(ServerSelector::Anybody)).negated()
+        } else if line.accept("follows") {
             let leader = line.optional(ServerSelector::parse);
-            return ServerState::parse_follower(line, leader);
-        }
+            ServerState::parse_follower(line, leader)?
+        } else {
+            return Ok(None);
+        };
+        Ok(Some(state))
+    }
 
-        // What the server knows, and whom it reaches.
-        if line.accept_any(&["believes", "thinks"]) {
-            return Belief::parse(line).map(ServerState::Believes);
-        }
-        if line.accept_any(&["committed entry", "committed"]) {
-            return line.index().map(ServerState::Committed);
-        }
-        if line.accept_any(&["can reach", "reaches"]) {
-            return ServerSelector::parse(line).map(|who| ServerState::Reaches(who, true));
-        }
-        if line.accept_any(&["cannot reach", "can not reach"])
+    /// Parses a phrase like "believes S1 leads", "committed 2" or "can reach S2".
+    fn parse_knowledge_or_reach(line: &mut Line<'_>) -> Result<Option<ServerState>, ParseError> {
+        let state = if line.accept_any(&["believes", "thinks"]) {
+            ServerState::Believes(Belief::parse(line)?)
+        } else if line.accept_any(&["committed entry", "committed"]) {
+            ServerState::Committed(line.index()?)
+        } else if line.accept_any(&["can reach", "reaches"]) {
+            ServerState::Reaches(ServerSelector::parse(line)?, true)
+        } else if line.accept_any(&["cannot reach", "can not reach"])
             || line.accept_sign("can't reach")
             || line.accept_sign("can’t reach")
         {
-            return ServerState::parse_unreachable(line);
-        }
+            ServerState::parse_unreachable(line)?
+        } else {
+            return Ok(None);
+        };
+        Ok(Some(state))
+    }
 
-        // Its term and vote.
-        if line.accept("is in term") {
-            return line.term().map(ServerState::InTerm);
-        }
-        if line.accept("voted for") {
-            let candidate = (!line.accept("nobody")).then(|| ServerSelector::parse(line));
-            return candidate.transpose().map(ServerState::VotedFor);
-        }
-        if line.accept_synonyms(&["voted"]) {
-            return Ok(ServerState::VotedFor(Some(ServerSelector::Anybody)));
-        }
-        if line.accept("is past term") {
-            return line.term().map(ServerState::PastTerm);
-        }
+    /// Parses a phrase like "is in term 2" or "voted for S1".
+    fn parse_term_or_vote(line: &mut Line<'_>) -> Result<Option<ServerState>, ParseError> {
+        let state = if line.accept("is in term") {
+            ServerState::InTerm(line.term()?)
+        } else if line.accept("voted for") {
+            if line.accept("nobody") {
+                ServerState::VotedFor(None)
+            } else {
+                ServerState::VotedFor(Some(ServerSelector::parse(line)?))
+            }
+        } else if line.accept_synonyms(&["voted"]) {
+            ServerState::VotedFor(Some(ServerSelector::Anybody))
+        } else if line.accept("is past term") {
+            ServerState::PastTerm(line.term()?)
+        } else {
+            return Ok(None);
+        };
+        Ok(Some(state))
+    }
 
-        // Its log and its state machine.
-        if line.accept("lacks entry") {
-            return ServerState::parse_entry(line).map(ServerState::negated);
-        }
-        if line.accept("logged") {
-            return line.key_value().map(|(key, value)| ServerState::Logged(key, value));
-        }
-        if !line.accept("has") {
-            return Err(line.expected(grammar::server_condition()));
-        }
-        ServerState::parse_has(line)
+    /// Parses "lacks entry 2", "logged x=1", or any remaining phrase that begins with "has".
+    fn parse_stored_data(line: &mut Line<'_>) -> Result<Option<ServerState>, ParseError> {
+        let state = if line.accept("lacks entry") {
+            ServerState::parse_entry(line)?.negated()
+        } else if line.accept("logged") {
+            let (key, value) = line.key_value()?;
+            ServerState::Logged(key, value)
+        } else if line.accept("has") {
+            ServerState::parse_has(line)?
+        } else {
+            return Ok(None);
+        };
+        Ok(Some(state))
     }
 
     fn parse_unreachable(line: &mut Line<'_>) -> Result<ServerState, ParseError> {

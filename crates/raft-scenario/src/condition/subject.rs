@@ -32,18 +32,23 @@ impl Condition {
             return Ok(Condition::Either(each.collect()).negated_if(is_no_client));
         }
         if let Some(client) = line.optional(Line::client) {
-            let start = *line;
-            let negation = Negation::parse(line);
-            let count_is_minimum = is_awaited || negation == Some(Negation::Never);
-            let condition_for = Condition::parse_client_predicate(line, count_is_minimum)?;
-            let condition = condition_for(client);
-            if let Some(negation) = negation {
-                negation.check(&condition, start)?;
-            }
-            return Ok(condition.negated_if(negation.is_some()));
+            return Condition::parse_after_client(line, client, is_awaited);
         }
 
         Condition::parse_with_server_subject(line, is_awaited)
+    }
+
+    /// Parses an optional negation and a predicate about one client.
+    fn parse_after_client(line: &mut Line<'_>, client: ClientId, is_awaited: bool) -> Result<Condition, ParseError> {
+        let start = *line;
+        let negation = Negation::parse(line);
+        let count_is_minimum = is_awaited || negation == Some(Negation::Never);
+        let condition_for = Condition::parse_client_predicate(line, count_is_minimum)?;
+        let condition = condition_for(client);
+        if let Some(negation) = negation {
+            negation.check(&condition, start)?;
+        }
+        Ok(condition.negated_if(negation.is_some()))
     }
 
     /// Parses a condition that begins with servers, or with a message in flight, which can look the same at first.
@@ -78,16 +83,16 @@ impl Condition {
         let mut ahead = *line;
         let got_no_value =
             ahead.accept_synonyms(&["was told no", "got no"]) && !ahead.is_at_used_key() && ahead.accept("value");
-        let state = if got_no_value {
+        let (state, times) = if got_no_value {
             *line = ahead;
-            ClientState::ToldAnyValue(None)
+            (ClientState::ToldAnyValue(None), Some(Times::Exactly(0)))
         } else {
-            parse_in_any_tense(line, ClientState::parse)?
-        };
-        let times = match state {
-            _ if got_no_value => Some(Times::Exactly(0)),
-            ClientState::Waits | ClientState::Believes(_) => None,
-            _ => Times::parse(line, is_awaited)?,
+            let state = parse_in_any_tense(line, ClientState::parse)?;
+            let times = match state {
+                ClientState::Waits | ClientState::Believes(_) => None,
+                _ => Times::parse(line, is_awaited)?,
+            };
+            (state, times)
         };
         Ok(move |client| match times {
             Some(times) => Condition::ClientTimes(client, state.clone(), times),
@@ -120,11 +125,7 @@ impl Condition {
         {
             return Ok(condition);
         }
-        // "is not a member" is a kind of membership, not a negation.
-        let mut negation = None;
-        if Membership::parse(&mut line.clone()).is_none() {
-            negation = Negation::parse(line).or_else(|| line.accept_no().then_some(Negation::No));
-        }
+        let negation = parse_server_negation(line);
         // "never crashed twice" rules out a third time too.
         let count_is_minimum = is_awaited || negation == Some(Negation::Never);
         let condition = parse_in_any_tense(line, |line| parse_predicate(line, count_is_minimum))?;
@@ -157,6 +158,15 @@ impl Condition {
         let (own_end, _) = filter.own_and_other_end(*fate);
         own_end.is_some_and(|end| *end != Endpoint::Server(who.clone()))
     }
+}
+
+fn parse_server_negation(line: &mut Line<'_>) -> Option<Negation> {
+    // "is not a member" is a kind of membership, not a negation.
+    let mut ahead = *line;
+    if Membership::parse(&mut ahead).is_some() {
+        return None;
+    }
+    Negation::parse(line).or_else(|| line.accept_no().then_some(Negation::No))
 }
 
 /// What follows the subject, as a function that builds the condition for any servers.

@@ -2,6 +2,8 @@
 //!
 //! A result is a `Truth`, whose `Err` means "unknown", so `?` passes an unknown result on.
 
+use std::sync::Arc;
+
 use raft_core::{Index, Node, NodeId, Payload, Role, Term};
 use raft_sim::{Server, World, kv};
 
@@ -39,13 +41,7 @@ impl ServerState {
             Self::Leads(term) => leader.is_some() && in_term(term),
             Self::IsCandidate(term) => matches!(role, Some(Role::Candidate(_))) && in_term(term),
             Self::Follows(None) => matches!(role, Some(Role::Follower(_))),
-            Self::Follows(who) => {
-                let followed = match role {
-                    Some(Role::Follower(follower)) => follower.leader,
-                    _ => None,
-                };
-                refers_to(who.as_ref(), followed, world)?
-            }
+            Self::Follows(who) => refers_to(who.as_ref(), role.and_then(followed_leader), world)?,
             Self::FollowsInTerm(who, term) => {
                 Self::Follows(who.clone()).evaluate(id, context)? && in_term(&Some(*term))
             }
@@ -62,10 +58,7 @@ impl ServerState {
             Self::HasLease => has_lease(server?, world),
             // Neither the term nor the vote is only in memory.
             Self::HasVoteOnDisk => server?.volatile_state() == (None, None),
-            Self::HasSnapshot(last) => {
-                let snapshot = node.map_or(&*server?.disk().stable().snapshot, Node::snapshot);
-                last.map_or(snapshot.last.index > Index(0), |last| snapshot.last.index == last)
-            }
+            Self::HasSnapshot(last) => has_snapshot(server?, *last),
             Self::IsJoint => server?.configuration().is_joint(),
             Self::Believes(belief) => belief.is_held_by(server?, world)?,
             Self::Reaches(who, is_reachable) => {
@@ -92,16 +85,7 @@ impl ServerState {
             Self::SameLog(who) => {
                 who.holds_for_peers(id, world, |peer| Ok(tally.have_same_log(server?, existing(peer)?)))?
             }
-            Self::Logged(key, value) => {
-                let server = server?;
-                // Compare the payload where possible: if one of Raft's rules is switched off, different entries can
-                // have the same index and term.
-                let has_write = |(index, term)| match server.log().get(index) {
-                    Some(entry) => Ok(key_and_value(&entry.payload) == Some((key, value))),
-                    None => has_entry(server, index, Some(term)),
-                };
-                truth::any(tally.positions_of(key, value).map(has_write))?
-            }
+            Self::Logged(key, value) => has_logged(server?, key, value, context)?,
             Self::LoggedAnyValue => has_logged_any_value(server?)?,
             Self::AnyValue => query_memory(server?, |_, state| state.iter().next().is_some())?,
             Self::Committed(index) => query_memory(server?, |commit_index, _| commit_index >= *index)?,
@@ -145,6 +129,12 @@ impl Belief {
     }
 }
 
+/// The leader that a follower knows; `None` for any other role.
+fn followed_leader(role: &Role) -> Option<NodeId> {
+    let Role::Follower(follower) = role else { return None };
+    follower.leader
+}
+
 /// The votes that a candidate has been granted; `None` for any other role.
 fn count_votes(role: &Role) -> Option<u64> {
     let Role::Candidate(candidate) = role else { return None };
@@ -161,6 +151,15 @@ fn has_lease(server: &Server, world: &World) -> bool {
     };
     let now = server.clock().shows_at(world.now());
     leader.lease.is_some_and(|lease| !lease.is_due(now))
+}
+
+/// Whether the server has a snapshot, which must end at `last` if that is given.
+fn has_snapshot(server: &Server, last: Option<Index>) -> bool {
+    let snapshot = server.node().map_or(&*server.disk().stable().snapshot, Node::snapshot);
+    match last {
+        Some(last) => snapshot.last.index == last,
+        None => snapshot.last.index > Index(0),
+    }
 }
 
 fn is_isolated(id: NodeId, world: &World) -> bool {
@@ -209,13 +208,17 @@ fn query_memory(server: &Server, has: impl Fn(Index, &kv::Store) -> bool) -> Tru
 /// of them has a known term.
 fn has_entry(server: &Server, index: Index, term: Option<Term>) -> Truth {
     let log = server.log();
-    match (term, log.term_at(index)) {
-        _ if index > log.last_index() => Ok(false),
-        (None, _) => Ok(true),
-        (Some(term), Some(actual)) => Ok(term == actual),
+    if index > log.last_index() {
+        return Ok(false);
+    }
+    let Some(term) = term else { return Ok(true) };
+    if let Some(actual) = log.term_at(index) {
+        Ok(term == actual)
+    } else if term > log.base().term {
         // Terms never decrease along a log.
-        (Some(term), None) if term > log.base().term => Ok(false),
-        (Some(_), None) => Err(Unknown::Compacted(server.id())),
+        Ok(false)
+    } else {
+        Err(Unknown::Compacted(server.id()))
     }
 }
 
@@ -228,6 +231,16 @@ fn has_log(server: &Server, terms: &[Term]) -> Truth {
         return truth::all(entries.map(|(index, term)| has_entry(server, index, Some(*term))));
     }
     Ok(log.iter_from(Index(1)).map(|(_, entry)| &entry.term).eq(terms))
+}
+
+fn has_logged(server: &Server, key: &Arc<str>, value: &Arc<str>, context: Context<'_>) -> Truth {
+    // Compare the payload where possible: if one of Raft's rules is switched off, different entries can
+    // have the same index and term.
+    let has_write = |(index, term)| match server.log().get(index) {
+        Some(entry) => Ok(key_and_value(&entry.payload) == Some((key, value))),
+        None => has_entry(server, index, Some(term)),
+    };
+    truth::any(context.tally.positions_of(key, value).map(has_write))
 }
 
 fn has_logged_any_value(server: &Server) -> Truth {

@@ -125,25 +125,21 @@ impl Head {
     /// Parses a heading and the first line of its text, like "title: …". Returns `None` for any other line.
     pub(super) fn parse_text(&mut self, line: &mut Line<'_>) -> Result<Option<HeaderText>, ParseError> {
         let start = *line;
-        for Heading { names, label, field } in HEADINGS {
-            if line.accept_any(names) {
-                line.expect_colon(&start)?;
-                let text = field(self);
-                if text.is_some() {
-                    return Err(repeated_error(start, label()));
-                }
-                *text = Some(line.rest_as_written().to_string());
-                return Ok(Some(HeaderText::Single(*field)));
+        if let Some(Heading { label, field, .. }) = HEADINGS.iter().find(|heading| line.accept_any(heading.names)) {
+            line.expect_colon(&start)?;
+            let text = field(self);
+            if text.is_some() {
+                return Err(repeated_error(start, label()));
             }
+            *text = Some(line.rest_as_written().to_string());
+            Ok(Some(HeaderText::Single(*field)))
+        } else if let Some((_, list)) = REPEATABLE.into_iter().find(|(names, _)| line.accept_any(names)) {
+            line.expect_colon(&start)?;
+            list(&mut self.questions).push((start.number(), line.rest_as_written().to_string()));
+            Ok(Some(HeaderText::LastOf(list)))
+        } else {
+            Ok(None)
         }
-        for (names, list) in REPEATABLE {
-            if line.accept_any(names) {
-                line.expect_colon(&start)?;
-                list(&mut self.questions).push((start.number(), line.rest_as_written().to_string()));
-                return Ok(Some(HeaderText::LastOf(list)));
-            }
-        }
-        Ok(None)
     }
 }
 
@@ -153,9 +149,13 @@ impl PartialText {
         let filled = |text: Option<String>| text.map(|text| text.trim().to_string()).filter(|text| !text.is_empty());
         let en = filled(self.en);
         let zh = filled(self.zh);
-        Some(LocalizedText {
-            en: en.clone().or_else(|| zh.clone())?,
-            zh: zh.or(en)?,
-        })
+        match (en, zh) {
+            (Some(en), Some(zh)) => Some(LocalizedText { en, zh }),
+            (Some(text), None) | (None, Some(text)) => Some(LocalizedText {
+                en: text.clone(),
+                zh: text,
+            }),
+            (None, None) => None,
+        }
     }
 }

@@ -22,30 +22,7 @@ impl Instruction {
     /// If the instruction would have no effect.
     pub(crate) fn commands(&self, world: &World) -> Result<Vec<Command>, FailureKind> {
         let commands: Vec<Command> = match self {
-            // The servers of an isolated zone still reach each other.
-            Instruction::To(
-                action @ (ServerAction::Isolate | ServerAction::Rejoin),
-                zone @ ServerSelector::Zone(_),
-            ) => {
-                let links = LinkEnds {
-                    from: Some(zone.clone()),
-                    to: None,
-                    both_ways: true,
-                };
-                let cut = *action == ServerAction::Isolate;
-                Instruction::Links { cut, links }.commands(world)?
-            }
-            Instruction::To(action, who) => {
-                let ids = match action {
-                    ServerAction::Isolate | ServerAction::Rejoin => who.resolve_allowing_future(world)?,
-                    _ => who.resolve(world)?,
-                };
-                if let Some(problem) = ids.iter().find_map(|&id| action.problem(id, world)) {
-                    return Err(problem);
-                }
-                let ids = ids.into_iter();
-                ids.flat_map(|server| action.commands(server, world)).collect()
-            }
+            Instruction::To(action, who) => server_commands(*action, who, world)?,
             Instruction::For(fault, _) => fault.commands(world)?,
             Instruction::Disk(who, disk) => {
                 let disks = who.resolve(world)?.into_iter().map(|server| Command::SetDisk {
@@ -91,11 +68,8 @@ impl Instruction {
                 }]
             }
             Instruction::Request { request, at, zone, .. } => {
-                let zones = &world.config().zones;
-                if let Some((server, name)) = zone
-                    && zones.zone_of(*server) != Some(zones.named(name).ok_or(FailureKind::NoZone)?)
-                {
-                    return Err(FailureKind::OtherZone);
+                if let Some((server, name)) = zone {
+                    check_in_zone(*server, name, world)?;
                 }
                 request.commands(at.as_ref(), world)?
             }
@@ -177,6 +151,41 @@ impl LinkChange {
             LinkChange::Duplication(ppm) => Command::SetDuplication { on, ppm },
             LinkChange::Reordering(ppm) => Command::SetReordering { on, ppm },
         }
+    }
+}
+
+/// The commands that apply an action to the selected servers. Fails if it cannot be applied to one of them.
+fn server_commands(action: ServerAction, who: &ServerSelector, world: &World) -> Result<Vec<Command>, FailureKind> {
+    let changes_links = matches!(action, ServerAction::Isolate | ServerAction::Rejoin);
+    // The servers of an isolated zone still reach each other.
+    if changes_links && matches!(who, ServerSelector::Zone(_)) {
+        let links = LinkEnds {
+            from: Some(who.clone()),
+            to: None,
+            both_ways: true,
+        };
+        let cut = action == ServerAction::Isolate;
+        return Instruction::Links { cut, links }.commands(world);
+    }
+
+    let ids = if changes_links {
+        who.resolve_allowing_future(world)?
+    } else {
+        who.resolve(world)?
+    };
+    if let Some(problem) = ids.iter().find_map(|&id| action.problem(id, world)) {
+        return Err(problem);
+    }
+    Ok(ids.into_iter().flat_map(|id| action.commands(id, world)).collect())
+}
+
+fn check_in_zone(server: NodeId, zone_name: &str, world: &World) -> Result<(), FailureKind> {
+    let zones = &world.config().zones;
+    let zone = zones.named(zone_name).ok_or(FailureKind::NoZone)?;
+    if zones.zone_of(server) == Some(zone) {
+        Ok(())
+    } else {
+        Err(FailureKind::OtherZone)
     }
 }
 

@@ -42,41 +42,20 @@ impl Instruction {
             }
         }
         if line.accept_any(&["stop the workload", "stop workload", "stop the clients"]) {
-            return Ok(Instruction::StopWorkload);
+            Ok(Instruction::StopWorkload)
+        } else if line.accept_any(&["crash", "kill", "stop", "shut down", "shutdown", "fail"]) {
+            Instruction::parse_crash(line)
+        } else if let Some(change) = Instruction::parse_link_change(line)? {
+            Ok(change)
+        } else if line.accept("drop") {
+            Instruction::parse_affected_messages(line, MessageFault::Drop)
+        } else if line.accept("duplicate") {
+            Instruction::parse_affected_messages(line, MessageFault::Duplicate)
+        } else if line.accept("delay") {
+            Instruction::parse_delay(line)
+        } else {
+            Instruction::parse_other(line)
         }
-        if line.accept_any(&["crash", "kill", "stop", "shut down", "shutdown", "fail"]) {
-            let who = ServerSelector::parse_joined(line)?;
-            let is_during_write = line.accept_any(&[
-                "in the middle of a write",
-                "in the middle of a disk write",
-                "during a write",
-                "while it writes",
-            ]);
-            let action = if is_during_write {
-                ServerAction::CrashWhileWriting
-            } else {
-                ServerAction::Crash
-            };
-            return Ok(Instruction::To(action, who));
-        }
-        if let Some(change) = Instruction::parse_link_change(line)? {
-            return Ok(change);
-        }
-        for (word, fault) in [("drop", MessageFault::Drop), ("duplicate", MessageFault::Duplicate)] {
-            if line.accept(word) {
-                let scope = MessageScope::parse(line);
-                return Ok(Instruction::Messages(fault, scope, MessageFilter::parse(line)?));
-            }
-        }
-        if line.accept("delay") {
-            let scope = MessageScope::parse(line);
-            let filter = MessageFilter::parse(line)?;
-            line.expect("by")?;
-            let fault = MessageFault::Delay(line.time_us()?);
-            // The filter can continue after the time: "delay the next vote by 5 ms to S1".
-            return Ok(Instruction::Messages(fault, scope, filter.with_clauses(line)?));
-        }
-        Instruction::parse_other(line)
     }
 
     /// Parses the instructions that `parse_untimed` has not recognized.
@@ -124,6 +103,39 @@ impl Instruction {
         } else {
             Err(line.expected(grammar::instruction()))
         }
+    }
+
+    /// Parses what follows "crash".
+    fn parse_crash(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
+        let who = ServerSelector::parse_joined(line)?;
+        let is_during_write = line.accept_any(&[
+            "in the middle of a write",
+            "in the middle of a disk write",
+            "during a write",
+            "while it writes",
+        ]);
+        let action = if is_during_write {
+            ServerAction::CrashWhileWriting
+        } else {
+            ServerAction::Crash
+        };
+        Ok(Instruction::To(action, who))
+    }
+
+    /// Parses what follows "drop" or "duplicate".
+    fn parse_affected_messages(line: &mut Line<'_>, fault: MessageFault) -> Result<Instruction, ParseError> {
+        let scope = MessageScope::parse(line);
+        Ok(Instruction::Messages(fault, scope, MessageFilter::parse(line)?))
+    }
+
+    /// Parses what follows "delay".
+    fn parse_delay(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
+        let scope = MessageScope::parse(line);
+        let filter = MessageFilter::parse(line)?;
+        line.expect("by")?;
+        let fault = MessageFault::Delay(line.time_us()?);
+        // The filter can continue after the time: "delay the next vote by 5 ms to S1".
+        Ok(Instruction::Messages(fault, scope, filter.with_clauses(line)?))
     }
 
     /// Parses what follows "the disk of".

@@ -77,7 +77,6 @@ impl AdminRequest {
     /// Parses a request like "remove S3". For "transfer leadership from S1 to S2", it also returns the server to ask,
     /// S1. Returns `None` if the line does not begin with a request.
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<(AdminRequest, Option<ServerSelector>)>, ParseError> {
-        let mut from = None;
         let request = if line.accept_any(&["add learner", "add non-voter"]) {
             AdminRequest::AddLearner(parse_single_server(line)?)
         } else if line.accept("demote") {
@@ -91,13 +90,7 @@ impl AdminRequest {
             line.accept_synonyms(&["to voter", "to a voter"]);
             AdminRequest::Promote(who)
         } else if line.accept_synonyms(&["add", "make"]) {
-            let who = parse_single_server(line)?;
-            if line.accept_any(&["as a learner", "as learner", "a learner"]) {
-                AdminRequest::AddLearner(who)
-            } else {
-                let _is_optional = line.accept_any(&["as a voter", "as voter", "a voter"]);
-                AdminRequest::AddVoter(who)
-            }
+            AdminRequest::parse_addition(line)?
         } else if line.accept("remove") {
             AdminRequest::Remove(parse_single_server(line)?)
         } else if line.accept_any(&[
@@ -116,20 +109,34 @@ impl AdminRequest {
             }
             AdminRequest::Exchange(old, parse_single_server(line)?)
         } else if line.accept_any(&["transfer leadership", "transfer the leadership"]) {
-            if line.accept("from") {
-                from = Some(ServerSelector::parse(line)?);
-            }
-            let hint = hints::name_new_leader();
-            line.expect("to").map_err(|error| error.with_hint(hint))?;
-            let to = ServerSelector::parse_single(line)?;
-            if from.is_none() {
-                from = line.after_keyword(&["from"], ServerSelector::parse)?;
-            }
-            AdminRequest::Transfer(to)
+            return AdminRequest::parse_transfer(line).map(Some);
         } else {
             return Ok(None);
         };
-        Ok(Some((request, from)))
+        Ok(Some((request, None)))
+    }
+
+    /// Parses "S4" or "S4 as a learner", after "add".
+    fn parse_addition(line: &mut Line<'_>) -> Result<AdminRequest, ParseError> {
+        let who = parse_single_server(line)?;
+        if line.accept_any(&["as a learner", "as learner", "a learner"]) {
+            Ok(AdminRequest::AddLearner(who))
+        } else {
+            let _is_optional = line.accept_any(&["as a voter", "as voter", "a voter"]);
+            Ok(AdminRequest::AddVoter(who))
+        }
+    }
+
+    /// Parses "to S2", with an optional "from S1" before or after it. Also returns the server to ask, S1.
+    fn parse_transfer(line: &mut Line<'_>) -> Result<(AdminRequest, Option<ServerSelector>), ParseError> {
+        let mut from = line.after_keyword(&["from"], ServerSelector::parse)?;
+        let hint = hints::name_new_leader();
+        line.expect("to").map_err(|error| error.with_hint(hint))?;
+        let to = ServerSelector::parse_single(line)?;
+        if from.is_none() {
+            from = line.after_keyword(&["from"], ServerSelector::parse)?;
+        }
+        Ok((AdminRequest::Transfer(to), from))
     }
 
     /// The server that the request adds, if it is named directly. Only such a server can be given a zone.
@@ -190,10 +197,11 @@ fn skip_member_separator(line: &mut Line<'_>) -> Result<(), ParseError> {
         return Ok(());
     }
     ahead.server()?;
-    // "… and S4 is a learner" begins another condition, so the server is only a member if one of these words follows
-    // it. The empty word stands for punctuation or the end of the line.
-    let can_follow = ["", "and", "or", "at", "on", "within", "for", "learner", "learners"];
-    if can_follow.contains(&&*ahead.peek().to_ascii_lowercase()) {
+    // "… and S4 is a learner" begins another condition, so what follows the server decides whether it is a member.
+    let next_word = ahead.peek().to_ascii_lowercase();
+    let is_at_sign_or_end = next_word.is_empty();
+    let can_follow_member = ["and", "or", "at", "on", "within", "for", "learner", "learners"];
+    if is_at_sign_or_end || can_follow_member.contains(&next_word.as_str()) {
         Ok(())
     } else {
         Err(ahead.expected(grammar::end_of_list()))

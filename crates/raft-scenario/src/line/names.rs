@@ -126,27 +126,32 @@ impl<'a> Line<'a> {
     fn numbered_name(&mut self, letter: char, nouns: &[&str], max: u64) -> Option<u64> {
         self.record_tried_names(letter);
         let letters = [letter, letter.to_ascii_uppercase()];
-        // A hyphen ends the name, as in "S1-S2".
-        let word = |line: &Line<'a>| line.peek().split('-').next().unwrap_or_default();
-
         let mut ahead = *self;
-        let token = word(&ahead);
-        let is_noun = nouns.iter().any(|noun| is_keyword(token, noun));
-        let mut digits = if is_noun { "" } else { token.strip_prefix(letters)? };
-        ahead.skip(token.len());
-        if digits.is_empty() {
-            // "S 1", "server 1" or "server S1".
-            let next = word(&ahead);
-            ahead.skip(next.len());
-            digits = match next.strip_prefix(letters) {
-                Some(number) if is_noun => number,
-                _ => next,
-            };
-        }
+        let first = ahead.read_name_part();
+        let digits = if nouns.iter().any(|noun| is_keyword(first, noun)) {
+            // "server 1" or "server S1".
+            let second = ahead.read_name_part();
+            second.strip_prefix(letters).unwrap_or(second)
+        } else {
+            // "S 1" or "S1".
+            let attached = first.strip_prefix(letters)?;
+            if attached.is_empty() {
+                ahead.read_name_part()
+            } else {
+                attached
+            }
+        };
 
         let number = digits.parse().ok().filter(|number| (1..=max).contains(number))?;
         *self = ahead;
         Some(number)
+    }
+
+    /// Reads a word up to its first hyphen, which ends a numbered name, as in "S1-S2".
+    fn read_name_part(&mut self) -> &'a str {
+        let part = self.peek().split('-').next().unwrap_or_default();
+        self.skip(part.len());
+        part
     }
 
     pub(crate) fn term(&mut self) -> Result<Term, ParseError> {

@@ -43,13 +43,9 @@ impl Line<'_> {
 
     /// Reads a number with up to six decimal places, in millionths.
     fn millionths(&mut self, what: Text) -> Result<u64, ParseError> {
-        let rest = self.rest();
-        let is_part = |char: char| char.is_ascii_digit() || char == '.';
-        let len = rest.find(|char| !is_part(char)).unwrap_or(rest.len());
-        // The dots in "10..15 ms" are not part of the number.
-        let len = rest.find("..").map_or(len, |dots| len.min(dots));
-        self.reject_separator(&rest[len..])?;
-        let (whole, decimals) = rest[..len].split_once('.').unwrap_or((&rest[..len], ""));
+        let (number, after) = split_number(self.rest());
+        self.reject_separator(after)?;
+        let (whole, decimals) = number.split_once('.').unwrap_or((number, ""));
         let is_number = !whole.is_empty() && decimals.len() <= DECIMAL_PLACES && !decimals.contains('.');
         if !is_number {
             return Err(self.expected(what));
@@ -63,7 +59,7 @@ impl Line<'_> {
         let decimals: u64 = format!("{decimals:0<DECIMAL_PLACES$}")
             .parse()
             .expect("six digits are a number");
-        self.skip(len);
+        self.skip(number.len());
         Ok(whole * ONE + decimals)
     }
 
@@ -154,10 +150,18 @@ impl Line<'_> {
     pub(crate) fn time_us(&mut self) -> Result<u64, ParseError> {
         let start = *self;
         let number = self.millionths(grammar::time())?;
-        match self.unit_us() {
-            Some(unit_us) => start.scale_to_us(number, unit_us),
-            None if number == 0 && self.peek().is_empty() => Ok(0),
-            None => Err(self.missing_unit_error(&start, TIME_UNITS)),
+        let unit_us = self.unit_us();
+        self.finish_time_us(&start, number, unit_us)
+    }
+
+    /// Converts the time that has been read since `start` to microseconds. Only zero can lack a unit.
+    fn finish_time_us(&self, start: &Line<'_>, millionths: u64, unit_us: Option<u64>) -> Result<u64, ParseError> {
+        if let Some(unit_us) = unit_us {
+            start.scale_to_us(millionths, unit_us)
+        } else if millionths == 0 && self.peek().is_empty() {
+            Ok(0)
+        } else {
+            Err(self.missing_unit_error(start, TIME_UNITS))
         }
     }
 
@@ -170,11 +174,7 @@ impl Line<'_> {
         let is_range =
             self.accept_any(&["to", "至", "到"]) || ["-", "~", "...", ".."].iter().any(|sign| self.accept_sign(sign));
         if !is_range {
-            let us = match min_unit_us {
-                Some(unit_us) => start.scale_to_us(min, unit_us)?,
-                None if min == 0 && end.peek().is_empty() => 0,
-                None => return Err(end.missing_unit_error(&start, TIME_UNITS)),
-            };
+            let us = end.finish_time_us(&start, min, min_unit_us)?;
             return Ok((us, us));
         }
 
@@ -224,4 +224,12 @@ impl Line<'_> {
             Err(self.error(ParseErrorKind::TooLarge { max: percent_max }))
         }
     }
+}
+
+/// Splits the text after its leading digits and dots. The dots in "10..15 ms" are not part of the number.
+fn split_number(text: &str) -> (&str, &str) {
+    let is_part = |char: char| char.is_ascii_digit() || char == '.';
+    let digits_end = text.find(|char| !is_part(char)).unwrap_or(text.len());
+    let range_dots = text.find("..").unwrap_or(text.len());
+    text.split_at(digits_end.min(range_dots))
 }

@@ -94,15 +94,7 @@ impl Words {
         for sign in [":", ",", "|", "%"] {
             text = text.replace(sign, &format!(" {sign} "));
         }
-        let word = |text: &str| Word {
-            text: text.to_owned(),
-            worth: if is_among(text, FILLERS) {
-                FILLER_SCORE
-            } else {
-                WORD_SCORE
-            },
-        };
-        let words: Vec<Word> = text.trim_end_matches('.').split_whitespace().map(word).collect();
+        let words: Vec<Word> = text.trim_end_matches('.').split_whitespace().map(Word::new).collect();
         (words.len() <= WORDS_MAX).then(|| Words {
             words,
             names,
@@ -126,7 +118,8 @@ impl Words {
                 && !draft.ends_with_addition
                 && offers.iter().all(|(phrase, _)| !is_keyword(&word.text, phrase));
             let is_value = !word.text.chars().all(char::is_alphabetic);
-            if is_value || word.is_significant() && (is_in_place || word.text.len() == 1) {
+            let may_be_key_or_zone = word.is_significant() && (is_in_place || word.text.len() == 1);
+            if is_value || may_be_key_or_zone {
                 let mut longer = draft.followed_by(&word.text);
                 longer.use_word(position, word.worth, 0);
                 drafts.push(longer);
@@ -140,36 +133,40 @@ impl Words {
         // A further instruction must begin with the author's own verb.
         let needs_verb = draft.ends_with_separator() && offers.iter().any(|(phrase, _)| *phrase == "expect");
         let mut drafts = Vec::new();
-        for &(phrase, offer) in offers
-            .iter()
-            .chain(&UNOFFERED_TOKENS.map(|sample| (sample, Offer::Preferred)))
-        {
+        let unoffered = UNOFFERED_TOKENS.map(|token| (token, Offer::Preferred));
+        for &(phrase, offer) in offers.iter().chain(&unoffered) {
             // "S1 does not leads" would be ungrammatical, and "not S1 leads" says the same.
             if phrase == "does not" {
                 continue;
             }
-            let mut longer = draft.followed_by(phrase);
-            for keyword in phrase.split(' ') {
-                self.score_keyword(keyword, &mut longer);
-            }
-            if offer == Offer::Synonym {
-                longer.penalize(SYNONYM_PENALTY);
-            }
+            let longer = self.with_phrase(draft, phrase, offer);
+            let uses_own_word = !longer.ends_with_addition;
             let may_add = offer == Offer::Preferred && !needs_verb && self.may_add(phrase, draft);
-            if (may_add || !longer.ends_with_addition) && longer.penalty <= PENALTY_MAX {
+            if (may_add || uses_own_word) && longer.penalty <= PENALTY_MAX {
                 drafts.push(longer);
             }
         }
         drafts
     }
 
+    /// Continues a draft with one phrase, and scores the result.
+    fn with_phrase(&mut self, draft: &Draft, phrase: &'static str, offer: Offer) -> Draft {
+        let mut longer = draft.followed_by(phrase);
+        for keyword in phrase.split(' ') {
+            self.score_keyword(keyword, &mut longer);
+        }
+        if offer == Offer::Synonym {
+            longer.penalize(SYNONYM_PENALTY);
+        }
+        longer
+    }
+
     /// Whether a phrase that the author did not write can be added. Only one server and one client are tried, because
     /// any other would score the same. Words like "or" are excluded because they would change the meaning.
     fn may_add(&self, phrase: &str, draft: &Draft) -> bool {
-        let is_name = phrase.starts_with(['S', 'c']) && phrase[1..].parse::<u8>().is_ok()
-            || self.names.given().iter().any(|name| name == phrase);
-        let example = if draft.text.contains("S1") { "S2" } else { "S1" };
-        if is_name {
+        let is_numbered_name = phrase.starts_with(['S', 'c']) && phrase[1..].parse::<u8>().is_ok();
+        if is_numbered_name || self.names.given().iter().any(|name| name == phrase) {
+            let example = if draft.text.contains("S1") { "S2" } else { "S1" };
             phrase == example || phrase == "c1"
         } else {
             !["or", "that", "still", "zone", "in zone", "at", "us"].contains(&phrase)
@@ -212,6 +209,14 @@ impl Words {
 }
 
 impl Word {
+    fn new(text: &str) -> Word {
+        let is_filler = is_among(text, FILLERS);
+        Word {
+            text: text.to_owned(),
+            worth: if is_filler { FILLER_SCORE } else { WORD_SCORE },
+        }
+    }
+
     /// Whether the word is not a filler.
     fn is_significant(&self) -> bool {
         self.worth == WORD_SCORE
