@@ -49,8 +49,7 @@ pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
 
         timeline.seek(stop.moment());
         cast.loses_majority |= Situation::of(&timeline).shortage.is_some();
-        let mut states = timeline.world().servers().iter().filter_map(Server::state);
-        cast.has_values |= states.any(|state| state.iter().next().is_some());
+        cast.has_values |= has_values(timeline.world());
 
         let mut symbols = BTreeSet::from([Symbol::Timer]);
         let notable_messages = add_symbols(&timeline, &mut symbols);
@@ -60,11 +59,8 @@ pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
         at_stops.extend(symbols);
     }
 
-    // Without captions, or with goals to reach, the reader decides what happens. Only the links are known in advance.
-    let is_open_ended = stops
-        .iter()
-        .any(|stop| stop.is_end || !stop.goals().is_empty() || stop.step > STEPS_MAX);
-    if is_open_ended {
+    if is_open_ended(stops) {
+        // Only the links are known in advance.
         cast.has_values = true;
         at_stops.retain(|symbol| matches!(symbol, Symbol::SlowLink | Symbol::AlteredLink));
         cast.symbols = Symbol::USUAL.into_iter().chain(at_stops).collect();
@@ -76,6 +72,20 @@ pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
     between.remove(&Symbol::NotDurable);
     cast.symbols = at_stops.union(&between).copied().collect();
     cast
+}
+
+/// Whether any server's state machine holds a value.
+fn has_values(world: &World) -> bool {
+    let mut states = world.servers().iter().filter_map(Server::state);
+    states.any(|state| state.iter().next().is_some())
+}
+
+/// Whether a replay cannot tell what will appear. Without captions, or with goals to reach, the reader decides what
+/// happens. A very long history is not replayed to its end.
+fn is_open_ended(stops: &[Stop]) -> bool {
+    stops
+        .iter()
+        .any(|stop| stop.is_end || !stop.goals().is_empty() || stop.step > STEPS_MAX)
 }
 
 /// Adds the symbols at up to [`SAMPLES`] evenly spaced steps before a stop.
@@ -120,11 +130,12 @@ fn link_symbol(world: &World) -> Option<Symbol> {
     let mut thick = links(world);
     thick.retain(|link| link.has_own_settings && !link.is_cut() && !link.is_dead);
     if thick.is_empty() {
-        None
-    } else if thick
+        return None;
+    }
+    let are_all_slow = thick
         .iter()
-        .all(|link| is_slow(link.a, link.b) || is_slow(link.b, link.a))
-    {
+        .all(|link| is_slow(link.a, link.b) || is_slow(link.b, link.a));
+    if are_all_slow {
         Some(Symbol::SlowLink)
     } else {
         Some(Symbol::AlteredLink)

@@ -57,6 +57,17 @@ fn is_superseded(effect: &Effect, events: &[Event]) -> bool {
 
 fn effect_begun_by(timeline: &Timeline, event: &Event, known: &[Effect]) -> Option<Effect> {
     let server = event.server?;
+    let kind = effect_kind(timeline, event, server, known)?;
+    Some(Effect {
+        at_us: event.at.0,
+        lasts_us: duration_us(&kind),
+        server: server.0,
+        kind,
+    })
+}
+
+/// How an event on `server` is shown, or `None` if it has no effect.
+fn effect_kind(timeline: &Timeline, event: &Event, server: NodeId, known: &[Effect]) -> Option<EffectKind> {
     let kind = match event.kind {
         EventKind::Refused { .. } | EventKind::ReadRefused { .. } => EffectKind::Refused,
         EventKind::Because(Reason::SnapshotInstalled { .. }) => EffectKind::InstalledSnapshot,
@@ -92,16 +103,15 @@ fn effect_begun_by(timeline: &Timeline, event: &Event, known: &[Effect]) -> Opti
         },
         _ => return None,
     };
-    Some(Effect {
-        at_us: event.at.0,
-        lasts_us: match kind {
-            EffectKind::Overwritten { .. } => OVERWRITTEN_US,
-            EffectKind::Received { .. } => RECEIVED_US,
-            _ => EFFECT_US,
-        },
-        server: server.0,
-        kind,
-    })
+    Some(kind)
+}
+
+fn duration_us(kind: &EffectKind) -> u64 {
+    match kind {
+        EffectKind::Overwritten { .. } => OVERWRITTEN_US,
+        EffectKind::Received { .. } => RECEIVED_US,
+        _ => EFFECT_US,
+    }
 }
 
 fn age_us(timeline: &Timeline, event: &Event) -> Option<u64> {
@@ -116,9 +126,8 @@ fn known_overwrite(known: &[Effect], event: &Event, server: NodeId) -> Option<Ef
     Some(effect.kind.clone())
 }
 
-/// Finds the `count` entries that `event` deleted from a server's log. They are gone from the current world, so this
-/// replays the history up to the event.
-fn find_overwritten_entries(timeline: &Timeline, event: &Event, server: NodeId, count: u64) -> Option<EffectKind> {
+/// A server's log just before `event`, found by replaying the history.
+fn log_before(timeline: &Timeline, event: &Event, server: NodeId) -> Option<Log<kv::Command>> {
     let mut cursor = timeline.cursor_before(event.at);
     let mut before: Log<kv::Command> = cursor.world().server(server)?.log().clone();
     timeline.advance_cursor(&mut cursor, event.at, |world, passed| {
@@ -129,7 +138,12 @@ fn find_overwritten_entries(timeline: &Timeline, event: &Event, server: NodeId, 
             before = found.log().clone();
         }
     });
+    Some(before)
+}
 
+/// Finds the `count` entries that `event` deleted from a server's log. They are gone from the current world.
+fn find_overwritten_entries(timeline: &Timeline, event: &Event, server: NodeId, count: u64) -> Option<EffectKind> {
+    let before = log_before(timeline, event, server)?;
     // The deleted entries were the last `count` of the old log. Only the last few of them are shown.
     let last = before.last_index().0;
     let shown = before.iter_from(raft_core::Index((last + 1).saturating_sub(count.min(TAIL_ENTRIES))));

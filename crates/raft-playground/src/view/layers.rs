@@ -72,28 +72,24 @@ impl Layers {
         }
         server.is_isolated &= self.has(Layers::LINKS);
         if !self.has(Layers::DETAILS) {
-            server.disk = DiskState::Normal;
-            server.log_after_crash = None;
-            server.term_is_volatile = false;
-            server.vote_is_volatile = false;
-            server.drift_ppm = 0;
-            server.transferring_to = None;
-            server.violates_property = false;
+            hide_details(&mut server);
         }
         server
     }
 
     /// Whether a leader shows a tally: a count of votes, or of an entry's copies, toward a majority.
     fn shows_tally(self, leader: &ServerView, scene: &Scene) -> bool {
-        let activity = &scene.activity;
         if self.has(Layers::COPIES) {
-            // The tally of an entry that cannot reach a majority would give away the answer to an open question.
-            let mut copies = activity.copies.iter();
-            let is_stranded = copies.any(|copies| copies.leader == leader.id && copies.is_stranded);
-            return !(is_stranded && scene.is_asking());
+            !gives_answer_away(leader, scene)
+        } else {
+            self.keeps_vote_tally(leader, scene)
         }
-        // Without a tally of copies to take its place, the winner keeps its tally of votes, until the term or the
-        // voters change.
+    }
+
+    /// Without a tally of copies to take its place, the winner keeps its tally of votes, until the term or the voters
+    /// change.
+    fn keeps_vote_tally(self, leader: &ServerView, scene: &Scene) -> bool {
+        let activity = &scene.activity;
         let mut effects = activity.effects.iter();
         let has_just_won = effects.any(|effect| effect.server == leader.id && effect.kind == EffectKind::Elected);
         self.has(Layers::PAST_VOTES)
@@ -102,6 +98,23 @@ impl Layers {
             && scene.servers.iter().all(|other| other.term <= leader.term)
             && (has_just_won || !activity.has_new_members)
     }
+}
+
+/// The tally of an entry that cannot reach a majority would give away the answer to an open question.
+fn gives_answer_away(leader: &ServerView, scene: &Scene) -> bool {
+    let mut copies = scene.activity.copies.iter();
+    let is_stranded = copies.any(|copies| copies.leader == leader.id && copies.is_stranded);
+    is_stranded && scene.is_asking()
+}
+
+fn hide_details(server: &mut ServerView) {
+    server.disk = DiskState::Normal;
+    server.log_after_crash = None;
+    server.term_is_volatile = false;
+    server.vote_is_volatile = false;
+    server.drift_ppm = 0;
+    server.transferring_to = None;
+    server.violates_property = false;
 }
 
 pub(crate) fn layer_of(kind: MessageKind) -> Layers {

@@ -35,13 +35,8 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
     let mut stops = to_stops(scenario, play, end, lang);
     let search_terms = search_terms(scenario, lang);
 
-    // The sequence diagram starts where the author says, or else at a time chosen from the recording.
-    let DiagramStarts { start, breaks } = diagram_starts(scenario, play);
-    let chosen_start = start.map(|start| start.at).or(play.story_start);
-    let from_us = chosen_start.map_or_else(|| story_start_us(&play.recording, stops[0].moment()), |at| at.0);
+    let sequence = to_sequence_options(scenario, play, stops[0].moment(), lang);
     add_steps_back(&play.recording, &mut stops);
-    let is_operator_request =
-        |(moment, command): &(Moment, Command)| moment.at.0 >= from_us && label::request_to_leader(command).is_some();
 
     let mut cast = cast(play, &stops);
     // A server with a name has a seat, even if it never joins.
@@ -63,15 +58,25 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
         outcomes: Vec::new(),
         cast,
         presentation: presentation(scenario).expect("it was checked when the scenario was parsed"),
-        sequence: SequenceOptions {
-            from_us,
-            from_step: start.map(|start| start.step),
-            breaks: breaks.iter().map(|moment| (moment.step, moment.at.0)).collect(),
-            has_operator: play.recording.commands.iter().any(is_operator_request),
-            notes: play.notes.iter().map(|note| to_note(note, lang)).collect(),
-            ..sequence_options(scenario).expect("it was checked when the scenario was parsed")
-        },
+        sequence,
         stops,
+    }
+}
+
+/// The sequence diagram starts where the author says, or else at a time chosen from the recording.
+fn to_sequence_options(scenario: &Scenario, play: &Play, first_stop: Moment, lang: Lang) -> SequenceOptions {
+    let DiagramStarts { start, breaks } = diagram_starts(scenario, play);
+    let chosen_start = start.map(|start| start.at).or(play.story_start);
+    let from_us = chosen_start.map_or_else(|| story_start_us(&play.recording, first_stop), |at| at.0);
+    let is_shown_operator_request =
+        |(moment, command): &(Moment, Command)| moment.at.0 >= from_us && label::request_to_leader(command).is_some();
+    SequenceOptions {
+        from_us,
+        from_step: start.map(|start| start.step),
+        breaks: breaks.iter().map(|moment| (moment.step, moment.at.0)).collect(),
+        has_operator: play.recording.commands.iter().any(is_shown_operator_request),
+        notes: play.notes.iter().map(|note| to_note(note, lang)).collect(),
+        ..sequence_options(scenario).expect("it was checked when the scenario was parsed")
     }
 }
 

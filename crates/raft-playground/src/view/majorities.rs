@@ -7,7 +7,7 @@
 //! is met if every group has enough marks. Tallies count the votes that won an election, the copies of an entry, and a
 //! server's *reach*: the voters that could answer it now.
 
-use raft_core::{Configuration, Index, Node, NodeId, Payload, Role, Rule, Rules, Term};
+use raft_core::{Configuration, Index, Log, Node, NodeId, Payload, Role, Rule, Rules, Term};
 use raft_sim::{Config, Server, World, kv};
 
 use super::queries::{leader_node, running_nodes};
@@ -25,15 +25,18 @@ pub(super) fn electorate(configuration: &Configuration, rules: Rules) -> Elector
         &[]
     };
     let group = |voters: &[NodeId]| {
-        // Ask the core, because a disabled rule can lower the number of votes needed.
-        let alone = Configuration::new(voters.iter().copied());
-        let is_enough = |&count: &usize| alone.is_quorum(rules, |id| voters[..count].contains(&id));
-        let needed = (1..=voters.len()).find(is_enough)?;
+        let needed = votes_needed(voters, rules)?;
         Some((voters.iter().map(|id| id.0).collect(), needed as u64))
     };
     Electorate {
         groups: [outgoing, &voters].into_iter().filter_map(group).collect(),
     }
+}
+
+/// The size of a group's smallest quorum. This asks the core, because a disabled rule can lower it.
+fn votes_needed(voters: &[NodeId], rules: Rules) -> Option<usize> {
+    let group = Configuration::new(voters.iter().copied());
+    (1..=voters.len()).find(|&count| group.is_quorum(rules, |id| voters[..count].contains(&id)))
 }
 
 /// The groups whose votes a candidate or pre-candidate needs. Without `DistinctVotes`, a candidate only compares the
@@ -97,25 +100,25 @@ fn members_before_pending_change(world: &World) -> Option<Configuration> {
                 .properties()
                 .is_some_and(|checked| checked.committed().term_at(index) == log.term_at(index))
     };
-    let changes_after = |last: Index| {
-        log.iter_from(last.next())
-            .filter_map(|(index, entry)| match &entry.payload {
-                Payload::Configuration(members) => Some((index, members)),
-                _ => None,
-            })
-    };
 
-    if changes_after(commit_index).all(|(index, _)| is_committed(index)) {
+    if changes_after(log, commit_index).all(|(index, _)| is_committed(index)) {
         return None;
     }
-    let committed = changes_after(log.base().index).take_while(|&(index, _)| is_committed(index));
-    match committed.last() {
-        Some((_, members)) => Some(Configuration::clone(members)),
-        None => {
-            let node = witness.node().or_else(|| running_nodes(world).next())?;
-            Some(node.snapshot().configuration.clone())
-        }
+    let committed = changes_after(log, log.base().index).take_while(|&(index, _)| is_committed(index));
+    if let Some((_, members)) = committed.last() {
+        return Some(members.clone());
     }
+    let node = witness.node().or_else(|| running_nodes(world).next())?;
+    Some(node.snapshot().configuration.clone())
+}
+
+/// The membership changes in a log after index `last`, in order.
+fn changes_after(log: &Log<kv::Command>, last: Index) -> impl Iterator<Item = (Index, &Configuration)> {
+    log.iter_from(last.next())
+        .filter_map(|(index, entry)| match &entry.payload {
+            Payload::Configuration(members) => Some((index, members)),
+            _ => None,
+        })
 }
 
 /// The witness's id, if a server that matters disagrees with the witness about who votes. A server matters if it is one

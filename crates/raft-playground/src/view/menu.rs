@@ -236,29 +236,29 @@ fn disk_row(world: &World, server: NodeId) -> MenuRow {
 
 /// The commands that cut all of a server's links, or heal them if they are all cut already.
 pub(crate) fn isolate(world: &World, id: NodeId) -> Vec<Command> {
-    let should_heal = is_isolated(world, id);
     let directions = other_servers(world, id).flat_map(|other| [(id, other), (other, id)]);
-    let directions = directions.filter(|&(from, to)| should_heal || !world.network().is_cut(from, to));
-    let command = |(from, to)| {
-        if should_heal {
-            Command::Heal { from, to }
-        } else {
-            Command::Cut { from, to }
-        }
-    };
-    directions.map(command).collect()
+    if is_isolated(world, id) {
+        directions.map(|(from, to)| Command::Heal { from, to }).collect()
+    } else {
+        let intact = directions.filter(|&(from, to)| !world.network().is_cut(from, to));
+        intact.map(|(from, to)| Command::Cut { from, to }).collect()
+    }
 }
 
 /// The commands that set a disk's speed and resume the disk if it is stalled. If `disk` is `None`, they stall it
 /// instead.
 pub(crate) fn set_disk(world: &World, server: NodeId, disk: Option<DiskConfig>) -> Vec<Command> {
     let is_stalled = world.server(server).is_some_and(|server| server.disk().is_stalled());
-    match disk {
-        None => vec![Command::StallDisk { server }],
-        Some(disk) => {
-            let resume = is_stalled.then_some(Command::UnstallDisk { server });
-            let server = Some(server);
-            resume.into_iter().chain([Command::SetDisk { server, disk }]).collect()
-        }
+    let Some(disk) = disk else {
+        return vec![Command::StallDisk { server }];
+    };
+    let set_speed = Command::SetDisk {
+        server: Some(server),
+        disk,
+    };
+    if is_stalled {
+        vec![Command::UnstallDisk { server }, set_speed]
+    } else {
+        vec![set_speed]
     }
 }

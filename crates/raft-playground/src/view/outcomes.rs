@@ -16,7 +16,7 @@ use raft_sim::{
     ServerSummary, Timeline, World,
 };
 
-use crate::model::{label, property};
+use crate::model::{AnswerView, label, property};
 use crate::view::branches::condition;
 
 /// How the same script ends with the rule off and with the rule on.
@@ -152,11 +152,13 @@ impl HistoryEnd {
         let Some(answer) = &call.answer else {
             return words::no_answer_yet(&label::operation(&call.operation));
         };
-        let answer = crate::model::AnswerView::of(&call.operation, answer).text();
-        match &call.answer {
-            _ if call.is_wrong => words::told_wrongly(answer),
-            Some(Answer::Written) if self.has_lost(call) => words::told_but_lost(answer),
-            _ => answer,
+        let text = AnswerView::of(&call.operation, answer).text();
+        if call.is_wrong {
+            words::told_wrongly(text)
+        } else if matches!(answer, Answer::Written) && self.has_lost(call) {
+            words::told_but_lost(text)
+        } else {
+            text
         }
     }
 
@@ -277,10 +279,14 @@ fn server_cell(server: &Server, detail: Option<&str>, lang: Lang) -> Rc<str> {
 impl Detail {
     fn of(self, server: &Server, lang: Lang) -> String {
         match self {
-            Detail::Writes => match log_of(server, |payload| !matches!(payload, Payload::NoOp)) {
-                writes if writes.is_empty() => words::no_writes().text(lang),
-                writes => writes,
-            },
+            Detail::Writes => {
+                let writes = log_of(server, |payload| !matches!(payload, Payload::NoOp));
+                if writes.is_empty() {
+                    words::no_writes().text(lang)
+                } else {
+                    writes
+                }
+            }
             Detail::Log => log_of(server, |_| true),
             Detail::CommitIndex => words::committed_up_to(ServerSummary::of(server).commit_index.0).text(lang),
         }

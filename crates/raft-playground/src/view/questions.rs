@@ -69,6 +69,12 @@ fn loses_messages(world: &World) -> bool {
     network.all().loss_ppm > 0 || ids().any(|from| ids().any(|to| network.link(from, to).loss_ppm > 0))
 }
 
+/// Whether a link is cut, a server is down or paused, or a disk is stalled.
+fn has_fault(world: &World) -> bool {
+    let is_broken = |server: &Server| !server.is_active() || server.disk().is_stalled();
+    world.network().cuts().next().is_some() || world.servers().iter().any(is_broken)
+}
+
 fn is_repair(command: &Command) -> bool {
     matches!(
         command,
@@ -142,18 +148,12 @@ impl Lookahead<'_> {
         let candidates = candidates().filter(|node| node.current_term() == term);
         let candidates: Vec<NodeId> = candidates.map(Node::id).collect();
 
-        // `Some(None)` means that the election has ended without a winner.
-        let decided = |world: &World, events: &[Event]| {
-            let is_over = candidates.iter().all(|&id| {
-                let node = world.server(id).and_then(Server::node);
-                node.is_none_or(|node| node.current_term() > term)
-            });
-            winner(events, term).map(Some).or(is_over.then_some(None))
-        };
-        let (winner, at) = self.search(decided).ok()?;
-        let answer = match winner {
-            Some(id) => (candidates.iter().position(|&other| other == id)?, words::won(id.0)),
-            None => (candidates.len(), words::nobody_won()),
+        let (result, at) = self
+            .search(|world, events| election_result(world, events, &candidates, term))
+            .ok()?;
+        let answer = match result {
+            ElectionResult::WonBy(id) => (candidates.iter().position(|&other| other == id)?, words::won(id.0)),
+            ElectionResult::NoWinner => (candidates.len(), words::nobody_won()),
         };
         let choices = candidates.iter().map(|server| story::server(server.0));
         Some(self.question(
@@ -167,8 +167,7 @@ impl Lookahead<'_> {
     /// Asks whether a write will be answered, if there is a fault in the cluster.
     fn ask_whether_answered(self, client: ClientId, write: &str) -> Option<Question> {
         let world = self.timeline.world();
-        let is_broken = |server: &Server| !server.is_active() || server.disk().is_stalled();
-        if world.network().cuts().next().is_none() && !world.servers().iter().any(is_broken) {
+        if !has_fault(world) {
             return None;
         }
         let mut clients = world.clients().iter();
@@ -332,6 +331,21 @@ fn timer_lead_us(world: &World, first: NodeId, servers: &[NodeId]) -> Option<u64
 fn active_nodes(world: &World) -> impl Iterator<Item = &Node<kv::Command>> {
     let active = world.servers().iter().filter(|server| server.is_active());
     active.filter_map(Server::node)
+}
+
+enum ElectionResult {
+    WonBy(NodeId),
+    NoWinner,
+}
+
+/// How the election for `term` has ended in the step with these events, or `None` if it is still open.
+fn election_result(world: &World, events: &[Event], candidates: &[NodeId], term: Term) -> Option<ElectionResult> {
+    if let Some(id) = winner(events, term) {
+        return Some(ElectionResult::WonBy(id));
+    }
+    let mut running = candidates.iter().filter_map(|&id| world.server(id)?.node());
+    let is_over = running.all(|node| node.current_term() > term);
+    is_over.then_some(ElectionResult::NoWinner)
 }
 
 fn winner(events: &[Event], of: Term) -> Option<NodeId> {

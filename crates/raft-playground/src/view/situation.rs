@@ -36,15 +36,18 @@ impl Situation {
             down: down_servers(world).map(|server| server.0).collect(),
             stalled: stalled_voters(world),
             has_begun: running_nodes(world).any(|node| node.current_term() > Term(0)),
-            is_raft: world.rules() == Rules::ALL
-                && world
-                    .properties()
-                    .is_none_or(|checked| checked.violations().next().is_none()),
+            is_raft: world.rules() == Rules::ALL && !has_violation(world),
             writes: writes(timeline, &leaders),
             errand: latest_errand(timeline),
             leaders,
         }
     }
+}
+
+fn has_violation(world: &World) -> bool {
+    world
+        .properties()
+        .is_some_and(|checked| checked.violations().next().is_some())
 }
 
 /// Whether a server is neither down nor paused.
@@ -71,10 +74,12 @@ fn shortage(world: &World) -> Shortage {
     let could_win_once_healed = |node: &Node<_>| {
         node.may_campaign() && supporters_among(world, node, |voter| is_running(world, voter)).is_met()
     };
-    match running_nodes(world).next() {
-        None => Shortage::AllDown,
-        Some(_) if running.is_met() || running_nodes(world).any(could_win_once_healed) => Shortage::Disconnected,
-        Some(_) => Shortage::TooFewRunning,
+    if running_nodes(world).next().is_none() {
+        Shortage::AllDown
+    } else if running.is_met() || running_nodes(world).any(could_win_once_healed) {
+        Shortage::Disconnected
+    } else {
+        Shortage::TooFewRunning
     }
 }
 
@@ -128,30 +133,41 @@ fn is_being_read(timeline: &Timeline, key: &str) -> bool {
 /// The latest request before the cursor, if it is the user's read, a snapshot or a membership change.
 fn latest_errand(timeline: &Timeline) -> Option<Errand> {
     let world = timeline.world();
-    // Skip commands that are not requests. The first request found decides, even if its result is `None`.
-    for (_, command) in past_commands(timeline).iter().rev() {
-        return match command {
-            Command::Ask {
-                client,
-                operation: read @ Operation::Read { .. },
-                ..
-            } if timeline.is_own(*client) => Some(Errand::Read {
-                key: label::operation(read),
-                is_answered: world.client(*client)?.call().is_none() && !is_being_read(timeline, read.key()),
-            }),
-            Command::Ask { .. } => None,
-            Command::TakeSnapshot { server } => {
-                let node = world.node_of(*server)?;
-                let index = node.snapshot().last.index.0;
-                (index > 0).then_some(Errand::Snapshot {
-                    server: server.0,
-                    index,
-                    keeps_entries: node.log().base().index.0 < index && current_members(world).is_voter(*server),
-                })
-            }
-            Command::ChangeMembers { .. } | Command::ChangeMembersAt { .. } => Some(Errand::MemberChange),
-            _ => continue,
-        };
+    let (_, command) = past_commands(timeline)
+        .iter()
+        .rfind(|(_, command)| is_request(command))?;
+    match command {
+        Command::Ask {
+            client,
+            operation: read @ Operation::Read { .. },
+            ..
+        } if timeline.is_own(*client) => Some(Errand::Read {
+            key: label::operation(read),
+            is_answered: world.client(*client)?.call().is_none() && !is_being_read(timeline, read.key()),
+        }),
+        Command::TakeSnapshot { server } => snapshot_errand(world, *server),
+        Command::ChangeMembers { .. } | Command::ChangeMembersAt { .. } => Some(Errand::MemberChange),
+        _ => None,
     }
-    None
+}
+
+fn is_request(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Ask { .. }
+            | Command::TakeSnapshot { .. }
+            | Command::ChangeMembers { .. }
+            | Command::ChangeMembersAt { .. }
+    )
+}
+
+/// `None` if the server is down or has no snapshot.
+fn snapshot_errand(world: &World, server: NodeId) -> Option<Errand> {
+    let node = world.node_of(server)?;
+    let index = node.snapshot().last.index.0;
+    (index > 0).then_some(Errand::Snapshot {
+        server: server.0,
+        index,
+        keeps_entries: node.log().base().index.0 < index && current_members(world).is_voter(server),
+    })
 }

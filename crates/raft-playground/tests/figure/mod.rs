@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use raft_core::{NodeId, Rule, Term};
-use raft_playground::model::figure::{Clause, FIGURE, Light, Lights};
+use raft_playground::model::figure::{Act, Clause, FIGURE, Light, Lights};
 use raft_playground::model::source::Source;
 use raft_playground::session::{Action, Command, Session};
 use raft_playground::view::lights;
@@ -80,21 +80,12 @@ impl Coverage {
             let before = timeline.world().clone();
             timeline.step_forward();
             let world = timeline.world();
-            let lights = lights(&timeline);
+            let current_lights = lights(&timeline);
 
-            for Light { act, servers } in &lights.lit {
-                if !self.quoted.contains(&act.source) {
-                    self.quoted.push(act.source);
-                }
-                if let Some(rule) = act.missing {
-                    assert!(!world.rules().has(rule), "{act:?}");
-                    self.missed.insert((act.clause, rule));
-                    continue;
-                }
-
-                assert!(act.clause.rule().is_none_or(|rule| world.rules().has(rule)), "{act:?}");
-                self.followed.insert(act.clause);
-                if previous_lights.of(act.clause).is_none() {
+            for Light { act, servers } in &current_lights.lit {
+                self.record(*act, world);
+                let is_newly_followed = act.missing.is_none() && previous_lights.of(act.clause).is_none();
+                if is_newly_followed {
                     let id = NodeId(servers[0]);
                     assert!(
                         is_confirmed(act.clause, id, &before, world),
@@ -103,7 +94,21 @@ impl Coverage {
                     );
                 }
             }
-            previous_lights = lights;
+            previous_lights = current_lights;
+        }
+    }
+
+    /// Records an act as followed or missed, and asserts that its rule is on or off accordingly.
+    fn record(&mut self, act: Act, world: &World) {
+        if !self.quoted.contains(&act.source) {
+            self.quoted.push(act.source);
+        }
+        if let Some(rule) = act.missing {
+            assert!(!world.rules().has(rule), "{act:?}");
+            self.missed.insert((act.clause, rule));
+        } else {
+            assert!(act.clause.rule().is_none_or(|rule| world.rules().has(rule)), "{act:?}");
+            self.followed.insert(act.clause);
         }
     }
 }

@@ -57,6 +57,11 @@ fn session_of(example: impl Into<Rc<Example>>, stop: usize) -> Session {
     session
 }
 
+fn clip_of(script: &str) -> Clip {
+    let mut session = session_of(example(script).unwrap(), 0);
+    Clip::of_session(&mut session, Lang::En)
+}
+
 fn texts(svg: &Element) -> Vec<String> {
     words(svg).into_iter().map(|word| word.text).collect()
 }
@@ -178,7 +183,7 @@ fn a_puzzle_can_state_its_goal_with_names() {
 
 #[test]
 fn every_step_has_a_poster_of_the_same_size() {
-    let mut clip = Clip::of_session(&mut session_of(example(SCRIPT).unwrap(), 0), Lang::En);
+    let mut clip = clip_of(SCRIPT);
     let [by_default, first, second] = [None, Some(0), Some(1)].map(|stop| clip.poster(stop, &Look::default()));
     assert_eq!(by_default, first);
     assert_ne!(first, second);
@@ -198,27 +203,24 @@ fn a_strip_is_legible_in_a_column_and_describes_every_panel() {
 
         assert_eq!(attribute(&strip, "width"), Some("680"));
 
-        // The third number in a panel's transform is its scale.
-        let scales = strip
-            .children
-            .iter()
-            .filter_map(|child| numbers(attribute(child, "transform")?).get(2).copied());
-        assert!(scales.reduce(f64::min).unwrap() >= 0.92);
-        assert!(
-            example
-                .stops
-                .iter()
-                .all(|stop| strip.children[0].text.contains(&*stop.text))
-        );
+        assert!(smallest_panel_scale(&strip) >= 0.92);
+        let description = &strip.children[0].text;
+        assert!(example.stops.iter().all(|stop| description.contains(&*stop.text)));
         assert!(!strip.to_string().contains("paint-order"));
     }
+}
+
+/// The third number in a panel's transform is its scale.
+fn smallest_panel_scale(strip: &Element) -> f64 {
+    let transforms = strip.children.iter().filter_map(|child| attribute(child, "transform"));
+    let scales = transforms.filter_map(|transform| numbers(transform).get(2).copied());
+    scales.reduce(f64::min).unwrap()
 }
 
 #[test]
 fn the_lines_of_a_caption_start_at_one_edge_whatever_the_font() {
     let script = format!("title: t\nat 0 ms: say: {}", "Again and again. ".repeat(12));
-    let poster =
-        Clip::of_session(&mut session_of(example(&script).unwrap(), 0), Lang::En).poster(None, &Look::default());
+    let poster = clip_of(&script).poster(None, &Look::default());
     let lines = poster.children.iter().filter(|child| child.text.contains("again"));
     let starts: Vec<_> = (lines.filter(|line| line.name == "text"))
         .map(|line| (attribute(line, "text-anchor"), attribute(line, "x")))
@@ -239,17 +241,22 @@ fn an_image_turns_every_color_dark_and_counts_no_steps() {
         )
     });
     assert!(!texts(&light).iter().any(|text| text.ends_with(" of 2")));
-    let mut switched = light.to_string();
+    let light_svg = light.to_string();
     let image = light.following_theme();
+    let style_sheet = &image.children.last().unwrap().text;
+    assert_eq!(apply_dark_colors(&light_svg, style_sheet), dark.to_string());
+}
 
-    // Applies the style sheet's rules, which look like `svg:root [fill='#ffffff']{fill:#1b1e24}`.
-    for rule in image.children.last().unwrap().text.split("svg:root [").skip(1) {
+/// Applies the style sheet's rules, which look like `svg:root [fill='#ffffff']{fill:#1b1e24}`.
+fn apply_dark_colors(svg: &str, style_sheet: &str) -> String {
+    let mut switched = svg.to_owned();
+    for rule in style_sheet.split("svg:root [").skip(1) {
         let parts: Vec<&str> = rule.split(['=', '\'', ':', '}']).collect();
         let (name, from, to) = (parts[0], parts[2], parts[4]);
         // The temporary prefix "dark" keeps a later rule from replacing the color again.
         switched = switched.replace(&format!(" {name}=\"{from}\""), &format!(" {name}=\"dark{to}\""));
     }
-    assert_eq!(switched.replace("=\"dark#", "=\"#"), dark.to_string());
+    switched.replace("=\"dark#", "=\"#")
 }
 
 #[test]
@@ -289,7 +296,7 @@ when S1 leads: write leader=rabbit-1234567 by c1 to S1
         arrangement: Arrangement::LogsOnly,
         ..Look::default()
     };
-    let mut clip = Clip::of_session(&mut session_of(example(script).unwrap(), 0), Lang::En);
+    let mut clip = clip_of(script);
     let noted = texts(&clip.poster(Some(1), &look));
     for wanted in ["leader", "knows no better", "leader=rabbit-1234567"] {
         assert!(noted.iter().any(|text| text == wanted), "{wanted}: {noted:?}");

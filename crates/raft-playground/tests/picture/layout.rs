@@ -142,20 +142,23 @@ fn texts(picture: &Picture, scene: &Scene, marks: &[Mark]) -> Vec<Word> {
 /// The texts that a message, an arrowhead or the mark of a lost message covers.
 fn covered_texts(picture: &Picture, scene: &Scene, now_us: u64) -> Vec<String> {
     let marks = picture.marks(scene, Clock::at(now_us));
-    let covers = |mark: &Mark, word: &Word| match mark {
-        Mark::Stamp { glyph, at, message, .. } => {
-            let is_other_message = message.is_some() && *message != word.message;
-            (is_other_message || matches!(glyph, Glyph::Icon { .. })) && glyph.bounds(*at).overlaps(word.bounds)
-        }
-        Mark::Triangle { corners, .. } => corners.iter().any(|&corner| word.bounds.distance(corner) == 0.0),
-        Mark::Arc { .. } | Mark::Curve { .. } => false,
-    };
     let covered = texts(picture, scene, &marks)
         .into_iter()
         .filter(|word| marks.iter().any(|mark| covers(mark, word)));
     covered
         .map(|word| format!("“{}” is covered at a width of {}", word.text, picture.ring.spec.width))
         .collect()
+}
+
+fn covers(mark: &Mark, word: &Word) -> bool {
+    match mark {
+        Mark::Stamp { glyph, at, message, .. } => {
+            let is_other_message = message.is_some() && *message != word.message;
+            (is_other_message || matches!(glyph, Glyph::Icon { .. })) && glyph.bounds(*at).overlaps(word.bounds)
+        }
+        Mark::Triangle { corners, .. } => corners.iter().any(|&corner| word.bounds.distance(corner) == 0.0),
+        Mark::Arc { .. } | Mark::Curve { .. } => false,
+    }
 }
 
 #[test]
@@ -234,23 +237,24 @@ fn assert_messages_pass(ring: &Ring, a: u64, b: u64) {
 fn every_example_with_up_to_five_servers_shows_its_values_and_answers() {
     at_every_stop(Lang::En, |session| {
         let scene = session.scene();
-        let check = |size| {
+        let mut problems = Vec::new();
+        for size in [LAPTOP, ARTICLE, PHONE] {
             let ring = Picture::new(&scene, size, Layers::DEFAULT, Lang::En).ring;
-            // A client has room for its answer if it gets its full height.
-            let has_answer = |client| {
-                ring.client(client)
-                    .is_some_and(|place| place.height == ring.metrics().client.1)
-            };
-            let shows_all = ring.detail > Detail::Mini
-                && scene
-                    .clients
-                    .iter()
-                    .all(|client| !client.is_own || has_answer(client.id));
-            (ring.seats.len() <= 5 && !shows_all)
-                .then(|| format!("{:?} with {} clients at {size:?}", ring.detail, scene.clients.len()))
-        };
-        [LAPTOP, ARTICLE, PHONE].into_iter().filter_map(check).collect()
+            if !shows_values_and_answers(&ring, &scene) && ring.seats.len() <= 5 {
+                let clients = scene.clients.len();
+                problems.push(format!("{:?} with {clients} clients at {size:?}", ring.detail));
+            }
+        }
+        problems
     });
+}
+
+fn shows_values_and_answers(ring: &Ring, scene: &Scene) -> bool {
+    // A client has room for its answer if it gets its full height.
+    let (_, full_height) = ring.metrics().client;
+    let has_room = |id| ring.client(id).is_some_and(|place| place.height == full_height);
+    let mut own_clients = scene.clients.iter().filter(|client| client.is_own);
+    ring.detail > Detail::Mini && own_clients.all(|client| has_room(client.id))
 }
 
 #[test]

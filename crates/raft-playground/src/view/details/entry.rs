@@ -12,7 +12,7 @@ use raft_sim::{InitialDisk, Server, Timeline, World, kv};
 
 use self::history::{append_line, commit_line, why_missing};
 use crate::model::details::EntryDetails;
-use crate::model::{Selection, label};
+use crate::model::{Selection, Tally, label};
 use crate::view::majorities::{current_members, electorate};
 use crate::view::queries::{leader_node, running_nodes};
 
@@ -41,12 +41,15 @@ impl EntryDetails {
             Some(Payload::Command(command)) => (None, Some((command.client.0, command.serial.0))),
             Some(Payload::Configuration(_)) | None => (None, None),
         };
-        let verdict = match label::original(at, |index| selected.log().get(index)) {
-            _ if !is_there => why_missing(timeline, selected, at, term),
-            Some(first) if world.rules().has(Rule::DeduplicateRetries) => {
-                logs::copy_of(commit_verdict(world, at, term), first.0)
-            }
-            _ => commit_verdict(world, at, term),
+        let original = label::original(at, |index| selected.log().get(index));
+        let verdict = if !is_there {
+            why_missing(timeline, selected, at, term)
+        } else if let Some(first) = original
+            && world.rules().has(Rule::DeduplicateRetries)
+        {
+            logs::copy_of(commit_verdict(world, at, term), first.0)
+        } else {
+            commit_verdict(world, at, term)
         };
 
         Some(EntryDetails {
@@ -98,17 +101,28 @@ impl Replica {
 /// Compares what a server has at index `at` with the entry from `term`.
 fn replica(world: &World, server: &Server, at: Index, term: Term) -> Replica {
     let log = server.log();
-    match (log.get(at), server.node()) {
-        (Some(entry), _) if entry.term != term => Replica::Other(entry.term),
-        (Some(_), None) => Replica::DurableAndDown,
-        (Some(_), Some(node)) if at <= node.durable_index() => Replica::Durable,
-        (Some(_), Some(_)) => Replica::Volatile,
-        (None, _) if at <= log.base().index => match committed_term(world, at) {
-            Some(other) if other != term => Replica::Other(other),
-            _ if !is_on_disk(server, at, term) => Replica::Volatile,
-            _ => Replica::Compacted,
+    match log.get(at) {
+        Some(entry) if entry.term != term => Replica::Other(entry.term),
+        Some(_) => match server.node() {
+            None => Replica::DurableAndDown,
+            Some(node) if at <= node.durable_index() => Replica::Durable,
+            Some(_) => Replica::Volatile,
         },
-        (None, _) => Replica::Missing,
+        None if at <= log.base().index => compacted_replica(world, server, at, term),
+        None => Replica::Missing,
+    }
+}
+
+/// What a server has at an index that its snapshot covers.
+fn compacted_replica(world: &World, server: &Server, at: Index, term: Term) -> Replica {
+    if let Some(other) = committed_term(world, at)
+        && other != term
+    {
+        Replica::Other(other)
+    } else if is_on_disk(server, at, term) {
+        Replica::Compacted
+    } else {
+        Replica::Volatile
     }
 }
 
@@ -134,24 +148,26 @@ fn commit_verdict(world: &World, at: Index, term: Term) -> Text {
     let voters = || members.members().filter(|&id| members.is_voter(id));
     let stored = voters().filter(|&id| stores(id)).count() as u64;
 
-    let is_committed = |node: &Node<kv::Command>| at <= node.commit_index() && node.log().term_at(at) == Some(term);
-    let is_known_committed = committed_term(world, at) == Some(term) || running_nodes(world).any(is_committed);
-    if is_known_committed || world.config().is_committed_at_start(Position { term, index: at }) {
-        let voter_count = voters().count() as u64;
-        let is_on_majority = members.is_quorum(Rules::ALL, stores);
-        return if is_on_majority && !is_known_committed && world.is_sound() {
-            logs::committed_at_start()
-        } else if is_on_majority {
-            logs::stored_on_majority(stored, voter_count)
-        } else if world.is_sound() {
-            logs::committed_before()
-        } else if precedes_change(world, at, term) {
-            logs::committed_before_change()
-        } else {
-            logs::committed_on_too_few(stored, voter_count)
-        };
+    let has_committed = |node: &Node<kv::Command>| at <= node.commit_index() && node.log().term_at(at) == Some(term);
+    let is_known_committed = committed_term(world, at) == Some(term) || running_nodes(world).any(has_committed);
+    let is_committed = is_known_committed || world.config().is_committed_at_start(Position { term, index: at });
+    if !is_committed {
+        return why_uncommitted(world, &members, at, term, &stores);
     }
-    why_uncommitted(world, &members, at, term, &stores)
+
+    let voter_count = voters().count() as u64;
+    let is_on_majority = members.is_quorum(Rules::ALL, stores);
+    if is_on_majority && !is_known_committed && world.is_sound() {
+        logs::committed_at_start()
+    } else if is_on_majority {
+        logs::stored_on_majority(stored, voter_count)
+    } else if world.is_sound() {
+        logs::committed_before()
+    } else if precedes_change(world, at, term) {
+        logs::committed_before_change()
+    } else {
+        logs::committed_on_too_few(stored, voter_count)
+    }
 }
 
 /// What keeps an entry from being committed. `stores` says whether a server has the entry on its disk.
@@ -168,17 +184,32 @@ fn why_uncommitted(
         return logs::superseded(rival.index.0, rival.term.0);
     }
     let tally = electorate(members, world.rules()).count(|id| stores(NodeId(id)));
-    match (leader_node(world), &tally.groups[..]) {
-        (None, _) => logs::no_leader(),
-        (Some(leader), _) if leader.log().term_at(at) != Some(term) => logs::leader_lacks(leader.id().0),
-        (_, [group]) if !tally.is_met() => logs::stored_on_too_few(group.count(), group.needed),
-        _ if !tally.is_met() && world.rules().has(Rule::Majority) => logs::lacks_both_majorities(),
+    let Some(leader) = leader_node(world) else {
+        return logs::no_leader();
+    };
+
+    if leader.log().term_at(at) != Some(term) {
+        logs::leader_lacks(leader.id().0)
+    } else if !tally.is_met() {
+        why_too_few(&tally, world.rules())
+    } else if !members.is_quorum(Rules::ALL, stores) {
         // With a rule off, enough copies for the leader need not be a majority.
-        _ if !tally.is_met() || !members.is_quorum(Rules::ALL, stores) => logs::not_committed(),
-        (Some(leader), _) if term < leader.current_term() && world.rules().has(Rule::CommitOwnTermOnly) => {
-            logs::of_earlier_term(leader.current_term().0)
-        }
-        _ => logs::not_acknowledged(),
+        logs::not_committed()
+    } else if term < leader.current_term() && world.rules().has(Rule::CommitOwnTermOnly) {
+        logs::of_earlier_term(leader.current_term().0)
+    } else {
+        logs::not_acknowledged()
+    }
+}
+
+/// Explains a tally of copies that falls short.
+fn why_too_few(tally: &Tally, rules: Rules) -> Text {
+    if let [group] = &tally.groups[..] {
+        logs::stored_on_too_few(group.count(), group.needed)
+    } else if rules.has(Rule::Majority) {
+        logs::lacks_both_majorities()
+    } else {
+        logs::not_committed()
     }
 }
 

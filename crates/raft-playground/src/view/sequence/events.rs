@@ -93,32 +93,35 @@ impl Listener {
     pub(super) fn observe(&mut self, timeline: &Timeline, world: &World, event: &Event) {
         self.recorder.begin_event(event.step, event.id.0, event.at.0);
         self.observe_clients(timeline, world, event);
-        match (&event.kind, event.server) {
-            (EventKind::Commanded(command), _) => {
+        match &event.kind {
+            EventKind::Commanded(command) => {
                 self.operator_step = Some(event.step);
                 self.observe_command(timeline, world, command);
             }
-            (EventKind::Duplicated { message, of }, _) => self.recorder.duplicate(message.0, of.0),
-            (EventKind::Delivered { message, .. }, _) => self.recorder.end(message.0, Fate::Arrived),
-            (EventKind::RequestDelivered { message, .. }, server) => {
+            EventKind::Duplicated { message, of } => self.recorder.duplicate(message.0, of.0),
+            EventKind::Delivered { message, .. } => self.recorder.end(message.0, Fate::Arrived),
+            EventKind::RequestDelivered { message, .. } => {
                 self.recorder.end(message.0, Fate::Arrived);
-                if let Some(server) = server.and_then(|id| world.server(id))
+                if let Some(server) = event.server.and_then(|id| world.server(id))
                     && self.recorder.is_story()
                 {
                     self.observe_append(world, server);
                 }
             }
-            (EventKind::Lost { message, .. }, _) => self.recorder.end(message.0, Fate::Lost),
-            (EventKind::Undeliverable { message, .. }, _) => self.recorder.end(message.0, Fate::ReceiverDown),
-            (EventKind::Violated(violation), server) => {
+            EventKind::Lost { message, .. } => self.recorder.end(message.0, Fate::Lost),
+            EventKind::Undeliverable { message, .. } => self.recorder.end(message.0, Fate::ReceiverDown),
+            EventKind::Violated(violation) => {
                 let text = words::violated(property::name(violation.property));
-                match server {
+                match event.server {
                     Some(server) => self.add_badge(server.0, Badge::Violation(text)),
                     None => self.recorder.band(BandKind::Violation(text)),
                 }
             }
-            (_, Some(server)) => self.observe_server(world, server.0, event),
-            (_, None) => {}
+            _ => {
+                if let Some(server) = event.server {
+                    self.observe_server(world, server.0, event);
+                }
+            }
         }
     }
 
@@ -159,10 +162,13 @@ impl Listener {
             EventKind::Crashed {
                 kept, had, lost_vote, ..
             } => {
-                let text = match had.0.saturating_sub(kept.0) {
-                    _ if lost_vote.is_some() => words::crashes_with_vote(),
-                    0 => words::crashes(),
-                    lost_entries => words::crashes_with_entries(lost_entries),
+                let lost_entries = had.0.saturating_sub(kept.0);
+                let text = if lost_vote.is_some() {
+                    words::crashes_with_vote()
+                } else if lost_entries > 0 {
+                    words::crashes_with_entries(lost_entries)
+                } else {
+                    words::crashes()
                 };
                 let crashed = Standing {
                     role: Role::Crashed,
@@ -175,24 +181,8 @@ impl Listener {
             EventKind::WriteIssued {
                 seq,
                 entries: Some((first, last)),
-            } => {
-                self.logs.insert(id, server.log().clone());
-                if self.recorder.is_story() && !are_no_ops(server, first.0, last.0) {
-                    let entries = entries_of(world, id, first.0, last.0);
-                    self.writes.push(PendingWrite {
-                        server: id,
-                        seq,
-                        entries,
-                    });
-                }
-            }
-            EventKind::WriteDurable { seq } => {
-                let is_durable = |write: &mut PendingWrite| write.server == id && write.seq <= seq;
-                for write in self.writes.extract_if(.., is_durable) {
-                    let badge = Badge::Fact(words::on_disk(write.entries), Layers::DISKS);
-                    self.recorder.change(id, None, badge);
-                }
-            }
+            } => self.observe_write_issued(world, server, seq, first, last),
+            EventKind::WriteDurable { seq } => self.observe_write_durable(id, seq),
             EventKind::WriteFailed { .. } => self.add_fault(id, words::write_fails()),
             _ => {}
         }
@@ -214,6 +204,28 @@ impl Listener {
         let link = (Actor::Server(from), Actor::Server(to.0));
         self.recorder
             .send(message.0, link, messages::content(world, sent, refusal));
+    }
+
+    /// Remembers the entries in a disk write, so that a story can name them once they are durable.
+    fn observe_write_issued(&mut self, world: &World, server: &Server, seq: Seq, first: Index, last: Index) {
+        let id = server.id().0;
+        self.logs.insert(id, server.log().clone());
+        if self.recorder.is_story() && !are_no_ops(server, first.0, last.0) {
+            self.writes.push(PendingWrite {
+                server: id,
+                seq,
+                entries: entries_of(world, id, first.0, last.0),
+            });
+        }
+    }
+
+    /// A disk write becomes durable together with all earlier ones.
+    fn observe_write_durable(&mut self, id: u64, seq: Seq) {
+        let is_durable = |write: &mut PendingWrite| write.server == id && write.seq <= seq;
+        for write in self.writes.extract_if(.., is_durable) {
+            let badge = Badge::Fact(words::on_disk(write.entries), Layers::DISKS);
+            self.recorder.change(id, None, badge);
+        }
     }
 
     /// A server starts or restarts as a follower, so whatever was remembered about its log is out of date.

@@ -26,24 +26,36 @@ pub(super) fn fold_elections(items: Vec<Item>, servers: &[Option<Standing>]) -> 
     let mut folded = Vec::new();
     let mut run = Vec::new();
     for item in items {
-        let mut won_term = None;
-        let mut steps_down = false;
-        if let Item::Change(change) = &item
-            && let Some((server, standing)) = change.new_standing()
-        {
-            let was_leader = leads.insert(server, standing.role == Role::Leader);
-            steps_down = was_leader == Some(true);
-            won_term = (standing.role == Role::Leader).then_some(standing.term);
-        }
+        let steps_down = match new_standing(&item) {
+            Some((server, standing)) => {
+                let was_leader = leads.insert(server, standing.role == Role::Leader);
+                was_leader == Some(true)
+            }
+            None => false,
+        };
         if can_be_folded(&item) && !steps_down {
             run.push(item);
         } else {
-            folded.extend(fold(std::mem::take(&mut run), won_term));
+            folded.extend(fold(std::mem::take(&mut run), term_won_by(&item)));
             folded.push(item);
         }
     }
     folded.extend(fold(run, None));
     folded
+}
+
+/// The server whose role or term an item changes, with its new role and term.
+fn new_standing(item: &Item) -> Option<(u64, Standing)> {
+    match item {
+        Item::Change(change) => change.new_standing(),
+        Item::Sent(_) | Item::Band(_) => None,
+    }
+}
+
+/// The new leader's term, if the item is a victory.
+fn term_won_by(item: &Item) -> Option<u64> {
+    let (_, standing) = new_standing(item)?;
+    (standing.role == Role::Leader).then_some(standing.term)
 }
 
 /// Whether an item is part of a campaign, or of a client's search for a leader.
@@ -99,10 +111,7 @@ fn fold(mut run: Vec<Item>, won_term: Option<u64>) -> Vec<Item> {
 }
 
 fn candidates(items: &[Item]) -> Vec<Text> {
-    let standings = items.iter().filter_map(|item| match item {
-        Item::Change(change) => change.new_standing(),
-        _ => None,
-    });
+    let standings = items.iter().filter_map(new_standing);
     let campaigns = standings.filter(|(_, standing)| standing.role == Role::Candidate);
     let servers: BTreeSet<u64> = campaigns.map(|(server, _)| server).collect();
     servers.into_iter().map(story::server).collect()
@@ -125,15 +134,18 @@ fn elections(run: &[Item]) -> Vec<Election> {
             && role == Role::Candidate
             && elections.last().is_none_or(|last| last.term < term)
         {
-            let has_timeout = match run[..index].last() {
-                Some(Item::Change(previous)) => {
-                    matches!(previous.badge, Some(Badge::Routine(..))) && previous.at.step == change.at.step
-                }
-                _ => false,
-            };
+            let has_timeout = run[..index].last().is_some_and(|item| is_timeout_for(item, change));
             let start = if has_timeout { index - 1 } else { index };
             elections.push(Election { start, term });
         }
     }
     elections
+}
+
+/// Whether an item is the badge for the timeout that began a campaign.
+fn is_timeout_for(item: &Item, campaign: &Change) -> bool {
+    let Item::Change(change) = item else {
+        return false;
+    };
+    matches!(change.badge, Some(Badge::Routine(..))) && change.at.step == campaign.at.step
 }

@@ -161,11 +161,7 @@ impl Window {
     fn new(timeline: &Timeline, plot: Option<&Plot>, until: Moment) -> Window {
         let is_long = plot.is_some() && timeline.recording().config.workload.is_none();
         let milestones_max = if is_long { STORY_MILESTONES_MAX } else { MILESTONES_MAX };
-        let milestones = timeline.milestones();
-        let passed = milestones.partition_point(|milestone| milestone.moment.step <= until.step);
-        let earliest_us = passed
-            .checked_sub(milestones_max)
-            .map_or(0, |nth| milestones[nth].moment.at.0);
+        let earliest_us = milestones_ago_us(timeline, until, milestones_max);
 
         // A reader who rewinds to before the story sees what led to it.
         let start_us = plot.map(|plot| if plot.from_us <= until.at.0 { plot.from_us } else { 0 });
@@ -253,6 +249,13 @@ impl Opening {
     }
 }
 
+/// The time `count` milestones before `until`, or 0 if there have been fewer.
+fn milestones_ago_us(timeline: &Timeline, until: Moment, count: usize) -> u64 {
+    let milestones = timeline.milestones();
+    let passed = milestones.partition_point(|milestone| milestone.moment.step <= until.step);
+    passed.checked_sub(count).map_or(0, |nth| milestones[nth].moment.at.0)
+}
+
 fn zones(world: &World) -> Vec<(String, Vec<u64>)> {
     let zones = &world.config().zones;
     let servers = |nth| world.servers_in_zone(nth).map(|id| id.0).collect();
@@ -267,21 +270,18 @@ fn zones(world: &World) -> Vec<(String, Vec<u64>)> {
 pub(crate) fn story_start_us(recording: &Recording, first_stop: Moment) -> u64 {
     let is_setup = |command: &Command| matches!(command, Command::TimeOut { .. });
     let mut commands = recording.commands.iter();
-    let Some((first, _)) = commands
-        .find(|(_, command)| !is_setup(command))
-        .filter(|(moment, _)| moment.step <= first_stop.step)
-    else {
-        return 0;
-    };
+    match commands.find(|(_, command)| !is_setup(command)) {
+        Some(&(first, _)) if first.step <= first_stop.step && leaders_elected_by(recording, first) == 1 => first.at.0,
+        _ => 0,
+    }
+}
 
+fn leaders_elected_by(recording: &Recording, moment: Moment) -> usize {
     let mut timeline = Timeline::replay(recording.clone());
-    timeline.seek(*first);
+    timeline.seek(moment);
     let elections = timeline
         .milestones()
         .iter()
         .filter(|milestone| matches!(milestone.kind, MilestoneKind::Elected(_)));
-    match elections.filter(|election| election.moment.step <= first.step).count() {
-        1 => first.at.0,
-        _ => 0,
-    }
+    elections.filter(|election| election.moment.step <= moment.step).count()
 }

@@ -98,8 +98,8 @@ impl LinkState {
     /// Replaces the latest message of this kind. All replies count as one kind, so that a changed answer always shows.
     fn remember(&mut self, content: &Content) {
         let is_same_kind = |earlier: &Content| {
-            is_reply(earlier.kind) && is_reply(content.kind)
-                || discriminant(&earlier.kind) == discriminant(&content.kind)
+            let are_both_replies = is_reply(earlier.kind) && is_reply(content.kind);
+            are_both_replies || discriminant(&earlier.kind) == discriminant(&content.kind)
         };
         self.latest_by_kind.retain(|earlier| !is_same_kind(earlier));
         self.latest_by_kind.push(content.clone());
@@ -180,18 +180,23 @@ impl Recorder {
             .standing(receiver)
             .is_some_and(|standing| standing.role == Role::Crashed);
         let is_unreachable = is_down || link.is_some_and(|link| link.was_lost);
-        let has_same_end = |earlier: &Content| {
-            matches!(earlier.kind, MessageKind::Entries(_))
-                && (earlier.term, earlier.last_index) == (content.term, content.last_index)
-        };
-        let mut own_links = self.links.iter().filter(|((sender, _), _)| *sender == from);
         match content.kind {
             MessageKind::Heartbeat => true,
             MessageKind::Entries(_) if is_unreachable && content.last_index.is_some() => {
-                own_links.any(|(_, link)| link.latest_by_kind.iter().any(has_same_end))
+                self.has_sent_entries(from, content)
             }
             _ => link.is_some_and(|link| link.latest_by_kind.contains(content)),
         }
+    }
+
+    /// Whether the latest entries on any of the sender's links have the same term and last index as `content`.
+    fn has_sent_entries(&self, sender: Actor, content: &Content) -> bool {
+        self.links
+            .iter()
+            .filter(|((from, _), _)| *from == sender)
+            .flat_map(|(_, link)| &link.latest_by_kind)
+            .filter(|earlier| matches!(earlier.kind, MessageKind::Entries(_)))
+            .any(|earlier| (earlier.term, earlier.last_index) == (content.term, content.last_index))
     }
 
     /// If a caption or a note is at this moment, shows this message's whole exchange: the request and all replies to
@@ -288,9 +293,11 @@ impl Recorder {
 
     /// Shows the message that this server has just received, even if it is routine, because it has had an effect.
     pub(crate) fn arrival_matters(&mut self, server: u64) {
-        if let Some(&(at, location)) = self.arrivals.get(&Actor::Server(server))
-            && (at.step == self.now.step || self.is_trace && self.now.us <= at.us.saturating_add(BROADCAST_US))
-        {
+        let Some(&(at, location)) = self.arrivals.get(&Actor::Server(server)) else {
+            return;
+        };
+        let is_recent_in_trace = self.is_trace && self.now.us <= at.us.saturating_add(BROADCAST_US);
+        if at.step == self.now.step || is_recent_in_trace {
             self.show_from_now(Some(location));
         }
     }
@@ -386,29 +393,13 @@ impl Recorder {
     /// `break_step` is a step after which the author begins the diagram anew. Of the items up to that step, only the
     /// messages that were still in flight are included.
     pub(crate) fn sequence(&self, from_us: u64, break_step: Option<u64>, step: u64, items_max: usize) -> Sequence {
-        // Read backward from the step. Items that may be folded into one line do not count toward the limit yet.
+        // Read backward from the step.
         let passed = self.items.values().rev().skip_while(|item| item.at().step > step);
         let mut shown = passed
             .take_while(|item| item.at().us >= from_us && break_step.is_none_or(|cutoff| item.at().step > cutoff))
             .filter_map(|item| as_known_at(item, step));
-        let mut items = Vec::new();
-        let mut unfoldable = 0;
-        while unfoldable < items_max
-            && items.len() < READ_ITEMS_MAX
-            && let Some(item) = shown.next()
-        {
-            unfoldable += usize::from(!can_be_folded(&item));
-            items.push(item);
-        }
-        items.reverse();
-
-        // Find the servers' roles and terms before the first of these items.
-        let first = items.first().map(Item::at);
-        let before = |item: &&Item| first.map_or(item.at().step <= step, |first| item.at() < first);
-        let mut servers = self.initial_standings.clone();
-        for item in self.items.values().take_while(before) {
-            apply_standing(&mut servers, item);
-        }
+        let items = take_newest(&mut shown, items_max);
+        let mut servers = self.standings_before(&items, step);
 
         // Fold the failed elections, and drop the oldest rows if there are still too many.
         let mut items = fold_elections(items, &servers);
@@ -437,6 +428,19 @@ impl Recorder {
         }
     }
 
+    /// The servers' roles and terms before the first of `items`, or at `step` if there are no items.
+    fn standings_before(&self, items: &[Item], step: u64) -> Vec<Option<Standing>> {
+        let is_earlier = |item: &&Item| match items.first() {
+            Some(first) => item.at() < first.at(),
+            None => item.at().step <= step,
+        };
+        let mut servers = self.initial_standings.clone();
+        for item in self.items.values().take_while(is_earlier) {
+            apply_standing(&mut servers, item);
+        }
+        servers
+    }
+
     /// The messages that were on their way at a break and have not been lost, as they were known at a later step.
     fn in_flight_after(&self, break_step: u64, step: u64) -> impl Iterator<Item = Item> {
         let earlier = self.items.values().take_while(move |item| item.at().step <= break_step);
@@ -444,18 +448,7 @@ impl Recorder {
             let Item::Sent(mut messages) = as_known_at(item, step)? else {
                 return None;
             };
-            messages.retain(|message| {
-                message
-                    .end
-                    .is_none_or(|(end, fate)| end.step > break_step && fate != Fate::Lost)
-            });
-            // Of the servers' replies, only those that still change something are worth a row.
-            messages.retain(|message| {
-                let is_between_servers = message.to.server().is_some();
-                !(is_between_servers && is_reply(message.content.kind))
-                    || message.is_delayed
-                    || message.matters_since.is_some_and(|since| since > break_step)
-            });
+            messages.retain(|message| crosses_break(message, break_step) && needs_row_after(message, break_step));
             (!messages.is_empty()).then_some(Item::Sent(messages))
         })
     }
@@ -558,6 +551,35 @@ pub(crate) fn is_reply(kind: MessageKind) -> bool {
         M::VoteGranted | M::VoteDenied | M::PreVoteGranted | M::PreVoteDenied => true,
         M::Accepted | M::Rejected | M::SnapshotReceived | M::Answer | M::RequestRejected => true,
     }
+}
+
+/// Takes the newest `items_max` items and returns them oldest first. Items that may be folded into one line count only
+/// toward [`READ_ITEMS_MAX`].
+fn take_newest(newest_first: &mut impl Iterator<Item = Item>, items_max: usize) -> Vec<Item> {
+    let mut items = Vec::new();
+    let mut unfoldable = 0;
+    while unfoldable < items_max
+        && items.len() < READ_ITEMS_MAX
+        && let Some(item) = newest_first.next()
+    {
+        unfoldable += usize::from(!can_be_folded(&item));
+        items.push(item);
+    }
+    items.reverse();
+    items
+}
+
+/// Whether a message from before a break was still in flight at the break, and has not been lost since.
+fn crosses_break(message: &Message, break_step: u64) -> bool {
+    message
+        .end
+        .is_none_or(|(end, fate)| end.step > break_step && fate != Fate::Lost)
+}
+
+/// Of the servers' replies from before a break, only those that are delayed or still change something get a row.
+fn needs_row_after(message: &Message, break_step: u64) -> bool {
+    let is_reply_to_server = message.to.server().is_some() && is_reply(message.content.kind);
+    !is_reply_to_server || message.is_delayed || message.matters_since.is_some_and(|since| since > break_step)
 }
 
 /// A broadcast is shown whole if one of its messages matters.

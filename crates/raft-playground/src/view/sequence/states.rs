@@ -39,14 +39,14 @@ pub(super) fn current_states(timeline: &Timeline) -> States {
 /// The tallies toward a majority: first the copies of each leader's entry, then each candidate's votes.
 fn counts(timeline: &Timeline) -> Vec<Count> {
     let world = timeline.world();
-    let copies = copies(world, &Situation::of(timeline).leaders)
+    let copy_counts = copies(world, &Situation::of(timeline).leaders)
         .into_iter()
         // A tally omits crashed servers, so it can fall short for a committed entry. Skip such a tally.
-        .filter(|copies| copies.outlook != Outlook::Committed || copies.tally.is_met())
-        .map(|copies| Count {
-            server: copies.leader,
-            entry: Some(counted_entry(world, copies.leader, copies.index)),
-            tally: copies.tally,
+        .filter(|entry| entry.outlook != Outlook::Committed || entry.tally.is_met())
+        .map(|entry| Count {
+            server: entry.leader,
+            entry: Some(counted_entry(world, entry.leader, entry.index)),
+            tally: entry.tally,
         });
 
     let views = world
@@ -54,7 +54,7 @@ fn counts(timeline: &Timeline) -> Vec<Count> {
         .iter()
         .map(|server| servers::server(world, server, None));
     let candidates = views.filter(|view| view.role == Role::Candidate);
-    let votes = candidates.filter_map(|view| {
+    let vote_counts = candidates.filter_map(|view| {
         Some(Count {
             server: view.id,
             entry: None,
@@ -64,7 +64,7 @@ fn counts(timeline: &Timeline) -> Vec<Count> {
 
     // A server's own vote or copy counts only once it is on disk.
     let has_begun = |count: &Count| count.tally.groups.iter().any(|group| group.count() > 0);
-    copies.chain(votes).filter(has_begun).collect()
+    copy_counts.chain(vote_counts).filter(has_begun).collect()
 }
 
 /// Names the entry whose copies are counted. A retried write is named by its index, because the same write may have
@@ -122,18 +122,29 @@ fn state(world: &World, server: &Server, log: LogTail) -> ServerState {
 
 /// The word for a server's role. A pause, an election delay or not being a voter can take the role's place.
 fn title(world: &World, server: &Server, view: &ServerView, log: &LogTail) -> Text {
-    let members = server.configuration();
-    let is_leaders_learner =
-        leader_node(world).is_some_and(|leader| leader.configuration().learners().contains(&server.id()));
-    match view.role {
-        Role::Crashed => words::down(),
-        _ if view.paused => words::paused(),
-        _ if view.timer.is_some_and(|timer| timer.kind == TimerKind::ElectionDelay) => words::waiting(),
-        role if members.is_voter(server.id()) => role.word(),
-        Role::Follower if members.learners().contains(&server.id()) => ring::learner(),
-        Role::Follower if log.last_index == 0 && is_leaders_learner => ring::learner(),
-        Role::Follower if log.last_index == 0 => words::newcomer(),
-        Role::Follower => ring::not_a_member(),
-        role => role.word(),
+    if view.role == Role::Crashed {
+        words::down()
+    } else if view.paused {
+        words::paused()
+    } else if view.timer.is_some_and(|timer| timer.kind == TimerKind::ElectionDelay) {
+        words::waiting()
+    } else if view.role == Role::Follower && !server.configuration().is_voter(server.id()) {
+        non_voter_title(world, server, log)
+    } else {
+        view.role.word()
+    }
+}
+
+/// A server with an empty log may not know that it is a learner, so the leader's configuration counts too.
+fn non_voter_title(world: &World, server: &Server, log: &LogTail) -> Text {
+    let id = server.id();
+    let is_new = log.last_index == 0;
+    let is_leaders_learner = leader_node(world).is_some_and(|leader| leader.configuration().learners().contains(&id));
+    if server.configuration().learners().contains(&id) || (is_new && is_leaders_learner) {
+        ring::learner()
+    } else if is_new {
+        words::newcomer()
+    } else {
+        ring::not_a_member()
     }
 }

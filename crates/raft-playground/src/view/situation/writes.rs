@@ -117,12 +117,7 @@ impl WriteRequest<'_> {
         };
         let entry = servers.iter().find_map(committed_on);
 
-        let mut sessions = servers
-            .iter()
-            .filter_map(Server::state)
-            .flat_map(|state| state.sessions().iter());
-        let is_applied = sessions.any(|(client, serial, _)| client == self.client.id() && serial >= self.serial);
-        if entry.is_none() && !is_applied && self.call().is_some() {
+        if entry.is_none() && !self.is_applied() && self.call().is_some() {
             return None;
         }
         Some(Fate::Committed {
@@ -132,6 +127,13 @@ impl WriteRequest<'_> {
                 .is_some_and(|(index, _)| servers.iter().any(|server| index <= server.log().base().index)),
             failed_at: entry.and_then(|(_, term)| self.failed_at(term)),
         })
+    }
+
+    /// Whether the client's session on any server shows that the write has been applied.
+    fn is_applied(&self) -> bool {
+        let states = self.timeline.world().servers().iter().filter_map(Server::state);
+        let mut sessions = states.flat_map(|state| state.sessions().iter());
+        sessions.any(|(client, serial, _)| client == self.client.id() && serial >= self.serial)
     }
 
     /// The server at which the first attempt failed: the one that was asked first, unless it led `term`, the term of
@@ -150,12 +152,7 @@ impl WriteRequest<'_> {
             .filter(|server| self.entries(server).next().is_some());
         let holders: Vec<u64> = holders.map(|server| server.id().0).collect();
         let copies = holders.len() as u64;
-        let sent_to = world.in_flight().find_map(|flight| match &flight.packet {
-            Packet::Request(request) if (request.client, request.serial) == (self.client.id(), self.serial) => {
-                Some(request.to.0)
-            }
-            _ => None,
-        });
+        let sent_to = self.in_flight_to();
 
         for state in leaders {
             let leader = state.server;
@@ -170,10 +167,25 @@ impl WriteRequest<'_> {
                 _ => {}
             }
         }
-        match sent_to {
-            _ if copies > 0 => Fate::Unconfirmed { copies },
-            Some(to) if !self.is_retry() => Fate::Sent { to },
-            _ => Fate::InNoLog,
+        if copies > 0 {
+            Fate::Unconfirmed { copies }
+        } else if let Some(to) = sent_to
+            && !self.is_retry()
+        {
+            Fate::Sent { to }
+        } else {
+            Fate::InNoLog
         }
+    }
+
+    /// The server to which the request is on its way, if any.
+    fn in_flight_to(&self) -> Option<u64> {
+        let world = self.timeline.world();
+        world.in_flight().find_map(|flight| match &flight.packet {
+            Packet::Request(request) if (request.client, request.serial) == (self.client.id(), self.serial) => {
+                Some(request.to.0)
+            }
+            _ => None,
+        })
     }
 }

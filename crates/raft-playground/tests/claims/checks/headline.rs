@@ -39,11 +39,10 @@ pub(super) const HEADLINE: Table = &[
         vec![oracle.now.viable_candidates() == claim.ids("servers")]
     }),
     ("pre_candidates", |oracle, claim| {
-        vec![
-            oracle.now.servers_where(|id| {
-                oracle.now.is_running(id) && oracle.now.is_pre_candidate(id) && oracle.now.can_win(id)
-            }) == claim.ids("servers"),
-        ]
+        let cluster = &oracle.now;
+        let is_viable_pre_candidate =
+            |id| cluster.is_running(id) && cluster.is_pre_candidate(id) && cluster.can_win(id);
+        vec![cluster.servers_where(is_viable_pre_candidate) == claim.ids("servers")]
     }),
     ("refused", |oracle, claim| {
         vec![claim.ids("servers").into_iter().all(|id| !oracle.now.can_win(id))]
@@ -57,12 +56,8 @@ pub(super) const HEADLINE: Table = &[
     }),
     ("keeps_leading", |oracle, claim| {
         let leader = claim.leader();
-        vec![
-            oracle.now.leads(leader),
-            oracle
-                .now
-                .all(|id| oracle.now.are_connected(leader, id) && oracle.now.members(leader).contains(id)),
-        ]
+        let is_connected_member = |id| oracle.now.are_connected(leader, id) && oracle.now.members(leader).contains(id);
+        vec![oracle.now.leads(leader), oracle.now.all(is_connected_member)]
     }),
     ("leads_voters", |oracle, claim| {
         let leader = claim.leader();
@@ -300,13 +295,8 @@ pub(super) const HEADLINE: Table = &[
     ("committed_on_retry", committed_on_retry),
     ("committed_elsewhere", committed_on_retry),
     ("violated", |oracle, _| {
-        vec![
-            oracle
-                .now
-                .world
-                .properties()
-                .is_some_and(|all| all.violations().next().is_some()),
-        ]
+        let properties = oracle.now.world.properties();
+        vec![properties.is_some_and(|all| all.violations().next().is_some())]
     }),
 ];
 
@@ -323,11 +313,8 @@ fn reaches_claimed_voters(oracle: &Oracle, claim: &Claim) -> bool {
 fn committed_on_retry(oracle: &Oracle, claim: &Claim) -> Vec<bool> {
     let write = claim.write();
     let server = claim.id("server");
-    vec![
-        matches!(oracle.servers_asked(write)[..], [first, _, ..] if first == server),
-        oracle
-            .now
-            .commit_of(write)
-            .is_some_and(|entry| !oracle.has_won(server, entry.term)),
-    ]
+    let was_first_of_several = matches!(oracle.servers_asked(write)[..], [first, _, ..] if first == server);
+    let committed = oracle.now.commit_of(write);
+    let is_from_other_leader = committed.is_some_and(|entry| !oracle.has_won(server, entry.term));
+    vec![was_first_of_several, is_from_other_leader]
 }

@@ -34,12 +34,8 @@ pub(super) const SERVER: Table = &[
         ]
     }),
     ("votes_of_needed", |oracle, claim| {
-        vec![
-            oracle
-                .now
-                .vote_tally(claim.server())
-                .contains(&claim.count("votes", "needed")),
-        ]
+        let tally = oracle.now.vote_tally(claim.server());
+        vec![tally.contains(&claim.count("votes", "needed"))]
     }),
     ("last_heard_ago", |oracle, claim| {
         vec![oracle.last_heard_ms_ago(claim.server(), claim.number("ms"))]
@@ -47,23 +43,18 @@ pub(super) const SERVER: Table = &[
     ("old_and_new", |oracle, claim| vec![oracle.now.is_joint(claim.server())]),
     ("log_of", |oracle, claim| {
         let server = claim.server();
+        let log = oracle.now.log(server);
+        let last = oracle.now.last_position(server);
         vec![
-            oracle
-                .now
-                .log(server)
-                .is_some_and(|log| log.first_index() == claim.index("first")),
-            oracle.now.last_position(server).index == claim.index("last"),
-            oracle.now.last_position(server).term == claim.term("term"),
+            log.is_some_and(|log| log.first_index() == claim.index("first")),
+            last.index == claim.index("last"),
+            last.term == claim.term("term"),
         ]
     }),
     ("log_empty", |oracle, claim| {
         let server = claim.server();
-        vec![
-            oracle
-                .now
-                .payload(server, oracle.now.last_position(server).index)
-                .is_none(),
-        ]
+        let last = oracle.now.last_position(server);
+        vec![oracle.now.payload(server, last.index).is_none()]
     }),
     ("voted_for_itself", |oracle, claim| {
         let server = claim.server();
@@ -74,19 +65,12 @@ pub(super) const SERVER: Table = &[
         vec![oracle.now.is_candidate(server), !oracle.now.is_voter(server)]
     }),
     ("is_learner", |oracle, claim| {
-        vec![
-            oracle
-                .now
-                .any(|id| oracle.now.members(id).learners().contains(&claim.server())),
-        ]
+        let lists_as_learner = |id| oracle.now.members(id).learners().contains(&claim.server());
+        vec![oracle.now.any(lists_as_learner)]
     }),
     ("is_outsider", |oracle, claim| {
-        vec![
-            !oracle
-                .now
-                .members(oracle.now.reference_server())
-                .contains(claim.server()),
-        ]
+        let members = oracle.now.members(oracle.now.reference_server());
+        vec![!members.contains(claim.server())]
     }),
     ("not_in_own_log", |oracle, claim| {
         vec![oracle.now.members(claim.server()) != oracle.now.members(oracle.now.reference_server())]
@@ -136,13 +120,12 @@ pub(super) const ENTRY: Table = &[
     }),
     ("stored_on_majority", |oracle, claim| {
         let entry = claim.subject.entry;
+        let reference = oracle.now.reference_server();
+        let stores_entry = |id| oracle.now.stores(id, entry);
         vec![
             oracle.now.is_entry_committed(entry),
-            oracle
-                .now
-                .count_voters_where(oracle.now.reference_server(), |id| oracle.now.stores(id, entry))
-                == claim.number("servers"),
-            oracle.now.voter_count(oracle.now.reference_server()) == claim.number("voters"),
+            oracle.now.count_voters_where(reference, stores_entry) == claim.number("servers"),
+            oracle.now.voter_count(reference) == claim.number("voters"),
         ]
     }),
     ("committed_before", |oracle, claim| {
@@ -197,10 +180,11 @@ pub(super) const ENTRY: Table = &[
             term: claim.term("term"),
         };
         let entry = claim.subject.entry;
+        let takes_same_index = rival.index == entry.index && rival != entry;
+        let precedes_with_higher_term = rival.index < entry.index && rival.term > entry.term;
         vec![
             oracle.now.is_entry_committed(rival),
-            // The rival has taken the entry's index, or precedes the entry with a higher term.
-            (rival.index == entry.index && rival != entry) || (rival.index < entry.index && rival.term > entry.term),
+            takes_same_index || precedes_with_higher_term,
         ]
     }),
     ("copy_of", |oracle, claim| {

@@ -29,13 +29,12 @@ pub(super) const PICTURE: Table = &[
     ("behind", |oracle, claim| {
         let server = claim.server();
         let leader = oracle.now.leader();
+        let is_member = oracle.now.members(leader).contains(server) || oracle.committed_members().contains(server);
+        let last_index = |id| oracle.now.last_position(id).index.0;
         vec![
             oracle.now.can_commit(leader),
-            oracle.now.members(leader).contains(server)
-                || oracle.committed_members().contains(server)
-                || !oracle.now.world.is_sound(),
-            oracle.now.last_position(server).index.0 + claim.number("count")
-                == oracle.now.last_position(leader).index.0,
+            is_member || !oracle.now.world.is_sound(),
+            last_index(server) + claim.number("count") == last_index(leader),
         ]
     }),
     ("of_its_voters", |oracle, claim| {
@@ -70,12 +69,8 @@ pub(super) const PICTURE: Table = &[
         vec![oracle.now.copy_tally(claim.server()) == [claim.count("copies", "needed")]]
     }),
     ("saving_entry", |oracle, claim| {
-        vec![
-            oracle
-                .now
-                .node(claim.server())
-                .is_some_and(|node| node.durable_index() <= node.commit_index()),
-        ]
+        let node = oracle.now.node(claim.server());
+        vec![node.is_some_and(|node| node.durable_index() <= node.commit_index())]
     }),
     ("own_copy_does_not_count", |oracle, claim| {
         let server = claim.server();
@@ -93,12 +88,9 @@ pub(super) const PICTURE: Table = &[
     }),
     ("old_term", |oracle, claim| {
         let server = claim.server();
-        vec![
-            oracle
-                .now
-                .term_at(server, oracle.now.commit_index(server).next())
-                .is_some_and(|term| term < oracle.now.term(server)),
-        ]
+        let first_uncommitted = oracle.now.commit_index(server).next();
+        let term = oracle.now.term_at(server, first_uncommitted);
+        vec![term.is_some_and(|term| term < oracle.now.term(server))]
     }),
     ("written", |oracle, claim| {
         vec![oracle.now.commit_of(claim.write()).is_some()]
@@ -115,14 +107,10 @@ pub(super) const PICTURE: Table = &[
     }),
     ("connected", |oracle, claim| {
         let claimed = claim.count("connected", "needed");
+        let supporters = |id| oracle.now.tally(id, |voter| oracle.now.supports(voter, id));
         vec![
             !oracle.now.has_majority(),
-            oracle.now.any(|id| {
-                oracle
-                    .now
-                    .tally(id, |voter| oracle.now.supports(voter, id))
-                    .contains(&claimed)
-            }),
+            oracle.now.any(|id| supporters(id).contains(&claimed)),
         ]
     }),
     ("voters", |oracle, claim| {
@@ -172,8 +160,8 @@ fn lacks_voters(oracle: &Oracle, claim: &Claim, group: fn(&Configuration) -> &[N
 fn has_groups(oracle: &Oracle, claim: &Claim, groups: &[Count]) -> bool {
     let agrees = |id| oracle.now.tally(id, |_| true) == groups;
     let members = oracle.now.members(oracle.now.reference_server());
-    let matters =
-        |id| !oracle.now.is_down(id) && members.is_voter(id) || oracle.now.leads(id) || oracle.now.campaigns(id);
+    let is_live_voter = |id| !oracle.now.is_down(id) && members.is_voter(id);
+    let matters = |id| is_live_voter(id) || oracle.now.leads(id) || oracle.now.campaigns(id);
     match claim.server() {
         NO_SERVER => oracle.now.all(|id| !matters(id) || agrees(id)),
         server => agrees(server),

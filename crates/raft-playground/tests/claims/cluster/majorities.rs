@@ -49,15 +49,21 @@ impl Cluster {
 
     /// For each group, how many agree and how many must.
     pub(crate) fn tally(&self, id: NodeId, agrees: impl Fn(NodeId) -> bool) -> Vec<Count> {
-        let count = |group: Vec<NodeId>| {
-            // Without the majority rule, half of the group is enough.
-            let needed = group.len() as u64 / 2 + u64::from(self.has_rule(Rule::Majority));
-            Count {
-                agreeing: group.into_iter().filter(|&voter| agrees(voter)).count() as u64,
-                needed: needed.max(1),
-            }
+        let count = |group: Vec<NodeId>| Count {
+            agreeing: group.iter().filter(|&&voter| agrees(voter)).count() as u64,
+            needed: self.quorum_size(group.len() as u64),
         };
         self.voter_groups(id).into_iter().map(count).collect()
+    }
+
+    /// How many voters of a group must agree. Without the majority rule, half of them are enough.
+    fn quorum_size(&self, voters: u64) -> u64 {
+        let half = voters / 2;
+        if self.has_rule(Rule::Majority) {
+            half + 1
+        } else {
+            half.max(1)
+        }
     }
 
     /// The votes that a server has counted. Without `DistinctVotes`, a candidate treats all voters as one group.
@@ -137,16 +143,16 @@ impl Cluster {
 
     /// Whether any server that leads or may campaign could gather a majority.
     pub(crate) fn has_majority(&self) -> bool {
-        self.any(|id| {
-            (self.node(id).is_some_and(Node::may_campaign) || self.leads(id))
-                && self.is_quorum(id, |voter| self.supports(voter, id))
-        })
+        let may_lead = |id| self.node(id).is_some_and(Node::may_campaign) || self.leads(id);
+        let has_support = |id| self.is_quorum(id, |voter| self.supports(voter, id));
+        self.any(|id| may_lead(id) && has_support(id))
     }
 
     /// The server whose configuration stands for the whole cluster. That is the leader, if no log has an entry from a
     /// later term, or else the first server with the most up-to-date log.
     pub(crate) fn reference_server(&self) -> NodeId {
-        let newest = self.servers_where(|id| self.all(|other| self.last_position(other) <= self.last_position(id)))[0];
+        let has_newest_log = |id| self.all(|other| self.last_position(other) <= self.last_position(id));
+        let newest = self.servers_where(has_newest_log)[0];
         self.world
             .leader()
             .filter(|&leader| self.term(leader) >= self.last_position(newest).term)

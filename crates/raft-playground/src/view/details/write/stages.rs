@@ -9,7 +9,7 @@
 use std::rc::Rc;
 
 use playground_text::{Text, write as words};
-use raft_core::{NodeId, Reason, Rules, Seq};
+use raft_core::{Index, NodeId, Reason, Rules, Seq};
 use raft_sim::{Event, EventId, EventKind, RetryReason, World};
 
 use super::FollowedWrite;
@@ -166,11 +166,7 @@ fn entry_stages(
     let learned = learned_by_others(later, position, committed_by);
     let followers = count_members(world, &stored, leader);
     let others = count_members(world, &learned, committed_by);
-    let may_have_other_members = later.iter().any(|event| match event.kind {
-        EventKind::Because(Reason::ConfigurationInForce { index: change, .. }) => change > index,
-        _ => false,
-    });
-    let (stored_note, learned_note) = if may_have_other_members {
+    let (stored_note, learned_note) = if has_member_change_after(later, index) {
         // One of those followers may be the leader by now.
         let note = |count: &MemberCount| words::among_current_members(words::others(count.done, count.total));
         (note(&followers), note(&others))
@@ -187,27 +183,32 @@ fn entry_stages(
     }
     EntryStages {
         appended: StageProgress { done: Some(at), notes },
-        replicated: StageProgress {
-            done: sent.first().map(|event| event_and_time(event)),
-            // Only the first messages are known, and some followers may have been sent the entry later.
-            notes: if stored.len() <= sent.len() {
-                vec![words::messages(sent.len() as u64)]
-            } else {
-                Vec::new()
-            },
-        },
-        stored: StageProgress {
-            done: stored.first().map(|first| first.at),
-            notes: vec![stored_note],
-        },
+        replicated: replicated_stage(&sent, &stored),
+        stored: completed_by_first(&stored, stored_note),
         committed,
         lacked_rule: missing_rule.is_some(),
         applied: completed_by(applied),
-        learned: StageProgress {
-            done: learned.first().map(|first| first.at),
-            notes: vec![learned_note],
-        },
+        learned: completed_by_first(&learned, learned_note),
         is_known_everywhere: others.done == others.total,
+    }
+}
+
+fn has_member_change_after(events: &[Event], index: Index) -> bool {
+    events.iter().any(|event| match event.kind {
+        EventKind::Because(Reason::ConfigurationInForce { index: change, .. }) => change > index,
+        _ => false,
+    })
+}
+
+fn replicated_stage(sent: &[&Event], stored: &[Completion]) -> StageProgress {
+    let mut notes = Vec::new();
+    // Only the first messages are known, and some followers may have been sent the entry later.
+    if stored.len() <= sent.len() {
+        notes.push(words::messages(sent.len() as u64));
+    }
+    StageProgress {
+        done: sent.first().map(|event| event_and_time(event)),
+        notes,
     }
 }
 
@@ -227,6 +228,14 @@ fn completed_by(event: Option<&Event>) -> StageProgress {
             .map(|server| words::by(server.0))
             .into_iter()
             .collect(),
+    }
+}
+
+/// A stage that is done as soon as one of several servers has completed it.
+fn completed_by_first(completions: &[Completion], note: Text) -> StageProgress {
+    StageProgress {
+        done: completions.first().map(|first| first.at),
+        notes: vec![note],
     }
 }
 
@@ -298,7 +307,9 @@ fn learned_by_others(events: &[Event], position: &AppendedEntry, except: NodeId)
             EventKind::Restored { last } => is_committed && last.index >= position.index,
             _ => false,
         };
-        if let Some(server) = event.server.filter(|&server| has_entry && server != except)
+        if let Some(server) = event.server
+            && has_entry
+            && server != except
             && learned.iter().all(|earlier| earlier.server != server)
         {
             learned.push(Completion {
@@ -315,13 +326,24 @@ fn stored_by_followers(world: &World, events: &[Event], position: &AppendedEntry
     let AppendedEntry { leader, index, term } = *position;
     let is_committed = first_applied(events, position).is_some();
     // Another leader may have overwritten the entry, or may have written a different one at that index earlier.
-    let has_entry = |completion: &Completion| {
-        let stable = world.server(completion.server).map(|server| server.disk().stable());
-        stable.is_some_and(|stable| {
-            stable.log.term_at(index) == Some(term) || (is_committed && stable.snapshot.last.index >= index)
-        })
+    let has_entry = |id: NodeId| {
+        let Some(server) = world.server(id) else {
+            return false;
+        };
+        let stable = server.disk().stable();
+        stable.log.term_at(index) == Some(term) || (is_committed && stable.snapshot.last.index >= index)
     };
 
+    let mut stored = first_durable_writes(events, index, leader);
+    // A follower that has applied the entry did store it, even if its disk has been erased since.
+    let learned = learned_by_others(events, position, leader);
+    let has_applied = |server| is_committed && learned.iter().any(|completion| completion.server == server);
+    stored.retain(|completion| has_entry(completion.server) || has_applied(completion.server));
+    stored
+}
+
+/// When any entry at `index` first became durable on each server other than `leader`, in order.
+fn first_durable_writes(events: &[Event], index: Index, leader: NodeId) -> Vec<Completion> {
     let mut pending_writes: Vec<(NodeId, Seq)> = Vec::new();
     let mut stored: Vec<Completion> = Vec::new();
     for event in events {
@@ -348,9 +370,5 @@ fn stored_by_followers(world: &World, events: &[Event], position: &AppendedEntry
             _ => {}
         }
     }
-    // A follower that has applied the entry did store it, even if its disk has been erased since.
-    let learned = learned_by_others(events, position, leader);
-    let has_applied = |server| is_committed && learned.iter().any(|completion| completion.server == server);
-    stored.retain(|completion| has_entry(completion) || has_applied(completion.server));
     stored
 }

@@ -51,19 +51,10 @@ pub(super) const CHECKS: Table = &[
         ]
     }),
     ("vote_free", |oracle, claim| {
-        let server = claim.server();
-        let term = oracle.received().map(|request| request.term);
         vec![
             oracle.received_from(claim.id("to")),
-            term.is_some_and(|theirs| theirs > oracle.before.term(server))
-                || oracle
-                    .before
-                    .world
-                    .voted_for(server)
-                    .is_none_or(|to| to == claim.id("to")),
-            oracle
-                .candidate_log_end()
-                .is_some_and(|theirs| theirs >= oracle.before.last_position(server)),
+            was_free_to_vote(oracle, claim),
+            is_candidate_up_to_date(oracle, claim),
         ]
     }),
     ("vote_restarts_timer", |oracle, claim| {
@@ -76,9 +67,7 @@ pub(super) const CHECKS: Table = &[
     ("no_leader_heard", |oracle, claim| {
         vec![
             oracle.received_from(claim.id("to")),
-            oracle
-                .candidate_log_end()
-                .is_some_and(|theirs| theirs >= oracle.before.last_position(claim.server())),
+            is_candidate_up_to_date(oracle, claim),
         ]
     }),
     ("candidate_in_lower_term", |oracle, claim| {
@@ -122,11 +111,8 @@ pub(super) const CHECKS: Table = &[
     ("majority_voted", |oracle, claim| {
         let server = claim.server();
         let mut conditions = has_single_majority(oracle, claim);
-        conditions.push(
-            oracle
-                .now
-                .is_quorum(server, |voter| oracle.has_voted(voter, server, oracle.now.term(server))),
-        );
+        let has_voted = |voter| oracle.has_voted(voter, server, oracle.now.term(server));
+        conditions.push(oracle.now.is_quorum(server, has_voted));
         conditions
     }),
     ("majority_would_vote", has_single_majority),
@@ -190,13 +176,8 @@ pub(super) const CHECKS: Table = &[
         ]
     }),
     ("disk_is_busy", |oracle, claim| {
-        vec![
-            oracle
-                .before
-                .world
-                .server(claim.server())
-                .is_some_and(|server| server.disk().pending() > 0),
-        ]
+        let server = oracle.before.world.server(claim.server());
+        vec![server.is_some_and(|server| server.disk().pending() > 0)]
     }),
     ("by_own_clock", |oracle, claim| {
         vec![oracle.now.world.drift_ppm(claim.server()) != 0]
@@ -221,20 +202,36 @@ fn waited_for_leader(oracle: &Oracle, claim: &Claim) -> Vec<bool> {
     let is_silent =
         |heard: &raft_core::Instant| oracle.now.world.now().since_us(*heard) / 1_000 >= claim.number("waited_ms");
     let is_timer_age = oracle.timer_age_us(server).map(|us| us / 1_000) == Some(claim.number("waited_ms"));
+    let has_drift = oracle.now.world.drift_ppm(server) != 0;
+    let heard_at = oracle.leader_heard_at.get(&server);
     vec![
         !oracle.before.campaigns(server),
-        oracle.now.world.drift_ppm(server) != 0
-            || is_timer_age && oracle.leader_heard_at.get(&server).is_none_or(is_silent),
+        has_drift || (is_timer_age && heard_at.is_none_or(is_silent)),
     ]
+}
+
+/// Whether the request began a new term for the server, or the server had not voted for another candidate.
+fn was_free_to_vote(oracle: &Oracle, claim: &Claim) -> bool {
+    let server = claim.server();
+    let before = &oracle.before;
+    let is_new_term = oracle
+        .received()
+        .is_some_and(|request| request.term > before.term(server));
+    is_new_term || before.world.voted_for(server).is_none_or(|to| to == claim.id("to"))
+}
+
+/// Whether the candidate's log is at least as up to date as the voter's (§5.4.1).
+fn is_candidate_up_to_date(oracle: &Oracle, claim: &Claim) -> bool {
+    oracle
+        .candidate_log_end()
+        .is_some_and(|theirs| theirs >= oracle.before.last_position(claim.server()))
 }
 
 fn has_single_majority(oracle: &Oracle, claim: &Claim) -> Vec<bool> {
     let server = claim.server();
+    let had_vote = |voter| oracle.had_vote(server, voter);
     vec![
-        oracle
-            .now
-            .count_voters_where(server, |voter| oracle.had_vote(server, voter))
-            == claim.number("votes"),
+        oracle.now.count_voters_where(server, had_vote) == claim.number("votes"),
         !oracle.now.is_joint(server) && oracle.now.voter_count(server) == claim.number("voters"),
         2 * claim.number("votes") > claim.number("voters"),
     ]

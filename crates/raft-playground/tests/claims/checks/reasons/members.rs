@@ -32,19 +32,13 @@ pub(super) const CHECKS: Table = &[
     }),
     ("latest_configuration", |oracle, claim| {
         let server = claim.server();
-        vec![
-            (claim.number("index") + 1..=oracle.now.last_position(server).index.0)
-                .all(|later| !oracle.now.is_member_change(server, Index(later))),
-        ]
+        let mut later = claim.number("index") + 1..=oracle.now.last_position(server).index.0;
+        vec![later.all(|index| !oracle.now.is_member_change(server, Index(index)))]
     }),
     ("configuration_deleted", |oracle, claim| {
         let server = claim.server();
-        vec![
-            oracle
-                .deleted_entries(server)
-                .iter()
-                .any(|entry| oracle.before.is_member_change(server, entry.index)),
-        ]
+        let mut deleted = oracle.deleted_entries(server).into_iter();
+        vec![deleted.any(|entry| oracle.before.is_member_change(server, entry.index))]
     }),
     ("change_needs_majority", |oracle, claim| {
         vec![
@@ -75,13 +69,9 @@ pub(super) const CHECKS: Table = &[
     }),
     ("successor_has_all", |oracle, claim| {
         let server = claim.server();
-        vec![
-            oracle
-                .now
-                .world
-                .stored_on(server, oracle.now.last_position(server).index)
-                .contains(&claim.id("to")),
-        ]
+        let last = oracle.now.last_position(server);
+        let holders = oracle.now.world.stored_on(server, last.index);
+        vec![holders.contains(&claim.id("to"))]
     }),
     ("successor_silent", |oracle, claim| {
         let server = claim.server();
@@ -98,12 +88,8 @@ pub(super) const CHECKS: Table = &[
         vec![oracle.now.last_position(server).index == oracle.now.snapshot_index(server)]
     }),
     ("log_compacted", |oracle, claim| {
-        vec![
-            oracle
-                .now
-                .log(claim.server())
-                .is_some_and(|log| log.first_index() == claim.index("first_index")),
-        ]
+        let log = oracle.now.log(claim.server());
+        vec![log.is_some_and(|log| log.first_index() == claim.index("first_index"))]
     }),
     ("log_not_compacted", |oracle, claim| {
         vec![!oracle.now.has_compacted(claim.server(), Index(1))]

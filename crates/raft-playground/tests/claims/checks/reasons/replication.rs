@@ -49,18 +49,12 @@ pub(super) const CHECKS: Table = &[
     ("previous_matches", |oracle, claim| {
         let server = claim.server();
         let from = claim.id("from");
-        let agrees = |index| {
-            oracle
-                .now
-                .payload(server, index)
-                .zip(oracle.now.payload(from, index))
-                .is_none_or(|(one, other)| one == other)
-        };
+        let has_previous = oracle.before.term_at(server, claim.index("index")) == Some(claim.term("term"));
+        // A sender that has moved on to another term may have a different log by now.
         let is_current = oracle.sender_and_term() == Some((from, oracle.now.term(from)));
         vec![
             oracle.received_from(from),
-            oracle.before.term_at(server, claim.index("index")) == Some(claim.term("term"))
-                && (!is_current || (1..=claim.number("index")).map(Index).all(agrees)),
+            has_previous && (!is_current || logs_agree_up_to(oracle, server, from, claim.number("index"))),
         ]
     }),
     ("has_previous", |oracle, claim| {
@@ -82,12 +76,8 @@ pub(super) const CHECKS: Table = &[
         ]
     }),
     ("never_committed", |oracle, claim| {
-        vec![
-            oracle
-                .deleted_entries(claim.server())
-                .into_iter()
-                .all(|entry| !oracle.before.is_entry_committed(entry)),
-        ]
+        let mut deleted = oracle.deleted_entries(claim.server()).into_iter();
+        vec![deleted.all(|entry| !oracle.before.is_entry_committed(entry))]
     }),
     ("leader_in_lower_term", |oracle, claim| {
         let mine = claim.term("mine");
@@ -155,20 +145,17 @@ pub(super) const CHECKS: Table = &[
         ]
     }),
     ("counts_missing_copy", |oracle, claim| {
-        vec![
-            claim
-                .ids("servers")
-                .into_iter()
-                .all(|id| !oracle.now.has_copy(id, claim.server(), claim.index("index"))),
-        ]
+        let lacks_copy = |id| !oracle.now.has_copy(id, claim.server(), claim.index("index"));
+        vec![claim.ids("servers").into_iter().all(lacks_copy)]
     }),
     ("replicas", |oracle, claim| {
         let server = claim.server();
+        let needed = claim.number("needed");
+        let needs_majority_of = |voters: u64| needed == voters / 2 + 1;
         vec![
             !oracle.before.is_joint(server),
-            claim.number("needed") == oracle.before.voter_count(server) / 2 + 1
-                || claim.number("needed") == oracle.now.voter_count(server) / 2 + 1,
-            claim.number("count") >= claim.number("needed"),
+            needs_majority_of(oracle.before.voter_count(server)) || needs_majority_of(oracle.now.voter_count(server)),
+            claim.number("count") >= needed,
         ]
     }),
     ("of_earlier_term", |oracle, claim| {
@@ -193,6 +180,14 @@ pub(super) const CHECKS: Table = &[
     }),
 ];
 
+/// Whether two servers have the same payload at each index up to `last` that is in both logs.
+fn logs_agree_up_to(oracle: &Oracle, one: NodeId, other: NodeId, last: u64) -> bool {
+    (1..=last)
+        .map(Index)
+        .filter_map(|index| oracle.now.payload(one, index).zip(oracle.now.payload(other, index)))
+        .all(|(mine, theirs)| mine == theirs)
+}
+
 /// Whether the `named` servers are a majority of `voters`, and each has the claimed entry on disk.
 fn is_storing_majority(oracle: &Oracle, claim: &Claim, named: &[NodeId], voters: &[NodeId]) -> bool {
     2 * named.len() > voters.len()
@@ -203,12 +198,12 @@ fn is_storing_majority(oracle: &Oracle, claim: &Claim, named: &[NodeId], voters:
 
 /// Whether, within the last step, a new configuration took effect and then the entry at `committed` was committed.
 fn has_switched_before_commit(oracle: &Oracle, committed: Index) -> bool {
-    let mut events = oracle.step.iter().map(|event| &event.kind);
-    // The second search resumes where the first one stopped.
-    events.any(|kind| matches!(kind, EventKind::Because(Reason::ConfigurationInForce { .. })))
-        && events.any(
-            |kind| matches!(kind, EventKind::Because(Reason::MajorityMatched { index, .. }) if *index == committed),
-        )
+    oracle
+        .step
+        .iter()
+        .map(|event| &event.kind)
+        .skip_while(|kind| !matches!(kind, EventKind::Because(Reason::ConfigurationInForce { .. })))
+        .any(|kind| matches!(kind, EventKind::Because(Reason::MajorityMatched { index, .. }) if *index == committed))
 }
 
 fn last_entry_repeats_write(oracle: &Oracle, claim: &Claim) -> bool {

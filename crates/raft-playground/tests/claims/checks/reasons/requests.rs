@@ -4,7 +4,7 @@
 //! `oracle.before` and `oracle.now` are the real cluster on either side of the last step. `claim` has the text's
 //! arguments and the server that it is about.
 
-use raft_core::{Index, Payload, Refusal, Rule};
+use raft_core::{Index, NodeId, Payload, Refusal, Rule};
 use raft_sim::{Operation, RetryReason, kv};
 
 use crate::claims::checks::{Claim, Oracle, Table};
@@ -28,12 +28,8 @@ pub(super) const CHECKS: Table = &[
     }),
     ("too_much_uncommitted", |oracle, claim| {
         let server = claim.server();
-        let pending = oracle.now.commit_index(server).0 + 1..=oracle.now.last_position(server).index.0;
-        let bytes = pending.map(|index| match oracle.now.payload(server, Index(index)) {
-            Some(Payload::Command(command)) => raft_core::Command::size_bytes(command),
-            _ => 0,
-        });
-        vec![oracle.now.leads(server), bytes.sum::<u64>() == claim.number("bytes")]
+        let bytes = uncommitted_bytes(oracle, server);
+        vec![oracle.now.leads(server), bytes == claim.number("bytes")]
     }),
     ("one_request_at_a_time", |oracle, claim| {
         vec![oracle.before.operation(claim.client()).is_some()]
@@ -75,33 +71,19 @@ pub(super) const CHECKS: Table = &[
         vec![oracle.now.is_sole_voter(claim.server())]
     }),
     ("lease_valid", |oracle, claim| {
-        vec![
-            oracle
-                .now
-                .leadership(claim.server())
-                .is_some_and(|leader| leader.lease.is_some()),
-        ]
+        let leadership = oracle.now.leadership(claim.server());
+        vec![leadership.is_some_and(|leader| leader.lease.is_some())]
     }),
     ("leases_off", |oracle, claim| {
-        vec![
-            oracle
-                .now
-                .world
-                .settings_of(claim.server())
-                .lease_drift_ppm_max
-                .is_none(),
-        ]
+        let settings = oracle.now.world.settings_of(claim.server());
+        vec![settings.lease_drift_ppm_max.is_none()]
     }),
     ("leader_takes_writes", |oracle, claim| vec![asks_leader(oracle, claim)]),
     ("leader_takes_reads", |oracle, claim| vec![asks_leader(oracle, claim)]),
     ("only_leaders_answer", |oracle, claim| vec![!asks_leader(oracle, claim)]),
     ("leader_named", |oracle, claim| {
-        vec![
-            oracle
-                .refusal(claim.client(), claim.id("from"))
-                .and_then(RetryReason::leader)
-                == Some(claim.leader()),
-        ]
+        let refusal = oracle.refusal(claim.client(), claim.id("from"));
+        vec![refusal.and_then(RetryReason::leader) == Some(claim.leader())]
     }),
     ("successor_named", |oracle, claim| {
         vec![
@@ -121,11 +103,8 @@ pub(super) const CHECKS: Table = &[
         vec![oracle.refusal(claim.client(), claim.id("from")).is_some()]
     }),
     ("no_answer_in_time", |oracle, claim| {
-        vec![
-            oracle
-                .attempt(claim.client())
-                .is_some_and(|attempt| attempt.refusal.is_none()),
-        ]
+        let attempt = oracle.attempt(claim.client());
+        vec![attempt.is_some_and(|attempt| attempt.refusal.is_none())]
     }),
     ("executed_once", |oracle, _| {
         vec![oracle.now.has_rule(Rule::DeduplicateRetries)]
@@ -145,6 +124,16 @@ pub(super) const CHECKS: Table = &[
         ]
     }),
 ];
+
+/// The total size of the commands after a server's commit index.
+fn uncommitted_bytes(oracle: &Oracle, server: NodeId) -> u64 {
+    let pending = oracle.now.commit_index(server).0 + 1..=oracle.now.last_position(server).index.0;
+    let sizes = pending.map(|index| match oracle.now.payload(server, Index(index)) {
+        Some(Payload::Command(command)) => raft_core::Command::size_bytes(command),
+        _ => 0,
+    });
+    sizes.sum()
+}
 
 fn asks_leader(oracle: &Oracle, claim: &Claim) -> bool {
     oracle
