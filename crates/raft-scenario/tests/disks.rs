@@ -112,9 +112,7 @@ fn a_stopped_workload_writes_no_more() {
     assert_passes_and_round_trips(&text("stop the workload"));
 
     // As a control, a workload that keeps running exceeds 20 entries.
-    let play = Scenario::parse(&text("heal everything"))
-        .unwrap()
-        .play();
+    let play = Scenario::parse(&text("heal everything")).unwrap().play();
     assert_eq!(play.failures.len(), 1);
 }
 

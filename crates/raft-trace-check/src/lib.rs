@@ -33,6 +33,7 @@ mod objects;
 mod order;
 mod other_logs;
 mod problem;
+mod quorum;
 mod quote;
 mod reader;
 mod runs;

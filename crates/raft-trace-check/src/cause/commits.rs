@@ -9,6 +9,7 @@ use raft_core::Rule;
 use super::{CauseChain, has_entry, is_silent, voters, written_at};
 use crate::history::{Change, Flight, History, MessageKind, Role, ServerId, State};
 use crate::log::EntryId;
+use crate::quorum::is_majority;
 use crate::violation::{Fact, Step};
 
 /// Explains two different committed entries when no leader is known to have lacked one: either a follower committed too
@@ -271,8 +272,4 @@ fn first_write_events(history: &History, until: u32, index: u64, entry: EntryId)
         }
     }
     first
-}
-
-fn is_majority(count: usize, voter_count: usize) -> bool {
-    count * 2 > voter_count
 }

@@ -9,6 +9,7 @@ use raft_core::Rule;
 
 use super::{CauseChain, is_silent, last_restart, voters};
 use crate::history::{Change, Flight, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
+use crate::quorum::is_majority;
 use crate::violation::{Fact, Step};
 
 /// Explains two elections in one term. Two majorities overlap, so either a leader had no majority, a server voted for
@@ -327,8 +328,4 @@ fn votes_for_shorter_log(history: &History) -> bool {
         }
     }
     false
-}
-
-fn is_majority(count: usize, voter_count: usize) -> bool {
-    count * 2 > voter_count
 }

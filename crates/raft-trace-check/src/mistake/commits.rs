@@ -12,6 +12,7 @@ use crate::bug::Cause;
 use crate::cause::voters;
 use crate::history::{Change, Flight, Message, MessageKind, Role, ServerId};
 use crate::log::EntryId;
+use crate::quorum::is_majority;
 
 /// Each suspicious commit costs a pass over all messages, so only this many are examined.
 pub(super) const CHECKS_MAX: u32 = 16;
@@ -266,8 +267,4 @@ fn fitting_causes(reasons: &[CountReason], holders: usize, voter_count: usize) -
         causes.push(Cause::of(Rule::HintIsNotMatch));
     }
     causes
-}
-
-fn is_majority(count: usize, voter_count: usize) -> bool {
-    count * 2 > voter_count
 }
