@@ -106,6 +106,10 @@ export const MESSAGES = {
     lines: ["李芳 20:15", "#接龙", "交作业", "", "1. 王伟 {link}", "2. 李芳 {link}"],
     names: ["王伟", "李芳"],
   },
+  "a sign-up chain copied without its sender": {
+    lines: ["#接龙", "请提交Raft作业", "", "1. 王伟", "{link}", "2. 李娜", "3. 李芳 {link}"],
+    names: ["王伟", "李娜 (no link)", "李芳"],
+  },
   "a quotation in WeChat": {
     lines: ["王伟:", "{link}", "", "李芳:", "「王伟：{link}」", "- - - - -", "怎么做的"],
     names: ["王伟", "李芳 (no link)"],

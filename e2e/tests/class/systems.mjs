@@ -7,9 +7,10 @@ export const EXPORTS = {
     rowOf: ({ name, id, nth, link }) => `${name},${nth % 2 ? id : ""},s${id}@x.edu,${nth} mins,${link || "-"}`,
   },
   Canvas: {
-    header: "name,id,sis_id,section,section_id,submitted,attempt,4711: Paste your link,1.0,n correct,score",
+    header:
+      "name,id,sis_id,section,section_id,section_sis_id,submitted,attempt,4711: Paste your link,1.0,n correct,score",
     rowOf: ({ name, id, time, nth, link }) =>
-      `${name},${id % 100},U${id},CS 1,88123,${time} UTC,${nth},${link},0.0,0,0.0`,
+      `${name},${id % 100},U${id},CS 1,88123,F26,${time} UTC,${nth},${link},0.0,0,0.0`,
   },
   Blackboard: {
     header: "Username,Full Name,Question ID 1,Question 1,Answer 1,Possible Points 1",

@@ -6,15 +6,13 @@
 
 import { EMAIL, kindOfHeading } from "./columns.js";
 import { hasMoves } from "./links.js";
-import { LIST_NUMBER, readPlainList, rowOf } from "./plain-list.js";
+import { SIGN_UP_CHAIN, readPlainList, rowOf } from "./plain-list.js";
 import { splitMessages } from "./senders.js";
 
 /** @typedef {import("./list.js").Row} Row */
 /** @typedef {import("./senders.js").Message} Message */
 /** @typedef {import("./lines.js").Line} Line */
 
-/** In WeChat's sign-up chain, one message lists the links of many students. */
-const SIGN_UP_CHAIN = /^#(接龙|Group Note)/;
 /** What WhatsApp and QQ write as if it were somebody's message. */
 const SYSTEM_NOTICE = /end-to-end encrypted|^系统消息/;
 /** A label with a value of one word. A line can have several. */
@@ -68,8 +66,7 @@ function dropRepeats(rows) {
 
 /** @param {Message} message */
 function rowsOfMessage({ sender, lines, isQuoted }) {
-  if (lines.some(({ text }) => SIGN_UP_CHAIN.test(text)))
-    return readPlainList(lines.filter(({ text }) => LIST_NUMBER.test(text)));
+  if (lines.some(({ text }) => SIGN_UP_CHAIN.test(text))) return readPlainList(lines);
 
   const addresses = [...new Set(lines.flatMap((line) => line.addresses))];
   if (isQuoted) return addresses.filter(hasMoves).map((address) => ({ ...rowOf(sender, address), isQuoted }));

@@ -22,7 +22,7 @@ const HEADINGS = [
   // A yes-or-no question can mention an ID.
   ["other", /^(did|do|have|are) you\b|是否/],
   ["email", /\be-?mail|邮箱|邮件/],
-  ["id", /(student|user|login|net|campus|university|sis|defined|reg\.?|registration) ?(id|no|nr|number)\b|学号|學號/],
+  ["id", /(student|user|login|net|campus|university|defined|reg\.?|registration) ?(id|no|nr|number)\b|学号|學號/],
   ["name", /(submitted|handed in) by|submitter|(your|full) name|姓名|提交[者人]|填写[者人]/],
   ["group", /\b(class|section|group|team|school|cohort|slot|birth)|班|小组|组[名号别]|学校|学院|院系|专业|上课|出生/],
   ["time", /\b(time|timestamp|date|datum|duration)\b|时间|時間|日期|时长/],
@@ -31,7 +31,7 @@ const HEADINGS = [
     /assignment|homework|exercise|task|course|module|\blab\b|quiz|project|puzzle|file|作业|课程|任务|题目|文件/,
   ],
   ["other", /submission|respon[sd]|attempt|question|序号|编号/],
-  ["id", /^id( number)?$|\b(your|andrew) id\b|student ?#|^identifier$/],
+  ["id", /^id( number)?$|\b(your|andrew) id\b|sis ?(id|no|nr|number)\b|student ?#|^identifier$/],
   ["id", /\b([su]id|roll)\b|user ?name|login|matri[ck]|工号|考号|账号/],
   [
     "name",

@@ -15,7 +15,9 @@ import { isTitle, mayBeName, trimSeparators } from "./names.js";
 
 /** A number that does not begin a date or a time. */
 const BARE_ID = /\b\d{3,}\b(?![:/.-]\d)/g;
-export const LIST_NUMBER = /^(?:\d{1,3}[.、)）]|[-*•] )\s*/;
+/** In WeChat's sign-up chain, one message has instructions, and then a numbered line for each student. */
+export const SIGN_UP_CHAIN = /^#(接龙|Group Note)/;
+const LIST_NUMBER = /^(?:\d{1,3}[.、)）]|[-*•] )\s*/;
 const ENDS_IN_SMALL_NUMBER = / \d\d?$/;
 const COLON_OUTSIDE_TIME = /[:：](?!\d\d)/;
 
@@ -25,8 +27,9 @@ const COLON_OUTSIDE_TIME = /[:：](?!\d\d)/;
  * @returns {Row[]}
  */
 export function readPlainList(lines) {
-  const nonEmpty = lines.filter(({ text }) => text);
-  if (hasNamesBelowLinks(nonEmpty)) return readPlainList(nonEmpty.toReversed()).toReversed();
+  const entryPattern = lines.some(({ text }) => SIGN_UP_CHAIN.test(text)) ? LIST_NUMBER : /./;
+  const entries = lines.filter(({ text, addresses }) => addresses.some(hasMoves) || entryPattern.test(text));
+  if (hasNamesBelowLinks(entries)) return readPlainList(entries.toReversed()).toReversed();
 
   /** @type {Row[]} */
   const rows = [];
@@ -34,7 +37,7 @@ export function readPlainList(lines) {
   let namesAbove = [];
   // After "Ann: …", the lines that name nobody are Ann's too.
   let speaker = "";
-  for (const line of nonEmpty) {
+  for (const line of entries) {
     const label = labelOf(line.text);
     if (line.addresses.length === 0) {
       if (mayBeName(label) && !isTitle(label)) namesAbove.push(label);
