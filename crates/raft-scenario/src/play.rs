@@ -2,7 +2,7 @@
 //! recorded, so that the history can be replayed without the script.
 //!
 //! A [`Playing`] advances incrementally, so that the page stays responsive. Its running time grows with the number of
-//! events, and [`Limits`] stop scripts that would never end.
+//! events, and `Limits` stop scripts that would never end.
 //!
 //! A script is a list of steps. Each [`ScriptStep`] first waits for its time or condition while the simulation runs,
 //! and then carries out its actions in order. [`Playing`] keeps the position in the script, and [`ScriptRunner`] owns
