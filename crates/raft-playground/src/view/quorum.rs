@@ -81,6 +81,7 @@ fn is_evident(world: &World, running: &[&KvNode], counted_by: &KvNode, quorum: Q
     let shown_voters = electorate(&current_members(world), rules);
     let visible_reaches: Vec<_> = running
         .iter()
+        .filter(|node| current_members(world).is_voter(node.id()))
         .map(|node| shown_voters.count(|voter| can_answer(world, node.id(), NodeId(voter))))
         .collect();
     quorum.among == VoterGroup::All
