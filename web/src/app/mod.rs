@@ -343,10 +343,13 @@ impl App {
     /// Opens the history that a code describes. If `scope` is given, a long history is replayed as a job.
     pub(crate) fn open(&self, code: &str, scope: Option<&Scope<App>>) -> links::OpenedLink {
         self.cancel_opening();
-        self.reset_playback();
         self.address.is_overridden.set(true);
         let runner = scope.map(|scope| self.job.begin(scope));
-        links::open(&mut self.session.borrow_mut(), code, runner)
+        let opened = links::open(&mut self.session.borrow_mut(), code, runner);
+        if opened.is_valid {
+            self.reset_playback();
+        }
+        opened
     }
 
     /// Lets the script read what is shown, or will be in the next frame.
