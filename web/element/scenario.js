@@ -47,11 +47,12 @@ export async function pack(text) {
 }
 
 /**
- * Unpacks the scenario from an example ID. Returns undefined if the ID is corrupt.
+ * Unpacks the scenario from an example ID. Returns undefined if the ID is corrupt or in an unknown format.
  * @param {string} id
  * @returns {Promise<string | undefined>}
  */
 export async function unpack(id) {
+  if (!id.startsWith(VERSION)) return undefined;
   try {
     const encoded = atob(id.slice(VERSION.length).replaceAll("-", "+").replaceAll("_", "/"));
     const packed = Uint8Array.from(encoded, (letter) => letter.charCodeAt(0));
