@@ -101,7 +101,7 @@ pub(crate) fn omissions(puzzle: &Puzzle, out: &mut String) {
     if !has_solution {
         *out += "The puzzle has no \"solution:\", so nothing shows that it can be solved. --search looks for one.\n";
     } else if puzzle.moves.is_none() {
-        *out += "The puzzle has no \"moves:\", so it does not tell readers the fewest known moves.\n";
+        *out += "The puzzle has no \"moves:\", so it does not tell readers the best known number of moves.\n";
     }
 }
 
