@@ -1,4 +1,4 @@
-//! Finds the lines that killed servers wrote.
+//! Finds the lines (records) of a trace that killed servers wrote, which would otherwise look like bugs.
 //!
 //! The tests of MIT's course 6.5840 cannot stop a server. To *kill* it, they disconnect it and start another instance
 //! with the same name. The old instance can still time out, and then writes a *candidacy*: a line in which it is a
@@ -6,6 +6,9 @@
 //!
 //! So each candidacy after a restart is tested twice. It is attributed to a killed instance only if it conflicts with
 //! the running instance's state, and also matches the last state of a killed one.
+//!
+//! For example, S1 is killed with 3 entries, and its new instance goes on to store 5. If S1 then reports that it is a
+//! candidate with those 3 entries, it has not lost any: the line comes from the old instance.
 
 use crate::history::{Role, ServerId};
 use crate::statement::{ReportedState, Statements};
@@ -15,7 +18,7 @@ const KILLED_MAX: usize = 16;
 /// How many of a server's following lines a candidacy is compared with.
 const LOOKAHEAD_MAX: usize = 16;
 
-/// For each record, whether it continues a killed instance and contradicts the running one.
+/// Returns, for each record, whether a killed instance wrote it.
 pub(crate) fn find(statements: &Statements) -> Vec<bool> {
     let mut is_from_killed = vec![false; statements.records.len()];
     let mut by_server = vec![Vec::new(); statements.servers.len()];
@@ -28,9 +31,9 @@ pub(crate) fn find(statements: &Statements) -> Vec<bool> {
     is_from_killed
 }
 
-/// Marks those of one server's records that a killed instance wrote. Follows the last state of the `running` instance,
-/// which joins the `killed` ones at each start.
+/// Goes through one server's records in order, and marks those that a killed instance wrote.
 fn mark_records(statements: &Statements, server: ServerId, records: &[usize], is_from_killed: &mut [bool]) {
+    // The last known state of the running instance and of the killed ones, newest first.
     let mut running = ReportedState::default();
     let mut killed: Vec<ReportedState> = Vec::new();
     for (position, &record) in records.iter().enumerate() {
@@ -45,28 +48,46 @@ fn mark_records(statements: &Statements, server: ServerId, records: &[usize], is
         }
 
         if reported.role == Some(Role::Candidate) && !reported.starts && !killed.is_empty() {
-            let later: Vec<ReportedState> = records[position + 1..]
-                .iter()
-                .take(LOOKAHEAD_MAX)
-                .map(|&next| statements.reported(next))
-                .take_while(|next| !next.starts)
-                .filter(has_full_state)
-                .collect();
+            let later = upcoming_states(statements, &records[position + 1..]);
             let conflict = rate_conflict(statements, server, &running, &reported, &later);
-            is_from_killed[record] = killed.iter().any(|killed_state| match conflict {
-                Conflict::None => false,
-                // A bug could also explain this line, so it is not attributed to an instance that has stopped.
-                Conflict::Suspicious => {
-                    could_have_written(statements, killed_state, &reported)
-                        && !killed_state.stops
-                        && is_next_term(killed_state, &reported)
-                }
-                Conflict::Impossible => could_have_written(statements, killed_state, &reported),
-            });
+            is_from_killed[record] = killed
+                .iter()
+                .any(|killed_state| is_author(statements, killed_state, &reported, conflict));
         }
         if !is_from_killed[record] {
             running = reported;
         }
+    }
+}
+
+/// The full states in the first few of `records`, up to the server's next restart.
+fn upcoming_states(statements: &Statements, records: &[usize]) -> Vec<ReportedState> {
+    records
+        .iter()
+        .take(LOOKAHEAD_MAX)
+        .map(|&record| statements.reported(record))
+        .take_while(|state| !state.starts)
+        .filter(has_full_state)
+        .collect()
+}
+
+/// Whether to attribute a candidacy to this killed instance, given its `conflict` with the running one.
+fn is_author(
+    statements: &Statements,
+    killed_state: &ReportedState,
+    candidacy: &ReportedState,
+    conflict: Conflict,
+) -> bool {
+    match conflict {
+        Conflict::None => false,
+        // A bug in the running instance could also explain the line, so demand a closer match: the killed instance
+        // never reported that it stopped, and this would be its very next election.
+        Conflict::Suspicious => {
+            could_have_written(statements, killed_state, candidacy)
+                && !killed_state.stops
+                && is_next_term(killed_state, candidacy)
+        }
+        Conflict::Impossible => could_have_written(statements, killed_state, candidacy),
     }
 }
 
@@ -85,20 +106,21 @@ fn rate_conflict(
     statements: &Statements,
     server: ServerId,
     running: &ReportedState,
-    reported: &ReportedState,
+    candidacy: &ReportedState,
     later: &[ReportedState],
 ) -> Conflict {
-    // Look past further candidacies that simply continue this one.
+    // Skip the candidacies that continue this one, because the same instance may have written them.
     let next = later
         .iter()
-        .find(|next| next.role != reported.role || goes_back(reported, next));
-    let has_other_log = has_full_state(running) && !have_same_log(statements, running, reported);
-    if has_other_log || goes_back(running, reported) || next.is_some_and(|next| goes_back(reported, next)) {
+        .find(|next| next.role != candidacy.role || goes_back(candidacy, next));
+    let has_other_log = has_full_state(running) && !have_same_log(statements, running, candidacy);
+    if has_other_log || goes_back(running, candidacy) || next.is_some_and(|next| goes_back(candidacy, next)) {
         return Conflict::Impossible;
     }
 
+    // A candidate votes for itself, so a vote for another server in the same term would be its second.
     let votes_twice = later.iter().chain([running]).any(|other| {
-        let is_follower = other.term == reported.term && other.role == Some(Role::Follower);
+        let is_follower = other.term == candidacy.term && other.role == Some(Role::Follower);
         is_follower && other.vote.flatten().is_some_and(|vote| vote != server)
     });
     if votes_twice || running.role == Some(Role::Leader) {
@@ -108,15 +130,16 @@ fn rate_conflict(
     }
 }
 
-/// Whether a disconnected instance could write the line. Only its term can change.
-fn could_have_written(statements: &Statements, killed_state: &ReportedState, reported: &ReportedState) -> bool {
-    killed_state.commit == reported.commit
-        && killed_state.term <= reported.term
-        && have_same_log(statements, killed_state, reported)
+/// Whether a killed instance could have written the candidacy. It is disconnected, so its term can rise, but its log
+/// and commit index cannot change.
+fn could_have_written(statements: &Statements, killed_state: &ReportedState, candidacy: &ReportedState) -> bool {
+    killed_state.commit == candidacy.commit
+        && killed_state.term <= candidacy.term
+        && have_same_log(statements, killed_state, candidacy)
 }
 
-fn is_next_term(killed_state: &ReportedState, reported: &ReportedState) -> bool {
-    killed_state.term.map(|term| term + 1) == reported.term
+fn is_next_term(killed_state: &ReportedState, candidacy: &ReportedState) -> bool {
+    killed_state.term.map(|term| term + 1) == candidacy.term
 }
 
 /// Only a line with the full state can distinguish two instances.

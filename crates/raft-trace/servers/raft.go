@@ -1,4 +1,9 @@
 // A complete Raft server that you can copy. Test it with: go build raft.go && raft-trace run -- ./raft
+//
+// The server reads one line of JSON (an Input) and answers with one line (the exported fields of Raft). raft-trace
+// provides the clock, the network and the disk. All times are in microseconds, and log indexes start at 1.
+//
+// The state machine is one register that holds the ID of the last write. Reads go through the log too.
 package main
 
 import (
@@ -16,6 +21,11 @@ type Entry struct {
 	Value string `json:"value"`
 }
 
+// Message is any request or reply. The meaning of Index and IndexTerm depends on the Type:
+//
+//   - RequestVote: the candidate's last entry.
+//   - AppendEntries: the entry before Entries (prevLogIndex and prevLogTerm in the paper).
+//   - AppendEntriesReply: Index is the last entry that is known to match the leader's log.
 type Message struct {
 	To        string  `json:"to"`
 	From      string  `json:"from,omitempty"`
@@ -35,11 +45,13 @@ type Stable struct {
 	Log  []Entry `json:"log"`
 }
 
+// Reply answers a client's request with the register's value, which is nil before the first write.
 type Reply struct {
 	ID    int  `json:"id"`
 	Value *int `json:"value"`
 }
 
+// Input is the time and at most one event: a start, a message, or the ID of a client's write or read.
 type Input struct {
 	Us    int64
 	Start *struct {
@@ -60,21 +72,23 @@ type Raft struct {
 	Save    *Stable   `json:"save"`
 	Send    []Message `json:"send"`
 	Replies []Reply   `json:"replies"`
-	Wake    int64     `json:"wake"`
+	Wake    int64     `json:"wake"` // when the next election or heartbeat is due
 
-	me            string
-	others        []string
-	now           int64
-	random        *rand.Rand
-	votes         map[string]bool
-	before, match map[string]int // before is nextIndex - 1
-	applied       int
-	register      *int
+	me         string
+	others     []string
+	now        int64
+	random     *rand.Rand
+	votes      map[string]bool
+	prevIndex  map[string]int // nextIndex - 1 for each follower
+	matchIndex map[string]int
+	applied    int
+	register   *int
 }
 
 func start(in Input) *Raft {
 	r := &Raft{Stable: Stable{Log: []Entry{}}, Role: "follower", me: in.Start.Server, now: in.Us}
-	r.random, r.Save = rand.New(rand.NewSource(in.Start.Seed)), &r.Stable
+	r.random = rand.New(rand.NewSource(in.Start.Seed))
+	r.Save = &r.Stable // Every answer saves the current stable state.
 	if in.Start.Saved != nil {
 		r.Stable = *in.Start.Saved
 	}
@@ -87,6 +101,7 @@ func start(in Input) *Raft {
 	return r
 }
 
+// resetTimer starts an election timeout of 150 to 300 ms.
 func (r *Raft) resetTimer() { r.Wake = r.now + 150_000 + r.random.Int63n(150_000) }
 
 func (r *Raft) majority() int { return (len(r.others)+1)/2 + 1 }
@@ -103,16 +118,20 @@ func (r *Raft) termAt(index int) int {
 	return r.Log[index-1].Term
 }
 
-func (r *Raft) timeOut() {
-	if r.Role == "leader" {
-		// Not over the map: its order is random.
-		for _, to := range r.others {
-			i := r.before[to]
-			r.send(to, Message{Type: "AppendEntries", Index: i, IndexTerm: r.termAt(i), Entries: r.Log[i:], Commit: r.Commit})
-		}
-		r.Wake = r.now + 50_000
-		return
+// replicate sends each follower the entries that it may lack. It repeats every 50 ms, and so is also the heartbeat.
+func (r *Raft) replicate() {
+	// Ranging over the map would send in random order, and a run could not be replayed.
+	for _, to := range r.others {
+		i := r.prevIndex[to]
+		r.send(to, Message{
+			Type: "AppendEntries", Index: i, IndexTerm: r.termAt(i), Entries: r.Log[i:], Commit: r.Commit,
+		})
 	}
+	r.Wake = r.now + 50_000
+}
+
+// campaign starts an election in the next term.
+func (r *Raft) campaign() {
 	r.Role, r.Term, r.Vote, r.votes = "candidate", r.Term+1, r.me, map[string]bool{r.me: true}
 	for _, to := range r.others {
 		r.send(to, Message{Type: "RequestVote", Index: len(r.Log), IndexTerm: r.termAt(len(r.Log))})
@@ -130,52 +149,81 @@ func (r *Raft) receive(m Message) {
 	isCurrent := m.Term == r.Term
 	switch {
 	case m.Type == "RequestVote":
-		last := r.termAt(len(r.Log))
-		isUpToDate := m.IndexTerm > last || m.IndexTerm == last && m.Index >= len(r.Log)
-		ok := isCurrent && isUpToDate && (r.Vote == "" || r.Vote == m.From)
-		if ok {
-			r.Vote = m.From
-			r.resetTimer()
-		}
-		r.send(m.From, Message{Type: "RequestVoteReply", Ok: ok})
+		r.handleRequestVote(m)
 	case m.Type == "RequestVoteReply" && isCurrent && r.Role == "candidate" && m.Ok:
-		if r.votes[m.From] = true; len(r.votes) >= r.majority() {
-			r.Role, r.Wake, r.before, r.match = "leader", r.now, map[string]int{}, map[string]int{}
-			for _, to := range r.others {
-				r.before[to] = len(r.Log)
-			}
+		r.votes[m.From] = true
+		if len(r.votes) >= r.majority() {
+			r.becomeLeader()
 		}
 	case m.Type == "AppendEntries":
-		if isCurrent {
-			r.Role = "follower"
-			r.resetTimer()
-		}
-		if !isCurrent || m.Index > len(r.Log) || r.termAt(m.Index) != m.IndexTerm {
-			r.send(m.From, Message{Type: "AppendEntriesReply", Index: r.Commit})
-			return
-		}
-		last := m.Index + len(m.Entries)
-		if len(m.Entries) > 0 && (last > len(r.Log) || r.termAt(last) != m.Entries[len(m.Entries)-1].Term) {
-			r.Log = append(r.Log[:m.Index], m.Entries...)
-		}
-		r.Commit = max(r.Commit, min(m.Commit, last))
-		r.send(m.From, Message{Type: "AppendEntriesReply", Ok: true, Index: last})
+		r.handleAppendEntries(m)
 	case m.Type == "AppendEntriesReply" && isCurrent && r.Role == "leader":
 		if m.Ok {
-			r.match[m.From] = max(r.match[m.From], m.Index)
+			r.matchIndex[m.From] = max(r.matchIndex[m.From], m.Index)
 		}
-		r.before[m.From] = max(r.match[m.From], min(m.Index, len(r.Log)))
-		stored := []int{len(r.Log)}
-		for _, to := range r.others {
-			stored = append(stored, r.match[to])
-		}
-		sort.Ints(stored)
-		if index := stored[len(stored)-r.majority()]; index > r.Commit && r.termAt(index) == r.Term {
-			r.Commit = index
-		}
+		// Continue after the index in the reply. A late reply must not take us back before matchIndex.
+		r.prevIndex[m.From] = max(r.matchIndex[m.From], min(m.Index, len(r.Log)))
+		r.maybeCommit()
 	}
 }
 
+// handleRequestVote grants one vote per term, to a candidate whose log is at least as up-to-date as ours (§5.4.1).
+func (r *Raft) handleRequestVote(m Message) {
+	lastTerm := r.termAt(len(r.Log))
+	isUpToDate := m.IndexTerm > lastTerm || (m.IndexTerm == lastTerm && m.Index >= len(r.Log))
+	ok := m.Term == r.Term && isUpToDate && (r.Vote == "" || r.Vote == m.From)
+	if ok {
+		r.Vote = m.From
+		r.resetTimer()
+	}
+	r.send(m.From, Message{Type: "RequestVoteReply", Ok: ok})
+}
+
+func (r *Raft) becomeLeader() {
+	r.Role = "leader"
+	r.Wake = r.now // The first heartbeat is due at once.
+	r.prevIndex = map[string]int{}
+	r.matchIndex = map[string]int{}
+	for _, to := range r.others {
+		r.prevIndex[to] = len(r.Log)
+	}
+}
+
+// handleAppendEntries stores the leader's entries if our log has the entry before them (§5.3).
+func (r *Raft) handleAppendEntries(m Message) {
+	isCurrent := m.Term == r.Term
+	if isCurrent {
+		r.Role = "follower"
+		r.resetTimer()
+	}
+	if !isCurrent || m.Index > len(r.Log) || r.termAt(m.Index) != m.IndexTerm {
+		// The current leader has all committed entries, so it can try again from our commit index.
+		r.send(m.From, Message{Type: "AppendEntriesReply", Index: r.Commit})
+		return
+	}
+
+	// If we have the request's last entry, we have all of them. Such a late request must not truncate the log.
+	last := m.Index + len(m.Entries)
+	if len(m.Entries) > 0 && (last > len(r.Log) || r.termAt(last) != m.Entries[len(m.Entries)-1].Term) {
+		r.Log = append(r.Log[:m.Index], m.Entries...)
+	}
+	r.Commit = max(r.Commit, min(m.Commit, last))
+	r.send(m.From, Message{Type: "AppendEntriesReply", Ok: true, Index: last})
+}
+
+// maybeCommit commits the last entry that a majority has stored, if it is from the current term (§5.4.2).
+func (r *Raft) maybeCommit() {
+	stored := []int{len(r.Log)}
+	for _, to := range r.others {
+		stored = append(stored, r.matchIndex[to])
+	}
+	sort.Ints(stored)
+	if index := stored[len(stored)-r.majority()]; index > r.Commit && r.termAt(index) == r.Term {
+		r.Commit = index
+	}
+}
+
+// call handles one input and any timer that is due, and then applies the newly committed entries.
 func (r *Raft) call(in Input) {
 	r.now, r.Send, r.Replies = in.Us, nil, nil
 	switch {
@@ -187,7 +235,11 @@ func (r *Raft) call(in Input) {
 		r.Log = append(r.Log, Entry{r.Term, fmt.Sprint("read ", in.Read)})
 	}
 	if r.now >= r.Wake {
-		r.timeOut()
+		if r.Role == "leader" {
+			r.replicate()
+		} else {
+			r.campaign()
+		}
 	}
 	for ; r.applied < r.Commit; r.applied++ {
 		kind, id := "", 0

@@ -1,17 +1,19 @@
-//! Counts the requests that one server receives, and notes what it lacked when the counting began.
+//! Counts the traffic to one server, for the check that Raft does not waste the network.
+//!
+//! An [`Account`] holds both sides of that check: the requests that were sent to the server, and the facts that justify
+//! traffic, such as the entries that it lacked. The parent module turns those facts into limits.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use raft_core::{Body, Entry, Index, Message, ProgressState, Role, Term};
 use raft_sim::{Packet, Server, World, kv};
 
-/// What one server has received.
+/// The traffic to one server since the counting began.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Account {
     /// The entries that the server lacked when the counting began.
     pub(super) lacked: Volume,
-    /// How many messages to or from the server were on their way at first. Each answer may
-    /// cause another message.
+    /// How many messages to or from the server were in flight when the counting began. Each may cause another request.
     pub(super) unanswered: u64,
     /// The conflicts for which the server rejected an AppendEntries, as (its own entry's term, the leader's).
     pub(super) conflicts: BTreeSet<(Term, Term)>,
@@ -20,7 +22,7 @@ pub(super) struct Account {
     /// The entries in those requests.
     pub(super) entries: Volume,
     pub(super) vote_requests: u64,
-    /// The chunks of each snapshot since the server last joined, by the term of the leader and the last index.
+    /// The snapshots sent since the server last joined the cluster, by the leader's term and the snapshot's last index.
     pub(super) snapshots: BTreeMap<(Term, Index), Chunks>,
 }
 
@@ -33,13 +35,17 @@ pub(super) struct Volume {
     pub(super) largest: u64,
 }
 
+/// The transfer of one snapshot.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Chunks {
+    /// How many chunks were sent, including retransmissions.
     pub(super) sent: u64,
+    /// How many chunks the snapshot consists of.
     pub(super) needed: u64,
 }
 
 impl Account {
+    /// Starts counting for a server, and records how far behind it is.
     pub(super) fn new(node: &raft_core::Node<kv::Command>, world: &World) -> Account {
         // An entry counts as lacking if any leader, even a deposed one, does not know that the server has it.
         let mut known_up_to = node.commit_index();
@@ -60,6 +66,7 @@ impl Account {
         }
     }
 
+    /// Counts a message that has just been sent to the server. Replies and TimeoutNow are not counted.
     pub(super) fn add(&mut self, message: &Message<kv::Command>, world: &World) {
         match &message.body {
             Body::RequestPreVote { .. } | Body::RequestVote { .. } => self.vote_requests += 1,
@@ -67,15 +74,13 @@ impl Account {
                 self.appends += 1;
                 self.entries.add(&request.entries);
             }
-            // Not a chunk, but the answer to a removed server.
+            // This message carries no snapshot. It only tells a removed server who the members are.
             Body::InstallSnapshot(chunk) if chunk.reports_removal() => (),
             Body::InstallSnapshot(chunk) => {
                 let key = (message.term, chunk.last.index);
-                let chunks = self.snapshots.entry(key).or_insert_with(|| {
-                    let bytes = snapshot_bytes(world, message).unwrap_or(0);
-                    let chunk_bytes = world.settings().snapshot_chunk_bytes as u64;
-                    let needed = bytes.div_ceil(chunk_bytes).max(1);
-                    Chunks { sent: 0, needed }
+                let chunks = self.snapshots.entry(key).or_insert_with(|| Chunks {
+                    sent: 0,
+                    needed: chunks_needed(world, message),
                 });
                 chunks.sent += 1;
             }
@@ -90,7 +95,14 @@ impl Account {
     }
 }
 
-/// The size of the snapshot of which a leader has just sent a chunk.
+/// The number of chunks in the snapshot that `chunk` belongs to. An empty or unknown snapshot counts as one chunk.
+fn chunks_needed(world: &World, chunk: &Message<kv::Command>) -> u64 {
+    let bytes = snapshot_bytes(world, chunk).unwrap_or(0);
+    let chunk_bytes = world.settings().snapshot_chunk_bytes as u64;
+    bytes.div_ceil(chunk_bytes).max(1)
+}
+
+/// The size of the snapshot that `chunk` belongs to, or `None` if its sender is no longer transferring one.
 fn snapshot_bytes(world: &World, chunk: &Message<kv::Command>) -> Option<u64> {
     let Role::Leader(leader) = world.node_of(chunk.from)?.role() else {
         return None;
@@ -110,7 +122,7 @@ impl Volume {
         }
     }
 
-    /// All entries after an index, committed or not.
+    /// Measures the cluster's entries after `index`: the committed ones, followed by the rest of the longest log.
     fn after(index: Index, world: &World) -> Volume {
         let committed = world.properties().expect("the world checks its properties").committed();
         let logs = world.servers().iter().map(Server::log);

@@ -1,8 +1,13 @@
 //! Checks that nothing deposes a working leader: no needless timeout, no failed transfer and no removed server.
 //!
-//! The *group* is a majority of servers that work and reach each other. Once it follows one of its servers (`is_led`),
-//! none of them may time out. The exception is a removed server that has not learned of its removal. It may campaign a
-//! few times, and the terms that it starts are kept in `removed_terms` to check that they depose no leader.
+//! The *group* is a majority of servers that work and reach each other. Once it follows one of its servers:
+//!
+//! - No server in the group may time out, and no server outside it may raise its term by timing out.
+//! - A leadership transfer must succeed if its target is in the group and has all entries.
+//! - As an exception, a removed server that has missed its removal may campaign, up to [`CAMPAIGNS_MAX`] times.
+//! - The terms that such a server starts must not depose the leader.
+//!
+//! A *disturbance* is a change to the servers, links, clocks or settings, after which elections are allowed again.
 
 use std::collections::BTreeMap;
 
@@ -12,8 +17,8 @@ use raft_sim::{NodeId, World};
 use super::signals::Signal;
 use super::{LivenessChecker, Outage};
 
-/// How often a removed server can campaign while there is a leader. The first answers can come from a leader that
-/// has just been deposed, or that does not know yet that the removal is committed.
+/// How often a removed server may campaign while there is a leader. One campaign does not always tell it of its
+/// removal: the leader that answers may have just been deposed, or not know yet that the removal is committed.
 const CAMPAIGNS_MAX: u32 = 2;
 
 /// The group's leader and the threats to it. Resetting this allows elections until there is a leader again.
@@ -27,19 +32,29 @@ pub(super) struct Leadership {
     transfer: Option<NodeId>,
     /// The leader, if it is in the group, and its term, at the last check.
     pub(super) leader: Option<(NodeId, Term)>,
-    /// How often each removed server has campaigned while there was a leader.
+    /// How often each removed server in the group has campaigned against a leader since `was_led` became true.
     campaigns: BTreeMap<NodeId, u32>,
-    /// The same count for servers that may have been away when they were removed, and so have their own terms.
-    uninformed_campaigns: BTreeMap<NodeId, u32>,
-    /// The terms that only removed servers have started, each with that server.
-    removed_terms: Vec<(Term, NodeId)>,
+    /// How often each removed server has asked a voter that knows of the removal for its vote. This count does not wait
+    /// for `was_led`, which may never become true if a removed server returns with a higher term.
+    answerable_campaigns: BTreeMap<NodeId, u32>,
+    /// The terms for which only removed servers have campaigned, each with a removed server that can spread it.
+    terms_of_removed: Vec<(Term, NodeId)>,
+}
+
+impl Leadership {
+    /// Allows `term` to depose the leader, because it no longer comes from removed servers alone.
+    fn allow_term(&mut self, term: Term) {
+        self.terms_of_removed.retain(|&(other, _)| other != term);
+    }
 }
 
 impl LivenessChecker {
+    /// Records an event of the last step, and fails if it breaks one of this module's rules.
     pub(super) fn check_signal(&mut self, signal: Signal, world: &World) -> Result<(), Outage> {
         match signal {
             Signal::Disturbed => (),
-            // The limits on messages and on the time to commit depend on the timeouts, so both counts start over.
+            // The timeouts have changed. The limits on messages and on the time to commit depend on them, so both
+            // measurements start over.
             Signal::Retimed => {
                 self.cost = None;
                 self.progress_at = world.now();
@@ -52,8 +67,8 @@ impl LivenessChecker {
             Signal::HigherTerm { server, mine, theirs } => return self.check_higher_term(server, mine, theirs, world),
             // The others time out, as they would after a crash.
             Signal::LeaderRemoved => self.leadership.is_led = false,
-            Signal::TimeoutNowReceived(server, started) => {
-                self.leadership.removed_terms.retain(|&(term, _)| term != started);
+            Signal::TimeoutNowReceived(server, term) => {
+                self.leadership.allow_term(term);
                 // A target that does not reach the whole group can lose its election, and has deposed the leader.
                 if !self.group.contains(&server) {
                     self.leadership = Leadership::default();
@@ -74,7 +89,8 @@ impl LivenessChecker {
         Ok(())
     }
 
-    /// Judges a server's timeout. `has_raised_term` says whether it has already raised its term to `next_term`.
+    /// Checks that `server` was allowed to time out, and counts the campaign if the server has been removed.
+    /// `has_raised_term` is false for a pre-vote and for a leader that steps down: neither is in `next_term` yet.
     fn check_timeout(
         &mut self,
         server: NodeId,
@@ -82,22 +98,23 @@ impl LivenessChecker {
         has_raised_term: bool,
         world: &World,
     ) -> Result<(), Outage> {
-        self.check_uninformed(server, world)?;
+        self.count_answerable_campaign(server, world)?;
         let is_in_group = self.group.contains(&server);
         let is_removed = self.leadership.was_led && is_in_group && !self.membership.is_member(world, server);
 
+        let can_disrupt = is_in_group || has_raised_term;
         let is_expected = is_removed && self.may_have_missed_removal(server, next_term, world);
-        if self.leadership.is_led && (is_in_group || has_raised_term) && !is_expected {
+        if self.leadership.is_led && can_disrupt && !is_expected {
             return Err(Outage::NeedlessTimeout);
         }
 
         // A term is blamed on removed servers only while no other server campaigns for it.
         if !is_removed {
-            self.leadership.removed_terms.retain(|&(term, _)| term != next_term);
+            self.leadership.allow_term(next_term);
             return Ok(());
         }
         if has_raised_term {
-            self.leadership.removed_terms.push((next_term, server));
+            self.leadership.terms_of_removed.push((next_term, server));
         }
         if self.leadership.leader.is_some() {
             count_campaign(&mut self.leadership.campaigns, server)?;
@@ -109,18 +126,19 @@ impl LivenessChecker {
     /// the leader has changed, or if the leader has compacted entries that the server lacks. It then learns of the
     /// removal by campaigning.
     fn may_have_missed_removal(&self, server: NodeId, next_term: Term, world: &World) -> bool {
-        let was_away = self
+        // Entries up to `unsettled_until` were committed before every server had recovered from the last disturbance.
+        let may_have_been_away = self
             .membership
             .removed_at
             .get(&server)
             .is_some_and(|&index| index <= self.unsettled_until);
         let has_new_leader = self.leadership.leader.is_none_or(|(_, term)| term.next() != next_term);
-        was_away || has_new_leader || is_behind_leaders_snapshot(world, server)
+        may_have_been_away || has_new_leader || is_behind_leaders_snapshot(world, server)
     }
 
-    /// Checks a removed server that may have been away. It campaigns until it asks a server that knows of the removal.
-    /// It knows only the voters of its own configuration.
-    fn check_uninformed(&mut self, server: NodeId, world: &World) -> Result<(), Outage> {
+    /// Counts a removed server's campaign if the answers should tell it of its removal. The server asks only the voters
+    /// of its own, possibly outdated, configuration, so one of those must be in the group and know of the removal.
+    fn count_answerable_campaign(&mut self, server: NodeId, world: &World) -> Result<(), Outage> {
         let Some(&removed_at) = self.membership.removed_at.get(&server) else {
             return Ok(());
         };
@@ -132,35 +150,37 @@ impl LivenessChecker {
             && !self.membership.is_member(world, server)
             && asked_voters.any(|id| *id != server && self.group.contains(id) && knows_of_removal(id));
         if can_learn {
-            count_campaign(&mut self.leadership.uninformed_campaigns, server)?;
+            count_campaign(&mut self.leadership.answerable_campaigns, server)?;
         }
         Ok(())
     }
 
-    /// Checks that a term which a removed server has started deposes no leader, unless Raft requires that.
+    /// Checks a server in term `mine` that has seen the higher term `theirs`. If that term comes from removed servers
+    /// alone, it must not depose the leader.
     fn check_higher_term(&mut self, server: NodeId, mine: Term, theirs: Term, world: &World) -> Result<(), Outage> {
-        let removed_terms = self.leadership.removed_terms.iter();
-        let starters: Vec<NodeId> = removed_terms
+        let terms_of_removed = self.leadership.terms_of_removed.iter();
+        let sources: Vec<NodeId> = terms_of_removed
             .filter(|&&(term, _)| term == theirs)
             .map(|&(_, removed)| removed)
             .collect();
-        if starters.is_empty() {
+        if sources.is_empty() {
             return Ok(());
         }
 
         let last_index = world.server(server).map(|server| server.log().last_index());
-        let mut removals = starters.iter().filter_map(|id| self.membership.removed_at.get(id));
+        let mut removals = sources.iter().filter_map(|id| self.membership.removed_at.get(id));
         let lacks_removal = removals.any(|&index| last_index < Some(index));
-        let is_added_again = starters.iter().any(|&id| self.membership.is_member(world, id));
+        let is_added_again = sources.iter().any(|&id| self.membership.is_member(world, id));
 
-        // A member must pass on the term of a server that is a member too, as far as it knows (§5.1).
+        // The term is legitimate if its source is a member again. It also becomes legitimate when it reaches a member
+        // whose log lacks the removal: that member must adopt the term (§5.1), and will pass it on.
         if is_added_again || (lacks_removal && self.membership.is_member(world, server)) {
-            self.leadership.removed_terms.retain(|&(term, _)| term != theirs);
+            self.leadership.allow_term(theirs);
             return Ok(());
         }
-        // A former member that lacks the entry takes the term too, and passes it on if it is added again.
+        // Here `server` is not a member either. It adopts the term, and so becomes another source.
         if lacks_removal {
-            self.leadership.removed_terms.push((theirs, server));
+            self.leadership.terms_of_removed.push((theirs, server));
         }
         if self.leadership.leader == Some((server, mine)) {
             return Err(Outage::RemovedDeposes);

@@ -5,7 +5,8 @@
 //! Throughout, `pos` is a call's position in both lists.
 //!
 //! Each answer keeps the explanations that can be extended to produce it. If none is left, the history is not
-//! linearizable. The methods from `against` on do not affect that verdict: they only choose which other call to cite.
+//! linearizable. For example, while `put(1)` is open on an empty key, a read may return nothing or 1. Once a read has
+//! returned 1, the put has taken effect in every explanation, so a later read that returns nothing has none.
 
 use std::sync::Arc;
 
@@ -60,7 +61,8 @@ impl Register {
         }
     }
 
-    /// Opens a call, which sees the current value in each explanation.
+    /// Opens a call. It could take effect at once, so each explanation records its current value as visible to the
+    /// call.
     pub(super) fn called(&mut self, id: CallId, operation: &Operation) {
         self.latest_started_alone = self.open.is_empty();
         let call = OpenCall {
@@ -84,7 +86,7 @@ impl Register {
         let explained = self.explain(pos, answer);
         let check = match &explained {
             Ok(explained) if !explained.is_empty() => CheckResult::Explained,
-            Ok(_) if was_checked => CheckResult::Contradiction(self.against(pos, answer)),
+            Ok(_) if was_checked => CheckResult::Contradiction(self.find_contradicted(pos, answer)),
             Ok(_) | Err(TooManyExplanations) => CheckResult::Unknown,
         };
 
@@ -108,7 +110,7 @@ impl Register {
         check
     }
 
-    /// All explanations in which the call returns this answer.
+    /// All explanations in which the call returns this answer, without that call and without redundant explanations.
     fn explain(&self, pos: usize, answer: &Answer) -> Result<Vec<Explanation>, TooManyExplanations> {
         let mut search = ExplanationSearch {
             open: &self.open,
@@ -134,43 +136,56 @@ impl Register {
             Err(TooManyExplanations)
         }
     }
+}
 
+/// Choosing the other call that the report of a wrong answer cites. None of this affects the verdict.
+impl Register {
     /// What the answer contradicts, if no explanation is left.
-    fn against(&self, pos: usize, answer: &Answer) -> Against {
+    fn find_contradicted(&self, pos: usize, answer: &Answer) -> Against {
         let call = &self.open[pos];
         let Some(constraint) = call.operation.constraint_before(answer) else {
             return Against::Start;
         };
+        // A put's answer says nothing about the previous value, so this write is a compare-and-set. The constraint is
+        // `Is` if it reported success, and `IsNot` if it reported failure. Prefer a call that overlapped it.
         if let Operation::Write(_) = call.operation {
             let against = match &constraint {
-                Constraint::Is(expected) => self.rival(pos, expected).map(Against::Rival),
-                Constraint::IsNot(_) => self.seen(pos).map(Against::Seen),
+                Constraint::Is(expected) => self.find_rival(pos, expected).map(Against::Rival),
+                Constraint::IsNot(_) => self.find_witness(pos).map(Against::Seen),
             };
             if let Some(against) = against {
                 return against;
             }
         }
+        // Otherwise cite an answer from before the call started. `Start` means that no single answer conflicts.
         call.answers.against(&constraint).map_or(Against::Start, Against::Told)
     }
 
     /// The compare-and-set that replaced the expected value before this one could, if the key had that value.
-    fn rival(&self, pos: usize, expected: &Value) -> Option<CallId> {
+    fn find_rival(&self, pos: usize, expected: &Value) -> Option<CallId> {
         let had_expected_value = |explanation: &&Explanation| explanation.calls[pos].seen_values.contains(expected);
         let explanation = self.explanations.iter().find(had_expected_value)?;
-        let mut others = self.open.iter().zip(&explanation.calls);
-        let is_rival = |(other, state): &(&OpenCall, &CallState)| state.done && other.operation.expects(expected);
-        self.open[pos]
-            .rival
-            .or_else(|| others.find(is_rival).map(|(other, _)| other.id))
+        if let Some(returned_rival) = self.open[pos].rival {
+            return Some(returned_rival);
+        }
+
+        // The rival may have taken effect without having returned yet.
+        for (other, state) in self.open.iter().zip(&explanation.calls) {
+            if state.done && other.operation.expects(expected) {
+                return Some(other.id);
+            }
+        }
+        None
     }
 
-    /// The call that shows that this compare-and-set succeeded, if there is one.
-    fn seen(&self, pos: usize) -> Option<CallId> {
+    /// For a compare-and-set that reported failure: a call that saw its new value, which shows that it succeeded.
+    fn find_witness(&self, pos: usize) -> Option<CallId> {
         let is_done = self.explanations.iter().any(|explanation| explanation.calls[pos].done);
         if is_done { self.open[pos].seen } else { None }
     }
 
-    /// Records an answer in each open compare-and-set that it could contradict.
+    /// Lets each open compare-and-set remember a call that has just returned: as its `rival` if the call replaced the
+    /// value that it expects, and in `seen` if the call saw the value that it writes.
     fn record_in_open_calls(&mut self, call: &OpenCall, answer: &Answer) {
         let constraint = call.operation.constraint_before(answer);
         let changes_value = constraint != call.operation.constraint_after(answer);

@@ -32,8 +32,9 @@ type solution struct {
 	module module
 	// home is the Raft package's folder, and folder is where the new module is written.
 	home, folder string
-	debug        bool
-	// kitFiles is the folder of this module.
+	// debug switches on the student's constants and variables called Debug.
+	debug bool
+	// kitFiles is the root of our own module, from which the kit is copied.
 	kitFiles fs.FS
 	// packages is sorted so that each package comes after its imports.
 	packages []*pkg
@@ -43,14 +44,16 @@ type solution struct {
 	external        []string
 	hasDependencies bool
 	isVendored      bool
-	// selected holds the names that the kept code uses after a dot, which includes those from other packages.
+	// selected holds every name that the kept code uses after a dot, such as Printf in logger.Printf. Pruning uses it
+	// to decide which declarations are still needed.
 	selected  map[string]bool
 	positions *token.FileSet
 	info      *types.Info
 
 	// replacedFolders names the project's packages that stand-ins replace, such as labrpc.
 	replacedFolders []string
-	// missing holds the names to look for in those packages; see additions.go.
+	// missing holds the names that the solution needs but the stand-ins lack, because the student has added them to the
+	// course's packages. additions.go copies their declarations from replacedFolders.
 	missing map[string]bool
 }
 
@@ -61,7 +64,8 @@ type pkg struct {
 	files []*file
 	// types is nil until the package has been checked.
 	types *types.Package
-	// If the files are additions to a stand-in, standIn holds our own files, and replaced holds what those declare.
+	// These two are only set if files holds a student's additions to a stand-in. standIn is then the stand-in's own
+	// source, and replaced holds the names that it declares.
 	standIn  []*ast.File
 	replaced map[string]*ast.Ident
 }
@@ -91,7 +95,8 @@ func newSolution(home, folder string, debug bool) *solution {
 	}
 }
 
-// loadAll loads the packages, and starts over whenever one needs a declaration that was pruned from an earlier one.
+// loadAll loads the Raft package with its imports and returns it. A package may need a declaration that was already
+// pruned from an earlier one, so loading repeats until s.selected stops growing.
 func (s *solution) loadAll() (*pkg, error) {
 	for {
 		s.packages, s.external = nil, nil
@@ -106,7 +111,7 @@ func (s *solution) loadAll() (*pkg, error) {
 	}
 }
 
-// load reads a package without its tests.
+// load reads a package without its tests, and recursively the project's packages that it imports.
 func (s *solution) load(folder string) (*pkg, error) {
 	if known := s.byFolder[folder]; known != nil {
 		return known, nil
@@ -202,6 +207,7 @@ func (s *solution) inspect(visit func(ast.Node)) {
 	}
 }
 
+// redirectImports rewrites a file's import paths to those in the new module.
 func (s *solution) redirectImports(p *pkg, f *file) error {
 	text := f.text
 	// Go backwards, so that an edit does not move the imports that are still to come.
@@ -228,9 +234,10 @@ func (s *solution) importTarget(importer *pkg, spec *ast.ImportSpec) (string, er
 	return s.resolve(importer, imported)
 }
 
-// resolve returns an import's path in the new module.
+// resolve returns an import's path in the new module. If the package is part of the project, resolve also loads it.
 func (s *solution) resolve(importer *pkg, imported string) (string, error) {
 	if found := standInPattern.FindStringSubmatch(imported); found != nil {
+		// Only one group matches and the others are empty, so course/tester1 becomes standins/tester.
 		standIn := "standins/" + strings.Join(found[1:], "")
 		if err := s.replace(s.folderOf(importer, imported), standIn); err != nil {
 			return "", err
@@ -285,6 +292,7 @@ func (s *solution) folderOf(importer *pkg, imported string) string {
 	return ""
 }
 
+// pathOf returns the new import path of the loaded package whose folder has this name, or else the name itself.
 func (s *solution) pathOf(folderName string) string {
 	for _, p := range s.packages {
 		if filepath.Base(p.folder) == folderName {
@@ -302,6 +310,8 @@ func isFolder(name string) bool {
 // goRoot reads GOROOT from the environment, because a program built with -trimpath does not know it.
 func goRoot() string { return os.Getenv("GOROOT") }
 
+// writePackages writes the loaded packages into the new module. Each file is rewritten to run on the simulated
+// scheduler, and gets probes: calls that record which line changes which field.
 func (s *solution) writePackages() error {
 	for _, p := range s.packages {
 		folder := strings.TrimPrefix(p.path, s.module.name)

@@ -1,7 +1,7 @@
-//! Talks to the program that runs a solution's cluster. `lab/host` is the other side.
+//! Drives the Go program that runs a student's Raft (a *solution*). `lab/host` is the other side of this protocol.
 //!
-//! A solution is a student's Raft in Go, and the program holds all of its servers. This side decides when a message
-//! arrives or a server crashes. The program runs the student's code and answers with a line of JSON.
+//! One process holds all servers of the cluster. This side decides when a message arrives or a server crashes. The
+//! program runs the student's code in virtual time and answers with a line of JSON.
 //!
 //! Each run gets a new process, so package variables never carry over. Messages and disks stay in that process.
 //! A command is a line with a word and numbers, the first of which is the time in microseconds:
@@ -14,6 +14,9 @@
 //! | `end US` | a [`Summary`] |
 //!
 //! `KEY` identifies a message in the program, `ID` is a write's number, and `RUNNING` has one bit for each server.
+//!
+//! Timers are inside the program too, so they take two steps. [`LabProcess::wait`] lets time pass until a server acts,
+//! and keeps that server's answer. The simulation then collects the answer by calling the server with [`Input::Time`].
 
 mod lab_run;
 mod wire;
@@ -43,17 +46,20 @@ pub(crate) struct LabProcess {
     /// Commands that need no answer are sent together with the next command that does.
     queued_commands: String,
     /// When the next timer fires on any server.
-    next_us: Option<u64>,
-    /// The answer that `wait` has received, until the world asks for it.
+    next_timer_us: Option<u64>,
+    /// The answer that `wait` has received, until `call` collects it.
     timer_answer: Option<Result<Answer, Failure>>,
     /// The newest command that each server has applied since it started.
     pub(crate) applied: Vec<u64>,
     /// The servers that act as leaders although their `GetState` does not say so yet.
     pub(crate) unadmitted_leaders: Group,
+    /// Everything that is collected for judging the run afterwards.
     pub(crate) run: LabRun,
 }
 
 impl LabProcess {
+    /// Starts the program. If that fails, the first command returns the failure. With `keeps_journal`, the program also
+    /// reports which line of the student's code changes which field.
     pub(crate) fn start(lab: &Lab, script: &FaultScript, keeps_journal: bool) -> LabProcess {
         let built = &lab.built;
         let conditions = script.lab.unwrap_or_default();
@@ -80,7 +86,7 @@ impl LabProcess {
         LabProcess {
             process: Process::of(&mut command, lab.settings.wait),
             queued_commands: String::new(),
-            next_us: None,
+            next_timer_us: None,
             timer_answer: None,
             applied: vec![0; script.servers],
             unadmitted_leaders: 0,
@@ -99,6 +105,7 @@ impl LabProcess {
         }
     }
 
+    /// Passes an input to a server and returns its answer. The protocol has no reads, so a read is sent as a write.
     pub(crate) fn call(&mut self, server: usize, now_us: u64, input: &Input) -> Result<Answer, Failure> {
         let reply = match input {
             Input::Time => return self.timer_answer.take().unwrap_or_else(|| Ok(Answer::default())),
@@ -111,11 +118,11 @@ impl LabProcess {
         reply.map(|reply| self.absorb_reply(reply))
     }
 
-    /// Advances time until a server acts, and returns the time and the server. The next [`Input::Time`] gets its
-    /// answer.
+    /// Advances time until one of the `running` servers acts, and returns the time and the server. Returns `None` if
+    /// none acts by `until_us`.
     pub(crate) fn wait(&mut self, now_us: u64, until_us: u64, running: Group) -> Option<(u64, usize)> {
         // Skip the round trip to the program if no timer is set, or none is due in time.
-        let next_timer_us = self.next_us?;
+        let next_timer_us = self.next_timer_us?;
         if next_timer_us > until_us {
             return None;
         }
@@ -150,6 +157,7 @@ impl LabProcess {
         self.queue(format_args!("crash {now_us} {server}"), now_us);
     }
 
+    /// Ends the run and returns what has been collected. The summary is empty if the program has failed.
     pub(crate) fn end(mut self, now_us: u64) -> LabRun {
         self.run.summary = self.ask(format_args!("end {now_us}")).unwrap_or_default();
         self.run
@@ -158,7 +166,7 @@ impl LabProcess {
     /// Queues a command that has no answer. Its effect counts as a timer, so that `wait` does not skip over it.
     fn queue(&mut self, command: fmt::Arguments<'_>, takes_effect_us: u64) {
         let _ = writeln!(self.queued_commands, "{command}");
-        self.next_us = Some(self.next_us.map_or(takes_effect_us, |us| us.min(takes_effect_us)));
+        self.next_timer_us = Some(self.next_timer_us.map_or(takes_effect_us, |us| us.min(takes_effect_us)));
     }
 
     /// Sends the queued commands and this one, and waits for the answer.
@@ -170,19 +178,23 @@ impl LabProcess {
         reply.inspect_err(|failure| self.process = Err(failure.clone()))
     }
 
-    /// Keeps the parts of a reply that only a lab has, and converts the rest to an ordinary server's answer.
+    /// Records a reply's diagnostics, such as printed lines and journal entries, and returns the server's state and
+    /// messages as an [`Answer`].
     fn absorb_reply(&mut self, mut reply: Reply) -> Answer {
-        self.next_us = reply.next_us;
+        self.next_timer_us = reply.next_us;
         self.run.harm = reply.harm;
         self.run.printed.extend(reply.printed);
         self.run.journal.extend(reply.writes);
 
         if let (Some(server), Some(state)) = (reply.server, &reply.state) {
-            // Set the server's bit to `is_unadmitted`.
-            self.unadmitted_leaders &= !(1 << server);
-            self.unadmitted_leaders |= Group::from(state.is_unadmitted) << server;
+            let bit: Group = 1 << server;
+            if state.is_unadmitted {
+                self.unadmitted_leaders |= bit;
+            } else {
+                self.unadmitted_leaders &= !bit;
+            }
         }
-        // `sent_at` is the line of code that sent the message, which would be a hint.
+        // `--no-hints` hides the student's lines of code, and `sent_at` names the line that sent the message.
         if self.run.withholds_hints {
             for message in reply.send.iter_mut().filter_map(Value::as_object_mut) {
                 message.remove("sent_at");
@@ -192,7 +204,8 @@ impl LabProcess {
             *applied = reply.applied;
         }
 
-        let state = reply.state.map(|state| state.into_answer(self.applied.len()));
+        let cluster_size = self.applied.len();
+        let state = reply.state.map(|state| state.into_answer(cluster_size));
         Answer {
             send: reply.send,
             ..state.unwrap_or_default()

@@ -10,42 +10,43 @@ use raft_trace_check::{Change, History, Message, MessageKind, Role, Server, Serv
 
 use super::{Evidence, REPEATS_MIN, Suspect};
 
-/// Why leaders are not elected, or do not last. Collects needless elections and needlessly refused votes.
+/// Replays the history from `healed_us`, collects the suspicious events, and returns an example of the most frequent
+/// kind. `timeout_us` is the cluster's typical election timeout.
 pub(crate) fn explain_missing_leader(history: &History, healed_us: u64, timeout_us: u64) -> Option<Evidence> {
     let mut state = history.state(history.position_at(healed_us));
     let mut found: Vec<Evidence> = Vec::new();
-    let mut contacts = Contacts {
-        pause_us: longest_pause_us(history, healed_us),
-        ..Contacts::default()
+    let mut times = HeartbeatTimes {
+        longest_gap_us: longest_heartbeat_gap_us(history, healed_us),
+        ..HeartbeatTimes::default()
     };
-    while let Some(happened) = history.events().get(state.position()) {
-        let event = state.position();
-        let id = happened.server;
-        let now_us = happened.at_us;
+    while let Some(event) = history.events().get(state.position()) {
+        let position = state.position();
+        let id = event.server;
+        let now_us = event.at_us;
         let before = state.server(id).clone();
         state.advance(history);
 
-        for change in history.changes(event) {
+        for change in history.changes(position) {
             match *change {
                 Change::Role(Role::Leader) => {
-                    contacts.elected_us.insert(id, now_us);
+                    times.elected_us.insert(id, now_us);
                 }
                 Change::Role(Role::Candidate) if before.role == Role::Follower => {
                     if let Some(leader) = leader_of_term(&state, before.term) {
-                        found.extend(contacts.explain(history, event, leader, timeout_us));
+                        found.extend(times.explain_timeout(history, position, leader, timeout_us));
                     }
                 }
                 Change::Sent(sent) => {
                     let message = &history.messages()[sent.0 as usize].message;
                     if let Some(to) = message.to {
-                        contacts.sent_us.insert((id, to), now_us);
+                        times.sent_us.insert((id, to), now_us);
                     }
                     found.extend(detect_needless_refusal(history, &state, message));
                 }
                 Change::Received(received) => {
                     let message = &history.messages()[received.0 as usize].message;
                     if message.kind == MessageKind::AppendEntries && message.term == state.server(id).term {
-                        contacts.heard_us.insert(id, now_us);
+                        times.heard_us.insert(id, now_us);
                     }
                 }
                 _ => (),
@@ -55,7 +56,8 @@ pub(crate) fn explain_missing_leader(history: &History, healed_us: u64, timeout_
     most_frequent(found)
 }
 
-/// The first evidence for the suspects that occur most often, if they occur often enough.
+/// Groups the evidence by its suspected bugs, and returns the earliest item of the largest group. Returns `None` if
+/// that group is so small that it could be chance.
 fn most_frequent(mut found: Vec<Evidence>) -> Option<Evidence> {
     let count = |evidence: &Evidence| found.iter().filter(|other| other.causes == evidence.causes).count();
     let highest_count = found.iter().map(count).max()?;
@@ -71,25 +73,36 @@ fn leader_of_term(state: &State, term: Option<u64>) -> Option<ServerId> {
     state.servers().iter().position(leads).map(|slot| ServerId(slot as u16))
 }
 
-/// When each server was last elected, last sent anything to another server, and last heard from its leader.
+/// The times that show whether a follower's timeout was the leader's fault or its own.
 #[derive(Default)]
-struct Contacts {
+struct HeartbeatTimes {
+    /// When each server was last elected.
     elected_us: BTreeMap<ServerId, u64>,
-    /// By sender and receiver.
+    /// When the last message of any kind was sent, by sender and receiver.
     sent_us: BTreeMap<(ServerId, ServerId), u64>,
+    /// When each server last received an AppendEntries in its current term.
     heard_us: BTreeMap<ServerId, u64>,
     /// The longest time between two heartbeats, or `None` if no follower was sent two in one term.
-    pause_us: Option<u64>,
+    longest_gap_us: Option<u64>,
 }
 
-impl Contacts {
-    /// Why a follower started an election although its term has a leader.
-    fn explain(&self, history: &History, event: usize, leader: ServerId, timeout_us: u64) -> Option<Evidence> {
-        let happened = history.events()[event];
-        let since = |at_us: &u64| happened.at_us.saturating_sub(*at_us);
+impl HeartbeatTimes {
+    /// Explains why a follower started an election, in the event at `position`, although its term has a leader.
+    ///
+    /// If the leader has sent it nothing for over half a typical timeout, heartbeats are missing. If the follower
+    /// received a heartbeat within the last third of a timeout, its timer is at fault. Anything else is inconclusive.
+    fn explain_timeout(
+        &self,
+        history: &History,
+        position: usize,
+        leader: ServerId,
+        timeout_us: u64,
+    ) -> Option<Evidence> {
+        let event = history.events()[position];
+        let since = |at_us: &u64| event.at_us.saturating_sub(*at_us);
         // The silence began with the leader's last message or its election, whichever is later. `max` prefers any
         // known time to `None`.
-        let last_sent_us = self.sent_us.get(&(leader, happened.server));
+        let last_sent_us = self.sent_us.get(&(leader, event.server));
         let silent_from_us = last_sent_us.max(self.elected_us.get(&leader))?;
         let silence_us = since(silent_from_us);
         let is_leader_silent = silence_us > timeout_us / 2;
@@ -97,7 +110,7 @@ impl Contacts {
         let (waited_us, causes) = if is_leader_silent {
             (silence_us, self.causes_of_silence())
         } else {
-            let waited_us = since(self.heard_us.get(&happened.server)?);
+            let waited_us = since(self.heard_us.get(&event.server)?);
             let is_soon_after_heartbeat = waited_us < timeout_us / 3;
             if !is_soon_after_heartbeat {
                 return None;
@@ -105,20 +118,24 @@ impl Contacts {
             (waited_us, vec![Suspect::TimerNotReset, Suspect::TimeoutTooShort])
         };
 
-        let pace = match self.pause_us {
+        let pace = match self.longest_gap_us {
             Some(us) => texts::heartbeat_pace(us / 1_000),
             None => texts::no_second_heartbeat().to_owned(),
         };
-        let follower = history.name(happened.server);
+        let follower = history.name(event.server);
         let leader = history.name(leader);
         let what = texts::timed_out(follower, waited_us / 1_000, leader, pace);
-        Some(Evidence { event, what, causes })
+        Some(Evidence {
+            event: position,
+            what,
+            causes,
+        })
     }
 
     /// If a silent leader does send heartbeats, either they are too rare or the timeout is too short, and the trace
     /// cannot tell which.
     fn causes_of_silence(&self) -> Vec<Suspect> {
-        if self.pause_us.is_some() {
+        if self.longest_gap_us.is_some() {
             vec![Suspect::NoHeartbeats, Suspect::TimeoutTooShort]
         } else {
             vec![Suspect::NoHeartbeats]
@@ -126,20 +143,20 @@ impl Contacts {
     }
 }
 
-/// The longest time between two messages of a leader to one follower, since the faults ended.
-fn longest_pause_us(history: &History, healed_us: u64) -> Option<u64> {
+/// The longest time between two consecutive heartbeats to the same follower in the same term, since the faults ended.
+fn longest_heartbeat_gap_us(history: &History, healed_us: u64) -> Option<u64> {
     let mut state = history.state(history.position_at(healed_us));
     let mut sent_us = BTreeMap::new();
     let mut longest_us = None;
-    while let Some(happened) = history.events().get(state.position()) {
-        let sender = state.server(happened.server);
+    while let Some(event) = history.events().get(state.position()) {
+        let sender = state.server(event.server);
         let changes = history.changes(state.position());
         for change in changes {
             let Change::Sent(id) = *change else { continue };
             let message = &history.messages()[id.0 as usize].message;
             if sender.role == Role::Leader && can_be_heartbeat(message.kind) {
-                let last_us = sent_us.insert((happened.server, sender.term, message.to), happened.at_us);
-                longest_us = longest_us.max(last_us.map(|us| happened.at_us - us));
+                let last_us = sent_us.insert((event.server, sender.term, message.to), event.at_us);
+                longest_us = longest_us.max(last_us.map(|us| event.at_us - us));
             }
         }
         state.advance(history);
@@ -147,6 +164,7 @@ fn longest_pause_us(history: &History, healed_us: u64) -> Option<u64> {
     longest_us
 }
 
+/// `Other` counts because an implementation may have its own message type for heartbeats.
 fn can_be_heartbeat(kind: MessageKind) -> bool {
     matches!(
         kind,
@@ -176,12 +194,15 @@ fn detect_needless_refusal(history: &History, state: &State, reply: &Message) ->
         return None;
     }
 
+    // If the candidate's log is shorter, it is ahead only by its last term. The voter then seems to require both a term
+    // and a length that are at least its own.
     let suspect = if offered.index < own.index {
         Suspect::BothTermAndLength
     } else {
         Suspect::RefusesUpToDate
     };
     Some(Evidence {
+        // `state` is already past the event that sent the reply.
         event: state.position() - 1,
         what: texts::needless_refusal(
             history.name(from),

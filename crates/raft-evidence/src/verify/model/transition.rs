@@ -1,7 +1,10 @@
-//! Computes the state that follows an action.
+//! The model checker's transition function: computes the cluster's state after an action, such as a message's arrival.
 //!
-//! An action affects one server. That server is cloned and its real node is run. The next state shares the other
-//! servers with the previous state, and also the network and the observer's history if they have not changed.
+//! An action affects one server, which is cloned so that its real Raft node can run. The next state shares the other
+//! servers with the previous state. If they are unchanged, it also shares the network and the *history*: what an
+//! outside observer remembers in order to check safety, such as the committed entries.
+//!
+//! The flags in `self.seen` are not part of a state. They record which rare situations the search has covered.
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -18,7 +21,10 @@ use crate::verify::server::{CallContext, ModelServer, SharedServer};
 use crate::verify::state::{BoundUsage, ClusterState, ObservedPast, server_slot};
 
 impl ClusterModel {
-    /// The state after an action; `None` if nothing changes. Calls `observe` for each effect.
+    /// Returns the state after an action, or `None` if nothing changes or the node refuses the request.
+    ///
+    /// `observe` is called for each effect other than a write or a message. `missing_rules` collects the switched-off
+    /// Raft rules that affected the action, to explain a counterexample.
     pub(in crate::verify) fn apply_action(
         &self,
         state: &ClusterState,
@@ -26,9 +32,10 @@ impl ClusterModel {
         missing_rules: Option<&mut Vec<MissingRules<u64>>>,
         observe: &mut dyn FnMut(&Node<u64>, &Effect<u64>),
     ) -> Option<ClusterState> {
+        // Find the server that acts, and the input for its node. Timers and disks have their own methods below.
         let (id, input) = match action {
             Transition::Timer(id) | Transition::Durable(id) => (id, None),
-            Transition::Crash { server, written } => return self.crash(state, action, server, written),
+            Transition::Crash { server, written } => return self.state_after_crash(state, server, written),
             Transition::Arrival(envelope) => {
                 let message = self.messages.message(envelope);
                 (message.to, Some(Input::Message(message)))
@@ -66,10 +73,12 @@ impl ClusterModel {
                 record_effect(&mut history, node, effect);
             },
         };
-        match (action, input) {
-            (_, Some(input)) => after.step(input, &mut context),
-            (Transition::Timer(_), None) => after.tick(&mut context),
-            (_, None) => after.persist(&mut context),
+        if let Some(input) = input {
+            after.step(input, &mut context);
+        } else if matches!(action, Transition::Timer(_)) {
+            after.tick(&mut context);
+        } else {
+            after.persist(&mut context);
         }
         while !self.bound.slow_disks && !after.writes.is_empty() {
             after.persist(&mut context);
@@ -84,7 +93,8 @@ impl ClusterModel {
         self.state_after(state, action, after, history, &outgoing)
     }
 
-    /// The state after one server has changed; `None` if nothing changes.
+    /// Assembles the next state from the `server` that has acted and the messages that it has sent. Returns `None` if
+    /// both the server and the network are unchanged.
     fn state_after(
         &self,
         state: &ClusterState,
@@ -95,7 +105,7 @@ impl ClusterModel {
     ) -> Option<ClusterState> {
         let id = server.node.id();
         let mut servers = state.servers.clone();
-        // Most messages that arrive again change nothing. This comparison is cheaper than the fingerprint of a server.
+        // Most repeated messages change nothing, and comparing a server is cheaper than hashing it for a fingerprint.
         let is_unchanged = server == **state.server(id);
         if !is_unchanged {
             servers[server_slot(id)] = Fingerprinted::new(server);
@@ -117,25 +127,25 @@ impl ClusterModel {
         })
     }
 
-    fn crash(&self, state: &ClusterState, action: Transition, id: NodeId, written: usize) -> Option<ClusterState> {
+    /// Crashes and restarts a server. Only the first `written` of its pending writes reach the disk.
+    fn state_after_crash(&self, state: &ClusterState, id: NodeId, written: usize) -> Option<ClusterState> {
+        let action = Transition::Crash { server: id, written };
         let server = state.server(id);
-        let next = self.state_after(
-            state,
-            action,
-            server.crash(written),
-            Cow::Borrowed(&*state.history),
-            &[],
-        )?;
+        let restarted = server.crash(written);
+        let next = self.state_after(state, action, restarted, Cow::Borrowed(&*state.history), &[])?;
+
         if written < server.writes.len() {
             self.seen.lost_write.store(true, Ordering::Relaxed);
         }
+        // A write is hidden if it has reached the disk without the server learning of it.
         if written > 0 {
             self.seen.hidden_write.store(true, Ordering::Relaxed);
         }
         Some(next)
     }
 
-    /// The network after a server has sent messages or changed its state.
+    /// Adds the outgoing messages to the network, and removes the *dead* ones, which can never affect their receiver
+    /// again. Delivery does not remove a message, because it may arrive any number of times.
     fn network_after(
         &self,
         servers: &[SharedServer],
@@ -158,6 +168,7 @@ impl ClusterModel {
         network
     }
 
+    /// The next of the search's fixed list of requests. Its position in the list makes each write and read unique.
     fn next_request(&self, state: &ClusterState) -> Input<u64> {
         let number = state.used.requests;
         match &self.bound.requests[usize::from(number)] {
@@ -184,7 +195,7 @@ fn used_after(state: &ClusterState, action: Transition, before: &Node<u64>) -> B
     let mut used = state.used;
     match (action, before.role()) {
         (Transition::Timer(_), Role::Leader(_)) => used.heartbeats += 1,
-        // The delay of a two-stage election belongs to the timeout before it.
+        // In a two-stage election, a follower times out and then waits before it campaigns. That counts only once.
         (Transition::Timer(_), Role::Follower(follower)) if follower.waits_to_stand => {}
         (Transition::Timer(_), _) => used.timeouts += 1,
         (Transition::Compact(_), _) => used.compactions += 1,
@@ -192,6 +203,7 @@ fn used_after(state: &ClusterState, action: Transition, before: &Node<u64>) -> B
         (Transition::Crash { .. }, _) => used.crashes += 1,
         (Transition::Arrival(_) | Transition::Durable(_), _) => {}
     }
+    // Interchangeable servers take their first actions in ID order, so remember the highest ID that has acted.
     used.last_actor = used.last_actor.max(before.id().0);
     used
 }

@@ -1,9 +1,16 @@
 //! Explains why a student's cluster does not recover after the faults have ended.
 //!
-//! There is one entry point for each way of not recovering. Each builds an `Explanation` from facts (what the course's
-//! tests could see), observations (what else the run shows) and places (the lines of code involved). `conclude` then
-//! asks the detectors for a proven cause. Without one, the report names a `BlindSpot`: the kind of bug that the journal
-//! of writes to fields cannot show.
+//! There is one entry point for each way of not recovering: [`of_deadlock`], [`of_misplaced_write`], [`of_flood`], and
+//! [`explain`] for the general case. They draw on:
+//!
+//! - [`Stuck`]: the cluster's state when the run gave up waiting.
+//! - [`Stall`]: what the trace shows. That can be a broken Raft rule (`mistake`), a suspicious event that keeps
+//!   repeating (`evidence`), and a request and reply that keep repeating (`exchange`).
+//! - The run's *journal* of assignments to the student's fields. A [`Write`] is such an assignment, with its stack.
+//!
+//! The resulting [`Explanation`] has `facts` (what the course's tests could see), `observations` (what else the run
+//! shows) and `places` (the lines of code involved). Its conclusion is a proven cause if [`conclude`] finds one, or
+//! else a [`BlindSpot`]: a kind of bug that the journal cannot show, such as code that should have run (`Omissions`).
 
 use command_text::language::shown as localize;
 use command_text::stalls as texts;
@@ -25,7 +32,7 @@ use crate::solution::notes::Note;
 use crate::solution::place::Place;
 use crate::stall::{Exchange, Suspect};
 
-/// The newest writes may still be on their way, so an index may be this far behind without being stuck.
+/// The newest entries may still be in flight, so an index may be this far behind without being stuck.
 const ENTRIES_IN_FLIGHT: u8 = 2;
 
 pub(in crate::lab_judge) fn of_deadlock(inquiry: Inquiry<'_>, deadlock: &Deadlock<'_>) -> Explanation {
@@ -42,7 +49,8 @@ pub(in crate::lab_judge) fn of_deadlock(inquiry: Inquiry<'_>, deadlock: &Deadloc
     }
 }
 
-/// A cluster whose writes are applied at other indexes than `Start` has returned.
+/// Explains client commands that are applied at other indexes than the student's `Start` method returned for them.
+/// Points at the line where `Start` last changed the log.
 pub(in crate::lab_judge) fn of_misplaced_write(inquiry: Inquiry<'_>, note: &Note) -> Explanation {
     let run = inquiry.run;
     let append = run
@@ -65,7 +73,11 @@ fn is_in_start(inquiry: Inquiry<'_>, write: &Write) -> bool {
     frames.iter().any(|frame| frame.function() == "Start")
 }
 
-/// The facts and hints for a cluster that is `stuck`, or else repeats an exchange so fast that it floods the network.
+/// Explains a cluster that makes no progress. `stuck` is `None` if the run ended in a flood of messages instead of
+/// timing out. `broken` holds the trace's safety violations. The caller adds the headline.
+///
+/// Looks first for committed entries that are not applied, then for a committed entry that the leader has lost, and
+/// otherwise reports whatever keeps repeating.
 pub(in crate::lab_judge) fn explain(
     inquiry: Inquiry<'_>,
     stall: &Stall,
@@ -86,8 +98,9 @@ pub(in crate::lab_judge) fn explain(
     }
 }
 
-/// The hints for a server that never stops sending, when no exchange repeats.
+/// Explains a server that never stops sending by pointing at the line that sent its last request.
 pub(in crate::lab_judge) fn of_flood(inquiry: Inquiry<'_>, server: usize) -> Explanation {
+    // Only replies have `accepts`.
     let is_request = |flight: &&Flight| {
         flight.message.from.is_some_and(|id| usize::from(id.0) == server) && flight.message.accepts.is_none()
     };
@@ -99,6 +112,7 @@ pub(in crate::lab_judge) fn of_flood(inquiry: Inquiry<'_>, server: usize) -> Exp
     }
 }
 
+/// Lists the suspicious events, and points at the code behind the missing election or the repeating exchange.
 fn explain_from_evidence(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stuck>) -> Explanation {
     let mut places = Vec::new();
     if stuck.is_some_and(|stuck| !stuck.has_leader) {
@@ -136,6 +150,7 @@ fn describe_observations(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stu
 
     seen.sort();
     let mut observations = timed(&seen);
+    // If the timeouts do not seem random, add that all servers start at the same instant in this simulation.
     if stall.shows_only(Suspect::NotRandom).is_some() {
         observations += command_text::lab_verdict::simultaneous_start();
     }
@@ -160,13 +175,13 @@ fn exchange_places(inquiry: Inquiry<'_>, exchange: &Exchange) -> Vec<Place> {
     }
     places.push(inquiry.place_of_message(&exchange.request));
     for kind in [Field::Next, Field::Match] {
-        places.extend(progress_write(inquiry, &exchange.request, kind).map(Place::of_write));
+        places.extend(last_progress_write(inquiry, &exchange.request, kind).map(Place::of_write));
     }
     places
 }
 
 /// The last write, before a request was sent, to the sender's nextIndex or matchIndex for the receiver.
-fn progress_write<'a>(inquiry: Inquiry<'a>, request: &Flight, kind: Field) -> Option<&'a Write> {
+fn last_progress_write<'a>(inquiry: Inquiry<'a>, request: &Flight, kind: Field) -> Option<&'a Write> {
     let journal = &inquiry.run.journal;
     let sender = request.message.from?.0.into();
     let receiver = request.message.to?.0.into();
@@ -177,6 +192,7 @@ fn progress_write<'a>(inquiry: Inquiry<'a>, request: &Flight, kind: Field) -> Op
 /// Where a server last voted for itself, and where that goroutine has been waiting since.
 fn last_campaign_places(inquiry: Inquiry<'_>) -> Vec<Place> {
     let run = inquiry.run;
+    // A field's first value after a start is not a vote, even if it equals the server's ID.
     let is_own_vote =
         |write: &&Write| write.kind == Field::Vote && !write.is_first && write.new == run.journal.id(write.server);
     let Some(vote) = run.journal.all().iter().rfind(is_own_vote) else {
@@ -191,7 +207,8 @@ fn last_campaign_places(inquiry: Inquiry<'_>) -> Vec<Place> {
 /// The violation behind a follower that cannot catch up because it has committed an entry that the leader lacks. The
 /// follower is right to keep that entry, so the bug is whatever let the two logs diverge.
 fn find_lost_commit<'a>(inquiry: Inquiry<'_>, stall: &Stall, broken: &'a [Violation]) -> Option<&'a Violation> {
-    let KeptEntries { event, last } = kept_entries(inquiry, stall)?;
+    let DivergentEntries { event, last } = find_divergent_entries(inquiry, stall)?;
+    // The violation must have come first, and concern an index up to the last divergent one.
     let kinds = [Guarantee::LeaderCompleteness, Guarantee::StateMachineSafety];
     broken.iter().find(|violation| {
         kinds.contains(&violation.guarantee)
@@ -200,28 +217,29 @@ fn find_lost_commit<'a>(inquiry: Inquiry<'_>, stall: &Stall, broken: &'a [Violat
     })
 }
 
-struct KeptEntries {
-    /// The event that has made the follower suspect.
+/// Entries that a follower has committed, and keeps although they differ from the leader's.
+struct DivergentEntries {
+    /// The event at which the follower seemed to break a rule.
     event: u32,
-    /// The last of the wrong entries that the follower had committed by then.
+    /// The index of the last such entry that the follower had committed by then.
     last: u64,
 }
 
-/// `None` unless a follower is suspected of keeping wrong entries.
-fn kept_entries(inquiry: Inquiry<'_>, stall: &Stall) -> Option<KeptEntries> {
+/// Finds such entries in the stall's mistake, or else in a follower's acknowledgement of entries that do not match.
+fn find_divergent_entries(inquiry: Inquiry<'_>, stall: &Stall) -> Option<DivergentEntries> {
     if let Some(mistake) = &stall.mistake {
-        let Reach::Entries(reached) = &mistake.reach else {
+        let Reach::Entries(affected) = &mistake.reach else {
             return None;
         };
         let event = mistake.event;
-        let last = inquiry.state_before(event).commit?.min(*reached.end());
-        return Some(KeptEntries { event, last });
+        let last = inquiry.state_before(event).commit?.min(*affected.end());
+        return Some(DivergentEntries { event, last });
     }
 
     let event = stall.shows_only(Suspect::AcknowledgesTooMuch)?;
     // Acknowledging an entry beyond the commit index is a bug of its own.
     let acknowledged = inquiry.message_sent(event)?.message.index?;
-    (acknowledged <= inquiry.state_before(event).commit?).then_some(KeptEntries {
+    (acknowledged <= inquiry.state_before(event).commit?).then_some(DivergentEntries {
         event,
         last: acknowledged,
     })
