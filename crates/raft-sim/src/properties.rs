@@ -38,7 +38,7 @@ pub struct Properties {
     seen: [Option<EventId>; Property::COUNT],
 }
 
-/// A run of entries that one server applied before any other did. The run ends where the next one starts.
+/// A range of entries that one server applied before any other did. The range ends where the next one starts.
 #[derive(Clone, Copy, Debug)]
 struct FirstApplied {
     start: Index,
@@ -125,7 +125,7 @@ impl Properties {
             self.record_seen(Property::LeaderReplaced, event);
         }
 
-        let first_leader = self.first_leader(term, server);
+        let first_leader = self.record_leader(term, server);
         if first_leader != server {
             let facts = [
                 Fact::Leads {
@@ -167,7 +167,8 @@ impl Properties {
         is_lost.then_some((Property::LeaderCompleteness, facts))
     }
 
-    /// Durability is violated if the leader of a later term lacks an acknowledged write.
+    /// Durability is violated if the leader of a later term lacks an acknowledged write. `index` is the first
+    /// committed entry that the leader lacks.
     fn write_lost(&self, server: NodeId, leads_term: Term, index: Index) -> Option<Contradiction> {
         let write = self.acknowledged.filter(|write| write.index >= index)?;
         let in_term = self.first_applied_at(write.index)?.term;
@@ -223,8 +224,8 @@ impl Properties {
         self.record_seen(Property::SnapshotInstalled, event);
     }
 
-    /// The first leader of `term`. If the term has had no leader, records `server` as its leader.
-    fn first_leader(&mut self, term: Term, server: NodeId) -> NodeId {
+    /// Records `server` as the leader of `term`, unless the term already has one. Returns the term's first leader.
+    fn record_leader(&mut self, term: Term, server: NodeId) -> NodeId {
         match self.leaders.binary_search_by_key(&term, |&(term, _)| term) {
             Ok(position) => self.leaders[position].1,
             Err(position) => {
@@ -255,9 +256,9 @@ impl Properties {
         (in_term < leads_term).then_some((Property::LeaderCompleteness, facts))
     }
 
-    /// The run that covers `index`.
+    /// Which server first applied the entry at `index`, and in which term.
     fn first_applied_at(&self, index: Index) -> Option<&FirstApplied> {
-        let started = self.first_applied.partition_point(|run| run.start <= index);
+        let started = self.first_applied.partition_point(|range| range.start <= index);
         self.first_applied[..started].last()
     }
 
@@ -297,6 +298,7 @@ impl Properties {
     }
 
     /// Checks State Machine Safety, and also Leader Completeness for servers that are already leaders.
+    /// `servers[position]` has applied the entry.
     pub(crate) fn entry_applied(
         &mut self,
         servers: &[Server],
@@ -313,18 +315,7 @@ impl Properties {
         // If an entry has been applied at this index before, this one must be the same.
         if let Some(first_entry) = self.committed.get(index) {
             if first_entry != entry {
-                let first_server = self.first_applied_at(index).map_or(server, |run| run.server);
-                let fact = |server, term| Fact::Applied { server, index, term };
-                let applied = fact(server, entry.term);
-                found.push((
-                    Property::StateMachineSafety,
-                    [fact(first_server, first_entry.term), applied],
-                ));
-                if let Some(write) = self.acknowledged
-                    && write.index == index
-                {
-                    found.push((Property::Durability, [write.fact(), applied]));
-                }
+                self.report_conflicting_entry(server, index, first_entry.term, entry.term, found);
             }
             return;
         }
@@ -335,16 +326,7 @@ impl Properties {
             Payload::Configuration(_) => self.record_seen(Property::MembersChanged, event),
             Payload::NoOp => (),
         }
-        let appended = self.committed.append(entry.clone());
-        assert_eq!(appended, index, "servers apply their logs in order");
-        let run = self.first_applied_at(index);
-        if run.is_none_or(|run| run.server != server || run.term != term) {
-            self.first_applied.push(FirstApplied {
-                start: index,
-                server,
-                term,
-            });
-        }
+        self.record_committed(server, term, index, entry);
 
         // Leaders of later terms must already have it.
         for leader in servers.iter().filter_map(Server::node) {
@@ -352,6 +334,42 @@ impl Properties {
             if leads && leader.log().get(index) != Some(entry) {
                 found.extend(self.leader_incomplete(leader.id(), leader.current_term(), index, entry));
             }
+        }
+    }
+
+    /// Adds an entry that `server`, which is in `term`, is the first to apply.
+    fn record_committed(&mut self, server: NodeId, term: Term, index: Index, entry: &Entry<kv::Command>) {
+        let appended = self.committed.append(entry.clone());
+        assert_eq!(appended, index, "servers apply their logs in order");
+        let range = self.first_applied_at(index);
+        if range.is_none_or(|range| range.server != server || range.term != term) {
+            self.first_applied.push(FirstApplied {
+                start: index,
+                server,
+                term,
+            });
+        }
+    }
+
+    /// Reports that `server` has applied a second, different entry at `index`. This violates State Machine Safety, and
+    /// also Durability if the first entry is the last acknowledged write.
+    fn report_conflicting_entry(
+        &self,
+        server: NodeId,
+        index: Index,
+        first_term: Term,
+        second_term: Term,
+        found: &mut Vec<Contradiction>,
+    ) {
+        let first_server = self.first_applied_at(index).map_or(server, |range| range.server);
+        let applied = |server, term| Fact::Applied { server, index, term };
+        let first = applied(first_server, first_term);
+        let second = applied(server, second_term);
+        found.push((Property::StateMachineSafety, [first, second]));
+        if let Some(write) = self.acknowledged
+            && write.index == index
+        {
+            found.push((Property::Durability, [write.fact(), second]));
         }
     }
 }

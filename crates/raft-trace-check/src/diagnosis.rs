@@ -3,6 +3,9 @@
 //! There are two sources of evidence. The better one is a [`Mistake`]: an event in which a server visibly broke a rule,
 //! and whose [`Reach`] (the term or the entries that it can affect) includes the violation. Without one, the causes are
 //! inferred from the violation itself, and the bugs that would leave the same trace are listed.
+//!
+//! For example, suppose that a follower has needlessly removed entries 4 to 6. That mistake can explain a later leader
+//! without entry 5, but not one without entry 2.
 
 mod inferred;
 
@@ -36,6 +39,7 @@ pub struct Diagnosis {
 /// Explains one of `all` violations in a history. `names` has one name for each server.
 #[must_use]
 pub fn diagnose(history: &History, names: &[Rc<str>], violation: &Violation, all: &[Violation]) -> Diagnosis {
+    // A trace can ask for no hints. The diagnosis then shows the contradiction, but not what has caused it.
     if withholds_hints(history) {
         let steps = violation.contradiction.iter();
         return Diagnosis {
@@ -51,31 +55,44 @@ pub fn diagnose(history: &History, names: &[Rc<str>], violation: &Violation, all
     let root = root.unwrap_or(violation);
     let mistake = mistake_behind(history, names, root);
 
-    let mut steps = violation.steps();
-    if let Some(mistake) = &mistake {
-        // The mistake replaces what was inferred about the same event, and any count of servers.
-        let is_replaced = |step: &Step| step.event == mistake.event || matches!(step.fact, Fact::Counted { .. });
-        steps.retain(|step| violation.contradiction.contains(step) || !is_replaced(step));
-    }
-
-    let steps = steps.iter().map(|step| (step.event, sentence(history, names, step)));
-    let mut steps = steps.collect::<Vec<_>>();
-    let shows_mistake = mistake.is_some();
-    let causes = match mistake.clone() {
-        Some(mistake) => {
-            // The violation stays the last step.
-            let slot = steps.partition_point(|&(event, _)| event <= mistake.event && event < violation.event);
-            steps.insert(slot, (mistake.event, mistake.what));
-            mistake.causes
-        }
-        None => inferred_causes(history, if root.rule.is_some() { root } else { violation }),
+    let steps = describe_steps(history, names, violation, mistake.as_ref());
+    let causes = match &mistake {
+        Some(mistake) => mistake.causes.clone(),
+        // Prefer the root violation, provided that the checker has traced it to a rule.
+        None if root.rule.is_some() => inferred_causes(history, root),
+        None => inferred_causes(history, violation),
     };
     Diagnosis {
         steps,
         causes,
-        shows_mistake,
+        shows_mistake: mistake.is_some(),
         mistake,
     }
+}
+
+/// Describes the violation's steps and the mistake, oldest first. Each sentence comes with its event's index.
+fn describe_steps(
+    history: &History,
+    names: &[Rc<str>],
+    violation: &Violation,
+    mistake: Option<&Mistake>,
+) -> Vec<(u32, Text)> {
+    let describe = |step: &Step| (step.event, sentence(history, names, step));
+    let mut steps = violation.steps();
+    let Some(mistake) = mistake else {
+        return steps.iter().map(describe).collect();
+    };
+
+    // The mistake is direct evidence, so it replaces the steps that were only inferred about the same event, and those
+    // that count servers. The contradicting steps always stay.
+    let is_replaced = |step: &Step| step.event == mistake.event || matches!(step.fact, Fact::Counted { .. });
+    steps.retain(|step| violation.contradiction.contains(step) || !is_replaced(step));
+
+    // If the mistake and the violation share an event, the mistake comes first.
+    let mut sentences: Vec<_> = steps.iter().map(describe).collect();
+    let position = sentences.partition_point(|&(event, _)| event <= mistake.event && event < violation.event);
+    sentences.insert(position, (mistake.event, mistake.what.clone()));
+    sentences
 }
 
 /// The first mistake that can have led to the violation.
@@ -91,6 +108,7 @@ fn mistake_behind(history: &History, names: &[Rc<str>], violation: &Violation) -
 
 /// Whether the violation is within the mistake's reach. A program can have several bugs, and some do no harm in a run.
 fn is_within_reach(history: &History, mistake: &Mistake, violation: &Violation) -> bool {
+    // The term that has two leaders, or in which a server has voted twice.
     let contested_term = violation.contradiction.iter().find_map(|step| match step.fact {
         Fact::Elected { term } | Fact::Voted { term, .. } => Some(term),
         _ => None,
@@ -114,6 +132,7 @@ fn is_within_reach(history: &History, mistake: &Mistake, violation: &Violation) 
             // The two ranges of entries must overlap.
             indexes(violation).is_none_or(|range| range.start() <= reached.end() && reached.start() <= range.end())
         }
+        // Refusing votes can delay an election, but cannot violate safety.
         Reach::Refusals => false,
     }
 }

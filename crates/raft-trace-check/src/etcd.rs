@@ -1,7 +1,14 @@
 //! Reads a line that etcd's Raft library writes when it is built `with_tla`.
 //!
-//! Each line has a server's whole state, but only the length of its log. Right after a start, the library has not
-//! loaded its term and vote yet: the first `BecomeFollower` reports them, and counts as the start.
+//! Each line has an `event` object with a server's whole state, but only the length of its log:
+//!
+//! ```text
+//! {"name":"BecomeLeader","nid":"1","role":"StateLeader","state":{"term":2,"vote":"1","commit":3},"log":4,
+//!  "conf":[["1","2","3"],[]]}
+//! ```
+//!
+//! A starting server writes `InitState` and any number of `ApplyConfChange` events before it has loaded its term and
+//! vote. These are skipped. The `BecomeFollower` after them reports the real state, and counts as the start.
 
 use std::collections::BTreeMap;
 
@@ -16,6 +23,7 @@ pub(crate) struct EtcdReader {
     last: BTreeMap<ServerId, Status>,
 }
 
+/// A server's state according to one line.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Status {
     /// Whether the server has started but has not loaded its term and vote yet.
@@ -24,19 +32,21 @@ struct Status {
     term: u64,
     vote: String,
     commit: u64,
-    /// The log's last index.
-    log: u64,
+    last_index: u64,
     members: Members,
 }
 
 /// An event's fields, under etcd's names. Nested values are still JSON text.
 #[derive(Default)]
 struct EtcdFields<'a> {
+    /// What has happened, such as `BecomeLeader`.
     name: String,
     /// The server's ID.
     nid: Option<String>,
+    /// An object with the term, the vote and the commit index.
     state: &'a [u8],
     role: String,
+    /// The log's last index.
     log: u64,
     /// Two lists of servers: the voters, and the old voters of a joint configuration.
     conf: &'a [u8],
@@ -91,6 +101,7 @@ fn add_changes(
     current: &Status,
     statements: &mut Statements,
 ) -> Result<(), Malformed> {
+    // A role and a vote belong to a term, so a new term states both again.
     let has_new_term = last.is_none_or(|last| last.term != current.term);
     if has_new_term || last.is_none_or(|last| last.role != current.role) {
         statements.facts.push(Claim::Role(current.role));
@@ -100,13 +111,15 @@ fn add_changes(
     }
     if has_new_term || last.is_none_or(|last| last.vote != current.vote) {
         // The library numbers servers from 1, so 0 means no vote.
-        let vote = Some(&current.vote).filter(|vote| *vote != "0");
-        let vote = vote.and_then(|name| statements.server(name));
+        let vote = match current.vote.as_str() {
+            "0" => None,
+            name => statements.server(name),
+        };
         statements.facts.push(Claim::Vote(vote));
     }
 
-    let has_new_log = last.is_none_or(|last| last.log != current.log);
-    let length_fact = has_new_log.then_some(Claim::LastIndex(current.log));
+    let has_new_log = last.is_none_or(|last| last.last_index != current.last_index);
+    let length_fact = has_new_log.then_some(Claim::LastIndex(current.last_index));
     add_message_and_length(fields, length_fact, statements)?;
 
     if last.is_none_or(|last| last.commit != current.commit) {
@@ -127,11 +140,6 @@ fn add_message_and_length(
 ) -> Result<(), Malformed> {
     if let Some(text) = fields.msg {
         let message = read_message(text, statements)?;
-        let fact = if fields.name.starts_with("Send") {
-            Claim::Sent
-        } else {
-            Claim::Received
-        };
         // A leader appends entries before it sends them, so the log's length comes first. A follower's
         // acknowledgement explains its new length, so there the message comes first.
         if message.kind != MessageKind::AppendEntriesReply {
@@ -140,7 +148,13 @@ fn add_message_and_length(
         // Servers also send replies to themselves, which never cross the network.
         if message.from != message.to {
             let message = statements.message(message, None, None);
-            statements.facts.push(fact(message));
+            let is_sent = fields.name.starts_with("Send");
+            let fact = if is_sent {
+                Claim::Sent(message)
+            } else {
+                Claim::Received(message)
+            };
+            statements.facts.push(fact);
         }
     }
     statements.facts.extend(length_fact);
@@ -172,7 +186,7 @@ fn read_status(fields: &EtcdFields<'_>, statements: &mut Statements) -> Result<S
     };
     let mut status = Status {
         role,
-        log: fields.log,
+        last_index: fields.log,
         ..Status::default()
     };
     json::fields(fields.state, |key, value| match key {
@@ -196,12 +210,12 @@ fn read_status(fields: &EtcdFields<'_>, statements: &mut Statements) -> Result<S
 fn read_message(text: &[u8], statements: &mut Statements) -> Result<Message, Malformed> {
     let mut message = Message::default();
     // Heartbeats, heartbeat replies and votes refer to no entry, but still have the fields, set to zero.
-    let mut names_entry = true;
+    let mut refers_to_entry = true;
     let mut entries = 0;
     json::fields(text, |key, value| match key {
         "type" => {
             let name = value.as_name().unwrap_or_default();
-            names_entry = !matches!(
+            refers_to_entry = !matches!(
                 name,
                 "MsgHeartbeat" | "MsgHeartbeatResp" | "MsgVoteResp" | "MsgPreVoteResp"
             );
@@ -231,7 +245,7 @@ fn read_message(text: &[u8], statements: &mut Statements) -> Result<Message, Mal
             message.entries = u32::try_from(entries).unwrap_or(u32::MAX);
         }
     }
-    if !names_entry {
+    if !refers_to_entry {
         message.index = None;
         message.index_term = None;
     }

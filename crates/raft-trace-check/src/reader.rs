@@ -2,6 +2,12 @@
 //!
 //! A [`Reader`] takes bytes in pieces of any size, and parses the lines into *statements*: the facts that they state. A
 //! [`Loading`] then builds a history for each *run*, which is the life of one cluster.
+//!
+//! In the reader, each part passes its output to the next one through a callback:
+//!
+//! ```text
+//! bytes -> Decoder -> text -> Lines -> lines -> Objects -> Statements
+//! ```
 
 use playground_text::Text;
 
@@ -80,13 +86,14 @@ impl Reader {
 
     /// Reads the next bytes of the file.
     pub fn push(&mut self, bytes: &[u8]) {
-        if self.too_large.is_none() {
-            let mut read = |text: &[u8], line| self.objects.push(text, line);
-            self.too_large = self
-                .decoder
-                .push(bytes, &mut |text| self.lines.push(text, &mut read))
-                .err();
+        if self.too_large.is_some() {
+            return;
         }
+        let mut parse_line = |text: &[u8], line| self.objects.push(text, line);
+        let decoded = self
+            .decoder
+            .push(bytes, &mut |text| self.lines.push(text, &mut parse_line));
+        self.too_large = decoded.err();
     }
 
     /// The limit that the bytes so far exceed.
@@ -122,30 +129,15 @@ impl Reader {
             return Err(limit);
         }
 
-        // Flush the decoder and the last line.
-        let mut read = |text: &[u8], line| self.objects.push(text, line);
-        let problem = self.decoder.finish(&mut |text| self.lines.push(text, &mut read))?;
-        self.lines.finish(&mut read)?;
-        if let Some(problem) = problem {
-            self.objects.skip(problem, self.lines.count.max(1));
-        }
-
-        if let Some(line) = order::first_reversed_line(&self.objects.statements) {
-            // Reversing the records would not help: run markers and etcd's lines were interpreted using the lines
-            // before them.
-            self.objects.skip(Problem::NewestFirst, line);
-            self.objects.statements = Statements::default();
-        }
-
+        self.flush()?;
+        self.reject_reversed_file();
         self.objects.statements.shrink_to_fit();
+        let other_log = self.recognized_other_log();
         let statements = self.objects.statements;
         let mut skipped = self.objects.skipped;
 
-        // A file without events may be another well-known kind of log.
-        let is_backwards = skipped.iter().any(|lines| lines.problem == Problem::NewestFirst);
-        let has_events = !statements.records.is_empty() || is_backwards;
-        let other_log = if has_events { None } else { self.objects.other_log };
-        // Advice on fields and syntax would mislead. Only 6.5840 output can have a faulty trace mixed into it.
+        // Advice on our fields and syntax would mislead someone who has opened another kind of log. The exception is
+        // the test output of MIT's course 6.5840, which can have a faulty trace mixed into it.
         if other_log.is_some_and(|log| log != OtherLog::Course) {
             skipped.retain(|lines| lines.problem == Problem::NotJson);
         }
@@ -167,6 +159,39 @@ impl Reader {
             limits: self.limits,
             ..Loading::empty()
         })
+    }
+
+    /// Parses the text that is still buffered, such as a last line without a line break.
+    fn flush(&mut self) -> Result<(), TooLarge> {
+        let mut parse_line = |text: &[u8], line| self.objects.push(text, line);
+        let problem = self
+            .decoder
+            .finish(&mut |text| self.lines.push(text, &mut parse_line))?;
+        self.lines.finish(&mut parse_line)?;
+        if let Some(problem) = problem {
+            self.objects.skip(problem, self.lines.count.max(1));
+        }
+        Ok(())
+    }
+
+    /// Discards all statements and reports a problem if the file lists its newest line first. Reversing the statements
+    /// would not help, because run markers and etcd's lines were interpreted using the lines before them.
+    fn reject_reversed_file(&mut self) {
+        if let Some(line) = order::first_reversed_line(&self.objects.statements) {
+            self.objects.skip(Problem::NewestFirst, line);
+            self.objects.statements = Statements::default();
+        }
+    }
+
+    /// The well-known kind of log that the file resembles, unless the file is a trace.
+    fn recognized_other_log(&self) -> Option<OtherLog> {
+        let objects = &self.objects;
+        let is_reversed_trace = objects
+            .skipped
+            .iter()
+            .any(|lines| lines.problem == Problem::NewestFirst);
+        let is_trace = !objects.statements.records.is_empty() || is_reversed_trace;
+        if is_trace { None } else { objects.other_log }
     }
 }
 
@@ -212,32 +237,45 @@ impl Loading {
 
     /// Builds the next events, up to `events` of them. Returns whether there are more.
     pub fn advance(&mut self, events: usize) -> bool {
-        if let Some((_, builder)) = &mut self.current {
-            let before = builder.events_added();
-            let bytes_max = self.limits.memory_bytes;
-            let has_more = match builder.advance(&self.statements, events, bytes_max - self.built_bytes) {
-                Ok(has_more) => has_more,
-                Err(line) => {
-                    *self = Loading::refused(TooLarge::Memory { line, bytes_max });
-                    return false;
-                }
-            };
-            self.events_built += builder.events_added() - before;
-            if !has_more && let Some((run, builder)) = self.current.take() {
-                let history = builder.finish();
-                self.built_bytes += history.memory_bytes();
-                self.trace.runs.push(Run { history, ..run });
-            }
-        } else if let Some(lines) = self.unbuilt_runs.pop() {
-            let order = order::order(&self.statements, &lines.records);
-            let run = Run {
-                name: lines.name,
-                guessed_at: lines.guessed_at,
-                history: History::default(),
-            };
-            self.current = Some((run, Builder::new(&self.statements, order, lines.killed_instance_line)));
+        if self.current.is_none() {
+            self.begin_next_run();
+        } else if let Err(limit) = self.continue_run(events) {
+            *self = Loading::refused(limit);
+            return false;
         }
         self.current.is_some() || !self.unbuilt_runs.is_empty()
+    }
+
+    /// Puts the next run's lines in order, and makes it the current run.
+    fn begin_next_run(&mut self) {
+        let Some(lines) = self.unbuilt_runs.pop() else { return };
+        let order = order::order(&self.statements, &lines.records);
+        let run = Run {
+            name: lines.name,
+            guessed_at: lines.guessed_at,
+            history: History::default(),
+        };
+        self.current = Some((run, Builder::new(&self.statements, order, lines.killed_instance_line)));
+    }
+
+    /// Adds up to `events` events to the current run, and moves the run to the trace once it is complete.
+    fn continue_run(&mut self, events: usize) -> Result<(), TooLarge> {
+        let Some((_, builder)) = &mut self.current else {
+            return Ok(());
+        };
+        let events_before = builder.events_added();
+        let bytes_max = self.limits.memory_bytes;
+        let has_more = builder
+            .advance(&self.statements, events, bytes_max - self.built_bytes)
+            .map_err(|line| TooLarge::Memory { line, bytes_max })?;
+        self.events_built += builder.events_added() - events_before;
+
+        if !has_more && let Some((run, builder)) = self.current.take() {
+            let history = builder.finish();
+            self.built_bytes += history.memory_bytes();
+            self.trace.runs.push(Run { history, ..run });
+        }
+        Ok(())
     }
 
     /// How many events are done, and how many there are.

@@ -1,8 +1,11 @@
-//! What a trace's lines state, before any inference. Both the native format and etcd's are read into these types.
+//! The parsed lines of a trace file, before any inference. Both our own format and etcd's are read into these types.
 //!
-//! A reader pushes a line's [`Claim`]s onto `facts`, and then calls `end_record`, which closes them into a [`Record`].
-//! A claim refers to larger data by its index in a table. `server` and the `intern_` methods add a value to its table
-//! unless it is already there, and return its index. `add_cut` and `message` always add one.
+//! Each line becomes one [`Record`], with a [`Claim`] for each fact that it states. For example,
+//! `{"t":1,"server":"S1","term":2,"log":[1,2]}` has the claims `Term(2)` and `Log(0)`, where 0 is an index in `logs`.
+//! A parser pushes a line's claims onto `facts`, and then calls `end_record`.
+//!
+//! A file can have millions of lines, so [`Statements`] keeps everything in flat tables that refer to each other by
+//! index. `server` and the `intern_` methods store each distinct value once. `add_cut` and `message` always add a row.
 
 use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -39,7 +42,9 @@ pub(crate) enum Claim {
     Log(u32),
     /// Only the length of the log.
     LastIndex(u64),
+    /// The last log index that the server's snapshot covers.
     Snapshot(u64),
+    /// An index in [`Statements::members`].
     Members(u32),
     /// An index in [`Statements::cuts`].
     Cut(u32),
@@ -47,12 +52,13 @@ pub(crate) enum Claim {
     Sent(u32),
     Received(u32),
     Lost(u32),
-    /// Indexes in [`Statements::notes`].
+    /// An event in free text, such as "write 8", as an index in [`Statements::notes`].
     Noted(u32),
+    /// The line's `source` field, as an index in [`Statements::notes`].
     Source(u32),
 }
 
-/// The log after an index, or the entries of a message.
+/// Consecutive entries that a line lists, from a server's log or from a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct StatedEntries {
     /// The index before the first entry.
@@ -104,13 +110,15 @@ pub(crate) struct Statements {
     pub(crate) notes: Vec<String>,
     /// Whether etcd's library wrote the lines.
     pub(crate) is_etcd: bool,
+
+    // The `_ids` maps find the index of a value that is already in its table.
     server_ids: HashMap<String, ServerId>,
     entry_ids: HashMap<Entry, EntryId>,
-    /// A cache of recent entries without content, the only kind in most traces.
+    /// The terms and IDs of recent entries without a value. Most traces list only terms, and this saves hashing them.
     recent_entries: Vec<(u64, EntryId)>,
     member_ids: HashMap<Members, u32>,
     note_ids: HashMap<String, u32>,
-    /// The memory of the texts and lists that the tables own.
+    /// The heap memory of the texts and lists in the tables. An interned value counts twice, because it is also a key.
     owned_bytes: usize,
 }
 
@@ -129,7 +137,7 @@ impl Statements {
             + self.owned_bytes
     }
 
-    /// Frees the room that the tables have reserved, before the histories need it.
+    /// Frees the tables' spare capacity, because building the runs' histories needs more memory next.
     pub(crate) fn shrink_to_fit(&mut self) {
         self.records.shrink_to_fit();
         self.facts.shrink_to_fit();
@@ -138,6 +146,7 @@ impl Statements {
         self.messages.shrink_to_fit();
     }
 
+    /// Adds a record that owns all facts that were pushed since the previous record.
     pub(crate) fn end_record(&mut self, at_ns: i64, line: u32, server: ServerId) {
         self.records.push(Record {
             at_ns,
@@ -181,7 +190,7 @@ impl Statements {
         self.entries[entry.0 as usize].term
     }
 
-    /// A placeholder for an unreadable entry, so that later entries keep their indexes.
+    /// Adds a placeholder for an unreadable entry, so that later entries keep their indexes.
     pub(crate) fn unknown_entry(&mut self) -> EntryId {
         self.entries.push(Entry {
             term: None,
@@ -204,6 +213,7 @@ impl Statements {
         Some(id)
     }
 
+    /// Returns the ID for an entry, adding it if it is new. `value` is empty if the trace gives only the term.
     pub(crate) fn intern_entry(&mut self, term: u64, value: &str) -> EntryId {
         if value.is_empty()
             && let Some(&(_, id)) = self.recent_entries.iter().find(|(known, _)| *known == term)
@@ -214,9 +224,9 @@ impl Statements {
             term: Some(term),
             value: value.into(),
         };
-        let next = EntryId(self.entries.len() as u32);
-        let id = *self.entry_ids.entry(entry.clone()).or_insert(next);
-        if id == next {
+        let new_id = EntryId(self.entries.len() as u32);
+        let id = *self.entry_ids.entry(entry.clone()).or_insert(new_id);
+        if id == new_id {
             self.owned_bytes += 2 * value.len();
             self.entries.push(entry);
         }
@@ -228,9 +238,9 @@ impl Statements {
     }
 
     pub(crate) fn intern_members(&mut self, members: Members) -> u32 {
-        let next = self.members.len() as u32;
-        let id = *self.member_ids.entry(members.clone()).or_insert(next);
-        if id == next {
+        let new_id = self.members.len() as u32;
+        let id = *self.member_ids.entry(members.clone()).or_insert(new_id);
+        if id == new_id {
             self.owned_bytes += 2 * (size_of_val(&*members.voters) + size_of_val(&*members.old_voters));
             self.members.push(members);
         }

@@ -1,4 +1,8 @@
 //! Tests that the liveness checker accepts what Raft allows and reports what it forbids.
+//!
+//! The checker looks for a *group*: a majority of servers that run and reach each other. It then expects commits
+//! (`expects_commits`). Once the group follows one leader (`leadership.is_led`), it also forbids election timeouts.
+//! Tests assert these flags to show that the checker has not passed a run merely because it expected nothing.
 
 use raft_core::{Change, Reason, Rule, Rules};
 use raft_sim::{ClientId, Command, Config, EventId, EventKind};
@@ -7,8 +11,8 @@ use super::*;
 
 const MS: u64 = 1_000;
 
-/// Runs a cluster in which server 1 campaigns first, carries out these commands at these milliseconds, and checks
-/// twenty seconds.
+/// Runs a cluster in which server 1 campaigns first, for twenty seconds or until the first outage. Each command comes
+/// with its time in milliseconds.
 fn check_cluster(config: Config, commands: &[(u64, Command)]) -> (Result<(), Outage>, LivenessChecker, World) {
     let mut world = World::new(config, 1);
     let mut checker = LivenessChecker::default();
@@ -31,7 +35,7 @@ fn cluster_of(servers: u64) -> Config {
     }
 }
 
-/// Cuts the links from these servers to another one.
+/// Commands that keep `to` from hearing the `others`, from the start. It can still send to them.
 fn cut_links_to(to: NodeId, others: &[u64]) -> Vec<(u64, Command)> {
     let cut = |&from: &u64| (0, Command::Cut { from: NodeId(from), to });
     others.iter().map(cut).collect()
@@ -48,31 +52,37 @@ fn deaf_candidate_does_not_block_commits() {
     }
 }
 
-#[test]
-fn a_removed_server_does_not_disturb_the_others() {
-    let change = |ms, change| (ms, Command::ChangeMembers { change });
-    let write = |ms: u64| (ms, Command::put(ClientId(1), "x", ms.to_string()));
-    let three = Configuration::new([1, 2, 3].map(NodeId));
-    for (config, commands) in [
-        (cluster_of(3), vec![change(1_000, Change::Remove(NodeId(3)))]),
-        (cluster_of(9), vec![change(1_000, Change::Replace(three))]),
-        (
-            cluster_of(5),
-            vec![
-                write(990),
-                change(1_000, Change::Remove(NodeId(3))),
-                write(1_001),
-                write(1_100),
-            ],
-        ),
-    ] {
-        let (verdict, checker, world) = check_cluster(config, &commands);
-        assert_eq!(verdict, Ok(()));
-        assert!(checker.leadership.is_led);
-        assert_eq!(world.leader(), Some(NodeId(1)));
-    }
+/// Asserts that the commands cause no outage, and that server 1 remains the leader.
+#[track_caller]
+fn assert_leader_stays(config: Config, commands: &[(u64, Command)]) {
+    let (verdict, checker, world) = check_cluster(config, commands);
+    assert_eq!(verdict, Ok(()));
+    assert!(checker.leadership.is_led);
+    assert_eq!(world.leader(), Some(NodeId(1)));
 }
 
+#[test]
+fn a_removed_server_does_not_disturb_the_others() {
+    let change = Change::Remove(NodeId(3));
+    assert_leader_stays(cluster_of(3), &[(1_000, Command::ChangeMembers { change })]);
+}
+
+#[test]
+fn a_removed_majority_does_not_disturb_the_others() {
+    let change = Change::Replace(Configuration::new([1, 2, 3].map(NodeId)));
+    assert_leader_stays(cluster_of(9), &[(1_000, Command::ChangeMembers { change })]);
+}
+
+#[test]
+fn a_server_removed_between_writes_does_not_disturb_the_others() {
+    let write_at = |ms: u64| (ms, Command::put(ClientId(1), "x", ms.to_string()));
+    let change = Change::Remove(NodeId(3));
+    let removal = (1_000, Command::ChangeMembers { change });
+    let commands = [write_at(990), removal, write_at(1_001), write_at(1_100)];
+    assert_leader_stays(cluster_of(5), &commands);
+}
+
+/// After all timeouts have grown tenfold, the checker must still expect the leader to stay.
 #[test]
 fn changing_the_timeouts_does_not_excuse_a_new_election() {
     let mut world = World::new(cluster_of(3), 1);
@@ -104,7 +114,8 @@ fn transfer_during_membership_change_has_no_timeout() {
     }
 }
 
-/// Without the rule, each request of the server that receives nothing restarts the timers of all others.
+/// Server 3 hears nothing and keeps campaigning. Without `KeepTimerOnDeniedVote`, each of its vote requests restarts
+/// the other servers' election timers.
 #[test]
 fn a_cluster_that_commits_nothing_is_reported() {
     let mut config = cluster_of(3);
@@ -113,7 +124,8 @@ fn a_cluster_that_commits_nothing_is_reported() {
     let mut commands = cut_links_to(NodeId(3), &[1, 2]);
     commands.push((1_000, Command::put(ClientId(1), "x", "1")));
 
-    assert_eq!(check_cluster(config, &commands).0, Err(Outage::NothingCommitted));
+    let (verdict, ..) = check_cluster(config, &commands);
+    assert_eq!(verdict, Err(Outage::NothingCommitted));
 }
 
 #[test]
@@ -141,7 +153,7 @@ fn a_needless_timeout_is_reported() {
 fn a_group_has_a_majority_if_there_is_one() {
     let mut world = World::new(cluster_of(5), 1);
     let all = Configuration::new((1..=5).map(NodeId));
-    // Servers 4 and 5 receive from some of the others, and 3 does not receive from 4.
+    // This leaves three sets that are connected in both directions: {1, 2, 3}, {2, 4} and {3, 5}.
     for (from, to) in [(1, 4), (1, 5), (2, 5), (4, 3), (5, 4)].map(|(from, to)| (NodeId(from), NodeId(to))) {
         world.command(&Command::Cut { from, to }, &mut ());
     }

@@ -3,12 +3,15 @@
 //! The explanations work back from the violation, mostly through the votes of its term (an [`Election`]). Each returns
 //! the steps that led to the violation, and the rule that was most likely broken.
 //!
+//! A [`Step`] is a fact about one server in one event, such as "S2 voted for S1 in term 3". Events are identified by
+//! their index in the history. `history.state(event)` is the cluster's state just before an event.
+//!
 //! A term that the trace does not report is `None`, which compares as lower than any known term.
 
 use raft_core::Rule;
 
 use super::{CauseChain, is_silent, last_restart, voters};
-use crate::history::{Change, Flight, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
+use crate::history::{Change, History, Message, MessageKind, Role, ServerId, State, Vote};
 use crate::quorum::is_majority;
 use crate::violation::{Fact, Step};
 
@@ -53,7 +56,8 @@ pub(super) fn explain_double_vote(history: &History, first: &Step, second: &Step
     let Fact::Voted { term, candidate } = first.fact else {
         return CauseChain::default();
     };
-    // A restart after which the server still knows its vote is not to blame.
+    // A restart after which the server still knows its vote is not to blame. That can be seen only if the trace
+    // reports votes at each start (`restates_votes`).
     let remembers_vote = Fact::Restarted {
         term: Some(term),
         vote: Vote::For(candidate),
@@ -94,6 +98,7 @@ pub(super) fn explain_incomplete_leader(history: &History, lacks: &Step, holders
         return cause;
     }
 
+    // If the voters are the same, the electing majority includes a holder. That server's vote is the suspect.
     let is_from_holder = |vote: &&Step| vote.server != lacks.server && holders.contains(&vote.server);
     if let Some(vote) = election.for_candidate(lacks.server).find(is_from_holder) {
         let candidacy = election.candidacy(lacks.server).unwrap_or(lacks.event);
@@ -122,6 +127,7 @@ fn election_event(history: &History, lacks: &Step, term: u64) -> Option<u32> {
 fn rule_broken_by_voter(history: &History, vote: &Step, term: u64, candidate_end: &LogEnd) -> Rule {
     let voter_end = LogEnd::of(history, &history.state(vote.event as usize), vote.server);
     if voter_end > *candidate_end {
+        // The voter should have refused. It has either compared only the logs' lengths, or not compared them at all.
         let wins_by_length_only = voter_end.term > candidate_end.term && voter_end.index <= candidate_end.index;
         if wins_by_length_only && !votes_for_shorter_log(history) {
             return Rule::CompareTermFirst;
@@ -179,20 +185,26 @@ fn rule_broken_by_counting(
     leader: &Step,
     voter_count: usize,
 ) -> Rule {
-    let grants = || {
-        let received = history.messages().iter().filter(|flight| {
-            flight.arrived && flight.ended <= leader.event && flight.message.to == Some(leader.server)
-        });
-        received.filter(|flight| is_grant(&flight.message))
-    };
-    let grants_in_term = grants().filter(|flight| flight.message.term == Some(term)).count();
     let candidacy = election.candidacy(leader.server);
-    let is_late =
-        |flight: &Flight| flight.message.term < Some(term) && candidacy.is_none_or(|start| flight.ended >= start);
+    let mut grants_in_term = 0;
+    let mut has_stale_grant = false;
+    for flight in history.messages() {
+        let reply = &flight.message;
+        let has_reached_leader = flight.arrived && flight.ended <= leader.event && reply.to == Some(leader.server);
+        if !has_reached_leader || !is_grant(reply) {
+            continue;
+        }
+        let is_during_campaign = candidacy.is_none_or(|start| flight.ended >= start);
+        if reply.term == Some(term) {
+            grants_in_term += 1;
+        } else if reply.term < Some(term) && is_during_campaign {
+            has_stale_grant = true;
+        }
+    }
 
     if is_majority(grants_in_term + 1, voter_count) {
         Rule::DistinctVotes
-    } else if grants().any(is_late) {
+    } else if has_stale_grant {
         Rule::MatchVoteTerm
     } else {
         Rule::Majority
@@ -314,16 +326,23 @@ fn votes_for_shorter_log(history: &History) -> bool {
     let mut state = history.state(0);
     while state.advance(history) {
         let event = state.position() - 1;
-        let voter = state.server(history.events()[event].server);
-        let last_term = |server: &Server| history.entry(server.log.get(server.log.last_index())?).term;
+        let voter_id = history.events()[event].server;
+        let voter = state.server(voter_id);
+        let Vote::For(candidate_id) = voter.vote else { continue };
+        // In a new term, a vote for the same candidate is a new vote too.
         let is_new_vote = |change: &Change| matches!(change, Change::Vote(_) | Change::Term(_));
-        if let Vote::For(id) = voter.vote
-            && history.changes(event).iter().any(is_new_vote)
-            && let candidate = state.server(id)
-            && (candidate.role, candidate.term) == (Role::Candidate, voter.term)
-            && candidate.log.last_index() < voter.log.last_index()
-            && last_term(candidate) <= last_term(voter)
-        {
+        if !history.changes(event).iter().any(is_new_vote) {
+            continue;
+        }
+
+        // The candidate's log may have changed if its campaign is already over.
+        let candidate = state.server(candidate_id);
+        if candidate.role != Role::Candidate || candidate.term != voter.term {
+            continue;
+        }
+        let candidate_end = LogEnd::of(history, &state, candidate_id);
+        let voter_end = LogEnd::of(history, &state, voter_id);
+        if candidate_end.index < voter_end.index && candidate_end.term <= voter_end.term {
             return true;
         }
     }

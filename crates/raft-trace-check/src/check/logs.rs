@@ -3,6 +3,9 @@
 //! The checker builds one reference log, `committed`, from the entry that was first committed at each index. Every
 //! later commit must agree with it, and every later leader must contain it. So that logs are not compared again after
 //! each event, a server's `matches_up_to` records how far its log is known to equal the reference.
+//!
+//! A violation is reported as the [`Step`]s that contradict each other, such as "S1 committed entry 5" and "S2 leads
+//! without entry 5". An `event` is an index in the history, and `id` is the server on which that event happened.
 
 use super::{Before, Checker, step};
 use crate::history::{Change, History, Role, ServerId};
@@ -44,23 +47,36 @@ impl Checker {
         self.record_mut(id).matches_up_to = matches_up_to;
     }
 
-    /// Reports a leader that lacks a committed entry, unless the entry was committed in a later term.
+    /// Reports a leader that lacks the entry at `index`, if that entry is known to be committed in an earlier term.
     fn report_incomplete(&mut self, event: u32, leader: ServerId, index: u64) {
-        // Find the step that first committed the range around `index`, and make it name this entry.
-        let after = self.first_committed.partition_point(|(from, _)| *from <= index);
-        let Some(&(_, mut first)) = after.checked_sub(1).and_then(|slot| self.first_committed.get(slot)) else {
+        let Some(first_commit) = self.first_commit_of(index) else {
             return;
         };
-        let (Fact::Committed { in_term, .. }, Some(entry)) = (first.fact, self.committed_at(index)) else {
-            return;
-        };
-        first.fact = Fact::Committed { index, entry, in_term };
-        if in_term.is_some() && in_term < self.state.server(leader).term {
+        if let Fact::Committed {
+            in_term: Some(commit_term),
+            ..
+        } = first_commit.fact
+            && self.state.server(leader).term.is_some_and(|term| commit_term < term)
+        {
             let lacks = step(event, leader, Fact::Lacks { index });
-            self.report_violation(Guarantee::LeaderCompleteness, event, vec![first, lacks]);
+            self.report_violation(Guarantee::LeaderCompleteness, event, vec![first_commit, lacks]);
         }
     }
 
+    /// The step in which the entry at `index` was first committed, or `None` if it is not in the reference log.
+    ///
+    /// If one event commits entries 4 to 6, only the step for entry 4 is stored. The other two are derived from it.
+    fn first_commit_of(&self, index: u64) -> Option<Step> {
+        let entry = self.committed_at(index)?;
+        let next_range = self.first_committed.partition_point(|(start, _)| *start <= index);
+        let &(_, mut commit) = self.first_committed[..next_range].last()?;
+        if let Fact::Committed { in_term, .. } = commit.fact {
+            commit.fact = Fact::Committed { index, entry, in_term };
+        }
+        Some(commit)
+    }
+
+    /// The reference log's entry at `index`. That log begins after `committed_base`.
     fn committed_at(&self, index: u64) -> Option<EntryId> {
         let slot = index.checked_sub(self.committed_base + 1)?;
         self.committed.get(usize::try_from(slot).ok()?).copied()
@@ -84,6 +100,8 @@ impl Checker {
                 }
                 _ => continue,
             };
+
+            // The entries after the index `keeps` are new, so they must be compared again.
             let record = self.record_mut(id);
             record.has_log = true;
             record.matches_up_to = record.matches_up_to.min(log_change.keeps);
@@ -122,6 +140,7 @@ impl Checker {
             }
             for (index, mine) in log.iter_from(first.max(other.log.base() + 1)) {
                 let Some(theirs) = other.log.get(index) else { break };
+                // Log Matching only covers entries that are known to have the same term.
                 if term_of(mine).is_none() || term_of(mine) != term_of(theirs) {
                     continue;
                 }
@@ -158,9 +177,10 @@ impl Checker {
             let committed = step(event, id, Fact::Committed { index, entry, in_term });
             match self.committed_at(index) {
                 Some(earlier) if history.are_same(earlier, entry) => self.extend_match(id, index),
-                Some(earlier) => self.report_different_commit(index, earlier, committed),
+                Some(_) => self.report_different_commit(index, committed),
                 // A snapshot has replaced the entry, and the trace does not say what it was.
                 None if index <= self.committed_base => (),
+                // No server has committed this index before.
                 None => {
                     self.add_committed(index, committed, entry);
                     self.extend_match(id, index);
@@ -172,15 +192,11 @@ impl Checker {
         record.applied = record.applied.max(last);
     }
 
-    /// Reports that the step `second` commits another entry at an index where `entry` was committed first.
-    fn report_different_commit(&mut self, index: u64, entry: EntryId, second: Step) {
-        let after = self.first_committed.partition_point(|(from, _)| *from <= index);
-        let (_, mut first) = self.first_committed[after.saturating_sub(1)];
-        // The stored step names only the first entry of the range that was committed together.
-        if let Fact::Committed { in_term, .. } = first.fact {
-            first.fact = Fact::Committed { index, entry, in_term };
+    /// Reports that the step `second` commits an entry that differs from the reference log's entry at `index`.
+    fn report_different_commit(&mut self, index: u64, second: Step) {
+        if let Some(first) = self.first_commit_of(index) {
+            self.report_violation(Guarantee::StateMachineSafety, second.event, vec![first, second]);
         }
-        self.report_violation(Guarantee::StateMachineSafety, second.event, vec![first, second]);
     }
 
     /// Notes that the server's entry at `index` is the committed one, if all entries before it are known to match.
@@ -193,7 +209,7 @@ impl Checker {
     }
 
     /// Appends an entry to the reference log. Entries that are committed in the same event share one step.
-    fn add_committed(&mut self, index: u64, by: Step, entry: EntryId) {
+    fn add_committed(&mut self, index: u64, commit: Step, entry: EntryId) {
         if index > self.committed_base + self.committed.len() as u64 + 1 {
             // The entries in the gap were compacted before the trace showed their commit, so start over after them.
             self.committed.clear();
@@ -202,8 +218,8 @@ impl Checker {
         }
         self.committed.push(entry);
         let last = self.first_committed.last().map(|(_, step)| (step.server, step.event));
-        if last != Some((by.server, by.event)) {
-            self.first_committed.push((index, by));
+        if last != Some((commit.server, commit.event)) {
+            self.first_committed.push((index, commit));
         }
     }
 
@@ -212,7 +228,10 @@ impl Checker {
         for slot in 0..self.servers.len() {
             let server = &self.state.servers()[slot];
             let record = &self.servers[slot];
-            if server.role != Role::Leader || record.is_half_changed || !record.has_log || index <= server.log.base() {
+            // A line that was written in the middle of a state change may show an outdated role.
+            let is_leader = server.role == Role::Leader && !record.is_half_changed;
+            let can_see_entry = record.has_log && index > server.log.base();
+            if !is_leader || !can_see_entry {
                 continue;
             }
             let has_entry = server.log.get(index).is_some_and(|mine| history.are_same(mine, entry));

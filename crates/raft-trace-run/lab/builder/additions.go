@@ -1,8 +1,13 @@
 package main
 
-// Students add helpers to the course's tester1, labrpc and labgob, which our stand-ins replace. If a solution does not
-// compile with the stand-ins alone, the declarations that it misses are taken from the student's copy of those
-// packages. They join the stand-in's package, and are rewritten like the rest of the solution.
+// The builder compiles a student's Raft (the solution) against stand-ins: our simulated versions of the course's
+// packages tester1, labrpc and labgob. But students add their own helpers to those packages. This file carries these
+// additions over. For example, if the solution calls its own labrpc.Trace:
+//
+//  1. The type checker reports "undefined: labrpc.Trace", and Trace is added to solution.missing.
+//  2. The solution is loaded again, now with the student's copy of labrpc. Whatever the stand-in also declares is
+//     hidden, and prune.go keeps only Trace and what it uses. That code joins the stand-in's package.
+//  3. The added code can need further names, so this repeats until no new name is missing.
 
 import (
 	"errors"
@@ -40,11 +45,11 @@ func (s *solution) checkWithAdditions() error {
 			return err
 		}
 
-		known := len(s.missing)
+		missingBefore := len(s.missing)
 		s.noteUndeclaredNames(problems)
 		s.noteAssertedMethods()
-		if len(s.missing) == known {
-			return s.explain(problems)
+		if len(s.missing) == missingBefore {
+			return s.buildError(problems)
 		}
 		if _, err := s.loadAll(); err != nil {
 			return err
@@ -73,6 +78,7 @@ func (s *solution) noteAssertedMethods() {
 		}
 	})
 	for _, expression := range asserted {
+		// The cases of ordinary switches are values, and are skipped here.
 		if target := s.info.Types[expression]; target.IsType() && types.IsInterface(target.Type) {
 			methods := types.NewMethodSet(target.Type)
 			for i := 0; i < methods.Len(); i++ {
@@ -82,15 +88,16 @@ func (s *solution) noteAssertedMethods() {
 	}
 }
 
-// explain turns type errors, if there are any, into the builder's error. Once one of the student's packages is
+// buildError turns type errors, if there are any, into the builder's error. Once one of the student's packages is
 // replaced, any error can be due to the stand-in, even on a line that does not mention it.
-func (s *solution) explain(problems []types.Error) error {
+func (s *solution) buildError(problems []types.Error) error {
 	const shownMax = 10
 	var shown []error
 	for _, problem := range problems[:min(len(problems), shownMax)] {
 		shown = append(shown, problem)
 	}
 	err := errors.Join(shown...)
+	// A limit attributes the failure to this tool rather than to the student.
 	if err != nil && len(s.replacedFolders) > 0 {
 		return &limit{Kind: "stand_ins", Text: err.Error()}
 	}
@@ -108,6 +115,7 @@ func (s *solution) linesUsingAdditions() (lines []string) {
 	return slices.Compact(lines)
 }
 
+// isAddedValue reports whether the object yields a value and is declared in the student's copy of a replaced package.
 func (s *solution) isAddedValue(object types.Object) bool {
 	return yieldsValue(object) && slices.Contains(s.replacedFolders, path.Dir(s.lineOf(object.Pos())))
 }
@@ -123,7 +131,8 @@ func yieldsValue(object types.Object) bool {
 	}
 }
 
-// replace notes that a stand-in takes the place of a folder, if the project has that folder.
+// replace notes that a stand-in takes the place of a folder, if the project has that folder. If any names are
+// missing, it also loads the student's additions from the folder, once.
 func (s *solution) replace(folder, standIn string) error {
 	if !isFolder(folder) {
 		return nil
@@ -158,6 +167,7 @@ func (s *solution) loadAdditions(folder, standIn string) error {
 	return s.add(p)
 }
 
+// readStandIn parses our own files for the package into p.standIn, and lists what they declare in p.replaced.
 func (s *solution) readStandIn(p *pkg, folder string) error {
 	entries, err := fs.ReadDir(s.kitFiles, folder)
 	if err != nil {
@@ -183,12 +193,13 @@ func (s *solution) readStandIn(p *pkg, folder string) error {
 	return nil
 }
 
-// hideReplaced renames everything that the stand-in also declares to _, so that pruning removes it. Unlike deleting,
-// this also works for one constant in a group.
+// hideReplaced renames everything that the stand-in also declares to _, so that prune removes it as unused. Unlike
+// deleting a declaration, renaming also works for one constant in a group.
 func (s *solution) hideReplaced(p *pkg, f *file) error {
 	text := []byte(f.text)
 	for key, name := range membersOf(f.syntax) {
 		if _, isReplaced := p.replaced[key]; isReplaced {
+			// Pad to the same length, so that the other names keep their offsets.
 			blank := "_" + strings.Repeat(" ", len(name.Name)-1)
 			copy(text[s.offset(name.Pos()):], blank)
 		}
@@ -196,6 +207,7 @@ func (s *solution) hideReplaced(p *pkg, f *file) error {
 	return s.setText(f, string(text))
 }
 
+// declaresMissing reports whether the student's copy of a package has any of the names that the solution lacks.
 func (s *solution) declaresMissing(p *pkg) bool {
 	for _, f := range p.files {
 		for _, declared := range membersOf(f.syntax) {

@@ -26,7 +26,7 @@ var testerFiles = []string{"config.go", "proxy.go", "server.go", "test.go"}
 func (s *solution) prune(p *pkg) error {
 	unused := s.unusedDeclarations(p)
 	for _, f := range p.files {
-		if err := s.setText(f, s.blankOut(p, f, unused)); err != nil {
+		if err := s.setText(f, s.prunedText(p, f, unused)); err != nil {
 			return err
 		}
 	}
@@ -44,7 +44,7 @@ func (s *solution) unusedDeclarations(p *pkg) (unused []ast.Decl) {
 			if s.canPrune(p, f, declaration) {
 				unused = append(unused, declaration)
 			} else {
-				s.addNames(needed, declaration, f.syntax)
+				s.markNames(needed, declaration, f.syntax)
 			}
 		}
 	}
@@ -54,8 +54,9 @@ func (s *solution) unusedDeclarations(p *pkg) (unused []ast.Decl) {
 		var stillUnused []ast.Decl
 		for _, declaration := range unused {
 			if slices.ContainsFunc(p.namesThatKeep(declaration), isNeeded) {
-				s.addNames(needed, declaration, s.fileOf(p, declaration))
+				s.markNames(needed, declaration, s.fileOf(p, declaration))
 			} else if !isImport(declaration) {
+				// Imports are left to blankUnusedImports.
 				stillUnused = append(stillUnused, declaration)
 			}
 		}
@@ -67,21 +68,28 @@ func (s *solution) unusedDeclarations(p *pkg) (unused []ast.Decl) {
 	}
 }
 
-// canPrune spares the types, variables and constants in the student's own Raft files.
+// canPrune reports whether a declaration may be removed if it is unused. In the student's own Raft files, only
+// functions may be.
 func (s *solution) canPrune(p *pkg, f *file, declaration ast.Decl) bool {
+	if isForAdapter(f) {
+		return false
+	}
 	_, isFunction := declaration.(*ast.FuncDecl)
 	isRaftFile := p.folder == s.home && !slices.Contains(testerFiles, f.name)
-	return (isFunction || !isRaftFile) && !isForAdapter(f)
+	return isFunction || !isRaftFile
 }
 
 // entryPoints returns the names by which other code can use the package.
 func (s *solution) entryPoints(p *pkg) map[string]bool {
 	switch {
 	case p.folder == s.home:
+		// The Raft package: our adapters call Make for MIT's course, and the others for TinyKV.
 		return map[string]bool{"Make": true, "NewRawNode": true, "IsEmptySnap": true, "IsEmptyHardState": true}
 	case p.standIn != nil:
+		// The student's copy of a replaced package: only what the stand-in lacks is needed; see additions.go.
 		return maps.Clone(s.missing)
 	default:
+		// Any other package: every name that the kept code uses after a dot, such as Printf in logger.Printf.
 		return maps.Clone(s.selected)
 	}
 }
@@ -110,13 +118,14 @@ func isImport(declaration ast.Decl) bool {
 	return ok && general.Tok == token.IMPORT
 }
 
-// addNames adds the package-level names that a declaration declares or uses. It also adds the names after a dot to
+// markNames adds the package-level names that a declaration declares or uses. It also adds the names after a dot to
 // s.selected, which decides what is kept of the imported packages.
-func (s *solution) addNames(names map[string]bool, declaration ast.Decl, in *ast.File) {
+func (s *solution) markNames(names map[string]bool, declaration ast.Decl, syntax *ast.File) {
 	for _, name := range declaredNames(declaration) {
 		names[name] = true
 	}
-	for _, name := range in.Unresolved {
+	// The parser leaves a name unresolved if it is not declared in this file, or if it names an imported package.
+	for _, name := range syntax.Unresolved {
 		if declaration.Pos() <= name.Pos() && name.End() <= declaration.End() {
 			names[name.Name] = true
 		}
@@ -124,7 +133,8 @@ func (s *solution) addNames(names map[string]bool, declaration ast.Decl, in *ast
 	ast.Inspect(declaration, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.Ident:
-			if node.Obj != nil && in.Scope.Lookup(node.Name) == node.Obj {
+			// Count a name from this file only if it is declared at the top level, and not locally.
+			if node.Obj != nil && syntax.Scope.Lookup(node.Name) == node.Obj {
 				names[node.Name] = true
 			}
 		case *ast.SelectorExpr:
@@ -166,8 +176,8 @@ func declaredNames(declaration ast.Decl) (names []string) {
 	return slices.DeleteFunc(names, func(name string) bool { return name == "_" })
 }
 
-// blankOut replaces the unused declarations with spaces, and turns the imports that only they needed into blank ones.
-func (s *solution) blankOut(p *pkg, f *file, unused []ast.Decl) string {
+// prunedText returns the file with spaces in place of the unused declarations, and its imports adjusted to match.
+func (s *solution) prunedText(p *pkg, f *file, unused []ast.Decl) string {
 	text := []byte(f.text)
 	used := map[string]bool{}
 	end := f.syntax.Name.End()
@@ -178,7 +188,7 @@ func (s *solution) blankOut(p *pkg, f *file, unused []ast.Decl) string {
 		if slices.Contains(unused, declaration) {
 			eraseKeepingLines(text[s.offset(start):s.offset(end)])
 		} else {
-			s.addNames(used, declaration, f.syntax)
+			s.markNames(used, declaration, f.syntax)
 		}
 	}
 
@@ -198,7 +208,8 @@ func eraseKeepingLines(text []byte) {
 	}
 }
 
-// blankUnusedImports edits text, which must have the same offsets as the file.
+// blankUnusedImports turns import "fmt" into import _ "fmt" if the remaining code does not use it, because Go rejects
+// unused imports. The text must have the same offsets as the file.
 func (s *solution) blankUnusedImports(p *pkg, f *file, text string, used map[string]bool) string {
 	// Go backward, so that an edit does not shift the offsets of the remaining imports.
 	for i := len(f.syntax.Imports) - 1; i >= 0; i-- {
@@ -229,6 +240,7 @@ func (s *solution) packageName(importer *pkg, imported string) string {
 			}
 		}
 	}
-	// The package in tester1 is called tester.
-	return path.Base(decorationPattern.ReplaceAllString(strings.Replace(imported, "/tester1", "/tester", 1), ""))
+	// The course's folder tester1 holds a package called tester.
+	imported = strings.Replace(imported, "/tester1", "/tester", 1)
+	return path.Base(decorationPattern.ReplaceAllString(imported, ""))
 }

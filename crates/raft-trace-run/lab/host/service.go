@@ -1,8 +1,15 @@
 package host
 
-// This file checks what each server hands to its state machine, as the course's tester does. Indexes must rise by one,
-// except across a snapshot, and all servers must apply the same command at an index. Anything else is a Harm, which
-// ends the run: a gap, a repeat or a disagreement. Our clients' commands are distinct positive integers.
+// This file checks what each server of a student's Raft (the solution) delivers to its state machine, as the course's
+// tester does. Indexes must rise by one, except across a snapshot, and all servers must apply the same command at an
+// index. There are three kinds of failure, each reported as a Harm, which ends the run:
+//
+//   - gap: a server applies entries 1, 2, 4.
+//   - repeat: a server applies entries 1, 2, 2.
+//   - disagreement: two different commands are applied at one index.
+//
+// Our clients' commands are distinct positive integers. A client submits one with the solution's Start method, which
+// returns the index at which the command should appear: its promised index.
 
 import (
 	"fmt"
@@ -21,7 +28,7 @@ type service struct {
 	last Delivery
 	// lastCommand is the newest command that it has applied at the index that was promised for it.
 	lastCommand int
-	// gap is reported a moment later, because what follows shows its cause.
+	// gap is a failure that waits for gapDelay before it is reported, to see whether the skipped entry still arrives.
 	gap *Harm
 }
 
@@ -32,10 +39,12 @@ type Delivery struct {
 	Server int    `json:"server"`
 	Us     int64  `json:"us"`
 	Index  int    `json:"index"`
-	// Shown is the command as a string, and Promised is the index that Start has returned for it, if any.
-	Shown    string   `json:"command,omitempty"`
-	Promised int      `json:"promised,omitempty"`
-	At       []string `json:"at,omitempty"`
+	// Shown is the command as a string. It is set only for a report.
+	Shown string `json:"command,omitempty"`
+	// Promised is the index that Start has returned for the command, or 0.
+	Promised int `json:"promised,omitempty"`
+	// At holds the source lines of the call stack that has sent the delivery.
+	At []string `json:"at,omitempty"`
 	// IsOutdated is set for a snapshot that replaces later entries.
 	IsOutdated bool `json:"is_outdated,omitempty"`
 	// IsFollowedByInvalid is set if a message has come since that is neither an entry nor a snapshot.
@@ -50,7 +59,7 @@ type Promise struct{ Index, Term int }
 var (
 	// Promises is indexed by command.
 	Promises = map[int]Promise{}
-	// firstApplied is indexed by the entry's index.
+	// firstApplied maps each log index to its first delivery by any server. All later ones must agree with it.
 	firstApplied = map[int]Delivery{}
 	// misplaced describes the newest applied command, unless it was at the promised index.
 	misplaced *Warning
@@ -62,7 +71,8 @@ func (s *Server) Applied() int { return s.last.Index }
 // CommandAt returns the command that any server has applied at the index, or nil.
 func CommandAt(index int) any { return firstApplied[index].command }
 
-// Restore sets the state machine to a snapshot. The kind is start or snapshot.
+// Restore sets the state machine to a snapshot. The kind is "start" for the state that a server starts from, and
+// "snapshot" for a snapshot that it delivers while it runs.
 func (s *Server) Restore(kind string, index int, sent sim.Sent) {
 	if s.gap != nil {
 		s.noteDeliveryAfterGap(index, sent)
@@ -72,8 +82,10 @@ func (s *Server) Restore(kind string, index int, sent sim.Sent) {
 	s.last = s.newDelivery(kind, index, sent)
 	s.hasNews = true
 	s.last.IsOutdated = isOutdated
+
+	// The snapshot contains all commands up to its index.
 	for i := 1; i <= index; i++ {
-		s.countProgress(i, CommandAt(i))
+		s.advanceLastCommand(i, CommandAt(i))
 	}
 }
 
@@ -86,33 +98,33 @@ func (s *Server) Apply(index int, command any, sent sim.Sent) {
 		s.noteDeliveryAfterGap(index, sent)
 		return
 	}
-	this := s.newDelivery("entry", index, sent)
-	this.command = command
-	if number, isOurs := command.(int); isOurs {
-		this.Promised = Promises[number].Index
+	delivery := s.newDelivery("entry", index, sent)
+	delivery.command = command
+	if number, isFromClient := command.(int); isFromClient {
+		delivery.Promised = Promises[number].Index
 	}
 	s.hasNews = true
 
 	last := s.last
-	first, isKnown := firstApplied[index]
+	first, wasApplied := firstApplied[index]
 	switch {
 	case index > last.Index+1:
-		s.gap = newDeliveryHarm("gap", this, last)
+		s.gap = newDeliveryHarm("gap", delivery, last)
 		s.At(s.Clock()+gapDelay, s.reportGap)
-	case isKnown && !reflect.DeepEqual(first.command, command):
-		Report(*newDeliveryHarm("disagreement", this, first))
+	case wasApplied && !reflect.DeepEqual(first.command, command):
+		Report(*newDeliveryHarm("disagreement", delivery, first))
 	case index <= last.Index:
-		// Some solutions apply their placeholder entry first, which the course's tests overlook.
+		// Some solutions begin by applying their placeholder at index 0. The course's tests overlook that.
 		if last.Index > 0 {
-			judgeRepeat(this, last)
+			judgeRepeat(delivery, last)
 		}
 	default:
-		s.last = this
-		if !isKnown {
-			firstApplied[index] = this
-			checkPromise(this)
+		s.last = delivery
+		if !wasApplied {
+			firstApplied[index] = delivery
+			checkPromise(delivery)
 		}
-		s.countProgress(index, command)
+		s.advanceLastCommand(index, command)
 	}
 }
 
@@ -126,16 +138,16 @@ func checkPromise(applied Delivery) {
 	}
 }
 
-// judgeRepeat follows the course's tester. 6.5840's has rejected a repeated entry only since 2022, and only in the
-// tests that take snapshots.
-func judgeRepeat(this, last Delivery) {
+// judgeRepeat ignores, warns about or fails a repeated entry, to be as strict as the student's own tester. The tester
+// of MIT's 6.5840 has rejected repeats only since 2022, and only in the tests that take snapshots.
+func judgeRepeat(delivery, last Delivery) {
 	switch year := sim.Settings.Project.TesterYear; {
 	case year == 2020 || year == 2021:
 		// These testers accept a repeat.
 	case year >= 2022 && sim.Settings.SnapshotInterval == 0:
-		Warn("repeat", fmt.Sprint(this.Index), sim.Innermost(this.At))
+		Warn("repeat", fmt.Sprint(delivery.Index), sim.Innermost(delivery.At))
 	default:
-		Report(*newDeliveryHarm("repeat", this, last))
+		Report(*newDeliveryHarm("repeat", delivery, last))
 	}
 }
 
@@ -156,9 +168,9 @@ func (s *Server) reportGap() {
 	}
 }
 
-// countProgress advances lastCommand if a client's command was applied at its promised index.
-func (s *Server) countProgress(index int, command any) {
-	if number, isOurs := command.(int); isOurs && Promises[number].Index == index {
+// advanceLastCommand counts a command as applied only if it is a client's and is at its promised index.
+func (s *Server) advanceLastCommand(index int, command any) {
+	if number, isFromClient := command.(int); isFromClient && Promises[number].Index == index {
 		s.lastCommand = max(s.lastCommand, number)
 	}
 }
@@ -174,9 +186,11 @@ func (s *Server) newDelivery(kind string, index int, sent sim.Sent) Delivery {
 	}
 }
 
-func newDeliveryHarm(kind string, this, other Delivery) *Harm {
-	this.Shown = fmt.Sprint(this.command)
-	other.Shown = fmt.Sprint(other.command)
-	differ := this.sender != other.sender && other.sender != nil
-	return &Harm{Kind: kind, Server: this.Server, This: &this, Other: &other, SendersDiffer: differ}
+// newDeliveryHarm describes a delivery that conflicts with an earlier one. It also notes whether different goroutines
+// have sent the two, which suggests a race.
+func newDeliveryHarm(kind string, delivery, earlier Delivery) *Harm {
+	delivery.Shown = fmt.Sprint(delivery.command)
+	earlier.Shown = fmt.Sprint(earlier.command)
+	sendersDiffer := delivery.sender != earlier.sender && earlier.sender != nil
+	return &Harm{Kind: kind, Server: delivery.Server, This: &delivery, Other: &earlier, SendersDiffer: sendersDiffer}
 }

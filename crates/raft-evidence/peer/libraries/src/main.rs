@@ -2,6 +2,9 @@
 //!
 //! The checker must accept every correct run, infer the right logs from their lengths, and name each planted bug.
 //! `RAFT_TRACE` names the file for the runs of openraft. The traces that fail are saved beside it.
+//!
+//! The module `tikv` runs clusters of the crate `raft`, which is TiKV's, and `open` runs clusters of `openraft`.
+//! `adapter` connects the crate `raft` to our own fault-injecting test runner, `raft_trace::run`.
 
 mod adapter;
 mod open;
@@ -19,6 +22,7 @@ use std::{env, fs};
 use adapter::Adapter;
 use clap::error::ErrorKind;
 use clap::{Arg, Command, value_parser};
+use raft_core::Rule;
 use raft_trace::run::{Options, Outcome, Server, search};
 use raft_trace::{Change, History};
 use tikv::lines::{Detail, Logs};
@@ -41,7 +45,8 @@ fn main() -> ExitCode {
     let file = Path::new(&file);
     let passed = [
         check_correct_runs(seeds.clone(), file),
-        check_adapter(&seeds, file),
+        check_correct_adapter(&seeds, file),
+        check_faulty_adapter(),
         check_openraft(seeds, file),
         check_planted_bugs(file),
     ];
@@ -54,6 +59,12 @@ fn main() -> ExitCode {
 
 /// Each bug is planted in the same runs every time, so that it certainly breaks some of them.
 const SEEDS_OF_BUGS: Range<u64> = 0..30;
+
+/// The test runner's runs are short, so it makes this many for each seed on the command line.
+const ADAPTER_RUNS_PER_SEED: u64 = 20;
+
+/// The test runner must expose the faulty adapter within these seeds.
+const SEEDS_OF_FAULTY_ADAPTER: Range<u64> = 1..1_001;
 
 /// Writes each run of the crate `raft` at every level of detail. Returns whether all these traces pass the checker, and
 /// the logs that are inferred from lengths match the true ones.
@@ -72,14 +83,14 @@ fn check_correct_runs(seeds: Range<u64>, file: &Path) -> bool {
                 .first()
                 .map(|violation| format!("{violation:?}"));
             if detail.logs == Logs::Lengths {
-                match compare(&history, &truth) {
+                match compare_logs(&history, &truth) {
                     Ok(known) => compared += known,
                     Err(difference) => problem = problem.or(Some(difference)),
                 }
             }
             if let Some(problem) = problem {
                 failures += 1;
-                save(file, &format!("raft-{seed}-{detail}"), &text, &problem);
+                report_failure(file, &format!("raft-{seed}-{detail}"), &text, &problem);
             }
         }
     }
@@ -88,7 +99,7 @@ fn check_correct_runs(seeds: Range<u64>, file: &Path) -> bool {
 }
 
 /// Compares inferred logs with the true ones after each event. Returns how many entries were known.
-fn compare(inferred: &History, truth: &History) -> Result<u64, String> {
+fn compare_logs(inferred: &History, truth: &History) -> Result<u64, String> {
     let mut inferred_state = inferred.state(0);
     let mut true_state = truth.state(0);
     let mut known = 0;
@@ -110,31 +121,38 @@ fn compare(inferred: &History, truth: &History) -> Result<u64, String> {
     Ok(known)
 }
 
-/// `raft_trace::run` must find nothing in the crate `raft`, and must find a host that sends before it saves. Its runs
-/// are short, so it gets twenty for each seed.
-fn check_adapter(seeds: &Range<u64>, file: &Path) -> bool {
-    let run = |sends_before_saving, seeds| {
-        let make = || -> Box<dyn Server> { Box::new(Adapter::new(sends_before_saving)) };
-        let options = Options {
-            seeds,
-            jobs: 2,
-            ..Options::default()
-        };
-        search(&make, &options, &|_| ()).expect("the adapter keeps to the protocol")
+/// Lets the test runner search for a failure in a cluster of adapters.
+fn search_adapter(sends_before_saving: bool, seeds: Range<u64>) -> Outcome {
+    let new_server = || -> Box<dyn Server> { Box::new(Adapter::new(sends_before_saving)) };
+    let options = Options {
+        seeds,
+        jobs: 2,
+        ..Options::default()
     };
+    search(&new_server, &options, &|_| ()).expect("the adapter keeps to the protocol")
+}
 
-    let is_correct = match run(false, seeds.start.saturating_mul(20)..seeds.end.saturating_mul(20)) {
+/// Returns whether the test runner finds no failure in the crate `raft`, and its clients get replies.
+fn check_correct_adapter(seeds: &Range<u64>, file: &Path) -> bool {
+    let start = seeds.start.saturating_mul(ADAPTER_RUNS_PER_SEED);
+    let end = seeds.end.saturating_mul(ADAPTER_RUNS_PER_SEED);
+    let sends_before_saving = false;
+    match search_adapter(sends_before_saving, start..end) {
         Outcome::Passed(totals) => {
             println!("raft in virtual time: nothing found. {totals}");
             totals.replies > 0
         }
         Outcome::Found(found) => {
-            save(file, &format!("run-{}", found.seed), &found.trace, &found.to_string());
+            report_failure(file, &format!("run-{}", found.seed), &found.trace, &found.to_string());
             false
         }
-    };
+    }
+}
 
-    let Outcome::Found(found) = run(true, 1..1_001) else {
+/// Returns whether the test runner catches an adapter that sends its messages before it has saved its state.
+fn check_faulty_adapter() -> bool {
+    let sends_before_saving = true;
+    let Outcome::Found(found) = search_adapter(sends_before_saving, SEEDS_OF_FAULTY_ADAPTER) else {
         println!("raft, sending before saving: bug not found");
         return false;
     };
@@ -142,7 +160,7 @@ fn check_adapter(seeds: &Range<u64>, file: &Path) -> bool {
         "raft, sending before saving: {:?} at seed {}",
         found.finding, found.seed
     );
-    is_correct
+    true
 }
 
 /// Returns whether all runs of openraft pass the checker, and something was committed.
@@ -157,48 +175,54 @@ fn check_openraft(seeds: Range<u64>, file: &Path) -> bool {
         totals.add(&history);
         if let Some(violation) = raft_trace::check(&history).first() {
             failures += 1;
-            save(file, &format!("openraft-{seed}"), &text, &format!("{violation:?}"));
+            report_failure(file, &format!("openraft-{seed}"), &text, &format!("{violation:?}"));
         }
     }
     println!("openraft: {totals}; {failures} traces misjudged");
     failures == 0 && totals.commits > 0
 }
 
-/// Breaks one rule at a time. Returns whether each is blamed at least once, and no trace with messages blames another.
+/// Checks every planted bug, even after one has failed. Returns whether all have passed.
 fn check_planted_bugs(file: &Path) -> bool {
     let mut passed = true;
     for bug in tikv::bugs::ALL {
-        let mut broken = 0;
-        let mut named = 0;
-        for seed in SEEDS_OF_BUGS {
-            let lines = tikv::run(seed, Some(bug));
-            for detail in [Detail::FULL, Detail::STATE, Detail::LIKE_ETCD] {
-                let text = detail.write(&lines);
-                let Some(first) = raft_trace::check(&read_history(&text)).into_iter().next() else {
-                    continue;
-                };
-                broken += 1;
-                if first.rule == Some(bug) {
-                    named += 1;
-                } else {
-                    // Without messages, two bugs can look the same.
-                    passed &= !detail.has_messages;
-                    save(
-                        file,
-                        &format!("{}-{seed}-{detail}", bug.id()),
-                        &text,
-                        &format!("blames {:?}", first.rule),
-                    );
-                }
-            }
-        }
-        println!(
-            "raft without {}: rule identified in {named} of {broken} broken traces",
-            bug.id()
-        );
-        passed &= named > 0;
+        passed &= check_planted_bug(bug, file);
     }
     passed
+}
+
+/// Runs the crate `raft` with one rule broken. Returns whether the checker blames that rule at least once, and for
+/// every violating trace that has messages. Without messages, two bugs can look the same.
+fn check_planted_bug(bug: Rule, file: &Path) -> bool {
+    let mut has_wrong_blame = false;
+    let mut broken = 0;
+    let mut identified = 0;
+    for seed in SEEDS_OF_BUGS {
+        let lines = tikv::run(seed, Some(bug));
+        for detail in [Detail::FULL, Detail::STATE, Detail::LIKE_ETCD] {
+            let text = detail.write(&lines);
+            let Some(first) = raft_trace::check(&read_history(&text)).into_iter().next() else {
+                continue;
+            };
+            broken += 1;
+            if first.rule == Some(bug) {
+                identified += 1;
+            } else {
+                has_wrong_blame |= detail.has_messages;
+                report_failure(
+                    file,
+                    &format!("{}-{seed}-{detail}", bug.id()),
+                    &text,
+                    &format!("blames {:?}", first.rule),
+                );
+            }
+        }
+    }
+    println!(
+        "raft without {}: rule identified in {identified} of {broken} broken traces",
+        bug.id()
+    );
+    identified > 0 && !has_wrong_blame
 }
 
 fn read_history(text: &str) -> History {
@@ -208,7 +232,8 @@ fn read_history(text: &str) -> History {
     trace.runs.remove(0).history
 }
 
-fn save(beside: &Path, name: &str, text: &str, problem: &str) {
+/// Saves a trace in the same folder as `beside`, and prints its path and its problem.
+fn report_failure(beside: &Path, name: &str, text: &str, problem: &str) {
     let file = beside.with_file_name(format!("{name}.jsonl"));
     fs::write(&file, text).expect("the trace can be written");
     println!("  {}: {problem}", file.display());
@@ -231,6 +256,7 @@ impl RunTotals {
         for change in (0..history.events().len()).flat_map(|event| history.changes(event)) {
             match change {
                 Change::Role(raft_trace::Role::Down) => self.crashes += 1,
+                // A commit index of 0 commits nothing.
                 Change::Commit(1..) => self.commits += 1,
                 Change::Snapshot(_) => self.snapshots += 1,
                 _ => (),

@@ -4,6 +4,10 @@
 //! A correct server records its vote in a field, saves that field, restores it after a crash and keeps it until its
 //! term rises. The detectors check these duties one by one. Each returns a `Proof`, which names the line at fault, or
 //! `None` as soon as a fact is unknown or does not fit.
+//!
+//! Every detector gets an `Inquiry`, which answers questions about the finished run, and the `Clues` about its failure.
+//! A detector's comment describes the bug that it finds. The student's code is a *solution* to one of two courses,
+//! MIT's 6.5840 or TinyKV. A server's *life* lasts from a start to the next crash.
 
 use command_text::lab_code as texts;
 use raft_core::Rule;
@@ -16,8 +20,8 @@ use crate::lab_judge::inquiry::Inquiry;
 use crate::solution::journal::{Field, Write};
 use crate::solution::place::Place;
 
-/// A TinyKV vote only looks like a second one, because its reply carries an earlier term than the request and the voter
-/// have.
+/// A TinyKV server grants a vote in a new term, but puts its old term in the reply. The trace then shows two votes in
+/// the old term.
 pub(super) fn vote_with_old_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let vote = DoubleVote::find(inquiry, clues)?.second;
     // Give up unless the vote was really cast in a later term than its reply says.
@@ -48,10 +52,11 @@ pub(super) fn unsaved_vote(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Pr
 pub(super) fn vote_not_restored(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let votes = DoubleVote::find(inquiry, clues).filter(|votes| votes.has_restart)?;
     let life = inquiry.run.journal.life(votes.server, votes.second_us);
-    let initial = |kind| life.iter().copied().find(|write| write.kind == kind);
-    let saved = initial(Field::SavedVote)?;
-    let restored = initial(Field::Vote)?;
-    let built = initial(Field::Built)?;
+    let first_write = |kind| life.iter().copied().find(|write| write.kind == kind);
+    let saved = first_write(Field::SavedVote)?;
+    let restored = first_write(Field::Vote)?;
+    // This journal entry marks the statement that has created the `Raft`.
+    let built = first_write(Field::Built)?;
     if saved.new != votes.candidate || !votes.is_no_vote(restored) {
         return None;
     }
@@ -65,13 +70,13 @@ pub(super) fn vote_not_restored(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Opti
 /// The vote field stays empty while the server casts its first vote.
 pub(super) fn unrecorded_vote(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let votes = DoubleVote::find(inquiry, clues)?;
-    let field = inquiry.last_write(votes.first.event, Field::Vote)?;
-    if !votes.is_no_vote(field) || votes.first_vote_write().is_some() {
+    let last_write = inquiry.last_write(votes.first.event, Field::Vote)?;
+    if !votes.is_no_vote(last_write) || votes.first_vote_write().is_some() {
         return None;
     }
 
     if votes.is_own {
-        // A candidate's vote belongs where it raises its term, which can be far from its requests.
+        // Point to the line that raises the term, because that is where a candidate should record its own vote.
         let new_term = inquiry.last_write(votes.first.event, Field::Term)?;
         return Some(Proof::new(
             Cause::Breaks(Rule::RecordOwnVote),
@@ -101,15 +106,17 @@ pub(super) fn replaced_vote(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<P
 
 /// Tells whether `change`, which replaces the first vote's candidate, records the second vote or is a stray write.
 fn cause_of_overwrite(inquiry: Inquiry<'_>, votes: &DoubleVote<'_>, change: &Write) -> Option<Cause> {
-    // A solution that never clears this field must use another field to say whether the vote counts.
+    // A solution that never clears this field must use another field to say whether the vote counts. An overwrite then
+    // proves nothing.
     let mut writes = inquiry.run.journal.all().iter();
     if !writes.any(|write| write.field == change.field && votes.is_no_vote(write)) {
         return None;
     }
 
+    // The write records the second vote if it happens at the same time and under the same function as sending it.
     let outline = &inquiry.run.outline;
-    let granting = inquiry.send_stack(inquiry.vote_message(&votes.second)?);
-    let is_second_vote = change.us == votes.second_us && outline.share_function(&change.stack, &granting);
+    let send_stack = inquiry.send_stack(inquiry.vote_message(&votes.second)?);
+    let is_second_vote = change.us == votes.second_us && outline.share_function(&change.stack, &send_stack);
     if is_second_vote {
         Some(Cause::Breaks(Rule::OneVotePerTerm))
     } else {
@@ -137,6 +144,7 @@ struct DoubleVote<'a> {
 }
 
 impl<'a> DoubleVote<'a> {
+    /// Takes the last vote among the violation's steps, and an earlier, different vote by the same server.
     fn find(inquiry: Inquiry<'a>, clues: &Clues<'_>) -> Option<DoubleVote<'a>> {
         let steps = clues.violation?.steps();
         let journal = &inquiry.run.journal;
@@ -163,20 +171,20 @@ impl<'a> DoubleVote<'a> {
         })
     }
 
-    /// The write that has recorded the first vote, if one has since the term began.
+    /// The write that has put the first vote's candidate in the vote field, or `None` if the vote was not recorded.
     fn first_vote_write(&self) -> Option<&'a Write> {
-        let earlier = self.life.iter().copied().filter(|write| write.us <= self.first_us);
-        let term_us = earlier
-            .clone()
-            .rfind(|write| write.kind == Field::Term)
-            .map_or(0, |write| write.us);
+        let writes_until_vote = || self.life.iter().copied().filter(|write| write.us <= self.first_us);
+        let term_change = writes_until_vote().rfind(|write| write.kind == Field::Term);
+        let term_start_us = term_change.map_or(0, |write| write.us);
+        for write in writes_until_vote() {
+            if write.us >= term_start_us && self.stores_first_vote(write) {
+                return Some(write);
+            }
+        }
 
-        let mut votes = earlier.filter(|write| write.kind == Field::Vote);
-        // The field can still hold the same candidate from an earlier term.
-        let kept = votes.clone().next_back().filter(|write| self.stores_first_vote(write));
-        votes
-            .find(|write| write.us >= term_us && self.stores_first_vote(write))
-            .or(kept)
+        // The journal shows only changes, and the field can still hold the same candidate from an earlier term.
+        let latest = writes_until_vote().rfind(|write| write.kind == Field::Vote)?;
+        self.stores_first_vote(latest).then_some(latest)
     }
 
     /// The next write to the same field, up to the second vote.

@@ -1,7 +1,9 @@
-//! Lays out a solution as a student's folder, and runs the command there.
+//! Creates temporary Go projects that look like a student's course repository, and runs `raft-trace lab` in them.
 //!
 //! `tests/labs` has one correct Raft for MIT's 6.5840 (`common/raft.go`), three styles of running it (`style.go`), and
 //! a Raft for TinyKV. All file names in a `Project` are relative to its Raft package.
+//!
+//! A *stand-in* is a simulated package that the command substitutes for one of the course's, such as `labrpc`.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -11,13 +13,13 @@ use std::process::Command;
 use crate::toolchains;
 
 const CRATE: &str = env!("CARGO_MANIFEST_DIR");
-/// A stand-in for the course's tester. It needs a package that is not there, so the command has to remove it.
+/// A fake of the course's tester. It imports a package that does not exist, so the command has to remove it.
 const TESTER: &str = "package raft\n\nimport \"course/missing\"\n\ntype config struct{ net *missing.Network }\n";
 /// In the newest layout, these types come from other packages.
 const ALIASES: &str = "package raft\n\nimport (\n\t\"course/raftapi\"\n\t\"course/tester1\"\n)\n\n\
                        type ApplyMsg = raftapi.ApplyMsg\ntype Persister = tester.Persister\n";
 
-/// Each style comes in the layout of a different year.
+/// How the solution's goroutines wait for work. Each style also uses the course's folder layout from different years.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Style {
     /// 2020: no module, and relative imports.
@@ -39,6 +41,7 @@ impl Project {
         let project = Project::empty(name, if is_recent { "src/raft1" } else { "src/raft" });
         project.write("raft.go", &fixture("common/raft.go"));
         project.write("style.go", &fixture(&format!("{style:?}/style.go").to_lowercase()));
+        // Neither of these two files compiles, so a test fails if the command tries to build them as they are.
         project.write("raft_test.go", "not even Go");
         project.write(if is_recent { "server.go" } else { "config.go" }, TESTER);
         project.write("types.go", &fixture("common/types.go"));
@@ -51,6 +54,7 @@ impl Project {
         project
     }
 
+    /// Makes the project a module with a `logger` package, which depends on a second, local module.
     fn add_module_with_logger(&self) {
         let requires = "require example.com/prefix v1.0.0\n\nreplace example.com/prefix => ../prefix\n";
         self.write("../go.mod", &format!("module course\n\ngo 1.15\n\n{requires}"));
@@ -60,6 +64,7 @@ impl Project {
         self.write("../../prefix/prefix.go", "package prefix\n\nconst Text = \"raft: \"\n");
     }
 
+    /// Makes the project a module in the 2025 layout, where the shared types are in the package `raftapi`.
     fn add_module_with_raftapi(&self) {
         self.write(
             "../go.mod",
@@ -110,6 +115,7 @@ impl Project {
         fs::read_to_string(self.package.join(name)).unwrap()
     }
 
+    /// Replaces every occurrence of `from` in a file. Panics if there is none.
     pub(super) fn edit(&self, name: &str, from: &str, to: &str) {
         let text = self.read(name);
         assert!(text.contains(from), "{name} lacks {from}");
@@ -150,51 +156,56 @@ impl Project {
 pub(super) fn lint() {
     let project = Project::tinykv("lint");
     let lab = Path::new(CRATE).join("../raft-trace-run/lab");
-    // Everything is copied into one module, with its imports pointed there.
-    let copy = |name: &Path, text: &str| {
-        let text = text.replace("github.com/pingcap-incubator/tinykv", "rafttrace/lab");
-        let text = text.replace("github.com/golang/protobuf/proto", "course/proto");
-        let text = text
-            .replace("example.com/prefix", "course/prefix")
-            .replace("course/", "rafttrace/lab/standins/");
-        project.write(&format!("../{}", name.display()), &text);
-    };
 
+    // Merge the TinyKV solution and our own Go code into one module. Our `go.mod` overwrites the solution's.
     for (folder, sources) in [(&project.root, project.files()), (&lab, files(&lab))] {
         for (file, text) in sources {
-            copy(file.strip_prefix(folder).unwrap(), &text);
+            add_to_lint_module(&project, file.strip_prefix(folder).unwrap(), &text);
         }
     }
 
+    // Add one package for each style of the 6.5840 solution.
     for style in ["polling", "conditions", "channels"] {
-        for file in ["common/raft.go", "common/types.go", &format!("{style}/style.go")] {
-            copy(
-                &Path::new(style).join(Path::new(file).file_name().unwrap()),
-                &fixture(file),
-            );
+        for (folder, file) in [("common", "raft.go"), ("common", "types.go"), (style, "style.go")] {
+            let text = fixture(&format!("{folder}/{file}"));
+            add_to_lint_module(&project, &Path::new(style).join(file), &text);
         }
     }
-    copy(Path::new("standins/logger/logger.go"), &fixture("common/logger.go"));
-    copy(
-        Path::new("standins/prefix/prefix.go"),
-        "package prefix\n\nconst Text = \"\"\n",
-    );
+
+    // Add the logger and its dependency where the rewritten imports expect them.
+    let logger = fixture("common/logger.go");
+    let prefix = "package prefix\n\nconst Text = \"\"\n";
+    add_to_lint_module(&project, Path::new("standins/logger/logger.go"), &logger);
+    add_to_lint_module(&project, Path::new("standins/prefix/prefix.go"), prefix);
 
     toolchains::run(&project.root, &["go", "vet", "./..."]);
+}
+
+/// Writes a file relative to the project's root, with its imports redirected into the module `rafttrace/lab`.
+fn add_to_lint_module(project: &Project, path: &Path, text: &str) {
+    let text = text
+        .replace("github.com/pingcap-incubator/tinykv", "rafttrace/lab")
+        .replace("github.com/golang/protobuf/proto", "rafttrace/lab/standins/proto")
+        .replace("example.com/prefix", "rafttrace/lab/standins/prefix")
+        .replace("course/", "rafttrace/lab/standins/");
+    project.write(&format!("../{}", path.display()), &text);
 }
 
 fn fixture(name: &str) -> String {
     fs::read_to_string(Path::new(CRATE).join("tests/labs").join(name)).unwrap()
 }
 
+/// Reads all files in a folder and its subfolders.
 fn files(folder: &Path) -> BTreeMap<PathBuf, String> {
-    let entries = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
-    let read = |path: PathBuf| {
+    let mut texts = BTreeMap::new();
+    for entry in fs::read_dir(folder).unwrap() {
+        let path = entry.unwrap().path();
         if path.is_dir() {
-            files(&path)
+            texts.extend(files(&path));
         } else {
-            BTreeMap::from([(path.clone(), fs::read_to_string(path).unwrap())])
+            let text = fs::read_to_string(&path).unwrap();
+            texts.insert(path, text);
         }
-    };
-    entries.flat_map(read).collect()
+    }
+    texts
 }
