@@ -2,7 +2,8 @@
 //! these hold even without a working majority:
 //!
 //! - A leader that steps down answers its waiting writers in the same step.
-//! - A write that is refused for lack of room is not passed over by smaller ones again and again.
+//! - A large write does not starve. A leader refuses writes when its *backlog* of uncommitted bytes is too large, but
+//!   it must not keep refusing one write while it accepts smaller ones, which *overtake* it.
 //! - No leader loses its quorum while a follower accepts its entries and answers nothing, however slow that follower's
 //!   disk is.
 //! - When the members change, the leader answers every read that a majority of the new members has already confirmed.
@@ -15,7 +16,7 @@ use std::collections::BTreeMap;
 use raft_core::{Command as _, Node, Reason, Refusal, Rules};
 use raft_sim::{ClientId, Event, EventId, EventKind, Instant, NodeId, Operation, RetryReason, Serial, World, kv};
 
-/// Somebody waited without need.
+/// A violation of one of the module's four guarantees, in the same order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum NeedlessWait {
     ForFormerLeader,
@@ -38,7 +39,7 @@ impl NeedlessWait {
     }
 }
 
-/// How often smaller writes may overtake a write that is refused while the leader has room.
+/// How often smaller writes may overtake a write that is refused although the backlog is below its limit.
 const OVERTAKEN_MAX: usize = 2;
 
 #[derive(Clone, Debug, Default)]
@@ -46,7 +47,8 @@ pub(crate) struct WaitChecker {
     /// The write that each client is waiting for.
     writes: BTreeMap<ClientId, WaitingWrite>,
     /// The latest request that arrived. A proposal names only the event that caused it, so this identifies its client.
-    delivered: Option<Delivery>,
+    last_request: Option<Delivery>,
+    /// The followers that have accepted entries since they last sent a message.
     silences: BTreeMap<NodeId, Silence>,
     /// Whether a leader has lost its quorum since the last check.
     has_lost_quorum: bool,
@@ -99,7 +101,7 @@ impl WaitChecker {
                 self.writes.remove(client);
             }
             &EventKind::RequestDelivered { client, serial, .. } => {
-                self.delivered = Some(Delivery {
+                self.last_request = Some(Delivery {
                     event: event.id,
                     client,
                     serial,
@@ -128,22 +130,28 @@ impl WaitChecker {
             EventKind::Sent { .. } => {
                 self.silences.remove(&server);
             }
-            EventKind::Started { .. } | EventKind::Because(Reason::Elected { .. }) => {
-                self.silences.remove(&server);
-                for write in self.writes.values_mut() {
-                    write.appended_by.take_if(|by| *by == server);
-                    write.refusals = None;
-                }
-            }
-            EventKind::Because(Reason::EntriesAccepted { appended: 1.., .. }) => {
-                let silence = self.silences.entry(server).or_insert(Silence {
-                    first_accepted_at: event.at,
-                    last_accepted_at: event.at,
-                });
-                silence.last_accepted_at = event.at;
-            }
+            EventKind::Started { .. } | EventKind::Because(Reason::Elected { .. }) => self.reset_server(server),
+            EventKind::Because(Reason::EntriesAccepted { appended: 1.., .. }) => self.extend_silence(server, event.at),
             _ => (),
         }
+    }
+
+    /// Forgets the answers that a server owed before it started or was elected. All refusal counts start over too.
+    fn reset_server(&mut self, server: NodeId) {
+        self.silences.remove(&server);
+        for write in self.writes.values_mut() {
+            write.appended_by.take_if(|by| *by == server);
+            write.refusals = None;
+        }
+    }
+
+    /// Records that a follower has accepted entries. Its silence lasts until it sends a message.
+    fn extend_silence(&mut self, follower: NodeId, now: Instant) {
+        let silence = self.silences.entry(follower).or_insert(Silence {
+            first_accepted_at: now,
+            last_accepted_at: now,
+        });
+        silence.last_accepted_at = now;
     }
 
     fn record_call(&mut self, client: ClientId, serial: Serial, operation: &Operation) {
@@ -157,8 +165,9 @@ impl WaitChecker {
         self.writes.insert(client, write);
     }
 
+    /// Records that a leader has appended a client's write. Ignores a proposal that the last request did not cause.
     fn record_proposal(&mut self, leader: NodeId, cause: Option<EventId>) {
-        let Some(Delivery { client, serial, .. }) = self.delivered.filter(|delivery| Some(delivery.event) == cause)
+        let Some(Delivery { client, serial, .. }) = self.last_request.filter(|delivery| Some(delivery.event) == cause)
         else {
             return;
         };
@@ -171,13 +180,17 @@ impl WaitChecker {
             // no other write.
             _ => u64::MAX,
         };
+        self.mark_overtaken_writes(leader, bytes);
+    }
 
-        // Among the writes that this leader has refused, the larger ones have been overtaken. The others start over.
+    /// Updates the writes that `leader` has refused, now that it has accepted one of `accepted_bytes`. Larger writes
+    /// have been overtaken. The others were not passed over because of their size, so their counts start over.
+    fn mark_overtaken_writes(&mut self, leader: NodeId, accepted_bytes: u64) {
         for write in self.writes.values_mut() {
             if let Some(refusals) = &mut write.refusals
                 && refusals.leader == leader
             {
-                if write.bytes > bytes {
+                if write.bytes > accepted_bytes {
                     refusals.is_overtaken = true;
                 } else {
                     write.refusals = None;
@@ -200,9 +213,7 @@ impl WaitChecker {
             if world.config().former_leaders_answer && write.appended_by.is_some_and(has_stepped_down) {
                 return Err(NeedlessWait::ForFormerLeader);
             }
-            let backlogs = write.refusals.iter().flat_map(|refusals| &refusals.backlogs);
-            let with_room = backlogs.filter(|&&bytes| bytes < settings.uncommitted_bytes_max);
-            if with_room.count() > OVERTAKEN_MAX {
+            if write.times_overtaken(settings.uncommitted_bytes_max) > OVERTAKEN_MAX {
                 return Err(NeedlessWait::BehindSmallerWrites);
             }
         }
@@ -244,7 +255,7 @@ impl Silence {
     }
 }
 
-/// Whether a leader's oldest read is waiting even though a majority has answered its round.
+/// Whether a leader's oldest read is waiting even though a majority has answered its round of heartbeats.
 fn holds_confirmed_read(node: &Node<kv::Command>) -> bool {
     let Some(leader) = node.leader_state() else {
         return false;
@@ -260,6 +271,13 @@ fn holds_confirmed_read(node: &Node<kv::Command>) -> bool {
 }
 
 impl WaitingWrite {
+    /// How often the write was overtaken and then refused again. Refusals with a full backlog do not count.
+    fn times_overtaken(&self, backlog_max: u64) -> usize {
+        let Some(refusals) = &self.refusals else { return 0 };
+        refusals.backlogs.iter().filter(|&&bytes| bytes < backlog_max).count()
+    }
+
+    /// Records that `server` no longer owes an answer, and tracks the answer if it is a refusal due to the backlog.
     fn record_answer(&mut self, server: NodeId, result: &Result<kv::Answer, RetryReason>) {
         self.appended_by.take_if(|by| *by == server);
         let Err(RetryReason::Refused(Refusal::TooMuchUncommitted { bytes })) = *result else {

@@ -4,6 +4,12 @@
 //! them. An object is an event in the native format or in etcd's, a marker that begins or ends a run, or a *wrapper*
 //! whose fields contain events. Wrappers are searched recursively. Unreadable text is skipped; only a limit stops the
 //! reading.
+//!
+//! For example, in `INFO {"events":[{"server":"S1",…}]}`, `read_text` finds the outer object. `read_object` sees that
+//! it names no server, so `read_wrapped` passes the list back to `read_text`, which finds the event.
+//!
+//! Each event becomes a *record* in `Statements`, with the *facts* that it states, such as a term or a role. A *run* is
+//! one cluster's part of the file, typically one test.
 
 mod boundaries;
 
@@ -161,7 +167,8 @@ impl Objects {
     }
 
     /// Reads the object at the start of a text, or skips it if it has a syntax error. Returns its length, or `None` if
-    /// its end cannot be found. `has_tried_torn` is the state of [`broken_len`].
+    /// its end cannot be found. Searching for the end of a *torn* (half-written) object is expensive, so
+    /// `has_tried_torn` limits it to once per text.
     fn read_or_skip_object(
         &mut self,
         text: &[u8],
@@ -242,35 +249,44 @@ impl Objects {
         };
 
         match parsed {
-            ParsedLine::Statement(run) => {
-                if let Some(name) = run {
-                    self.marks.resume(records_before, &name);
-                }
-                if self.marks.has_ended() {
-                    self.statements.records.truncate(records_before);
-                    self.statements.facts.truncate(facts_before);
-                    self.skip(Problem::AfterEnd, origin.line);
-                }
-                for problem in mem::take(&mut self.field_problems) {
-                    self.skip(problem, origin.line);
-                }
-            }
+            ParsedLine::Statement(run) => self.finish_event(run.as_deref(), records_before, facts_before, origin.line),
             ParsedLine::Run(name) => {
                 self.marks.begin(records_before, &name);
-
-                // Other fields beside the run's name may hold its events.
-                let field_problems = mem::take(&mut self.field_problems);
-                if !field_problems.is_empty() && !self.read_wrapped(text, origin)? {
-                    for problem in field_problems {
-                        self.skip(problem, origin.line);
-                    }
-                }
+                self.read_run_fields(text, origin)?;
             }
             ParsedLine::End(name) => self.marks.end(&name),
             ParsedLine::Unread(problem) => self.skip(problem, origin.line),
             ParsedLine::Foreign(at_ns) => self.read_foreign(text, Origin { at_ns, ..origin })?,
         }
         Ok(len)
+    }
+
+    /// Assigns the event that was just read to its run, and reports its unreadable fields. If the run has already
+    /// ended, discards the event by truncating the records and facts to their earlier lengths.
+    fn finish_event(&mut self, run: Option<&str>, records_before: usize, facts_before: usize, line: u32) {
+        if let Some(name) = run {
+            self.marks.resume(records_before, name);
+        }
+        if self.marks.has_ended() {
+            self.statements.records.truncate(records_before);
+            self.statements.facts.truncate(facts_before);
+            self.skip(Problem::AfterEnd, line);
+        }
+        for problem in mem::take(&mut self.field_problems) {
+            self.skip(problem, line);
+        }
+    }
+
+    /// Handles a run marker's unrecognized fields. They may hold the run's events, as in `{"run":"a","events":[…]}`,
+    /// and are reported as problems only if they do not.
+    fn read_run_fields(&mut self, text: &[u8], origin: Origin) -> Result<(), ObjectError> {
+        let field_problems = mem::take(&mut self.field_problems);
+        if !field_problems.is_empty() && !self.read_wrapped(text, origin)? {
+            for problem in field_problems {
+                self.skip(problem, origin.line);
+            }
+        }
+        Ok(())
     }
 
     /// Reads an object that names no server: as an etcd event, or else as a wrapper around events.
@@ -307,6 +323,7 @@ impl Objects {
     /// Reads events inside another object: `{"events":[…]}`, Docker's log files, `go test -json`. Returns whether it
     /// has any.
     fn read_wrapped(&mut self, text: &[u8], origin: Origin) -> Result<bool, ObjectError> {
+        // The callback cannot return an error, so the first exceeded limit is kept here.
         let mut within_limits = Ok(());
         let mut has_events = false;
         json::fields(text, |_, value| {
@@ -318,10 +335,7 @@ impl Objects {
                 }
                 _ => return,
             };
-            let has_marker = TRACE_MARKERS
-                .iter()
-                .any(|marker| find(inner, marker.as_bytes()).is_some());
-            if has_marker && origin.wrappers < WRAPPERS_MAX && within_limits.is_ok() {
+            if may_contain_trace(inner) && origin.wrappers < WRAPPERS_MAX && within_limits.is_ok() {
                 has_events = true;
                 let line = origin.line.saturating_add(line_feeds(&text[..offset]));
                 let wrappers = origin.wrappers + 1;
@@ -333,7 +347,8 @@ impl Objects {
         Ok(has_events)
     }
 
-    /// Handles output that is not JSON. The lines with which Go and 6.5840 announce a test mark the runs.
+    /// Handles output that is not JSON. The lines with which `go test` (`=== RUN name`) and MIT's course 6.5840
+    /// (`Test (3A): …`) announce a test mark the runs.
     fn read_other_output(&mut self, text: &str, line: u32) {
         let record = self.statements.records.len();
         match text.split_once("=== ").and_then(|(_, rest)| rest.split_once(' ')) {
@@ -353,6 +368,12 @@ impl Objects {
     pub(crate) fn skip(&mut self, problem: Problem, line: u32) {
         problem::record(&mut self.skipped, problem, line);
     }
+}
+
+fn may_contain_trace(text: &[u8]) -> bool {
+    TRACE_MARKERS
+        .iter()
+        .any(|marker| find(text, marker.as_bytes()).is_some())
 }
 
 /// Whether a line has only the punctuation around the items of an array.

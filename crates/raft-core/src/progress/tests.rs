@@ -1,4 +1,8 @@
-//! Tests of a follower's progress: single transitions first, then random events against a reference model.
+//! Tests of what a leader knows about a follower: single transitions first, then random events against a model.
+//!
+//! The leader first *probes* with one request at a time to find where the logs match. After an acknowledgement, it
+//! keeps several batches in flight. `record_accepted` returns whether `match_index` rose. `record_rejected` and
+//! `record_snapshot_offset` return `false` if they ignore the reply as outdated.
 
 use super::*;
 use crate::{Configuration, Position, Term};
@@ -61,6 +65,7 @@ fn rejection_keeps_next_index_above_match_index() {
 
 #[test]
 fn a_rejection_below_match_index_changes_nothing() {
+    // The follower acknowledges entry 6 and then rejects a request, so the leader probes with entry 7.
     let mut progress = probing_after(9);
     progress.record_accepted(Index(6), NOTHING_COMPACTED);
     progress.record_sent(Index(7));
@@ -70,6 +75,8 @@ fn a_rejection_below_match_index_changes_nothing() {
     );
     assert_eq!(progress.next_index, Index(7));
     progress.record_sent(Index(7));
+
+    // A rejection at entry 6 may predate the acknowledgement. The leader ignores it and keeps waiting.
     assert!(!progress.record_rejected(Index(6), Index(0)), "it may be late");
     assert!(!progress.may_send(IN_FLIGHT_MAX), "a heartbeat asks again");
 }
@@ -106,7 +113,10 @@ fn snapshot_is_sent_chunk_by_chunk() {
     let mut progress = probing_after(9);
     progress.start_snapshot(snapshot_until(7));
     progress.record_sent(Index(7));
+    // Only one chunk is in flight, however large the window is.
     assert!(!progress.may_send(9));
+
+    // The follower confirms the first 10 bytes.
     assert!(progress.record_snapshot_offset(Index(7), 10, FIRST_OF_ROUND));
     assert!(
         !progress.record_snapshot_offset(Index(7), 10, FIRST_OF_ROUND),
@@ -160,11 +170,10 @@ fn rejection_always_decreases_next_index() {
 enum Event {
     /// This many entries are sent.
     Sent(u64),
+    /// The follower acknowledges the entries up to this index.
     Accepted(u64),
-    Rejected {
-        previous: u64,
-        common: u64,
-    },
+    /// The follower rejects the entries after `previous`. The logs may match up to `common`.
+    Rejected { previous: u64, common: u64 },
 }
 
 fn event() -> impl Strategy<Value = Event> {
@@ -183,58 +192,72 @@ struct Model {
     /// The last index of each batch in flight; `None` while the follower is being probed.
     in_flight: Option<Vec<u64>>,
     /// Whether a probe is in flight.
-    probes: bool,
+    awaits_probe_reply: bool,
 }
 
 impl Model {
-    fn of(initial_next_index: u64, history: &[Event]) -> Model {
-        let match_after = |count: usize| {
-            let accepted = history[..count].iter().map(|event| match event {
-                Event::Accepted(index) => *index,
-                _ => 0,
-            });
-            accepted.max().unwrap_or(0)
-        };
-        // Replay all events in order.
+    fn replay(initial_next_index: u64, history: &[Event]) -> Model {
         let mut model = Model {
-            match_index: match_after(history.len()),
+            match_index: 0,
             next_index: initial_next_index,
             in_flight: None,
-            probes: false,
+            awaits_probe_reply: false,
         };
-        for (slot, event) in history.iter().enumerate() {
-            let matched = match_after(slot + 1);
-            match (*event, &mut model.in_flight) {
-                (Event::Sent(_), None) => model.probes = true,
-                (Event::Sent(0), Some(_)) => {}
-                (Event::Sent(count), Some(in_flight)) => {
-                    in_flight.push(model.next_index + count - 1);
-                    model.next_index += count;
-                }
-                (Event::Accepted(_), None) => {
-                    model.in_flight = Some(Vec::new());
-                    model.probes = false;
-                    model.next_index = matched + 1;
-                }
-                (Event::Accepted(index), Some(in_flight)) => {
-                    in_flight.retain(|last| *last > index);
-                    model.next_index = model.next_index.max(matched + 1);
-                }
-                (Event::Rejected { previous, common }, in_flight) => {
-                    let is_current = matched < previous
-                        && match in_flight {
-                            Some(_) => previous < model.next_index,
-                            None => previous + 1 == model.next_index,
-                        };
-                    if is_current {
-                        model.next_index = common.min(previous.saturating_sub(1)).max(matched) + 1;
-                        model.in_flight = None;
-                        model.probes = false;
-                    }
-                }
+        for &event in history {
+            match event {
+                Event::Sent(count) => model.send(count),
+                Event::Accepted(index) => model.accept(index),
+                Event::Rejected { previous, common } => model.reject(previous, common),
             }
         }
         model
+    }
+
+    fn send(&mut self, count: u64) {
+        let Some(in_flight) = &mut self.in_flight else {
+            self.awaits_probe_reply = true;
+            return;
+        };
+        if count > 0 {
+            in_flight.push(self.next_index + count - 1);
+            self.next_index += count;
+        }
+    }
+
+    fn accept(&mut self, index: u64) {
+        self.match_index = self.match_index.max(index);
+        if let Some(in_flight) = &mut self.in_flight {
+            in_flight.retain(|last| *last > index);
+            self.next_index = self.next_index.max(self.match_index + 1);
+        } else {
+            // Any acknowledgement ends the probing.
+            self.in_flight = Some(Vec::new());
+            self.awaits_probe_reply = false;
+            self.next_index = self.match_index + 1;
+        }
+    }
+
+    fn reject(&mut self, previous: u64, common: u64) {
+        let answers_current_request = match self.in_flight {
+            Some(_) => previous < self.next_index,
+            None => previous + 1 == self.next_index,
+        };
+        if previous <= self.match_index || !answers_current_request {
+            return;
+        }
+
+        // Probe again from the hint. Go back by at least one entry, but never into what has been acknowledged.
+        let may_match = common.min(previous.saturating_sub(1));
+        self.next_index = may_match.max(self.match_index) + 1;
+        self.in_flight = None;
+        self.awaits_probe_reply = false;
+    }
+
+    fn may_send(&self, in_flight_max: usize) -> bool {
+        match &self.in_flight {
+            Some(in_flight) => in_flight.len() < in_flight_max,
+            None => !self.awaits_probe_reply,
+        }
     }
 }
 
@@ -262,12 +285,11 @@ proptest! {
             }
             history.push(event);
 
-            let model = Model::of(last_index + 1, &history);
+            let model = Model::replay(last_index + 1, &history);
             prop_assert_eq!(progress.match_index.0, model.match_index);
             prop_assert_eq!(progress.next_index.0, model.next_index);
             prop_assert!(progress.next_index > progress.match_index);
-            let may_send = model.in_flight.map_or(!model.probes, |in_flight| in_flight.len() < in_flight_max);
-            prop_assert_eq!(progress.may_send(in_flight_max), may_send);
+            prop_assert_eq!(progress.may_send(in_flight_max), model.may_send(in_flight_max));
         }
     }
 }

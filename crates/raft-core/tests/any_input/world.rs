@@ -1,5 +1,8 @@
 //! A cluster in which nothing happens by itself: each delivery, disk write and clock tick is an [`Event`]. Servers are
 //! identified by their position, which in a cluster is one less than their ID.
+//!
+//! Events are generated at random without knowing the cluster, so every event must be valid in any state. Positions of
+//! servers and messages wrap around, and an event that cannot happen does nothing.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -48,7 +51,7 @@ impl World {
         World::new(members.chain(others).collect())
     }
 
-    /// The highest commit index of any server.
+    /// The highest index that any server has applied, and that is therefore committed.
     fn committed(&self) -> Index {
         let applied = self.observed.iter().map(|observed| observed.state.applied);
         applied.max().unwrap_or_default()
@@ -75,7 +78,7 @@ impl World {
             }
             Event::Deliver { nth, is_copied } => self.deliver(nth, is_copied),
             Event::Lose { nth } => {
-                if let Some(nth) = nth.checked_rem(self.network.len()) {
+                if let Some(nth) = self.message_position(nth) {
                     self.network.remove(nth);
                 }
                 Vec::new()
@@ -118,6 +121,7 @@ impl World {
         self.step(server, Input::Read { id, mode })
     }
 
+    /// Takes a snapshot of the state machine as it was `back` entries ago, if that state is still known.
     fn compact(&mut self, server: usize, back: u64) -> Vec<Effect<String>> {
         let observed = &self.observed[server];
         let index = Index(observed.state.applied.0.saturating_sub(back));
@@ -128,6 +132,7 @@ impl World {
         self.step(server, Input::Compact { index, data })
     }
 
+    /// Makes the oldest `count` pending writes durable, and sends the messages that were waiting for them.
     fn persist(&mut self, server: usize, count: usize) -> Vec<Effect<String>> {
         let Some(persisted) = self.servers[server].persist(count) else {
             return Vec::new();
@@ -144,11 +149,13 @@ impl World {
         persisted.effects
     }
 
+    /// Crashes and restarts a server. Only the oldest `written` of its pending writes survive.
     fn restart(&mut self, server: usize, written: usize) {
         let host = &mut self.servers[server];
         host.crash(host.writes().min(written));
         host.start();
 
+        // Only the votes are remembered, because a server must not vote twice in a term even across a restart.
         self.observed[server] = ObservedServer {
             votes: std::mem::take(&mut self.observed[server].votes),
             ..ObservedServer::of(host)
@@ -156,8 +163,14 @@ impl World {
         self.check(server, &[]);
     }
 
+    /// Wraps `nth` around the messages in flight. Returns `None` if there are none.
+    fn message_position(&self, nth: usize) -> Option<usize> {
+        nth.checked_rem(self.network.len())
+    }
+
+    /// Delivers a message. With `is_copied`, it also stays in flight and can arrive again.
     fn deliver(&mut self, nth: usize, is_copied: bool) -> Vec<Effect<String>> {
-        let Some(nth) = nth.checked_rem(self.network.len()) else {
+        let Some(nth) = self.message_position(nth) else {
             return Vec::new();
         };
         let message = if is_copied {

@@ -1,5 +1,8 @@
-//! Runs short campaigns, and the seeds that are known to reach rare situations. Each seed's message names its
-//! situation.
+//! Tests of *campaigns*: simulations of a random cluster under random faults, all determined by a seed.
+//!
+//! Several tests pin seeds that reach a rare but legal situation, which the checkers must not report. The text beside
+//! each seed describes that situation. `Swarm::draw` chooses the cluster and its kinds of faults, so a change to its
+//! random draws changes what these seeds reach.
 
 use std::collections::BTreeSet;
 
@@ -7,18 +10,24 @@ use raft_sim::{Config, PropertyKind, Timeline};
 
 use super::*;
 
+/// Prepares a seed's campaign without *surprises*, the extra faults that `run` injects right after a server's step.
+fn campaign_without_surprises(seed: u64) -> Campaign {
+    let mut random = Random::new(seed);
+    let swarm = Swarm::draw(&mut random);
+    Campaign::new(swarm, random, seed)
+}
+
+/// Passing means little if nothing happens, so the campaigns must also commit many entries and reach every situation
+/// that a `Sometimes` property describes.
 #[test]
 fn campaigns_pass_with_full_coverage() {
+    let fault_phase_us = 10_000 * MS;
     let mut seen = BTreeSet::new();
     let mut committed = 0;
     for seed in 0..400 {
-        match run_for(seed, 10_000 * MS) {
-            Ok(summary) => {
-                committed += summary.committed;
-                seen.extend(summary.seen);
-            }
-            Err(failure) => panic!("{failure:?}"),
-        }
+        let summary = run_for(seed, fault_phase_us).unwrap_or_else(|failure| panic!("{failure:?}"));
+        committed += summary.committed;
+        seen.extend(summary.seen);
     }
 
     let sometimes = Property::ALL.iter().copied();
@@ -30,29 +39,28 @@ fn campaigns_pass_with_full_coverage() {
     );
 }
 
+/// These seeds were found without surprises, which would change their histories.
 #[test]
 fn rare_cases_pass() {
-    // These seeds were found without surprises.
-    let run = |seed| {
-        let mut random = Random::new(seed);
-        run_campaign(Campaign::new(Swarm::draw(&mut random), random, seed), seed)
-    };
-    run(31407962).expect("a removed server is no member, even if a member that is behind still names it");
-    run(31411327).expect("such a server starts anew when it is added again");
-    run(31410262).expect("progress counts anew when the members change");
-    run(50133).expect("a tiny `uncommitted_bytes_max` causes no series of snapshots");
-    run(55492).expect("a deposed leader may send entries that its follower has");
-    run(630008872).expect("a removed server with a higher term gets no endless chunks");
-    run(630018430).expect("logs that differ in many terms need many probes");
-    run(740003309).expect("a backlog with one entry per round trip is an overload");
-    run(740018561).expect("a removed server that is added again may depose the leader");
-    run(850078104).expect("each leader begins with a full window");
-    run(850091622).expect("a removed server is told although another change follows at once");
-    run(1530000581).expect("duplicated replies make the leader repeat a window");
-    run(1610019764).expect("a new leader first replicates a long backlog, one entry per round trip");
-    run(1610029330).expect("the leader compacts just before its final message to a removed server");
+    let check = |seed| run_campaign(campaign_without_surprises(seed), seed);
+
+    check(31407962).expect("a removed server is no member, even if a member that is behind still names it");
+    check(31411327).expect("such a server starts anew when it is added again");
+    check(31410262).expect("progress counts anew when the members change");
+    check(50133).expect("a tiny `uncommitted_bytes_max` causes no series of snapshots");
+    check(55492).expect("a deposed leader may send entries that its follower has");
+    check(630008872).expect("a removed server with a higher term gets no endless chunks");
+    check(630018430).expect("logs that differ in many terms need many probes");
+    check(740003309).expect("a backlog with one entry per round trip is an overload");
+    check(740018561).expect("a removed server that is added again may depose the leader");
+    check(850078104).expect("each leader begins with a full window");
+    check(850091622).expect("a removed server is told although another change follows at once");
+    check(1530000581).expect("duplicated replies make the leader repeat a window");
+    check(1610019764).expect("a new leader first replicates a long backlog, one entry per round trip");
+    check(1610029330).expect("the leader compacts just before its final message to a removed server");
 }
 
+/// Raft itself has weak spots around membership changes. They must not count as bugs in this implementation.
 #[test]
 fn limits_of_raft_are_not_reported() {
     run(1280061741).expect("a server that was once the only voter keeps its disk");
@@ -62,7 +70,7 @@ fn limits_of_raft_are_not_reported() {
 
 /// These seeds reach their situations only if a deposed leader leaves its pending writes unanswered.
 #[test]
-fn what_raft_allows_is_not_reported() {
+fn rare_cases_pass_with_silent_former_leaders() {
     for (seed, case) in [
         (7000003, "a server that joins twice needs snapshots each time"),
         (
@@ -81,9 +89,7 @@ fn what_raft_allows_is_not_reported() {
 
 #[test]
 fn a_recording_replays_the_campaign() {
-    let mut random = Random::new(4);
-    let swarm = Swarm::draw(&mut random);
-    let mut campaign = Campaign::new(swarm, random, 4);
+    let mut campaign = campaign_without_surprises(4);
     campaign.inject_faults().unwrap();
 
     let mut timeline = Timeline::replay(campaign.recording.clone());

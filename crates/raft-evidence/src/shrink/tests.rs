@@ -1,4 +1,7 @@
 //! Tests that shrinking keeps a history's problem and removes what is irrelevant to it.
+//!
+//! `shrink(recording, goal, until)` returns a smaller history that still shows the problem `goal`, or `None` if the
+//! recording does not show it by the time `until`. The tests create problems by switching off one of Raft's rules.
 
 use raft_core::{Reason, Rule, Rules};
 use raft_sim::{ClientId, Code, Command, Event, EventKind, Moment, NodeId, Observer, Property, World};
@@ -18,33 +21,27 @@ fn noisy_recording() -> Recording {
     };
     config.raft.rules = Rules::ALL.without(Rule::Majority);
     config.network.loss_ppm = 1_000;
-    let mut script = TimedHistory {
-        config,
-        seed: 1,
-        commands: Vec::new(),
-    };
 
-    // The writes, the snapshots and the restart are noise. Only the partition matters.
+    // Only the partition matters. The writes, the snapshots and the restart are noise.
     let ms = |ms: u64| Instant(ms * 1_000);
+    let groups = vec![vec![NodeId(1), NodeId(2)], vec![NodeId(3), NodeId(4)]];
+    let mut commands = vec![(ms(0), Command::Partition { groups })];
     for n in 0..40 {
         let server = NodeId(n % 4 + 1);
-        script
-            .commands
-            .push((ms(100 * n + 1), Command::put(ClientId(1), "x", n.to_string())));
-        script
-            .commands
-            .push((ms(100 * n + 2), Command::TakeSnapshot { server }));
+        commands.push((ms(100 * n + 1), Command::put(ClientId(1), "x", n.to_string())));
+        commands.push((ms(100 * n + 2), Command::TakeSnapshot { server }));
     }
-    let groups = vec![vec![NodeId(1), NodeId(2)], vec![NodeId(3), NodeId(4)]];
-    script.commands.insert(0, (ms(0), Command::Partition { groups }));
-    for (at, command) in [
-        (ms(2_951), Command::Crash { server: NodeId(1) }),
-        (ms(2_952), Command::Restart { server: NodeId(1) }),
-    ] {
-        script.commands.push((at, command));
-    }
-    script.commands.sort_by_key(|&(at, _)| at);
-    play_through(&script, Instant(0)).0
+    commands.push((ms(2_951), Command::Crash { server: NodeId(1) }));
+    commands.push((ms(2_952), Command::Restart { server: NodeId(1) }));
+    commands.sort_by_key(|&(at, _)| at);
+
+    let script = TimedHistory {
+        config,
+        seed: 1,
+        commands,
+    };
+    let (recording, _) = play_through(&script, Instant(0));
+    recording
 }
 
 #[test]
@@ -61,13 +58,16 @@ fn a_noisy_recording_shrinks_to_one_command() {
     );
     assert!(counterexample.recording.config.servers <= 4);
     assert_eq!(counterexample.recording.config.network, Config::default().network);
+
+    // The shrunk history ends exactly at the violation.
     let (_, world) = replay(&counterexample.recording, counterexample.moment);
     assert_eq!(world.moment(), counterexample.moment);
     let violation = world.properties().unwrap().violation(Property::ElectionSafety);
     assert_eq!(violation.map(|violation| violation.at), Some(counterexample.moment.at));
 }
 
-/// A healthy cluster that can never elect a leader.
+/// A cluster without faults that can never elect a leader, so its client's write is never answered. The two snapshot
+/// commands are noise.
 fn cluster_without_a_leader(client_timeout_us: u64) -> Recording {
     let mut config = Config {
         servers: 3,
@@ -85,10 +85,11 @@ fn cluster_without_a_leader(client_timeout_us: u64) -> Recording {
             (Instant(2_000), snapshot),
         ],
     };
-    play_through(&script, Instant(0)).0
+    let (recording, _) = play_through(&script, Instant(0));
+    recording
 }
 
-/// The number of retries makes no difference.
+/// A client counts as unanswered only after the full liveness timeout, however often it retries in that time.
 #[test]
 fn no_answer_needs_the_full_liveness_timeout() {
     for client_timeout_us in [100_000, 60_000_000] {
@@ -105,22 +106,20 @@ fn no_answer_needs_the_full_liveness_timeout() {
     }
 }
 
+/// `NotHealthy` means that a cluster is still unhealthy after all faults are repaired. Shrinking must keep the repair
+/// commands, because any unrepaired fault would meet that goal.
 #[test]
-fn not_healthy_reproduces_without_the_repair() {
+fn not_healthy_shrinks_to_the_repair_commands() {
     let mut script = TimedHistory::of(&noisy_recording());
     let until = Instant(4_000_000);
     assert!(shrink(&noisy_recording(), Goal::NotHealthy, until).is_none());
 
     // If all timeouts are equal, the cluster is never healthy.
     script.config.raft.election_timeout_us_max = script.config.raft.election_timeout_us_min;
-    let (recording, world) = play_through(&script, until);
-    let healing = campaign::repair_commands(&world)
-        .into_iter()
-        .map(|repair| (world.moment(), repair));
-    let recording = Recording {
-        commands: recording.commands.iter().cloned().chain(healing).collect(),
-        ..recording
-    };
+    let (mut recording, world) = play_through(&script, until);
+    for repair in campaign::repair_commands(&world) {
+        recording.commands.push((world.moment(), repair));
+    }
 
     let counterexample = shrink(&recording, Goal::NotHealthy, until).expect("it is not healthy");
     let (_, world) = replay(&counterexample.recording, counterexample.moment);
@@ -179,7 +178,7 @@ fn check_panic(is_cause: fn(&EventKind) -> bool) {
     assert_eq!(code.moment, world.moment());
     assert!(code.matches(world.trace_hash()));
 
-    // Shrinking it again does not play beyond that moment.
+    // The shrinker replays only up to the counterexample's time, which must be enough to panic again.
     let script = TimedHistory::of(&counterexample.recording);
     let until = counterexample.moment.at;
     let replayed = play_observed(&script, Goal::Panics, until, &mut FailingAssertion(is_cause));

@@ -35,21 +35,27 @@ const ELECTED_WITHOUT_S3: Start = Start { servers: 2 };
 
 /// The bounds that are explored with all rules on.
 pub fn bounds() -> Vec<Bound> {
-    let elections = [ElectionStyle::Standard, ElectionStyle::TWO_STAGE].map(|style| Bound {
-        timeouts: 2,
-        crashes: 1,
-        ..Bound::new("elections with a crash", style)
-    });
-    let mut pre_votes = Bound {
-        timeouts: 2,
-        crashes: 1,
-        ..Bound::new("PreVote and CheckQuorum", ElectionStyle::Standard)
-    };
-    pre_votes.settings.pre_vote = true;
-    pre_votes.settings.check_quorum = true;
+    [small_bounds(), election_bounds(), bounds_with_a_leader()].concat()
+}
 
+/// Two election timeouts and a crash, for each way of electing a leader.
+fn election_bounds() -> Vec<Bound> {
+    let with_crash = |name, style| Bound {
+        timeouts: 2,
+        crashes: 1,
+        ..Bound::new(name, style)
+    };
+    vec![
+        with_crash("elections with a crash", ElectionStyle::Standard),
+        with_crash("elections with a crash", ElectionStyle::TWO_STAGE),
+        with_pre_vote_and_check_quorum(with_crash("PreVote and CheckQuorum", ElectionStyle::Standard)),
+    ]
+}
+
+/// Bounds that start after the first election, which leaves far fewer interleavings to explore.
+fn bounds_with_a_leader() -> Vec<Bound> {
     let change = |change| vec![LeaderRequest::Members(change)];
-    let with_a_leader = [
+    vec![
         Bound {
             timeouts: 0,
             heartbeats: 1,
@@ -107,58 +113,64 @@ pub fn bounds() -> Vec<Bound> {
             requests: change(Change::AddVoter(NodeId(3))),
             ..after_election("a snapshot and a new server", ELECTED_WITHOUT_S3)
         }),
-    ];
-    let from_scratch = small_bounds().into_iter().chain(elections).chain([pre_votes]);
-    from_scratch.chain(with_a_leader).collect()
+    ]
 }
 
 /// Bounds that begin with empty disks, and together take hours.
 pub fn large_bounds() -> Vec<Bound> {
-    let of_either_style = [ElectionStyle::Standard, ElectionStyle::TWO_STAGE].map(|style| {
-        let bound = |name| Bound::new(name, style);
-        [
-            Bound {
-                timeouts: 2,
-                crashes: 1,
-                slow_disks: true,
-                ..bound("elections with slow disks and a crash")
-            },
-            Bound {
-                timeouts: 2,
-                slow_disks: true,
-                requests: vec![LeaderRequest::Write],
-                ..bound("a write with slow disks")
-            },
-            Bound {
-                timeouts: 3,
-                crashes: 1,
-                ..bound("several terms with a crash")
-            },
-            Bound {
-                timeouts: 2,
-                requests: vec![LeaderRequest::Write, LeaderRequest::Read],
-                ..bound("a read after a write")
-            },
-            Bound {
-                servers: 4,
-                voters: 4,
-                campaigners: 4,
-                timeouts: 2,
-                crashes: 1,
-                ..bound("four servers")
-            },
-        ]
-    });
+    [
+        large_bounds_for(ElectionStyle::Standard),
+        large_bounds_for(ElectionStyle::TWO_STAGE),
+        large_extension_bounds(),
+    ]
+    .concat()
+}
 
+/// Elections, writes and reads, which are explored in both election styles.
+fn large_bounds_for(style: ElectionStyle) -> Vec<Bound> {
+    let bound = |name| Bound::new(name, style);
+    vec![
+        Bound {
+            timeouts: 2,
+            crashes: 1,
+            slow_disks: true,
+            ..bound("elections with slow disks and a crash")
+        },
+        Bound {
+            timeouts: 2,
+            slow_disks: true,
+            requests: vec![LeaderRequest::Write],
+            ..bound("a write with slow disks")
+        },
+        Bound {
+            timeouts: 3,
+            crashes: 1,
+            ..bound("several terms with a crash")
+        },
+        Bound {
+            timeouts: 2,
+            requests: vec![LeaderRequest::Write, LeaderRequest::Read],
+            ..bound("a read after a write")
+        },
+        Bound {
+            servers: 4,
+            voters: 4,
+            campaigners: 4,
+            timeouts: 2,
+            crashes: 1,
+            ..bound("four servers")
+        },
+    ]
+}
+
+/// PreVote, snapshots, leadership transfers and membership changes, which are explored with standard elections only.
+fn large_extension_bounds() -> Vec<Bound> {
     let bound = |name| Bound::new(name, ElectionStyle::Standard);
-    let mut pre_votes = Bound {
-        timeouts: 3,
-        ..bound("PreVote and CheckQuorum")
-    };
-    pre_votes.settings.pre_vote = true;
-    pre_votes.settings.check_quorum = true;
-    let others = vec![
-        pre_votes,
+    vec![
+        with_pre_vote_and_check_quorum(Bound {
+            timeouts: 3,
+            ..bound("PreVote and CheckQuorum")
+        }),
         compacting(Bound {
             timeouts: 2,
             heartbeats: 1,
@@ -189,38 +201,36 @@ pub fn large_bounds() -> Vec<Bound> {
             requests: vec![LeaderRequest::Members(Change::Replace(Configuration::new([NodeId(2)])))],
             ..bound("joint consensus")
         },
-    ];
-    let [standard, two_stage] = of_either_style.map(Vec::from);
-    [standard, two_stage, others].concat()
+    ]
 }
 
 /// Small bounds for the tests.
 pub fn small_bounds() -> Vec<Bound> {
-    let of_either_style = [ElectionStyle::Standard, ElectionStyle::TWO_STAGE].map(|style| {
-        let bound = |name| Bound::new(name, style);
-        [
-            Bound {
-                timeouts: 2,
-                requests: vec![LeaderRequest::Write],
-                ..bound("a write across two terms")
-            },
-            Bound {
-                timeouts: 1,
-                crashes: 1,
-                slow_disks: true,
-                ..bound("an election with slow disks and a crash")
-            },
-        ]
-    });
-    let reads = Bound {
+    let mut bounds = Vec::new();
+    for style in [ElectionStyle::Standard, ElectionStyle::TWO_STAGE] {
+        bounds.push(Bound {
+            timeouts: 2,
+            requests: vec![LeaderRequest::Write],
+            ..Bound::new("a write across two terms", style)
+        });
+        bounds.push(Bound {
+            timeouts: 1,
+            crashes: 1,
+            slow_disks: true,
+            ..Bound::new("an election with slow disks and a crash", style)
+        });
+    }
+    bounds.push(Bound {
         timeouts: 2,
         requests: vec![LeaderRequest::Read],
         ..Bound::new("a read across two terms", ElectionStyle::Standard)
-    };
-    of_either_style.concat().into_iter().chain([reads]).collect()
+    });
+    bounds
 }
 
 /// The rules that are shown to be necessary, in the order of [`Rule::ALL`].
+///
+/// `logs` lists the initial logs from S1 on. For example, `no_ops(&[1, 1])` is a log with two entries from term 1.
 pub fn needed_rules() -> Vec<NeededRule> {
     let needed = |rule, breaks, bound| NeededRule { rule, breaks, bound };
     let no_ops = |terms: &[u64]| terms.iter().map(|&term| entry(term, Payload::NoOp)).collect::<Vec<_>>();
@@ -382,6 +392,13 @@ fn with_leader(mut bound: Bound, start: Start) -> Bound {
     bound
 }
 
+fn with_pre_vote_and_check_quorum(mut bound: Bound) -> Bound {
+    bound.settings.pre_vote = true;
+    bound.settings.check_quorum = true;
+    bound
+}
+
+/// Allows one compaction that keeps no spare entries, so that a follower that is behind needs the snapshot.
 fn compacting(mut bound: Bound) -> Bound {
     bound.compactions = 1;
     bound.settings.compaction_keeps = 0;

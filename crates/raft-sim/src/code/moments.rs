@@ -1,11 +1,15 @@
-//! Encodes each *moment* of a recording, a time and a step count, as the difference from the previous moment.
+//! Encodes when each command of a recording happens, in as few bits as possible so that links stay short.
 //!
-//! The time is counted in ticks of 1, 10, 100 or 1,000 µs. If a tick is longer than 1 µs, a bit says whether the moment
-//! has an offset from its tick, and the offset follows. The number of steps is written as the difference from the
-//! number predicted by the history's average rate so far. The length of a tick and the minimum sizes of both numbers
-//! are chosen so that all moments together are as short as possible.
+//! A *moment* is a time and the number of simulation steps so far. It is written relative to the previous moment:
+//!
+//! 1. The elapsed time, in ticks of 1, 10, 100 or 1,000 µs.
+//! 2. If a tick is longer than 1 µs, a bit that says whether the time is between two ticks, and if so the offset.
+//! 3. The elapsed steps, minus the number predicted by the average rate so far.
 //!
 //! For example, with ticks of 100 µs, going from 1,000 µs to 1,530 µs is written as 5 ticks and an offset of 30 µs.
+//!
+//! Parts 1 and 3 are variable-length numbers with a minimum size: a higher minimum makes large values shorter and small
+//! ones longer. A [`MomentFormat`] holds both minimums and the length of a tick, and is chosen for each recording.
 
 use std::iter;
 
@@ -16,15 +20,15 @@ use super::bits::number_len;
 use super::codec::{Reader, Writer, unzigzag, zigzag};
 use crate::{Command, Moment};
 
-/// The sizes of a stored format's fields, in bits: one for `tick`, and one for each of the minimum sizes.
-const TICK_FIELD: u32 = 2;
-const SIZE_FIELD: u32 = 5;
+/// The sizes of a stored format's fields, in bits: one for `tick_exponent`, and one for each of the minimum sizes.
+const TICK_FIELD_BITS: u32 = 2;
+const SIZE_FIELD_BITS: u32 = 5;
 
 /// The parameters for encoding moments.
 #[derive(Clone, Copy)]
 pub(super) struct MomentFormat {
-    /// A tick lasts 10^`tick` microseconds.
-    tick: u32,
+    /// A tick lasts 10^`tick_exponent` microseconds.
+    tick_exponent: u32,
     /// The minimum size of a time, in bits.
     time_bits: u32,
     /// The minimum size of a step count, in bits.
@@ -32,9 +36,9 @@ pub(super) struct MomentFormat {
 }
 
 impl MomentFormat {
-    /// The fixed format of the moment to show. Storing a format for it would cost more bits than it saves.
+    /// The fixed format of the moment at which a link opens. Storing a format for one moment would not pay off.
     pub(super) const VIEW: MomentFormat = MomentFormat {
-        tick: 0,
+        tick_exponent: 0,
         time_bits: 20,
         step_bits: 6,
     };
@@ -45,13 +49,18 @@ impl MomentFormat {
         let previous_moments = iter::once(Moment::default()).chain(moments.clone());
         let pairs: Vec<_> = previous_moments.zip(moments).collect();
 
-        // Times and steps do not affect each other's length, so each gets its own search. The first best format wins.
-        let mut best = MomentFormat::VIEW;
+        // Times and steps do not affect each other's length, so each gets its own search.
+        MomentFormat::VIEW.fit_times(&pairs).fit_steps(&pairs)
+    }
+
+    /// Tries every tick length and `time_bits` on these pairs of successive moments. The first best format wins.
+    fn fit_times(self, pairs: &[(Moment, Moment)]) -> MomentFormat {
+        let mut best = self;
         let mut best_time_len = u64::MAX;
-        for tick in 0..1 << TICK_FIELD {
-            for time_bits in 0..1 << SIZE_FIELD {
+        for tick_exponent in 0..1 << TICK_FIELD_BITS {
+            for time_bits in 0..1 << SIZE_FIELD_BITS {
                 let format = MomentFormat {
-                    tick,
+                    tick_exponent,
                     time_bits,
                     ..best
                 };
@@ -65,9 +74,14 @@ impl MomentFormat {
                 }
             }
         }
+        best
+    }
 
+    /// Tries every `step_bits` on these pairs of successive moments. The first best format wins.
+    fn fit_steps(self, pairs: &[(Moment, Moment)]) -> MomentFormat {
+        let mut best = self;
         let mut best_steps_len = u64::MAX;
-        for step_bits in 0..1 << SIZE_FIELD {
+        for step_bits in 0..1 << SIZE_FIELD_BITS {
             let format = MomentFormat { step_bits, ..best };
             let len: u64 = pairs
                 .iter()
@@ -82,23 +96,23 @@ impl MomentFormat {
     }
 
     pub(super) fn put(&self, w: &mut Writer) {
-        w.bits.bits(self.tick.into(), TICK_FIELD);
-        w.bits.bits(self.time_bits.into(), SIZE_FIELD);
-        w.bits.bits(self.step_bits.into(), SIZE_FIELD);
+        w.bits.bits(self.tick_exponent.into(), TICK_FIELD_BITS);
+        w.bits.bits(self.time_bits.into(), SIZE_FIELD_BITS);
+        w.bits.bits(self.step_bits.into(), SIZE_FIELD_BITS);
     }
 
     pub(super) fn take(r: &mut Reader<'_>) -> MomentFormat {
         MomentFormat {
-            tick: r.bits.bits(TICK_FIELD) as u32,
-            time_bits: r.bits.bits(SIZE_FIELD) as u32,
-            step_bits: r.bits.bits(SIZE_FIELD) as u32,
+            tick_exponent: r.bits.bits(TICK_FIELD_BITS) as u32,
+            time_bits: r.bits.bits(SIZE_FIELD_BITS) as u32,
+            step_bits: r.bits.bits(SIZE_FIELD_BITS) as u32,
         }
     }
 
     pub(super) fn put_moment(&self, previous: Moment, moment: Moment, w: &mut Writer) {
         let offset = moment.at.0 % self.us_per_tick();
         w.bits.number(self.ticks_between(previous, moment), self.time_bits);
-        if self.tick > 0 {
+        if self.tick_exponent > 0 {
             w.bits.bit(offset > 0);
             if offset > 0 {
                 w.bits.bits(offset, self.offset_bits());
@@ -107,10 +121,11 @@ impl MomentFormat {
         w.bits.number(zigzag(extra_steps(previous, moment)), self.step_bits);
     }
 
+    /// Reads what `put_moment` has written. Marks the reader as failed if the moment overflows or precedes `previous`.
     pub(super) fn take_moment(&self, previous: Moment, r: &mut Reader<'_>) -> Moment {
         let us_per_tick = self.us_per_tick();
         let ticks_between = r.bits.number(self.time_bits);
-        let has_offset = self.tick > 0 && r.bits.bit();
+        let has_offset = self.tick_exponent > 0 && r.bits.bit();
         let offset = if has_offset { r.bits.bits(self.offset_bits()) } else { 0 };
         let ticks = ticks_between.checked_add(previous.at.0 / us_per_tick);
         let at = ticks.and_then(|ticks| ticks.checked_mul(us_per_tick)?.checked_add(offset));
@@ -131,12 +146,10 @@ impl MomentFormat {
     /// How many bits `put_moment` writes for the time.
     fn time_len(&self, previous: Moment, moment: Moment) -> u64 {
         let ticks_len = number_len(self.ticks_between(previous, moment), self.time_bits);
-        // Ticks longer than 1 µs add a flag bit, and then the offset unless it is zero.
-        match moment.at.0 % self.us_per_tick() {
-            _ if self.tick == 0 => ticks_len,
-            0 => ticks_len + 1,
-            _ => ticks_len + 1 + u64::from(self.offset_bits()),
-        }
+        let has_flag = self.tick_exponent > 0;
+        let offset = moment.at.0 % self.us_per_tick();
+        let offset_len = if offset > 0 { self.offset_bits() } else { 0 };
+        ticks_len + u64::from(has_flag) + u64::from(offset_len)
     }
 
     /// How many bits `put_moment` writes for the step count.
@@ -151,7 +164,7 @@ impl MomentFormat {
     }
 
     fn us_per_tick(&self) -> u64 {
-        10u64.pow(self.tick)
+        10u64.pow(self.tick_exponent)
     }
 
     /// The number of bits in a moment's offset from its tick.

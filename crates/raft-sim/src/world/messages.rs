@@ -1,7 +1,7 @@
 //! The network: sends, duplicates and delivers messages.
 //!
-//! A message's fate is drawn when it is sent. A lost message is still queued, so that it travels halfway before
-//! `handle_arrival` reports the loss.
+//! A `Packet` is a Raft message, a client's request or the reply to one. Its latency, loss and duplication are drawn
+//! when it is sent. A lost packet is still queued, so that it travels halfway before `handle_arrival` reports the loss.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use raft_core::{Input, Message};
 use super::World;
 use crate::event_queue::Scheduled;
 use crate::network::Network;
-use crate::{EventId, EventKind, InFlight, MessageId, Observer, Packet, kv};
+use crate::{EventId, EventKind, InFlight, MessageId, Observer, Packet, Request, kv};
 
 /// Sending messages.
 impl World {
@@ -92,6 +92,7 @@ impl World {
             Packet::Request(request) => request.to,
             Packet::Reply(_) => return self.deliver_reply(in_flight, observer),
         };
+        // The index into `self.servers`, if the server exists.
         let pos = self.position(to);
         // A paused server handles the message when it resumes.
         if let Some(pos) = pos
@@ -104,47 +105,39 @@ impl World {
 
         // The receiving server's position, or `None` if the message is lost or the server is not running.
         let receiver = pos.filter(|&pos| !in_flight.lost && self.servers[pos].running.is_some());
-        let InFlight {
-            id: message,
-            packet,
-            lost,
-            sent_by,
-            ..
-        } = in_flight;
-        match packet {
-            Packet::Raft(content) => {
-                let from = content.from;
-                let kind = match (lost, receiver) {
-                    (true, _) => EventKind::Lost { message, from },
-                    (false, None) => EventKind::Undeliverable { message, from },
-                    (false, Some(_)) => EventKind::Delivered { message, from },
-                };
-                let arrived = self.emit(Some(sent_by), Some(to), kind, observer);
-                if let Some(pos) = receiver {
-                    self.call_node(pos, Some(Input::Message(content)), arrived, observer);
-                }
+        let kind = arrival_event(&in_flight, receiver.is_some());
+        let arrived = self.emit(Some(in_flight.sent_by), Some(to), kind, observer);
+        let Some(pos) = receiver else { return };
+        match in_flight.packet {
+            Packet::Raft(message) => {
+                self.call_node(pos, Some(Input::Message(message)), arrived, observer);
             }
             Packet::Request(request) => {
-                let client = request.client;
-                let serial = request.serial;
-                let kind = match receiver {
-                    Some(_) => EventKind::RequestDelivered {
-                        message,
-                        client,
-                        serial,
-                    },
-                    None => EventKind::RequestLost {
-                        message,
-                        client,
-                        serial,
-                    },
-                };
-                let arrived = self.emit(Some(sent_by), Some(to), kind, observer);
-                if let Some(pos) = receiver {
-                    self.handle_request(pos, request, arrived, observer);
-                }
+                self.handle_request(pos, request, arrived, observer);
             }
             Packet::Reply(_) => unreachable!("a reply goes to a client"),
         }
+    }
+}
+
+/// The event that reports what happened to a packet for a server. For a client's request, it does not distinguish a
+/// loss in the network from a server that is down.
+fn arrival_event(in_flight: &InFlight, is_delivered: bool) -> EventKind {
+    let message = in_flight.id;
+    match in_flight.packet {
+        Packet::Raft(Message { from, .. }) if is_delivered => EventKind::Delivered { message, from },
+        Packet::Raft(Message { from, .. }) if in_flight.lost => EventKind::Lost { message, from },
+        Packet::Raft(Message { from, .. }) => EventKind::Undeliverable { message, from },
+        Packet::Request(Request { client, serial, .. }) if is_delivered => EventKind::RequestDelivered {
+            message,
+            client,
+            serial,
+        },
+        Packet::Request(Request { client, serial, .. }) => EventKind::RequestLost {
+            message,
+            client,
+            serial,
+        },
+        Packet::Reply(_) => unreachable!("a reply goes to a client"),
     }
 }

@@ -1,7 +1,14 @@
-// Command builder compiles a solution into a program that runs a whole cluster. It only reads the solution's files.
+// Command builder compiles a solution (a student's Raft for MIT's 6.5840 or TinyKV) into a program that simulates a
+// whole cluster. It never changes the solution's files.
 //
-// It runs in the folder of this module, and writes a module of its own into another folder: a rewritten copy of the
-// solution, the packages beside this one, and a main function. The last line of its output describes the result.
+// It runs in the folder of this module, and writes a new module into another folder. That module has three parts:
+//
+//   - a copy of the solution, rewritten to run deterministically;
+//   - the kit, which is the packages beside this one: the simulator, the host, stand-ins for the course's packages and
+//     the course's harness;
+//   - a main function that starts the harness.
+//
+// The last line of the output describes the result in JSON.
 package main
 
 import (
@@ -60,6 +67,8 @@ func main() {
 	}
 }
 
+// buildProgram loads the solution, detects its course, and compiles it with that course's harness into the file
+// program. The error is a *limit if the solution may be valid Go but cannot be run.
 func buildProgram(s *solution, program string) (result description, err error) {
 	// An older Go would share loop variables that the solution expects to be separate.
 	if m := s.module; m.goVersion < loopVariableVersion && m.wantedVersion >= loopVariableVersion {
@@ -70,12 +79,12 @@ func buildProgram(s *solution, program string) (result description, err error) {
 	if err != nil {
 		return result, err
 	}
-	result = description{IsTinyKV: raft.isWritten("NewRawNode"), Project: s.project()}
-	adapter := s.mitHarness(raft)
+	result = description{IsTinyKV: raft.implements("NewRawNode"), Project: s.project()}
+	courseHarness := s.mitHarness(raft)
 	if result.IsTinyKV {
-		adapter = s.tinyKVHarness(raft)
+		courseHarness = s.tinyKVHarness(raft)
 	}
-	if err := s.prepare(adapter); err != nil {
+	if err := s.prepare(courseHarness); err != nil {
 		return result, err
 	}
 
@@ -83,10 +92,10 @@ func buildProgram(s *solution, program string) (result description, err error) {
 	raft = s.byFolder[s.home]
 	result.Outline = s.outline()
 	if result.IsTinyKV {
-		result.HasSnapshots = raft.isWritten("handleSnapshot")
+		result.HasSnapshots = raft.implements("handleSnapshot")
 		result.Project.PeersReadAt = s.peersReadAt(raft)
 	} else {
-		result.HasSnapshots = raft.isWritten("Snapshot")
+		result.HasSnapshots = raft.implements("Snapshot")
 		result.Project.TesterYear = testerYear(s.home)
 		if err := s.checkConstructor(raft); err != nil {
 			return result, err
@@ -122,17 +131,21 @@ func (s *solution) tinyKVHarness(raft *pkg) harness {
 	}
 }
 
-// prepare writes everything but the solution, and checks the solution.
+// prepare writes the kit and the main function. It then type-checks the solution, and refuses it if it uses anything
+// that cannot be simulated.
 func (s *solution) prepare(h harness) error {
-	renames := strings.NewReplacer(append([]string{kitModule + "/", s.kit("")}, h.renames...)...)
+	// The kit's packages import each other, so their import paths must move to the new module too.
+	renames := append([]string{kitModule + "/", s.kit("")}, h.renames...)
+	folders := append([]string{"sim", "host", "standins"}, h.folders...)
+	if err := s.copyKit(folders, strings.NewReplacer(renames...)); err != nil {
+		return err
+	}
+
 	const template = "package main\n\nimport (%q; %s)\n\nfunc main() { defer sim.GiveUpOnPanic(); %s }\n"
-	main := fmt.Sprintf(template, s.kit("sim"), h.imports, h.call)
-	if err := s.copyKit(append([]string{"sim", "host", "standins"}, h.folders...), renames); err != nil {
+	if err := s.write("main.go", fmt.Sprintf(template, s.kit("sim"), h.imports, h.call)); err != nil {
 		return err
 	}
-	if err := s.write("main.go", main); err != nil {
-		return err
-	}
+
 	if err := s.checkWithAdditions(); err != nil {
 		return err
 	}
@@ -173,8 +186,9 @@ func fitsTesterCall(signature *types.Signature) bool {
 	return required == 4 && signature.Results().Len() == 1
 }
 
-// isWritten reports whether the package has a function or a method of this name with at least one statement.
-func (p *pkg) isWritten(name string) bool {
+// implements reports whether the package has a function or a method of this name with at least one statement. The
+// courses' skeletons leave the functions of later parts empty.
+func (p *pkg) implements(name string) bool {
 	for _, f := range p.files {
 		for _, declaration := range f.syntax.Decls {
 			function, ok := declaration.(*ast.FuncDecl)
@@ -198,6 +212,7 @@ func (s *solution) goCommand(name string, args ...string) (string, error) {
 	command.Stderr = &problems
 	output, err := command.Output()
 	if err != nil {
+		// Strip the rewriter's prefix from the file names, so that the errors name the student's own files.
 		return "", fmt.Errorf("%s", strings.TrimSpace(markerPattern.ReplaceAllString(problems.String(), "")))
 	}
 	return string(output), nil

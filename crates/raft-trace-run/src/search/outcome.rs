@@ -1,4 +1,8 @@
 //! The results of a search, and how they are displayed.
+//!
+//! A search tests a Raft with many seeds. Each seed yields a *script*, whose *steps* are faults and client requests. If
+//! all seeds pass, the result is their [`Totals`]. Otherwise the first failing script is shrunk to the steps that the
+//! failure needs, and returned as [`Found`].
 
 use std::fmt;
 
@@ -27,7 +31,7 @@ pub struct Totals {
     pub replies: u64,
 }
 
-/// A finding. It is displayed as a report for a person.
+/// A failure that a search has found. `Display` prints its report.
 #[derive(Clone, Debug)]
 pub struct Found {
     /// The seed that failed.
@@ -38,15 +42,16 @@ pub struct Found {
     pub steps: [usize; 2],
     /// The trace, for the page and for [`read`](raft_trace_check::read).
     pub trace: String,
-    /// The report with every step. `short_report` has only the most relevant steps.
+    /// The report with every step.
     report: String,
+    /// The report with only the most relevant steps, so that it fits on a screen.
     short_report: String,
     script: String,
     /// Whether the script has faults other than its steps, such as a lossy network.
-    has_faults: bool,
+    has_lasting_faults: bool,
 }
 
-/// A harmless mistake in a course's solution.
+/// A warning about a student's Raft: a mistake that did not make the run fail.
 #[derive(Clone, Debug)]
 pub struct Warned {
     /// The first seed that shows it.
@@ -69,7 +74,7 @@ impl Found {
             steps: [steps_before, case.script.steps.len()],
             trace: case.verdict.trace(&case.played),
             script: case.played.saved_script(&case.script),
-            has_faults: story::has_lasting_faults(&case.script),
+            has_lasting_faults: story::has_lasting_faults(&case.script),
             report: story::report(case, usize::MAX),
             short_report: story::report(case, story::STEPS_MAX),
         }
@@ -82,7 +87,7 @@ impl Found {
         self.script.clone()
     }
 
-    /// The faults and requests, and what they have led to.
+    /// The full report: every fault and request, followed by the failure.
     #[doc(hidden)]
     #[must_use]
     pub fn story(&self) -> &str {
@@ -92,10 +97,13 @@ impl Found {
     /// The report without its first sentence, which names the seed.
     #[must_use]
     pub fn details(&self) -> String {
-        match self.steps {
-            [_, 0] if self.has_faults => texts::needs_only_conditions(&self.short_report),
-            [_, 0] => texts::needs_no_faults(&self.short_report),
-            [before, after] => texts::shrunk(before, after, &self.short_report),
+        let [steps_before, steps_after] = self.steps;
+        if steps_after > 0 {
+            texts::shrunk(steps_before, steps_after, &self.short_report)
+        } else if self.has_lasting_faults {
+            texts::needs_only_conditions(&self.short_report)
+        } else {
+            texts::needs_no_faults(&self.short_report)
         }
     }
 }
@@ -113,18 +121,17 @@ impl Totals {
 
 impl fmt::Display for Totals {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let [seeds, seconds, crashes, elections, commits, replies] = [
-            self.seeds,
-            self.us / 1_000_000,
-            self.crashes,
-            self.elections,
-            self.commits,
-            self.replies,
-        ]
-        .map(grouped);
+        let seeds = grouped(self.seeds);
+        let seconds = grouped(self.us / 1_000_000);
+        let crashes = grouped(self.crashes);
+        let elections = grouped(self.elections);
+        let commits = grouped(self.commits);
+        let replies = grouped(self.replies);
         f.write_str(&texts::totals(
             &seeds, &seconds, &crashes, &elections, &commits, &replies,
         ))?;
+
+        // A cluster that does nothing violates nothing, so warn that passing means little.
         if self.commits == 0 {
             f.write_str(texts::no_commits())?;
         }

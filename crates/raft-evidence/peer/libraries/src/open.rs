@@ -30,15 +30,22 @@ type Reply<T, E = RaftError<u64>> = Result<T, RPCError<u64, (), E>>;
 
 #[derive(Default)]
 struct Servers {
-    /// The running servers, each with the task that traces it.
-    running: BTreeMap<u64, (Raft, JoinHandle<()>)>,
+    running: BTreeMap<u64, RunningServer>,
     /// One side of a partition. These servers reach only each other.
     partitioned: BTreeSet<u64>,
+}
+
+struct RunningServer {
+    raft: Raft,
+    /// The task that writes the server's trace.
+    watcher: JoinHandle<()>,
 }
 
 #[derive(Clone, Default)]
 struct Network(Arc<Mutex<Servers>>);
 
+/// A connection between two servers, which calls the receiver directly. It is also openraft's connection factory, in
+/// which role `to` is unused.
 #[derive(Clone)]
 struct Link {
     network: Network,
@@ -52,44 +59,49 @@ pub(crate) fn run(seed: u64) {
         .enable_time()
         .start_paused(true)
         .build();
-    runtime.expect("a runtime").block_on(disturb(Rng::with_seed(seed)));
+    runtime
+        .expect("a runtime")
+        .block_on(run_with_faults(Rng::with_seed(seed)));
 }
 
 /// Starts a cluster. In each round, it then injects at most one fault and sends every server a request.
-async fn disturb(mut random: Rng) {
+async fn run_with_faults(mut random: Rng) {
     let network = Network::default();
     let disks = IDS.map(|_| Arc::new(MemStore::new()));
     for (id, disk) in IDS.into_iter().zip(&disks) {
-        network.stop_or_start(id, disk).await;
+        network.start(id, disk).await;
     }
-    let first = network.servers().running[&1].0.clone();
+    let first = network.servers().running[&1].raft.clone();
     first.initialize(BTreeSet::from(IDS)).await.expect("the cluster is new");
 
     for round in 0..ROUNDS {
         sleep(Duration::from_millis(random.u64(20..100))).await;
         let index = random.usize(..IDS.len());
-        let dice = random.u32(0..100);
+        // One roll out of 100 decides both the fault and the kind of request.
+        let roll = random.u32(0..100);
         let is_down = !network.servers().running.contains_key(&IDS[index]);
 
-        // 6% of the rounds partition the network, 4% heal it, and 6% stop or start the chosen server. The others
-        // restart it if it is down.
-        match dice {
+        // A server that is down restarts unless the round changes the network, so most servers are usually up.
+        match roll {
             0..6 => network.servers().partitioned = random.choose_multiple(IDS, 2).into_iter().collect(),
             6..10 => network.servers().partitioned.clear(),
-            _ if dice < 16 || is_down => network.stop_or_start(IDS[index], &disks[index]).await,
+            _ if is_down => network.start(IDS[index], &disks[index]).await,
+            10..16 => network.stop(IDS[index]).await,
             _ => (),
         }
 
         // 4% of the requests choose three to five new voters. The others are writes.
         let voters: BTreeSet<u64> = random.choose_multiple(IDS, 3 + index % 3).into_iter().collect();
-        for (raft, _) in network.servers().running.values() {
-            let raft = raft.clone();
+        for server in network.servers().running.values() {
+            let raft = server.raft.clone();
             let voters = voters.clone();
             // Only a leader accepts, and it may never answer.
             tokio::spawn(async move {
-                match dice {
-                    96.. => _ = raft.change_membership(voters, true).await,
-                    _ => _ = raft.client_write(ClientRequest::make_request("client", round)).await,
+                if roll >= 96 {
+                    let retain_as_learners = true;
+                    let _ = raft.change_membership(voters, retain_as_learners).await;
+                } else {
+                    let _ = raft.client_write(ClientRequest::make_request("client", round)).await;
                 }
             });
         }
@@ -97,13 +109,16 @@ async fn disturb(mut random: Rng) {
 }
 
 impl Network {
-    /// Stops a server that runs, and starts one that does not.
-    async fn stop_or_start(&self, id: u64, disk: &Arc<MemStore>) {
+    async fn stop(&self, id: u64) {
         let running = self.servers().running.remove(&id);
-        if let Some((raft, watcher)) = running {
+        if let Some(RunningServer { raft, watcher }) = running {
             raft.shutdown().await.expect("the server stops");
-            return watcher.await.expect("the helper ends with its server");
+            watcher.await.expect("the helper ends with its server");
         }
+    }
+
+    /// Starts a server from its disk. It compacts its log often, so that followers soon need snapshots.
+    async fn start(&self, id: u64, disk: &Arc<MemStore>) {
         let config = Config {
             snapshot_policy: SnapshotPolicy::LogsSinceLast(10),
             max_in_snapshot_log_to_keep: 2,
@@ -119,7 +134,7 @@ impl Network {
             .await
             .expect("the server starts");
         let watcher = tokio::spawn(watch(raft.clone(), disk.clone()));
-        self.servers().running.insert(id, (raft, watcher));
+        self.servers().running.insert(id, RunningServer { raft, watcher });
     }
 
     fn servers(&self) -> MutexGuard<'_, Servers> {
@@ -134,13 +149,13 @@ impl Link {
         let Servers { running, partitioned } = &*self.network.servers();
         let is_connected = partitioned.contains(&self.from) == partitioned.contains(&self.to);
         match running.get(&self.to) {
-            Some((raft, _)) if is_connected => Ok(raft.clone()),
-            _ => Err(failed(AnyError::error("no connection"))),
+            Some(server) if is_connected => Ok(server.raft.clone()),
+            _ => Err(network_error(AnyError::error("no connection"))),
         }
     }
 }
 
-fn failed(error: impl Error + 'static) -> NetworkError {
+fn network_error(error: impl Error + 'static) -> NetworkError {
     NetworkError::new(&error)
 }
 
@@ -158,7 +173,8 @@ impl RaftNetwork<TypeConfig> for Link {
         request: AppendEntriesRequest<TypeConfig>,
         _: RPCOption,
     ) -> Reply<AppendEntriesResponse<u64>> {
-        Ok(self.reach().await?.append_entries(request).await.map_err(failed)?)
+        let receiver = self.reach().await?;
+        Ok(receiver.append_entries(request).await.map_err(network_error)?)
     }
 
     async fn install_snapshot(
@@ -166,10 +182,12 @@ impl RaftNetwork<TypeConfig> for Link {
         request: InstallSnapshotRequest<TypeConfig>,
         _: RPCOption,
     ) -> Reply<InstallSnapshotResponse<u64>, RaftError<u64, InstallSnapshotError>> {
-        Ok(self.reach().await?.install_snapshot(request).await.map_err(failed)?)
+        let receiver = self.reach().await?;
+        Ok(receiver.install_snapshot(request).await.map_err(network_error)?)
     }
 
     async fn vote(&mut self, request: VoteRequest<u64>, _: RPCOption) -> Reply<VoteResponse<u64>> {
-        Ok(self.reach().await?.vote(request).await.map_err(failed)?)
+        let receiver = self.reach().await?;
+        Ok(receiver.vote(request).await.map_err(network_error)?)
     }
 }

@@ -1,11 +1,14 @@
 //! Detectors for a state machine that has received entries out of order, or a damaged snapshot.
 //!
-//! A delivery is an entry or a snapshot that a server hands to its state machine. The test harness reports a wrong one
-//! as a `Harm`: `harm.offending` is the wrong delivery, and `harm.earlier` is the earlier delivery or the start that
-//! it should have followed. A gap skips indexes, and a repeat goes back.
+//! A *delivery* is an entry or a snapshot that a student's Raft hands to its state machine. The test harness reports a
+//! wrong one as a `Harm`, with the `offending` delivery and the `earlier` one that it should have followed. For
+//! example, after entry 4, entry 7 is a *gap* and entry 3 is a *repeat*. A server's start counts as a delivery of the
+//! snapshot on its disk.
 //!
-//! The detectors compare the two with the journal's writes, mostly those to lastApplied. Each returns a `Proof`, which
-//! names the line at fault, or `None` as soon as a fact is unknown or does not fit.
+//! Each `pub(super)` function looks for one bug that would explain the harm. Its evidence is the *journal*, which has a
+//! `Write` for every change to a field such as lastApplied, with the time, both values and the call stack. A write
+//! with `is_first` holds the field's initial value after a start. A detector returns a `Proof`, which names the line at
+//! fault, or `None` as soon as a fact is unknown or does not fit.
 
 use command_text::{deliveries as texts, lab_code};
 
@@ -37,18 +40,19 @@ pub(super) fn erased_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option
     let mut sizes = journal.all().iter().filter(is_size).rev();
     let erasure = sizes.next()?;
     let save = sizes.next()?;
+    // Index 0 means that the state machine got no usable snapshot.
     if harm.earlier.index != 0 || erasure.new != 0 {
         return None;
     }
 
     // Blame the erasure only if the server has not restarted since the save. After a restart, the bug may instead be
     // that the snapshot was never read back.
-    let is_same_life = journal
+    let has_run_since_save = journal
         .life(server, erasure.us)
         .iter()
         .any(|&write| std::ptr::eq(write, save));
     let line = Place::new(texts::saved_without_snapshot(name(server)), &erasure.stack);
-    is_same_life.then(|| Proof::new(Cause::ErasedSnapshot, line))
+    has_run_since_save.then(|| Proof::new(Cause::ErasedSnapshot, line))
 }
 
 /// The constructor leaves the last applied index below the state machine's, and the server goes on from there.
@@ -64,6 +68,7 @@ pub(super) fn applied_not_restored(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> O
         return None;
     }
 
+    // The bug is a missing assignment, so blame the statement that created the `Raft`.
     let built = journal.last(harm.server, END_OF_RUN_US, Field::Built)?;
     let line = Place::new(lab_code::built(name(harm.server)), &built.stack);
     let what = texts::began_below(name(harm.server), &initial.field, initial.new, restored);
@@ -72,10 +77,12 @@ pub(super) fn applied_not_restored(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> O
 
 /// The index at which the state machine restarted, if the `initial` value of lastApplied could explain the harm.
 fn restored_index(inquiry: Inquiry<'_>, harm: &Harm, initial: &Write) -> Option<i64> {
+    // The first delivery after the restart repeats an entry that the snapshot covers.
     if harm.kind == HarmKind::Repeat && harm.earlier.is_restart() {
         return Some(harm.earlier.index);
     }
 
+    // Or the server tries to apply such an entry, and panics because its offset in the compacted log is negative.
     let reads_before_log = harm.kind == HarmKind::Panic && harm.index_out_of_range()? < 0;
     if !reads_before_log || !inquiry.is_input_of_failing_line(harm, initial) {
         return None;
@@ -113,7 +120,7 @@ pub(super) fn outdated_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Opti
         return Some(Proof::new(Cause::OutdatedSnapshot, harm.earlier.place()));
     }
 
-    // `Ready` only passes on the snapshot that an earlier step has accepted.
+    // In TinyKV, the delivering `Ready` is not at fault: it only passes on a snapshot that was accepted earlier.
     let setback = setback_by_snapshot(inquiry, harm)?;
     // The function that reads the message's snapshot is the one that should have refused it.
     let focus = Focus::Using(vec!["Snapshot".to_owned()]);
@@ -125,10 +132,9 @@ pub(super) fn outdated_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Opti
 
 /// The first write that lowered an index or removed entries when the server's last snapshot arrived.
 fn setback_by_snapshot<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> Option<&'a Write> {
-    let writes = inquiry.run.journal.before(harm.server, harm.earlier.us);
+    let oldest_first = inquiry.run.journal.before(harm.server, harm.earlier.us).rev();
     let arrived_us = inquiry.at_us(inquiry.last_snapshot(harm.server)?.ended);
-    let mut step = writes.filter(|write| write.us == arrived_us);
-    step.rfind(|write| {
+    oldest_first.filter(|write| write.us == arrived_us).find(|write| {
         let lowers_index = matches!(write.kind, Field::Commit | Field::Applied) && write.new < write.old;
         lowers_index || write.removes_entries()
     })
@@ -150,11 +156,11 @@ pub(super) fn applied_skips(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<P
     let write = applied_writes(inquiry, harm).find(skips)?;
 
     // A restarted server is right to skip to its log's start. It is the snapshot on its disk that is wrong.
-    let restarted_at = inquiry
+    let log_base_at_start = inquiry
         .last_start(harm.server)
         .map(|event| inquiry.state_after(event).log.base());
-    let is_log_start = harm.earlier.is_restart() && restarted_at.is_none_or(|base| write.index() <= base);
-    if is_log_start || may_follow_short_batch(inquiry, harm, write) {
+    let skips_to_log_start = harm.earlier.is_restart() && log_base_at_start.is_none_or(|base| write.index() <= base);
+    if skips_to_log_start || may_follow_short_batch(inquiry, harm, write) {
         return None;
     }
     Some(Proof::new(Cause::AppliedSkips, Place::of_write(write)))
@@ -172,16 +178,19 @@ pub(super) fn applied_moves_back(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Opt
 }
 
 /// An entry follows a snapshot that already covers it.
+///
+/// Either installing the snapshot did not advance lastApplied, or two goroutines raced to deliver and the snapshot won.
 pub(super) fn entry_after_its_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let harm = clues.harm?;
     if (harm.kind, harm.earlier.kind) != (HarmKind::Repeat, DeliveryKind::Snapshot) {
         return None;
     }
 
-    let at_snapshot = applied_writes(inquiry, harm).find(|write| write.us <= harm.earlier.us);
-    let mut later = applied_writes(inquiry, harm).take_while(|write| write.us > harm.earlier.us);
-    let is_behind = at_snapshot.is_some_and(|write| write.new < harm.offending.index);
-    let cause = if is_behind && later.all(|write| write.old < write.new) {
+    let snapshot_us = harm.earlier.us;
+    let applied_at_snapshot = applied_writes(inquiry, harm).find(|write| write.us <= snapshot_us);
+    let mut later_writes = applied_writes(inquiry, harm).take_while(|write| write.us > snapshot_us);
+    let was_left_behind = applied_at_snapshot.is_some_and(|write| write.new < harm.offending.index);
+    let cause = if was_left_behind && later_writes.all(|write| write.old < write.new) {
         Cause::AppliedBehindSnapshot
     } else if harm.senders_differ {
         Cause::SnapshotOvertakes
@@ -193,30 +202,34 @@ pub(super) fn entry_after_its_snapshot(inquiry: Inquiry<'_>, clues: &Clues<'_>) 
 
 /// Whether a write that skips entries may still be correct.
 ///
-/// Many solutions hand over a batch of entries and then set lastApplied to the commit index. If the batch was too
-/// short, the bug is wherever it was collected. The write itself is wrong only if the batch had rightly ended at an
-/// earlier commit index, or if the write does not belong to a batch at all.
+/// Many solutions deliver a batch of entries and then set `lastApplied = commitIndex`. Suppose that the batch ends at
+/// entry 4 and lastApplied becomes 6. If the commit index was 4 and rose during the delivery, that assignment is the
+/// bug. Otherwise the batch may have been too short, and the bug is wherever it was collected.
 fn may_follow_short_batch(inquiry: Inquiry<'_>, harm: &Harm, write: &Write) -> bool {
-    let earlier = inquiry.run.journal.before(harm.server, write.us);
-    let commits: Vec<&Write> = earlier.filter(|change| change.kind == Field::Commit).collect();
-    let Some(commit) = commits.first() else {
+    let newest_first = inquiry.run.journal.before(harm.server, write.us);
+    let commits: Vec<&Write> = newest_first.filter(|change| change.kind == Field::Commit).collect();
+    let Some(latest_commit) = commits.first() else {
+        // Without the commit index, a short batch cannot be ruled out.
         return true;
     };
+    let copies_commit_index = latest_commit.new == write.new;
 
-    // A function that installs a snapshot moves both indexes.
+    // A function that moves both indexes at once is installing a snapshot, not finishing a batch.
     let writer = write.stack.get(..1).unwrap_or_default();
-    let moves_both = commits
+    let installs_snapshot = commits
         .iter()
         .any(|change| change.us == write.us && inquiry.run.outline.share_function(writer, &change.stack));
 
     // The batch was complete if the commit index stayed at its last entry for some time.
-    let mut changes = commits.iter().zip(&commits[1..]);
-    let was_complete = changes.any(|(newer, older)| older.new == harm.earlier.index && older.us < newer.us);
-    let is_earlier_batch = write.old < harm.earlier.index && harm.earlier.us <= write.us && was_complete;
-    commit.new == write.new && !moves_both && !is_earlier_batch
+    let batch_end = &harm.earlier;
+    let mut successive_commits = commits.iter().zip(&commits[1..]);
+    let was_complete = successive_commits.any(|(newer, older)| older.new == batch_end.index && older.us < newer.us);
+    let follows_complete_batch = write.old < batch_end.index && batch_end.us <= write.us && was_complete;
+
+    copies_commit_index && !installs_snapshot && !follows_complete_batch
 }
 
-/// The writes to the last applied index in the server's current life, newest first.
+/// The writes to the last applied index between the server's last start and the harm, newest first.
 fn applied_writes<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> impl Iterator<Item = &'a Write> + use<'a> {
     let until_us = match harm.kind {
         HarmKind::Gap | HarmKind::Repeat => harm.offending.us,

@@ -1,9 +1,15 @@
 //! Detectors for a server that has lost entries, or has misreported the entries that it has.
 //!
-//! Each `pub(super)` function looks for one bug in a student's Raft. The `Clues` say how the run has failed, and the
-//! `Inquiry` looks up the trace's events and the journal's writes to fields. A write belongs to an event if it has the
-//! same server and time. A detector returns a `Proof`, which names the line at fault, or `None` as soon as a fact is
-//! unknown or does not fit.
+//! Each `pub(super)` function looks for one bug in a student's Raft. It returns a `Proof`, which names the line at
+//! fault, or `None` as soon as a fact is unknown or does not fit.
+//!
+//! The `Clues` say how the run has failed: with a *violation* of one of Raft's guarantees, a *stall* in which the
+//! cluster makes no progress, or a *harm* such as a panic. The `Inquiry` searches two records of the run:
+//!
+//! - The trace has numbered events, and a `Flight` for each message with the events in which it was `sent` and `ended`
+//!   (arrived or was lost). An AppendEntries request's `index` is its prevLogIndex.
+//! - The journal has a `Write` for every change to a field, with its call stack. A write belongs to an event if it has
+//!   the same server and time.
 
 use command_text::lab_code as texts;
 use raft_core::Rule;
@@ -24,9 +30,10 @@ use crate::stall::Suspect;
 pub(super) fn unsaved_entries(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let rule = Rule::PersistBeforeAcknowledge;
     let journal = &inquiry.run.journal;
-    let event = log_step(clues, &[rule])?.event;
+    let event = log_change_breaking(clues, &[rule])?.event;
     let before_restart_us = inquiry.at_us(event).checked_sub(1)?;
     let unsaved = journal.unsaved(inquiry.server(event), before_restart_us);
+    // For a log, `new` is its length and `kept` counts its unchanged entries, so the difference was appended.
     let append = unsaved
         .into_iter()
         .find(|write| write.kind == Field::Log && write.new > write.kept)?;
@@ -36,7 +43,7 @@ pub(super) fn unsaved_entries(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option
 
 /// A server changes its log for a request whose term is below its own.
 pub(super) fn request_from_earlier_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let event = log_step(clues, &[Rule::RefuseLowerTerm])?.event;
+    let event = log_change_breaking(clues, &[Rule::RefuseLowerTerm])?.event;
     let request = inquiry.last_request(event)?;
     let request_term = request.message.term?;
     let own_term = inquiry.state_before(request.ended).term?;
@@ -52,7 +59,7 @@ pub(super) fn request_from_earlier_term(inquiry: Inquiry<'_>, clues: &Clues<'_>)
 
 /// A follower removes a committed entry for a leader that has the same entry.
 pub(super) fn needless_removal(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let step = log_step(clues, &[Rule::TruncateOnlyOnConflict, Rule::KeepMatchingSuffix])?;
+    let step = log_change_breaking(clues, &[Rule::TruncateOnlyOnConflict, Rule::KeepMatchingSuffix])?;
     let Fact::Removed { first, .. } = step.fact else {
         return None;
     };
@@ -75,11 +82,11 @@ pub(super) fn kept_conflicting_log(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> O
     let messages = inquiry.history.messages().iter();
     messages
         .filter(|flight| flight.arrived && flight.message.kind == MessageKind::InstallSnapshot)
-        .find_map(|snapshot| kept_log_despite(inquiry, clues, snapshot))
+        .find_map(|snapshot| blame_snapshot_install(inquiry, clues, snapshot))
 }
 
-/// Checks one `InstallSnapshot` request for `kept_conflicting_log`.
-fn kept_log_despite(inquiry: Inquiry<'_>, clues: &Clues<'_>, snapshot: &Flight) -> Option<Proof> {
+/// Blames the write that installed this snapshot, if it kept conflicting entries that the failure involves.
+fn blame_snapshot_install(inquiry: Inquiry<'_>, clues: &Clues<'_>, snapshot: &Flight) -> Option<Proof> {
     let event = snapshot.ended;
     let index = snapshot.message.index?;
     let term = snapshot.message.index_term?;
@@ -104,6 +111,7 @@ fn kept_log_despite(inquiry: Inquiry<'_>, clues: &Clues<'_>, snapshot: &Flight) 
 /// Whether the failure involves the entries after `snapshot`, up to `last`, which a server has kept in `event`.
 fn failure_involves(inquiry: Inquiry<'_>, clues: &Clues<'_>, event: u32, snapshot: u64, last: u64) -> bool {
     let server = inquiry.server_id(event);
+    // In a stall, the server keeps refusing the entries that directly follow the snapshot.
     if let Some(refused) = clues.refused_request()
         && refused.message.to == Some(server)
         && refused.message.index == Some(snapshot)
@@ -111,6 +119,7 @@ fn failure_involves(inquiry: Inquiry<'_>, clues: &Clues<'_>, event: u32, snapsho
         return true;
     }
 
+    // A violation must begin at one of the kept entries, and involve this server from the snapshot on.
     let Some(violation) = clues.violation else { return false };
     let steps = violation.steps();
     let is_about_entries = indexes(violation).is_some_and(|wrong| (snapshot + 1..=last).contains(wrong.start()));
@@ -124,21 +133,28 @@ pub(super) fn false_acknowledgement(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
 
 /// The leader counts the false acknowledgement toward the violation's commit.
 fn counted_acknowledgement(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    clues.violation?.steps().iter().find_map(|step| {
-        let Fact::AcknowledgedWithout { index } = step.fact else {
-            return None;
-        };
-        let reply = inquiry
-            .message_sent(step.event)
-            .filter(|reply| reply.arrived && reply.message.accepts == Some(true))?;
-        if inquiry.takes_own_snapshot(step.event) {
-            return None;
-        }
-        // Some solutions accept any heartbeat, which is harmless if the leader ignores the reply.
-        let write = last_match_index_write(inquiry, reply.ended, inquiry.server(step.event))?;
-        let is_counted = write.us == inquiry.at_us(reply.ended) && write.index() >= index;
-        is_counted.then(|| Proof::new(Cause::FalseAcknowledgement, inquiry.place_of_message(reply)))
-    })
+    let steps = clues.violation?.steps();
+    steps.iter().find_map(|step| blame_counted_reply(inquiry, step))
+}
+
+/// Blames the reply sent in `step` if it acknowledges a missing entry and the leader's matchIndex then covers it.
+fn blame_counted_reply(inquiry: Inquiry<'_>, step: &Step) -> Option<Proof> {
+    let Fact::AcknowledgedWithout { index } = step.fact else {
+        return None;
+    };
+    let reply = inquiry.message_sent(step.event)?;
+    if !reply.arrived || reply.message.accepts != Some(true) {
+        return None;
+    }
+    // A compaction at the same time may have lost the entry, in which case the reply was right.
+    if inquiry.takes_own_snapshot(step.event) {
+        return None;
+    }
+
+    // Some solutions accept any heartbeat, which is harmless if the leader ignores the reply.
+    let write = last_match_index_write(inquiry, reply.ended, inquiry.server(step.event))?;
+    let is_counted = write.us == inquiry.at_us(reply.ended) && write.index() >= index;
+    is_counted.then(|| Proof::new(Cause::FalseAcknowledgement, inquiry.place_of_message(reply)))
 }
 
 /// The follower keeps refusing what follows the entry that it has acknowledged to this leader.
@@ -173,17 +189,20 @@ fn blame_dropped_entries(inquiry: Inquiry<'_>, reply: &Flight, refused_index: Op
     Some(proof.with_evidence(inquiry.at_us(sent), what))
 }
 
-/// A leader keeps sending a request that contradicts its own log.
+/// A leader keeps sending a request whose prevLogTerm contradicts its own log.
 pub(super) fn wrong_previous_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
-    let request = inquiry.message_sent(clues.stall?.shows_only(Suspect::WrongPreviousTerm)?)?;
+    let sent = clues.stall?.shows_only(Suspect::WrongPreviousTerm)?;
+    let request = inquiry.message_sent(sent)?;
     // The term of the snapshot's last entry is only inferred. The line that stored it may be the one at fault.
     let is_in_log = request.message.index? > inquiry.state_after(request.sent?).snapshot;
     is_in_log.then(|| Proof::new(Cause::WrongPreviousTerm, inquiry.place_of_message(request)))
 }
 
-/// A TinyKV follower overwrites an entry, but `stabled` goes on saying that the storage has it.
+/// A TinyKV follower overwrites an entry without lowering `stabled`, the index of its last saved entry. The new entry
+/// is therefore applied without ever being saved.
 pub(super) fn stabled_not_lowered(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let harm = clues.harm.filter(|harm| harm.kind == HarmKind::Unsaved)?;
+    // This harm's first detail is the index of the unsaved entry.
     let index: i64 = harm.detail(0).parse().ok()?;
     let overwrite = (0..inquiry.history.events().len() as u32)
         .rev()
@@ -225,7 +244,7 @@ fn overwrite_of_entry(inquiry: Inquiry<'_>, event: u32, index: i64) -> Option<&W
 }
 
 /// The step in which a log changed, if the trace attributes the violation to one of these rules.
-fn log_step(clues: &Clues<'_>, rules: &[Rule]) -> Option<Step> {
+fn log_change_breaking(clues: &Clues<'_>, rules: &[Rule]) -> Option<Step> {
     let violation = clues.violation?;
     if !rules.contains(&violation.rule?) {
         return None;
