@@ -1,11 +1,11 @@
 //! Finds the first event at which a server broke one of the rules in the paper's figure 2.
 //!
-//! This only explains a failure that was found in another way. Each check stays silent unless the trace shows all the
-//! facts that it needs.
+//! A violation often appears long after its cause: a server forgets its vote, and only later does the term get a second
+//! leader. The earlier event is the *mistake*. Mistakes only explain a failure that was found in another way.
 //!
-//! A [`Scan`] replays the history. After each event, the checks compare the server's state with its state [`Before`].
-//! Each check is named after the mistake that it finds, and the first one to find a mistake ends the event's checks.
-//! Their order matters, because some also update the server's [`Record`].
+//! A [`Scan`] replays the history. After each event, the `detect_` methods, here and in the submodules, compare the
+//! server's state with its state [`Before`] the event. A trace can omit almost any field, and a detector returns `None`
+//! unless the trace shows all the facts that it needs.
 
 mod commits;
 mod logs;
@@ -84,22 +84,9 @@ pub fn find(
         records: vec![Record::default(); history.servers().len()],
         commit_checks_left: commits::CHECKS_MAX,
     };
-    let checks_logs = scope != Scope::Elections && history.logs_in_doubt.is_none();
     for (event, happened) in (0..=until).zip(history.events()) {
         let before = scan.advance(event, happened.server);
-        let mut found = scan
-            .detect_cleared_vote(&before)
-            .or_else(|| scan.detect_kept_role(&before));
-        if scope != Scope::Logs {
-            found = found.or_else(|| scan.detect_carried_vote(&before));
-        }
-        if checks_logs {
-            found = found
-                .or_else(|| scan.detect_needless_removal(&before))
-                .or_else(|| scan.detect_log_mistake(&before))
-                .or_else(|| scan.detect_wrong_acceptance())
-                .or_else(|| scan.detect_early_commit(&before));
-        }
+        let found = scan.detect_any(&before, scope);
         if found.as_ref().is_some_and(is_wanted) {
             return found;
         }
@@ -115,13 +102,16 @@ struct Scan<'a> {
     state: State,
     event: u32,
     id: ServerId,
+    /// Indexed by server ID.
     records: Vec<Record>,
+    /// Limits the work that `detect_early_commit` does on a long trace.
     commit_checks_left: u32,
 }
 
 /// What the scan remembers about each server.
 #[derive(Clone, Default)]
 struct Record {
+    /// Whether the trace has shown the server's log yet.
     has_log: bool,
     /// The event at which the server last started, if the trace reports starts.
     started: Option<u32>,
@@ -129,8 +119,9 @@ struct Record {
     is_starting: bool,
     /// Set if the server has cleared its vote in its current term.
     cleared: Option<ClearedVote>,
-    /// The last replication request that the server received. `unanswered` counts those without a reply.
+    /// The last replication request that the server received.
     request: Option<Message>,
+    /// How many replication requests the server has not replied to.
     unanswered: u32,
 }
 
@@ -162,7 +153,9 @@ impl<'a> Scan<'a> {
         let starts = self.changes().contains(&Change::Started);
         let was_starting = std::mem::replace(&mut self.record_mut().is_starting, starts);
         let server = self.server();
-        let is_restoring = starts || server.role == Role::Down || (was_starting && !self.history.restates_votes);
+        // Unless the trace's start lines include the saved vote, the line after a start can still be restoring state.
+        let continues_start = was_starting && !self.history.restates_votes;
+        let is_restoring = starts || server.role == Role::Down || continues_start;
         let before = Before {
             role: server.role,
             term: server.term,
@@ -199,6 +192,27 @@ impl<'a> Scan<'a> {
         }
     }
 
+    /// Runs the detectors on the current event until one finds a mistake. Their order matters, because some also update
+    /// the server's [`Record`].
+    fn detect_any(&mut self, before: &Before, scope: Scope) -> Option<Mistake> {
+        let mut found = self
+            .detect_cleared_vote(before)
+            .or_else(|| self.detect_kept_role(before));
+        if scope != Scope::Logs {
+            found = found.or_else(|| self.detect_carried_vote(before));
+        }
+
+        let are_logs_reliable = self.history.logs_in_doubt.is_none();
+        if scope == Scope::Elections || !are_logs_reliable {
+            return found;
+        }
+        found
+            .or_else(|| self.detect_needless_removal(before))
+            .or_else(|| self.detect_log_mistake(before))
+            .or_else(|| self.detect_wrong_acceptance())
+            .or_else(|| self.detect_early_commit(before))
+    }
+
     /// A follower removes entries from the current term, which cannot conflict with a request from that term's leader.
     fn detect_needless_removal(&self, before: &Before) -> Option<Mistake> {
         let current = self.server();
@@ -210,7 +224,8 @@ impl<'a> Scan<'a> {
         };
         let term = Some(current.term?);
         let last = current.log.last_index();
-        if before.is_running && last < before.last_index && before.last_term == term && request.term == term {
+        let removes_from_current_term = last < before.last_index && before.last_term == term;
+        if before.is_running && removes_from_current_term && request.term == term {
             let what = describe::removed(self.name(self.id), last + 1, before.last_index);
             return Some(self.new_mistake(what, Cause::of(rule), Reach::Entries(last + 1..=before.last_index)));
         }
@@ -225,18 +240,29 @@ impl<'a> Scan<'a> {
         }
 
         let request = self.take_answered_request()?;
+        let is_accepted = reply.accepts == Some(true) && reply.to == request.from;
+        if request.kind != MessageKind::AppendEntries || !is_accepted {
+            return None;
+        }
+        self.detect_mismatch_with_leader(&request, reply)
+    }
+
+    /// Compares the follower's log with the leader's at both ends of an accepted AppendEntries request.
+    fn detect_mismatch_with_leader(&self, request: &Message, reply: &Message) -> Option<Mistake> {
         let current = self.server();
         let leader = self.state.server(request.from?);
         let previous = request.index?;
-        let is_accepted =
-            (request.kind, reply.accepts, reply.to) == (MessageKind::AppendEntries, Some(true), request.from);
-        // This also confirms that the program numbers its entries as the trace does.
-        let is_from_leader = leader.term == request.term
-            && (previous == 0 || self.term_at(leader, previous) == Some(request.index_term?));
-        if !is_accepted || !is_from_leader {
+
+        // The comparison is valid only if the leader is still in the request's term, and its log agrees with the
+        // request's prevLogIndex and prevLogTerm. That also rules out a program that numbers its entries differently.
+        if leader.term != request.term {
+            return None;
+        }
+        if previous > 0 && self.term_at(leader, previous) != Some(request.index_term?) {
             return None;
         }
 
+        // A reply without an index acknowledges the whole request.
         let is_acknowledged = |index: u64| reply.index.is_none_or(|last| last >= index);
         let lacks = |index: u64| {
             let leaders_entry = leader.log.get(index);
@@ -254,9 +280,9 @@ impl<'a> Scan<'a> {
         // The follower has a different entry where the request's last entry belongs.
         if is_acknowledged(last) && lacks(last) && last <= current.log.last_index() {
             let what = words::acknowledged_without(name, last);
-            // An old, conflicting entry cannot have the term of the request.
-            let is_restamped = self.term_at(current, last) == request.term;
-            let cause = if is_restamped {
+            // An old, conflicting entry cannot have the request's term. If this entry does, the follower altered it.
+            let is_altered = self.term_at(current, last) == request.term;
+            let cause = if is_altered {
                 words::blame_altered_entries()
             } else {
                 words::blame_kept_conflict()

@@ -2,7 +2,7 @@
 //!
 //! The leader sends one chunk at a time, and the follower replies with the offset that it needs next. A transfer goes
 //! on until the follower has stored the snapshot, however long that takes. Meanwhile, heartbeats name an entry that the
-//! snapshot covers, so the follower accepts them exactly if it needs no more chunks.
+//! snapshot covers, so the follower accepts them if and only if it needs no more chunks.
 //!
 //! Heartbeats are numbered in *rounds*, which replies echo. The leader notes the round in which it sent each chunk, and
 //! considers the chunk lost if the follower rejects a heartbeat from a later round.
@@ -15,6 +15,10 @@ use crate::{Body, Command, Index, InstallSnapshot, NodeId, Progress, ProgressSta
 
 impl<C: Command> Node<C> {
     /// Sends the next chunk to a follower that has received the bytes before `next_offset`.
+    ///
+    /// `last_index` identifies the snapshot. `is_first_of_round` says that this is the follower's first reply in its
+    /// round. Only then does a lower offset than before mean that the follower has restarted, rather than that the
+    /// reply is late.
     pub(super) fn handle_install_snapshot_reply(
         &mut self,
         from: NodeId,
@@ -26,7 +30,8 @@ impl<C: Command> Node<C> {
         let Some(peer) = self.peer_or_ignore(from, effects) else {
             return;
         };
-        // A follower that still asks for the first byte has not accepted the first chunk.
+        // A follower that still asks for the first byte has refused the first chunk. A removed server with a higher
+        // term would do so forever, so the leader stops sending to it.
         let is_refusal = next_offset == 0 && unstarted_snapshot(peer).is_some_and(|sent| sent.last.index == last_index);
         if is_refusal && self.maybe_give_up_on_removed_server(from, effects) {
             return;
@@ -37,7 +42,8 @@ impl<C: Command> Node<C> {
         if let Some(peer) = followers.get_mut(from)
             && peer.record_snapshot_offset(last_index, next_offset, is_first_of_round)
         {
-            // A follower that has restarted starts over anyway, so it may as well get the latest snapshot.
+            // A follower that has restarted starts over anyway, so it may as well get the latest snapshot. Leaving the
+            // `Snapshot` state ends the old transfer, and `send_snapshot_chunk` then starts a new one.
             if unstarted_snapshot(peer).is_some_and(|snapshot| replicator.is_outdated(snapshot)) {
                 peer.state = ProgressState::Probe { waiting: false };
             }
@@ -48,7 +54,8 @@ impl<C: Command> Node<C> {
     }
 
     /// Records that a follower has accepted a heartbeat from `round` during its transfer. The follower therefore needs
-    /// no more chunks, and will acknowledge the snapshot once it is durable.
+    /// no more chunks, and will acknowledge the snapshot once it is durable. Moving the chunk's round forward keeps
+    /// `may_have_lost_chunk` from mistaking this reply for a rejection.
     #[cold]
     pub(super) fn record_snapshot_arrival(&mut self, from: NodeId, round: Round) {
         if let Some(status) = self.tracking.chunks.get_mut(from) {
@@ -64,7 +71,8 @@ impl<C: Command> Replicator<'_, C> {
     /// faster than it can send a snapshot would start over forever.
     #[cold]
     pub(super) fn send_snapshot_chunk(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
-        if peer.start_snapshot(self.snapshot.clone()) {
+        let is_new_transfer = peer.start_snapshot(self.snapshot.clone());
+        if is_new_transfer {
             let last = self.snapshot.last;
             effects.because(Reason::SnapshotNeeded { to, last });
         }
@@ -75,17 +83,7 @@ impl<C: Command> Replicator<'_, C> {
         let offset = *offset;
         peer.record_sent(snapshot.last.index);
 
-        let len = snapshot.data.len();
-        let start = usize::try_from(offset).unwrap_or(len).min(len);
-        let end = start.saturating_add(self.settings.snapshot_chunk_bytes).min(len);
-        let chunk = InstallSnapshot {
-            last: snapshot.last,
-            configuration: snapshot.configuration.clone(),
-            offset: start as u64,
-            data: snapshot.data[start..end].to_vec(),
-            done: end == len,
-            round: self.round,
-        };
+        let chunk = self.chunk_at(&snapshot, offset);
         self.send(to, || Body::InstallSnapshot(chunk), effects);
 
         let status = ChunkStatus {
@@ -93,6 +91,21 @@ impl<C: Command> Replicator<'_, C> {
             is_postponed: false,
         };
         self.chunks.insert(to, status);
+    }
+
+    /// Builds the chunk that begins at byte `offset`. An offset beyond the data gives an empty last chunk.
+    fn chunk_at(&self, snapshot: &Snapshot, offset: u64) -> InstallSnapshot {
+        let len = snapshot.data.len();
+        let start = usize::try_from(offset).unwrap_or(len).min(len);
+        let end = start.saturating_add(self.settings.snapshot_chunk_bytes).min(len);
+        InstallSnapshot {
+            last: snapshot.last,
+            configuration: snapshot.configuration.clone(),
+            offset: start as u64,
+            data: snapshot.data[start..end].to_vec(),
+            done: end == len,
+            round: self.round,
+        }
     }
 
     /// Whether the chunk in flight to a follower must be sent again: the follower has rejected a later heartbeat

@@ -1,4 +1,7 @@
 //! Checks that `rules.md` is up to date, and that each of its histories still breaks what its row says.
+//!
+//! The file has a table with one row for each of Raft's rules. A row says how many seeds a random search needed to find
+//! a violation with the rule off. Its last column holds a [`Code`]: the shortest such history, encoded for a link.
 
 use raft_sim::Code;
 
@@ -18,7 +21,7 @@ fn rows() -> Vec<Vec<&'static str>> {
     rows.map(cells).collect()
 }
 
-/// Cuts off a row's *code*, the encoded history in its last column.
+/// Cuts a line off where its code begins.
 fn without_code(line: &str) -> &str {
     line.split("`#").next().unwrap_or(line)
 }
@@ -37,30 +40,39 @@ fn parse_row(row: &[&str]) -> (RuleRow, Option<Code>) {
 }
 
 #[test]
-fn every_rule_has_a_row_that_can_be_replayed() {
+fn every_rule_has_a_row() {
     let rows = rows();
     let ids: Vec<&str> = rows.iter().map(|row| row[0]).collect();
     let mut expected: Vec<&str> = Rule::ALL.iter().map(|rule| rule.id()).collect();
     expected.push("pre-vote (option)");
     assert_eq!(ids, expected);
+}
 
-    for (row, search) in rows.iter().zip(SEARCHES) {
+#[test]
+fn a_search_that_found_nothing_has_an_explanation() {
+    for (row, search) in rows().iter().zip(SEARCHES) {
         let id = search.rule.id();
-        let (row, code) = parse_row(row);
+        let (row, _) = parse_row(row);
         let is_explained = EXPLAINED.iter().any(|(rule, _)| *rule == search.rule);
         assert!(
             row.seeds.is_some() || is_explained,
             "{id}: nothing found, and not explained"
         );
+    }
+}
 
-        // With the rule off, the history ends in the violation.
-        let Some(code) = code else { continue };
+#[test]
+fn with_its_rule_off_each_history_ends_in_the_violation() {
+    for (row, search) in rows().iter().zip(SEARCHES) {
+        let id = search.rule.id();
+        let (_, Some(code)) = parse_row(row) else { continue };
         let config = &code.recording.config;
         assert_eq!(
             config.raft.rules,
             search.other_rules().without(search.rule),
             "{id}: the rule is off"
         );
+
         let (_, world) = replay(&code.recording, code.moment);
         assert!(
             code.matches(world.trace_hash()),
@@ -69,8 +81,15 @@ fn every_rule_has_a_row_that_can_be_replayed() {
         let properties = world.properties().unwrap();
         let violation = properties.violation(search.breaks);
         assert_eq!(violation.map(|violation| violation.at), Some(code.moment.at), "{id}");
+    }
+}
 
-        // With the rule on, the same commands violate nothing.
+#[test]
+fn with_its_rule_on_each_history_violates_nothing() {
+    for (row, search) in rows().iter().zip(SEARCHES) {
+        let id = search.rule.id();
+        let (_, Some(code)) = parse_row(row) else { continue };
+
         let mut script = TimedHistory::of(&code.recording);
         script.config.raft.rules = search.other_rules();
         let (_, world) = play_through(&script, code.moment.at);
@@ -79,8 +98,8 @@ fn every_rule_has_a_row_that_can_be_replayed() {
     }
 }
 
-/// Compares every line except for the codes, which can come from an older engine. The medians and histories are
-/// taken from the file itself. With `UPDATE_GOLDENFILES=1` the file is written again with them.
+/// Generates the file again from the results in it, without repeating the searches. The codes are not compared, because
+/// an older version of the simulator may have written them. `UPDATE_GOLDENFILES=1` overwrites the file instead.
 #[test]
 fn the_file_is_up_to_date() {
     let results: Vec<RuleRow> = rows().iter().take(SEARCHES.len()).map(|row| parse_row(row).0).collect();
@@ -100,6 +119,8 @@ fn only_failed_searches_are_explained() {
     let (rule, why) = EXPLAINED[0];
     let pos = SEARCHES.iter().position(|search| search.rule == rule).unwrap();
     let (mut result, _) = parse_row(&rows()[pos]);
+
+    // Any number of seeds means that the search has succeeded.
     result.seeds = Some(355);
     assert!(!explain_search(&SEARCHES[pos], &result).contains(why));
     result.seeds = None;
@@ -109,8 +130,10 @@ fn only_failed_searches_are_explained() {
 #[test]
 fn without_pre_vote_partly_connected_servers_depose_stable_leaders() {
     let recording = record_partly_connected_cluster();
-    assert!(count_elections(&recording, false) > 20);
-    assert_eq!(count_elections(&recording, true), 0);
+    let without_pre_vote = count_elections(&recording, false);
+    assert!(without_pre_vote > 20);
+    let with_pre_vote = count_elections(&recording, true);
+    assert_eq!(with_pre_vote, 0);
 
     // The table's last row links to this history.
     let (_, code) = parse_row(rows().last().unwrap());

@@ -1,8 +1,12 @@
-//! Converts *codes*, the recordings in links, that were written by another version of the *engine*: the simulator and
-//! its Raft nodes.
+//! Converts a [`Code`] (the recording in a link) that was written by another version of the *engine*, which is the
+//! simulator together with its Raft nodes.
 //!
-//! A [`Moment`] counts steps, and fixing a rule changes how many steps a history has. The commands in such a code are
-//! therefore recorded again at their original times.
+//! A code places each command at a [`Moment`]: a time, and the number of simulation steps so far. If a new engine
+//! sends one more message, a crash at "step 40, 200 ms" may now belong at step 41. The conversion keeps the times and
+//! recomputes the step counts, in two passes:
+//!
+//! 1. Simulate the cluster, and record each command again at its original time.
+//! 2. Replay the new recording to find the moment at which the link opens.
 
 use super::Code;
 use crate::Replayer;
@@ -36,9 +40,14 @@ pub struct Conversion {
     end: Moment,
     /// The commands converted so far, with this engine's step counts. Commands after `end` are left out.
     converted: Recording,
-    /// Whether all commands have been recorded again. The player then searches for the moment to show.
-    is_recorded: bool,
+    pass: Pass,
     player: Replayer,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Pass {
+    RecordCommands,
+    FindMoment,
 }
 
 impl Conversion {
@@ -51,78 +60,90 @@ impl Conversion {
             code,
             end,
             converted,
-            is_recorded: false,
+            pass: Pass::RecordCommands,
         }
     }
 
     /// Runs about `steps` more steps. Returns the code once it is converted.
     pub fn advance(&mut self, steps: u64) -> Option<Code> {
-        let Conversion {
-            code,
-            end,
-            converted,
-            player,
-            ..
-        } = self;
-        if code.engine == ENGINE {
-            return Some(code.clone());
+        if self.code.engine == ENGINE {
+            return Some(self.code.clone());
         }
 
-        let pause_at_step = player.world.steps().saturating_add(steps);
-        // The first pass records each command again at its original time. When `steps` runs out, `?` returns, and the
-        // next call resumes at the first command that is not yet in `converted`.
-        if !self.is_recorded {
-            let rest = code.recording.commands[converted.commands.len()..].iter();
-            for (moment, command) in rest.take_while(|(moment, _)| moment.at <= end.at) {
-                let reached = replay_until(player, *moment, converted, end.step, pause_at_step)?;
-                if reached.step >= end.step {
-                    break;
+        let pause_at_step = self.player.world.steps().saturating_add(steps);
+        match self.pass {
+            Pass::RecordCommands => {
+                let is_done = self.record_commands(pause_at_step);
+                if is_done {
+                    self.pass = Pass::FindMoment;
+                    self.player = Replayer::new(&self.converted);
                 }
-                converted.commands.push((reached, command.clone()));
-                player.step(converted, &mut ());
+                None
             }
-            self.is_recorded = true;
-            *player = Replayer::new(converted);
-            return None;
+            Pass::FindMoment => Some(Code {
+                moment: self.find_moment(pause_at_step)?,
+                recording: self.converted.clone(),
+                engine: ENGINE,
+                trace: self.code.trace,
+            }),
+        }
+    }
+
+    /// Continues the first pass with the first command that is not yet converted. Returns `true` when the pass is done,
+    /// and `false` if it had to pause.
+    fn record_commands(&mut self, pause_at_step: u64) -> bool {
+        for next in self.converted.commands.len()..self.code.recording.commands.len() {
+            let (old_moment, _) = self.code.recording.commands[next];
+            if old_moment.at > self.end.at {
+                break;
+            }
+            let Some(new_moment) = self.replay_until(old_moment, pause_at_step) else {
+                return false;
+            };
+            if new_moment.step >= self.end.step {
+                break;
+            }
+
+            let (_, command) = &self.code.recording.commands[next];
+            self.converted.commands.push((new_moment, command.clone()));
+            // The next step carries out the command.
+            self.player.step(&self.converted, &mut ());
+        }
+        true
+    }
+
+    /// Continues the second pass. Returns `None` if it had to pause. A moment after `end` is returned unchanged.
+    fn find_moment(&mut self, pause_at_step: u64) -> Option<Moment> {
+        if self.code.moment.at > self.end.at {
+            return Some(self.code.moment);
+        }
+        self.replay_until(self.code.moment, pause_at_step)
+    }
+
+    /// Replays up to a moment from the old engine's history. Returns the moment reached, or `None` if the replay
+    /// reaches step `pause_at_step` first.
+    fn replay_until(&mut self, target: Moment, pause_at_step: u64) -> Option<Moment> {
+        while self.player.world.steps() < self.end.step && self.needs_step_to_reach(target) {
+            if self.player.world.steps() >= pause_at_step {
+                return None;
+            }
+            self.player.step(&self.converted, &mut ());
         }
 
-        // The second pass replays the new recording to find the moment to show.
-        let moment = if code.moment.at > end.at {
-            code.moment
-        } else {
-            replay_until(player, code.moment, converted, end.step, pause_at_step)?
-        };
-        Some(Code {
-            moment,
-            recording: converted.clone(),
-            engine: ENGINE,
-            trace: code.trace,
-        })
-    }
-}
-
-/// Replays up to a moment from another history: all steps before the moment's time, then steps at that time until the
-/// step counts match. Returns the moment reached, or `None` if the replay reaches step `pause_at_step` first.
-fn replay_until(
-    player: &mut Replayer,
-    moment: Moment,
-    recording: &Recording,
-    steps_max: u64,
-    pause_at_step: u64,
-) -> Option<Moment> {
-    let is_due = |player: &Replayer| {
-        let world = &player.world;
-        let is_in_time = player.next_step_at(recording).is_some_and(|next| next <= moment.at);
-        is_in_time && (world.steps() < moment.step || world.now() < moment.at)
-    };
-    while player.world.steps() < steps_max && is_due(player) {
-        if player.world.steps() >= pause_at_step {
-            return None;
+        // The target may lie between two steps.
+        let next_step_at = self.player.next_step_at(&self.converted);
+        if next_step_at.is_none_or(|next| next > target.at) {
+            self.player.world.idle_until(target.at);
         }
-        player.step(recording, &mut ());
+        Some(self.player.world.moment())
     }
-    if player.next_step_at(recording).is_none_or(|next| next > moment.at) {
-        player.world.idle_until(moment.at);
+
+    /// Several steps can happen at the same time. Once the clock has reached the target's time, the old step count is
+    /// the best guess for how many of them to take.
+    fn needs_step_to_reach(&self, target: Moment) -> bool {
+        let world = &self.player.world;
+        let next_step_at = self.player.next_step_at(&self.converted);
+        let is_due = next_step_at.is_some_and(|next| next <= target.at);
+        is_due && (world.steps() < target.step || world.now() < target.at)
     }
-    Some(player.world.moment())
 }

@@ -1,18 +1,23 @@
 //! Infers the logs from the messages when no line lists a log's entries.
 //!
-//! A request only changes a log once the follower shows that it has accepted it. An ambiguous entry is marked unknown,
-//! because a wrong guess would blame a correct server.
+//! Suppose that S1 sends S2 an AppendEntries request with entries 4 and 5:
 //!
-//! A leader must have the entries that it sends. When a request arrives, it waits in the follower's `pending` list
-//! until a reply, a higher commit index or a log length shows the outcome. If it overwrites entries, the overwrite
-//! stays in `unsaved` until an acknowledgement of it arrives, because a restart before then could bring the old entries
-//! back.
+//! 1. The send shows that S1 has these entries (`infer_from_send`).
+//! 2. The arrival changes no log, because S2 may reject the request. It becomes *pending* (`infer_from_arrival`).
+//! 3. A successful reply puts the entries into S2's log (`infer_from_reply`). So does a line in which S2 reports a
+//!    higher commit index or its log's length, if the request *fits*: a correct follower would have accepted it
+//!    (`infer_from_state`).
+//! 4. If the entries overwrite others, they count as *unsaved* until S2's acknowledgement arrives. A restart before
+//!    then could bring the old entries back (`infer_from_start`).
 //!
-//! Optional terms and indexes are often compared directly here: `None`, for unknown, is less than any number.
+//! Whenever the trace is ambiguous, the `forget_` methods mark the entries as unknown, because a wrong guess would
+//! blame a correct server.
 //!
-//! A request *fits* if a correct follower would accept it: its previous entry does not conflict with the log, and it
-//! ends within the reported length. `History::sends_are_queued` is true for etcd's traces, in which a request is
-//! answered before the next one is handled or never, so there only the replies are trusted.
+//! In etcd's traces (`History::sends_are_queued`), a server answers a request before it handles the next one, or never.
+//! There, only a reply shows that entries were accepted.
+//!
+//! In an AppendEntries request, `index` and `index_term` are prevLogIndex and prevLogTerm. A message's `key` links its
+//! send to its arrival. Optional terms and indexes are compared directly: `None`, for unknown, is less than any number.
 
 use std::collections::HashMap;
 use std::ops::Range;
@@ -121,21 +126,21 @@ impl Inference {
 }
 
 /// The index of the last entry in a request.
-fn end_of(request: &Message) -> Option<u64> {
+fn last_index_of(request: &Message) -> Option<u64> {
     Some(request.index? + u64::from(request.entries))
 }
 
 /// Whether a reply can be the answer to a request, as far as their fields are known. If the server `answers_at_once`,
 /// as in etcd, the terms need not match.
 fn can_answer(reply: &Message, request: &Message, answers_at_once: bool) -> bool {
-    let index_fits = reply.accepts == Some(false) || reply.index.is_none() || reply.index == end_of(request);
-    let is_current = request
-        .term
-        .zip(reply.term)
-        .is_none_or(|(asked, answered)| asked == answered);
-    index_fits
-        && (is_current || answers_at_once)
-        && (reply.to.is_none() || request.from.is_none() || request.from == reply.to)
+    let is_rejection = reply.accepts == Some(false);
+    let index_fits = is_rejection || reply.index.is_none() || reply.index == last_index_of(request);
+    let term_fits = answers_at_once || !known_to_differ(request.term, reply.term);
+    index_fits && term_fits && !known_to_differ(request.from, reply.to)
+}
+
+fn known_to_differ<T: Copy + PartialEq>(a: Option<T>, b: Option<T>) -> bool {
+    a.is_some() && b.is_some() && a != b
 }
 
 impl Builder {
@@ -159,6 +164,8 @@ impl Builder {
         // Writes are saved in order, so restarting with a later term or commit index proves that an overwrite was
         // saved.
         unsaved.retain(|write| reported.term <= write.term && reported.commit <= Some(write.after));
+
+        // The other overwrites may be lost: go back to the snapshot before them, and mark their entries as unknown.
         if let Some(first) = unsaved.first()
             && first.snapshot != self.state.server(server).snapshot
         {
@@ -176,28 +183,34 @@ impl Builder {
         let advances_commit = reported.commit > current.commit;
         let last = current.log.last_index();
         let new_last = reported.last_index.unwrap_or(last);
-        let mut pending = self.follower_mut(server).pending.iter().map(|pending| pending.request);
-        let snapshot =
-            pending.rfind(|message| message.kind == MessageKind::InstallSnapshot && message.index == reported.commit);
+        let snapshot = self.pending_snapshot(server, reported.commit);
 
         // If the trace hides replication, a leader may have replaced any uncommitted entry.
         if !self.inference.has_replication {
             self.forget_uncommitted(server);
         }
 
-        // etcd answers in the line that shows the change.
+        // In etcd's traces, this line also has the reply, which settles the request.
         if !self.history.sends_are_queued && (advances_commit || reported.last_index.is_some()) {
             self.settle_pending(server, new_last);
         }
 
-        // If the log extends past the snapshot, the server already had the snapshot's last entry and only commits it.
-        let has_more = self.inference.has_lengths && Some(new_last) > reported.commit;
+        // Committing exactly up to a pending snapshot means that the server has installed it. But if the log extends
+        // past the snapshot, the server already had the snapshot's last entry and has only committed it.
+        let extends_past_snapshot = self.inference.has_lengths && Some(new_last) > reported.commit;
         if let Some(snapshot) = snapshot
             && advances_commit
-            && !has_more
+            && !extends_past_snapshot
         {
             self.install_snapshot(server, &snapshot);
         }
+    }
+
+    /// The server's latest pending InstallSnapshot request that ends at `index`.
+    fn pending_snapshot(&self, server: ServerId, index: Option<u64>) -> Option<Message> {
+        let follower = &self.inference.followers[usize::from(server.0)];
+        let mut requests = follower.pending.iter().map(|pending| pending.request);
+        requests.rfind(|request| request.kind == MessageKind::InstallSnapshot && request.index == index)
     }
 
     /// Accepts the pending requests that fit a log which ends at `new_last`. The others keep waiting for their replies.
@@ -223,7 +236,8 @@ impl Builder {
             (MessageKind::AppendEntries | MessageKind::InstallSnapshot, _) => {
                 self.add_pending(server, message, key, reported);
             }
-            // An acknowledgement leaves only after its entries are saved.
+            // An acknowledgement leaves only after its entries are saved. It covers each earlier overwrite that begins
+            // at or before the acknowledged index.
             (MessageKind::AppendEntriesReply, Some(sender)) if message.accepts == Some(true) => {
                 let is_saved =
                     |write: &Overwrite| Some(write.event) <= flight.sent && Some(write.after) < message.index;
@@ -247,6 +261,7 @@ impl Builder {
             self.accept_fitting(server, 1);
         }
 
+        // A request from an earlier term is taken as rejected, except in etcd's traces, where the reply decides.
         if answers_at_once || !is_old {
             self.follower_mut(server).pending.push(PendingRequest { request, key });
         }
@@ -283,6 +298,7 @@ impl Builder {
     fn infer_from_request(&mut self, server: ServerId, request: &Message, after: u64, key: u64) {
         let end = after + u64::from(request.entries);
         let current = self.state.server(server);
+        // If a leader's log was known and is now longer, the leader has appended the new entries in its own term.
         let is_known_leader = current.role == Role::Leader && self.has_log[usize::from(server.0)];
         let own_term = if is_known_leader { current.term } else { None };
         self.pad_log(server, after, own_term);
@@ -315,7 +331,8 @@ impl Builder {
         };
         let PendingRequest { request, key } = pending.remove(slot);
         if !rejects {
-            self.accept_fitting(server, slot);
+            let earlier_requests = slot;
+            self.accept_fitting(server, earlier_requests);
             if request.kind == MessageKind::AppendEntries {
                 self.accept_entries(server, &request, key);
             } else if !self.inference.has_lengths {
@@ -324,7 +341,7 @@ impl Builder {
         }
     }
 
-    /// Accepts each of the first `count` unanswered requests that fits the server's log.
+    /// Removes the oldest `count` pending requests, and applies those that fit the server's log.
     fn accept_fitting(&mut self, server: ServerId, count: usize) {
         let pending = &mut self.follower_mut(server).pending;
         let requests: Vec<_> = pending.drain(..count.min(pending.len())).collect();
@@ -345,18 +362,20 @@ impl Builder {
         // Some libraries ignore a request that begins before their commit index. Only the reply shows whether this one
         // did.
         if has_lengths && request.index < current.commit {
-            if self.term_at(server, current.log.last_index()) < request.term {
+            let may_overwrite = self.term_at(server, current.log.last_index()) < request.term;
+            if may_overwrite {
                 self.forget_uncommitted(server);
             }
             return false;
         }
 
-        // If the entry before the new ones is unknown, the server may have rejected them.
+        // If the entry before the new ones is uncommitted and its term is unknown, the consistency check could have
+        // gone either way. An unchanged log length does not show which.
+        let has_same_length = has_lengths && last == current.log.last_index();
         if let Some(after) = request.index
             && Some(after) > current.commit
             && self.term_at(server, after).is_none()
-            && has_lengths
-            && last == current.log.last_index()
+            && has_same_length
         {
             self.forget_after(server, after);
             return false;
@@ -370,7 +389,7 @@ impl Builder {
         let log = &self.state.server(server).log;
         let has_previous = request.index.is_some_and(|after| after <= log.last_index());
         let matches_previous = has_previous && !self.conflicts_with_log(server, request);
-        let is_too_long = self.inference.has_lengths && end_of(request) > Some(last);
+        let is_too_long = self.inference.has_lengths && last_index_of(request) > Some(last);
         request.kind == MessageKind::AppendEntries && matches_previous && !is_too_long
     }
 
@@ -378,9 +397,10 @@ impl Builder {
     fn accept_entries(&mut self, server: ServerId, request: &Message, key: u64) {
         let Some(after) = request.index else { return };
         self.learn_term(server, after, request.index_term);
-        let unknown = 0..u64::from(request.entries).min(UNKNOWN_MAX);
-        let entries = self.inference.payload(key);
-        let entries = entries.unwrap_or_else(|| unknown.map(|_| self.unknown_entry(None)).collect());
+        let entries = self.inference.payload(key).unwrap_or_else(|| {
+            let count = u64::from(request.entries).min(UNKNOWN_MAX);
+            (0..count).map(|_| self.unknown_entry(None)).collect()
+        });
         if let Some(last_kept) = self.append(server, after, &entries) {
             self.note_overwrite(server, last_kept);
         }
@@ -403,8 +423,7 @@ impl Builder {
     /// Whether the server's entry conflicts with the one that the message names.
     fn conflicts_with_log(&self, server: ServerId, message: &Message) -> bool {
         let mine = message.index.and_then(|index| self.term_at(server, index));
-        mine.zip(message.index_term)
-            .is_some_and(|(mine, theirs)| mine != theirs)
+        known_to_differ(mine, message.index_term)
     }
 
     /// Remembers that this event replaces the entries after `after`, which a restart can still undo.

@@ -1,10 +1,13 @@
 //! Guesses where the runs begin in a file that does not announce them.
 //!
-//! A new cluster shows itself in one of two ways. Either servers with new names replace all the old ones, or the same
-//! servers all make a *forgetful start*: they restart in a lower term than they had. One forgetful start alone is a bug
-//! in that server, which the checker must get to see.
+//! A file may hold several runs, such as one for each test, and each run has a fresh cluster. There are two signs of a
+//! fresh cluster:
 //!
-//! A *position* is the index of a record, which is one parsed line.
+//! - Servers with new names replace all the old ones (`replaces_cluster`).
+//! - The same servers all restart without their state (`cluster_restarts`). For example, S1, S2 and S3 are in term 5,
+//!   and then each of them starts in term 0. If only S1 does, S1 has a bug, and splitting the file there would hide it.
+//!
+//! `Statements` is the parsed file. It has one *record* for each line, and a *position* is the index of a record.
 
 use crate::history::Role;
 use crate::statement::Statements;
@@ -16,7 +19,7 @@ const CLOCK_RESET_NS: i64 = 1_000_000_000;
 const NEVER_NS: i64 = i64::MIN;
 
 /// A running server is expected to write a line before the others have each written this many.
-const END_RECORDS: usize = 20;
+const SILENT_RECORDS_MAX: usize = 20;
 
 /// The positions of a server's first and last record. `first` is `usize::MAX` if it has none.
 #[derive(Clone, Copy)]
@@ -28,12 +31,16 @@ struct Span {
 /// What a server does next, seen from some position.
 #[derive(Clone, Copy, PartialEq)]
 enum Next {
+    /// It writes no more records in this run, except as a candidate.
     Nothing,
+    /// It keeps running, or restarts with its state.
     Continues,
-    Forgets,
+    /// It restarts without its state.
+    LosesState,
 }
 
-/// The positions at which a new run begins, in order. `is_from_killed` marks the records of killed instances.
+/// The positions at which a new run begins, in order. `is_from_killed` marks the records from an old instance of a
+/// server, which a test has killed but which still writes to the file.
 pub(super) fn run_starts(statements: &Statements, is_from_killed: &[bool]) -> Vec<usize> {
     let spans = server_spans(statements);
     let mut starts = cluster_restarts(statements, &spans, is_from_killed);
@@ -66,7 +73,7 @@ fn server_spans(statements: &Statements) -> Vec<Span> {
 fn replaces_cluster(statements: &Statements, server: Span, spans: &[Span]) -> bool {
     let start = server.first;
     let are_all_gone = spans.iter().all(|other| other.first >= start || other.last < start);
-    // In concatenated per-server files, the servers also follow each other, but no two overlap.
+    // A cluster's servers write in turns. If no other server does, this may just be one file per server, concatenated.
     let has_peer = spans
         .iter()
         .any(|other| start < other.first && other.first < server.last);
@@ -74,6 +81,7 @@ fn replaces_cluster(statements: &Statements, server: Span, spans: &[Span]) -> bo
         return false;
     }
 
+    // The old cluster must have got past its startup, and the new server must then start from scratch.
     let previous = statements.reported(start - 1);
     let line = statements.reported(start);
     let is_later = statements.records[start - 1].at_ns <= statements.records[start].at_ns;
@@ -85,15 +93,15 @@ fn replaces_cluster(statements: &Statements, server: Span, spans: &[Span]) -> bo
 /// know what each server does next.
 fn cluster_restarts(statements: &Statements, spans: &[Span], is_from_killed: &[bool]) -> Vec<usize> {
     let records = &statements.records;
-    let mut forgetful = forgetful_starts(statements, is_from_killed);
-    let earliest = forgetful.first().copied().unwrap_or(records.len());
+    let mut state_losses = restarts_without_state(statements, is_from_killed);
+    let earliest = state_losses.first().copied().unwrap_or(records.len());
 
     let mut restarts = Vec::new();
     let mut next = vec![Next::Nothing; spans.len()];
     for position in (earliest..records.len()).rev() {
         let server = usize::from(records[position].server.0);
-        let forgetful_start = forgetful.pop_if(|start| *start == position);
-        if forgetful_start.is_none() {
+        let state_loss = state_losses.pop_if(|start| *start == position);
+        if state_loss.is_none() {
             // A candidacy doesn't prove that the old cluster is alive: a killed server can log one.
             if statements.reported(position).role != Some(Role::Candidate) {
                 next[server] = Next::Continues;
@@ -101,9 +109,9 @@ fn cluster_restarts(statements: &Statements, spans: &[Span], is_from_killed: &[b
             continue;
         }
 
-        next[server] = Next::Forgets;
+        next[server] = Next::LosesState;
         let start = include_new_servers(statements, spans, &next, position);
-        if has_cluster_forgotten(spans, &next, start, records.len() - position) {
+        if has_cluster_lost_state(spans, &next, start, records.len() - position) {
             restarts.push(start);
             // The later run's records say nothing about where earlier runs begin.
             next.fill(Next::Nothing);
@@ -118,7 +126,7 @@ fn include_new_servers(statements: &Statements, spans: &[Span], next: &[Next], m
     while let Some(earlier) = start.checked_sub(1) {
         let server = usize::from(statements.records[earlier].server.0);
         let is_first_start = spans[server].first == earlier && statements.reported(earlier).starts;
-        if !is_first_start || next[server] == Next::Forgets {
+        if !is_first_start || next[server] == Next::LosesState {
             break;
         }
         start = earlier;
@@ -127,7 +135,7 @@ fn include_new_servers(statements: &Statements, spans: &[Span], next: &[Next], m
 }
 
 /// Whether at least two of the servers from before `start` write again, and all that do have lost their state.
-fn has_cluster_forgotten(spans: &[Span], next: &[Next], start: usize, records_left: usize) -> bool {
+fn has_cluster_lost_state(spans: &[Span], next: &[Next], start: usize, records_left: usize) -> bool {
     let mut returning = 0;
     let mut silent = 0;
     for (span, next) in spans.iter().zip(next) {
@@ -136,15 +144,15 @@ fn has_cluster_forgotten(spans: &[Span], next: &[Next], start: usize, records_le
         }
         match next {
             Next::Continues => return false,
-            Next::Forgets => returning += 1,
+            Next::LosesState => returning += 1,
             Next::Nothing => silent += 1,
         }
     }
 
-    // At the end of a file, a few servers may restart after the others have written their last line. That is not a new
-    // run.
-    let is_end = returning <= silent && records_left < END_RECORDS * returning;
-    returning >= 2 && !is_end
+    // The silent servers may be gone, or the file may just end before their next line. Assume the latter if at least
+    // half of the servers are silent and only a few records are left.
+    let may_be_cut_short = returning <= silent && records_left < SILENT_RECORDS_MAX * returning;
+    returning >= 2 && !may_be_cut_short
 }
 
 /// A server's restart, and the lowest term that the server can have afterwards if it has kept its state.
@@ -154,16 +162,9 @@ struct Restart {
 }
 
 /// The positions at which a server restarts in a lower term.
-fn forgetful_starts(statements: &Statements, is_from_killed: &[bool]) -> Vec<usize> {
+fn restarts_without_state(statements: &Statements, is_from_killed: &[bool]) -> Vec<usize> {
     let records = &statements.records;
-    let term_in = |position: usize| {
-        if is_from_killed[position] {
-            None
-        } else {
-            statements.reported(position).term
-        }
-    };
-    let mut starts = find_restarts(statements, &term_in);
+    let mut starts = find_restarts(statements, is_from_killed);
 
     let mut found = Vec::new();
     let mut next_term = vec![None; statements.servers.len()];
@@ -171,7 +172,7 @@ fn forgetful_starts(statements: &Statements, is_from_killed: &[bool]) -> Vec<usi
     // Walk backward, because the term may be reported a few lines after the start.
     for position in (earliest..records.len()).rev() {
         let server = usize::from(records[position].server.0);
-        next_term[server] = term_in(position).or(next_term[server]);
+        next_term[server] = reported_term(statements, is_from_killed, position).or(next_term[server]);
         let start_here = starts.pop_if(|start| start.position == position);
         if let Some(start) = start_here
             && next_term[server].is_some_and(|next| next < start.term_min)
@@ -184,27 +185,44 @@ fn forgetful_starts(statements: &Statements, is_from_killed: &[bool]) -> Vec<usi
 }
 
 /// Lists all restarts in order. Not every trace reports them, so a clock reset or a return to term 0 counts too.
-fn find_restarts(statements: &Statements, term_in: &impl Fn(usize) -> Option<u64>) -> Vec<Restart> {
-    let records = &statements.records;
+fn find_restarts(statements: &Statements, is_from_killed: &[bool]) -> Vec<Restart> {
     let servers = statements.servers.len();
-    let mut starts = Vec::new();
-    let mut last_at = vec![NEVER_NS; servers];
-    let mut term: Vec<Option<u64>> = vec![None; servers];
-    for (position, record) in records.iter().enumerate() {
+    let mut restarts = Vec::new();
+    let mut last_at_ns = vec![NEVER_NS; servers];
+    let mut last_term: Vec<u64> = vec![0; servers];
+    for (position, record) in statements.records.iter().enumerate() {
         let server = usize::from(record.server.0);
-        let is_reset = record.at_ns.saturating_add(CLOCK_RESET_NS) < last_at[server];
-        let has_run = last_at[server] != NEVER_NS;
-        // Only a new server is in term 0.
-        let is_new = term[server].is_some_and(|previous| previous > 0) && term_in(position) == Some(0);
-        if has_run && (is_reset || is_new || statements.reported(position).starts) {
-            // A start in term 0 always counts as forgetful. After a clock reset, so does one in the same term.
-            let previous_term = term[server].unwrap_or(0);
-            let term_min = (previous_term + u64::from(is_reset)).max(1);
-            starts.push(Restart { position, term_min });
-        }
-        last_at[server] = record.at_ns;
-        term[server] = term_in(position).or(term[server]);
-    }
+        let previous_term = last_term[server];
+        let term = reported_term(statements, is_from_killed, position);
 
-    starts
+        let has_run = last_at_ns[server] != NEVER_NS;
+        let is_clock_reset = record.at_ns.saturating_add(CLOCK_RESET_NS) < last_at_ns[server];
+        let returns_to_term_zero = previous_term > 0 && term == Some(0);
+        if has_run && (is_clock_reset || returns_to_term_zero || statements.reported(position).starts) {
+            // A clock reset is itself a sign of a new run, so then even an unchanged term counts as lost state.
+            let term_min = if is_clock_reset {
+                previous_term + 1
+            } else {
+                previous_term
+            };
+            // A restart in term 0 always counts as lost state.
+            restarts.push(Restart {
+                position,
+                term_min: term_min.max(1),
+            });
+        }
+
+        last_at_ns[server] = record.at_ns;
+        last_term[server] = term.unwrap_or(previous_term);
+    }
+    restarts
+}
+
+/// The term in a record. A killed instance's term is ignored, because it says nothing about the running server.
+fn reported_term(statements: &Statements, is_from_killed: &[bool], position: usize) -> Option<u64> {
+    if is_from_killed[position] {
+        None
+    } else {
+        statements.reported(position).term
+    }
 }

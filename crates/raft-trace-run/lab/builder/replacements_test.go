@@ -1,5 +1,12 @@
 package main
 
+// The builder rewrites a student's code to run in a simulation. Each name that the code can use from a reviewed
+// package, such as time or sync, is treated in one of three ways:
+//
+//   - kept, if it is deterministic, as time.Duration is;
+//   - replaced by a stand-in from package sim, as time.Now is by sim.Now;
+//   - refused, which stops the build with an error.
+
 import (
 	"errors"
 	"fmt"
@@ -10,15 +17,15 @@ import (
 	"testing"
 )
 
-// A new Go that adds to one of these packages fails here, until the new name is kept or has a stand-in.
+// This fails when a new Go release adds a name to a reviewed package, until that name is kept or gets a stand-in.
 func TestEveryNameInTheReviewedPackagesIsKeptOrReplaced(t *testing.T) {
 	t.Parallel()
 	imports := importsOf(t, reviewedPackagesSource())
 
 	sim := imports[0].Scope()
-	for _, real := range imports[1:] {
-		for _, name := range real.Scope().Names() {
-			object := real.Scope().Lookup(name)
+	for _, original := range imports[1:] {
+		for _, name := range original.Scope().Names() {
+			object := original.Scope().Lookup(name)
 			if !object.Exported() {
 				continue
 			}
@@ -39,6 +46,7 @@ func checkKeptOrReplaced(t *testing.T, object types.Object, sim *types.Scope) {
 }
 
 // reviewedPackagesSource returns a file that imports package sim first, and then the packages that it stands in for.
+// The blank variables only keep the imports from being unused. math/rand/v2 exists since Go 1.22.
 func reviewedPackagesSource() string {
 	source := `package subject
 
@@ -52,58 +60,65 @@ var _, _, _, _, _, _ = Yield, context.TODO, maps.Clone[map[int]int], rand.Int, s
 	return fmt.Sprintf(source, "", "")
 }
 
-// importsOf type-checks a file that may import package sim.
+// importsOf type-checks a file that may import package sim, and returns the packages that it imports, in order.
 func importsOf(t *testing.T, source string) []*types.Package {
 	_, home := newProject(t, installedVersion, "")
-	s := newSolution(home, t.TempDir(), false)
-	s.kitFiles = os.DirFS("..")
-	f := &file{name: "a.go"}
-	check(t, s.setText(f, source))
-	p := &pkg{path: "course/subject", files: []*file{f}}
-	s.packages = []*pkg{p}
-	for _, spec := range f.syntax.Imports {
-		s.external = append(s.external, strings.Trim(spec.Path.Value, `"`))
+	const debug = false
+	loaded := newSolution(home, t.TempDir(), debug)
+	loaded.kitFiles = os.DirFS("..")
+
+	// Make the file the solution's only package.
+	sourceFile := &file{name: "a.go"}
+	check(t, loaded.setText(sourceFile, source))
+	subject := &pkg{path: "course/subject", files: []*file{sourceFile}}
+	loaded.packages = []*pkg{subject}
+	for _, spec := range sourceFile.syntax.Imports {
+		loaded.external = append(loaded.external, strings.Trim(spec.Path.Value, `"`))
 	}
-	check(t, s.prepare(driver(s, p)))
-	return p.types.Imports()
+
+	check(t, loaded.prepare(driver(loaded, subject)))
+	return subject.types.Imports()
 }
 
-// checkStandIn compares two functions, or the exported fields and methods of two types.
-func checkStandIn(t *testing.T, real, standIn types.Object) {
-	if standIn == nil || shape(standIn.Type()) != shape(real.Type()) {
-		t.Errorf("the stand-in for %v is %v", real, standIn)
+// checkStandIn checks that a stand-in can be used like the original. A function must have the same signature, and a
+// type must have all of the original's exported fields and methods.
+func checkStandIn(t *testing.T, original, standIn types.Object) {
+	if standIn == nil || typeWithoutNames(standIn.Type()) != typeWithoutNames(original.Type()) {
+		t.Errorf("the stand-in for %v is %v", original, standIn)
 		return
 	}
-	if _, isType := real.(*types.TypeName); !isType {
+	if _, isType := original.(*types.TypeName); !isType {
 		return
 	}
 
-	for _, member := range methodsAndFields(real) {
+	for _, member := range methodsAndFields(original) {
 		if member.Exported() {
-			own, _, _ := types.LookupFieldOrMethod(standIn.Type(), true, nil, member.Name())
-			checkStandIn(t, member, own)
+			const addressable = true
+			counterpart, _, _ := types.LookupFieldOrMethod(standIn.Type(), addressable, nil, member.Name())
+			checkStandIn(t, member, counterpart)
 		}
 	}
-	if types.Comparable(real.Type()) && !types.Comparable(standIn.Type()) {
-		t.Errorf("the stand-in for %v cannot be compared", real.Type())
+	if types.Comparable(original.Type()) && !types.Comparable(standIn.Type()) {
+		t.Errorf("the stand-in for %v cannot be compared", original.Type())
 	}
 }
 
-func methodsAndFields(real types.Object) []types.Object {
+func methodsAndFields(original types.Object) []types.Object {
 	var members []types.Object
-	methods := types.NewMethodSet(types.NewPointer(real.Type()))
+	methods := types.NewMethodSet(types.NewPointer(original.Type()))
 	for i := 0; i < methods.Len(); i++ {
 		members = append(members, methods.At(i).Obj())
 	}
-	fields := real.Type().Underlying().(*types.Struct)
+	fields := original.Type().Underlying().(*types.Struct)
 	for i := 0; i < fields.NumFields(); i++ {
 		members = append(members, fields.Field(i))
 	}
 	return members
 }
 
-// shape spells a type without the names of packages and parameters.
-func shape(t types.Type) string {
+// typeWithoutNames formats a type without the names of packages and parameters, so that time.Timer and sim.Timer
+// compare equal.
+func typeWithoutNames(t types.Type) string {
 	signature, isFunction := t.(*types.Signature)
 	if !isFunction {
 		return types.TypeString(t, func(*types.Package) string { return "" })
@@ -116,7 +131,7 @@ func shape(t types.Type) string {
 	for _, tuple := range []*types.Tuple{signature.Params(), signature.Results()} {
 		text += "("
 		for i := 0; i < tuple.Len(); i++ {
-			text += shape(tuple.At(i).Type()) + ","
+			text += typeWithoutNames(tuple.At(i).Type()) + ","
 		}
 		text += ")"
 	}

@@ -1,13 +1,17 @@
 package mit
 
-// The course does not prescribe where a Raft keeps its log, commit index and vote, so this file finds those fields by
-// elimination. The survey, a calm early run, begins with every field of a fitting type and name as a candidate. Each
-// time a server is observed, the candidates that contradict the evidence are dropped: the indexes that Start has
-// promised, the entries on applyCh and the messages. The likeliest survivors become the guess, and later runs only read
-// those fields.
+// The course does not prescribe where a student's Raft keeps its log, commit index and vote, so this file finds those
+// fields by elimination. That happens in the survey, a calm early run:
+//
+//  1. listCandidates collects every field of a fitting type and name, likeliest first.
+//  2. Each time a server is observed, eliminate drops the candidates that contradict the evidence: the indexes that
+//     Start has returned (its promises), the entries on applyCh and the messages. For example, a field that holds 0
+//     just after the server has voted for server 2 is not the vote.
+//  3. summarize reports the likeliest survivors as the guess. Later runs read only those fields.
 //
 // A candidate is a path such as rf.commitIndex, with +1 if the solution counts from 0. A candidate for the log is a
 // logLayout, which adds the index of the slice's first element (the offset) and perhaps a field for the last index.
+// The user can also name fields, in sim.Settings.Fields.
 
 import (
 	"encoding/json"
@@ -18,8 +22,8 @@ import (
 	"rafttrace/lab/sim"
 )
 
-// guess names the fields that hold a server's state. It is used for the picture and the causes, but never for a
-// verdict. An empty name means that no field fits.
+// guess names the fields that hold a server's state. It is used to draw the cluster and to explain a failure, but never
+// to decide whether a run has failed. An empty name means that no field fits.
 type guess struct {
 	Log    string `json:"log"`
 	Offset string `json:"offset"`
@@ -50,6 +54,7 @@ type guesser struct {
 	commits, votes []*path
 }
 
+// newGuesser starts a survey, unless the settings already hold an earlier survey's guess.
 func newGuesser() *guesser {
 	g := &guesser{misplaced: map[int]int{}}
 	g.isSurvey = sim.Settings.Guess == nil
@@ -80,7 +85,7 @@ func parsePaths(texts ...string) (parsed []*path) {
 }
 
 // read returns a server's log and commit index according to the likeliest candidates. Without a candidate, the log is
-// nil and the commit index is the last applied index.
+// nil and the commit index is the last applied index. It also uses the evidence to narrow down or contradict the guess.
 func (g *guesser) read(known evidence) (*host.Log, int) {
 	if g.isSurvey {
 		g.eliminate(known)
@@ -110,8 +115,9 @@ func (g *guesser) eliminate(known evidence) {
 		g.hasCandidates = true
 		g.listCandidates(known.raft)
 	}
-	if known.applied > 0 && known.started > 0 && !hasTakenSnapshot() {
-		g.checkChoices(known.raft)
+	isLeaderWithEntries := known.applied > 0 && known.started > 0
+	if isLeaderWithEntries && !hasTakenSnapshot() {
+		g.checkUserFields(known.raft)
 	}
 
 	fitting := slices.DeleteFunc(slices.Clone(g.logs), func(l logLayout) bool { return !known.allows(l) })
@@ -122,7 +128,7 @@ func (g *guesser) eliminate(known evidence) {
 	}
 	g.narrowLogs(fitting, known)
 
-	if known.newVote >= 0 {
+	if hasJustVoted := known.newVote >= 0; hasJustVoted {
 		g.votes = slices.DeleteFunc(g.votes, func(vote *path) bool { return vote.intIn(known.raft) != known.newVote })
 	}
 	if len(g.logs) > 0 && !g.IsOffsetUnsure {
@@ -130,7 +136,8 @@ func (g *guesser) eliminate(known evidence) {
 	}
 }
 
-// narrowLogs keeps only the fitting layouts. If none fits after a snapshot, those that fitted until then stay for good.
+// narrowLogs keeps only the fitting layouts. If none fits after a snapshot, the solution stores its offset in a way
+// that no layout describes. The remaining layouts can still read a log without a snapshot, so all of them are kept.
 func (g *guesser) narrowLogs(fitting []logLayout, known evidence) {
 	if len(fitting) == 0 && hasTakenSnapshot() {
 		g.IsOffsetUnsure = true
@@ -152,21 +159,33 @@ func (g *guesser) checkIndexes(known evidence) {
 		lastIndexes = append(lastIndexes, lastIndex(log))
 	}
 
-	g.commits = slices.DeleteFunc(g.commits, func(field *path) bool {
-		// Until the offset is known, assume the longest reading of the log.
-		problem := known.commitProblem(field, slices.Max(lastIndexes))
-		if field.text == sim.Settings.Fields["commit"] && g.Rejected["commit"] == "" {
-			g.Rejected["commit"] = problem
-		}
-		return problem != ""
-	})
+	// Until the offset is known, assume the longest reading of the log.
+	g.narrowCommits(known, slices.Max(lastIndexes))
 	for _, request := range known.sent {
 		g.HasIndexes = g.HasIndexes && request.agreesWith(lastIndexes, g.indexShift())
 	}
 }
 
-// checkChoices validates the user's fields on a leader with entries, so that no path leads through an empty log.
-func (g *guesser) checkChoices(raft reflect.Value) {
+// narrowCommits drops the fields that cannot be the commit index of a log that ends at logEnd. If the user has named
+// such a field, it records why.
+func (g *guesser) narrowCommits(known evidence, logEnd int) {
+	remaining := g.commits[:0]
+	for _, field := range g.commits {
+		problem := known.commitProblem(field, logEnd)
+		isNamedByUser := field.text == sim.Settings.Fields["commit"]
+		if isNamedByUser && g.Rejected["commit"] == "" {
+			g.Rejected["commit"] = problem
+		}
+		if problem == "" {
+			remaining = append(remaining, field)
+		}
+	}
+	g.commits = remaining
+}
+
+// checkUserFields rejects each field that the user has named if it is missing or has the wrong type. The server must
+// have entries, or a valid path such as log[0].Index could seem to be missing.
+func (g *guesser) checkUserFields(raft reflect.Value) {
 	for key, chosen := range sim.Settings.Fields {
 		chosenPath := parsePath(chosen)
 		isConstantOffset := key == "offset" && chosenPath != nil && len(chosenPath.names) == 0
@@ -190,6 +209,7 @@ func (g *guesser) indexShift() int {
 	return g.commits[0].offset
 }
 
+// summarize reports whether this run has contradicted the guess. After a survey, it also reports the new guess.
 func (g *guesser) summarize(summary *host.Summary) {
 	summary.IsGuessWrong = g.isContradicted
 	if !g.isSurvey {

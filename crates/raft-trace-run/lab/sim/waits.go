@@ -3,28 +3,37 @@ package sim
 // This file parks tasks (simulated goroutines), and describes those that are still parked at the end of a run, so that
 // a deadlock can be reported. A task's stack is not recorded when it parks. Instead, describe wakes the task briefly
 // and asks it to record its own stack.
+//
+// Only one task runs at a time: current. It calls handOver to let the others run. The driver is the main goroutine,
+// which runs when no task can.
 
 // wait is the reason why a task is parked.
 type wait struct {
-	what  string
+	// what is one of the values of Wait.What.
+	what string
+	// since is the time on the server's clock when the task parked.
 	since int64
-	lock  *lockState
-	// isAsked resumes the task only so that it can record its stack in the field at.
-	isAsked bool
-	at      []string
+	// lock is nil unless the task waits for a mutex.
+	lock *lockState
+	// isStackRequested tells a woken task to fill in stack and park again.
+	isStackRequested bool
+	stack            []string
 }
 
 // Wait describes a task that has been parked for a long time, or that holds a lock for which such a task waits.
 type Wait struct {
-	Server int    `json:"server"`
-	Name   string `json:"name"`
+	Server int `json:"server"`
+	// Name is the tester's call that the task runs. It is empty for a goroutine that the solution has started.
+	Name string `json:"name"`
 	// What is lock, send, receive, select, condition, group, sleep, call, or ended for a task that has returned.
-	What string   `json:"what"`
-	At   []string `json:"at"`
+	What string `json:"what"`
+	// At is the task's call stack.
+	At []string `json:"at"`
 	// Holder is the task that has the lock, and LockedAt is where it took it.
 	Holder   *Wait    `json:"holder,omitempty"`
 	LockedAt []string `json:"locked_at,omitempty"`
-	IsSelf   bool     `json:"is_self,omitempty"`
+	// IsSelf is set if the task waits for a lock that it holds itself.
+	IsSelf bool `json:"is_self,omitempty"`
 }
 
 // Park blocks the running task until something wakes it, and resets the counters that detect a busy loop. what is one
@@ -43,9 +52,11 @@ func park(what string, lock *lockState) {
 	reason := wait{what: what, since: task.server.clock, lock: lock}
 	task.waiting = &reason
 	handOver()
-	for reason.isAsked {
-		reason.isAsked = false
-		reason.at = fullStack()
+
+	// A wake-up by requestStack does not end the wait.
+	for reason.isStackRequested {
+		reason.isStackRequested = false
+		reason.stack = fullStack()
 		handOver()
 	}
 	task.waiting = nil
@@ -81,7 +92,8 @@ func (s *Server) IdleWaits(before int64) (waits []Wait) {
 
 func (t *Task) isParkedSince(before int64) bool { return t.waiting != nil && t.waiting.since <= before }
 
-// describe follows the chain of lock holders until it ends or forms a cycle.
+// describe reports what the task waits for. If that is a lock, it also describes the lock's oldest holder, and so on.
+// seen holds the tasks in that chain so far, because a deadlock makes the chain a cycle.
 func (t *Task) describe(seen map[*Task]bool) Wait {
 	described := Wait{Server: t.server.Index, Name: t.Name, What: "ended"}
 	reason := t.waiting
@@ -89,11 +101,9 @@ func (t *Task) describe(seen map[*Task]bool) Wait {
 		return described
 	}
 
-	reason.isAsked = true
-	t.Wake()
-	Settle()
+	t.requestStack()
 	described.What = reason.what
-	described.At = reason.at
+	described.At = reason.stack
 
 	seen[t] = true
 	if reason.lock != nil && reason.lock.holds != nil {
@@ -108,11 +118,18 @@ func (t *Task) describe(seen map[*Task]bool) Wait {
 	return described
 }
 
-// waitList is a queue of parked tasks.
+// requestStack runs a parked task just long enough for it to store its call stack in its wait.
+func (t *Task) requestStack() {
+	t.waiting.isStackRequested = true
+	t.Wake()
+	Settle()
+}
+
+// waitList is a queue of parked tasks. It is a linked list because a slice would make a mutex incomparable.
 type waitList struct{ first, last *waiter }
 
 type waiter struct {
-	// task is nil until it parks.
+	// task is nil until the task parks. A condition variable queues its waiter earlier, so that no signal is missed.
 	task    *Task
 	isWoken bool
 	next    *waiter

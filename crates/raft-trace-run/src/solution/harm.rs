@@ -1,6 +1,9 @@
 //! A harm is behavior of a student's Raft that the course's tests would reject, such as a panic or an entry that is
 //! applied out of order. The Go program that runs the solution reports the first harm as JSON, which ends the run. This
-//! module parses that report and words it.
+//! module parses that report and turns it into text for the student.
+//!
+//! There are two courses: MIT's 6.5840 and TinyKV. In 6.5840, `Start` proposes a command and returns its future index,
+//! and committed entries are sent on the channel `applyCh`. TinyKV returns them in a `Ready` instead.
 
 use command_text::{deliveries, harm as texts, lab_setup};
 use raft_trace_check::describe::plain;
@@ -21,7 +24,7 @@ const NOT_PROMISED: i64 = 0;
 pub(crate) struct Harm {
     pub(crate) kind: HarmKind,
     pub(crate) server: usize,
-    /// What the headline of this kind quotes, such as a panic's message.
+    /// The arguments for the headline, such as a panic's message. Their meaning depends on `kind`.
     details: Vec<String>,
     #[serde(rename = "at")]
     pub(crate) stack: Vec<String>,
@@ -39,29 +42,46 @@ pub(crate) struct Harm {
     pub(crate) senders_differ: bool,
 }
 
-/// [`Harm::headline`] says what each kind means.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum HarmKind {
     #[default]
     Panic,
+    /// The solution exits the process.
     Exit,
+    /// The solution is stuck in an endless loop.
     Loop,
+
     // The state machine.
+    /// An entry is skipped.
     Gap,
+    /// An entry is applied again, or without an index.
     Repeat,
+    /// A snapshot's data is damaged or ends at the wrong index.
     Snapshot,
+    /// Different commands are applied at the same index.
     Disagreement,
+
     // 6.5840's RPCs.
+    /// An RPC cannot be encoded or decoded.
     Rpc,
+    /// An RPC has no handler.
     Handler,
+    /// An RPC is called under the wrong service name.
     Service,
+    /// An RPC is called with a type that its handler does not take.
     Arguments,
+
     // TinyKV's `RawNode`.
+    /// `NewRawNode` is not implemented yet.
     Unfinished,
+    /// The node ignores the members in its storage.
     Members,
+    /// `HasReady` stays true forever.
     Ready,
+    /// The entries to save would leave a gap in the storage.
     Unstable,
+    /// An applied entry differs from the one in the storage.
     Unsaved,
 }
 
@@ -71,6 +91,7 @@ pub(crate) enum HarmKind {
 pub(crate) struct Delivery {
     pub(crate) kind: DeliveryKind,
     server: usize,
+    /// The virtual time, in microseconds.
     pub(crate) us: u64,
     pub(crate) index: i64,
     command: String,
@@ -114,6 +135,7 @@ impl Harm {
         self.details.get(slot).map_or("", String::as_str)
     }
 
+    /// The report's first line, which says what went wrong.
     pub(crate) fn headline(&self, is_tinykv: bool) -> String {
         let server = name(self.server);
         let text = short(self.detail(0));
@@ -128,6 +150,7 @@ impl Harm {
             HarmKind::Gap => out_of_order(deliveries::skips(server, channel)),
             HarmKind::Repeat if index <= 0 => out_of_order(deliveries::has_no_index(server, channel)),
             HarmKind::Repeat => out_of_order(deliveries::repeats(server, channel)),
+            // Here, `earlier.index` is where the snapshot's data really ends, or 0 if the data is damaged.
             HarmKind::Snapshot => match self.earlier.index {
                 0 => deliveries::damaged_snapshot(server, index, deliveries::data_damaged()),
                 other => deliveries::damaged_snapshot(server, index, deliveries::data_ends_at(other)),
@@ -135,12 +158,21 @@ impl Harm {
             HarmKind::Disagreement => deliveries::disagreement(index),
             HarmKind::Rpc => texts::cannot_encode(server, text),
             HarmKind::Handler => texts::no_handler(server, text),
-            HarmKind::Service => texts::wrong_service(server, detail(0), detail(1)),
-            HarmKind::Arguments => texts::wrong_arguments(server, detail(1), detail(0), detail(2)),
+            HarmKind::Service => {
+                let [called, expected] = [0, 1].map(detail);
+                texts::wrong_service(server, called, expected)
+            }
+            HarmKind::Arguments => {
+                let [method, passed_type, expected_type] = [0, 1, 2].map(detail);
+                texts::wrong_arguments(server, passed_type, method, expected_type)
+            }
             HarmKind::Unfinished => command_text::survey::no_raw_node().to_owned(),
             HarmKind::Members => texts::on_server(server, texts::ignores_conf_state()),
             HarmKind::Ready => texts::always_ready(server),
-            HarmKind::Unstable => texts::gap_in_storage(server, detail(0), detail(1)),
+            HarmKind::Unstable => {
+                let [first_to_save, last_saved] = [0, 1].map(detail);
+                texts::gap_in_storage(server, first_to_save, last_saved)
+            }
             HarmKind::Unsaved => texts::applies_unsaved(server, text),
         }
     }
@@ -183,6 +215,7 @@ impl Delivery {
         Place::new(what, &self.stack)
     }
 
+    /// The delivery's time in microseconds, and a sentence about it.
     fn describe(&self) -> (u64, String) {
         let server = name(self.server);
         let index = self.index;

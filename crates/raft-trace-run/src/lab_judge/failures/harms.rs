@@ -1,10 +1,14 @@
-//! Explains a [`Harm`]: a failure that the test harness has seen, such as a wrong delivery or a panic. The `Inquiry`
-//! looks up facts about the run, and `Clues` pass the failure on to the detectors.
+//! Explains a [`Harm`]: a failure that the test harness has seen in a student's Raft, such as a panic or a wrong
+//! *delivery* (an entry or a snapshot that a server hands to its state machine).
 //!
-//! A delivery is an entry or a snapshot that a server hands to its state machine. Each kind of harm has a function here
-//! that collects places, the lines of the student's code that were involved, starting with where the harm was noticed.
-//! `conclude` then asks the detectors for a proven cause. Without one, the report names a `BlindSpot`: the kind of bug
-//! that the journal of writes to fields cannot show.
+//! The [`Inquiry`] has two records of the run. The trace shows the *violations* of Raft's guarantees, and the
+//! *mistakes*: single events in which a server broke a rule. The *journal* has a [`Write`] for each change to a
+//! server's fields, with the call stack that made it.
+//!
+//! Each `explain_` function first collects the lines of the student's code that were involved, as [`Place`]s. For a
+//! skipped entry, these are the lines that delivered the entries around the gap, and those that last set `lastApplied`.
+//! `conclude` then looks for a known bug that provably caused the harm. If it finds none, the report names a
+//! [`BlindSpot`] instead: the kind of bug that the journal cannot show.
 
 use std::collections::BTreeSet;
 
@@ -32,10 +36,11 @@ const WRITES_MAX: usize = 4;
 /// A time after every write in the journal.
 const END_OF_RUN_US: u64 = u64::MAX;
 
+/// Builds the report for a harm. `broken` lists the violations in the same run's trace.
 pub(in crate::lab_judge) fn explain(inquiry: Inquiry<'_>, harm: &Harm, broken: &[Violation]) -> Explanation {
     let explanation = match harm.kind {
         HarmKind::Disagreement => explain_disagreement(inquiry, harm, broken),
-        HarmKind::Gap | HarmKind::Repeat => explain_disorder(inquiry, harm),
+        HarmKind::Gap | HarmKind::Repeat => explain_gap_or_repeat(inquiry, harm),
         HarmKind::Snapshot => explain_damaged_snapshot(inquiry, harm),
         // These headlines already name the cause.
         HarmKind::Handler | HarmKind::Members | HarmKind::Rpc => Explanation {
@@ -50,7 +55,8 @@ pub(in crate::lab_judge) fn explain(inquiry: Inquiry<'_>, harm: &Harm, broken: &
     }
 }
 
-/// Uses only the violations and mistakes that affect the entry on which the servers disagree.
+/// Explains why different commands were applied at one index. The best evidence is a violation at or before that index,
+/// and the next best is a mistake that can affect the entry.
 fn explain_disagreement(inquiry: Inquiry<'_>, harm: &Harm, broken: &[Violation]) -> Explanation {
     let index = u64::try_from(harm.offending.index).unwrap_or(0);
     let affects_log_up_to_index = |violation: &&Violation| {
@@ -89,7 +95,7 @@ fn find_misplacing_write(inquiry: Inquiry<'_>) -> Option<Place> {
 }
 
 /// Explains a skipped or repeated entry.
-fn explain_disorder(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
+fn explain_gap_or_repeat(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
     let journal = &inquiry.run.journal;
     let applied = journal.before(harm.server, harm.offending.us);
     let applied: Vec<&Write> = applied
@@ -107,7 +113,7 @@ fn explain_disorder(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
     let mut places = vec![harm.offending.place(), harm.earlier.place()];
     places.extend(applied.iter().map(|write| Place::of_write(write)));
     if harm.earlier.is_restart() {
-        places.extend(last_erasure(inquiry, harm.server));
+        places.extend(last_snapshot_erasure(inquiry, harm.server));
     }
     Explanation {
         facts: harm.deliveries() + stricter::gap_remark(harm, inquiry.run),
@@ -124,15 +130,15 @@ fn explain_damaged_snapshot(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
     if let Some(flight) = inquiry.last_snapshot(harm.server) {
         places.push(inquiry.place_of_message(flight));
     }
-    places.extend(last_erasure(inquiry, harm.server));
+    places.extend(last_snapshot_erasure(inquiry, harm.server));
     explain_from_harm_alone(inquiry, harm, places, BlindSpot::SnapshotData)
 }
 
 /// Where the server last replaced the snapshot on its disk with an empty one.
-fn last_erasure(inquiry: Inquiry<'_>, server: usize) -> Option<Place> {
-    let mut writes = inquiry.run.journal.all().iter();
-    let erasure = writes
-        .rfind(|write| (write.server, write.kind, write.new) == (server, Field::SavedSnapshot, 0) && write.old > 0)?;
+fn last_snapshot_erasure(inquiry: Inquiry<'_>, server: usize) -> Option<Place> {
+    let writes = inquiry.run.journal.all().iter();
+    let mut saves = writes.filter(|write| write.server == server && write.kind == Field::SavedSnapshot);
+    let erasure = saves.rfind(|write| write.old > 0 && write.new == 0)?;
     Some(Place::new(
         delivery_texts::saved_without_snapshot(name(server)),
         &erasure.stack,
@@ -149,16 +155,17 @@ fn explain_stop(inquiry: Inquiry<'_>, harm: &Harm) -> Explanation {
     places.extend(writes.iter().map(|write| Place::of_write(write)));
 
     let mistake = removal_of_committed_entry(inquiry, harm);
-    let removal = mistake
-        .clone()
-        .map(|mistake| violations::of_mistake(inquiry, mistake).observations);
+    let mut observations = describe_initial_values(&writes);
+    if let Some(mistake) = &mistake {
+        observations += &violations::of_mistake(inquiry, mistake.clone()).observations;
+    }
     let clues = Clues {
         harm: Some(harm),
         mistake,
         ..Clues::default()
     };
     Explanation {
-        observations: describe_initial_values(&writes) + &removal.unwrap_or_default(),
+        observations,
         places,
         conclusion: Some(conclude(inquiry, &clues, BlindSpot::LocalVariables)),
         ..Explanation::default()
@@ -179,15 +186,19 @@ fn last_writes<'a>(inquiry: Inquiry<'a>, harm: &Harm) -> Vec<&'a Write> {
     let mut writes = inquiry.failing_line_inputs(harm);
     writes.retain(|write| may_be_log_index(write));
 
-    // In a slice such as nextIndex, keep only the element closest to the panic's index.
-    let index = harm.index_out_of_range();
-    writes.sort_by_key(|write| index.map(|index| write.new.abs_diff(index).min(UNRELATED_DISTANCE)));
+    // Values that equal the out-of-range index come first, then those that are off by one. The rest stay newest first.
+    if let Some(index) = harm.index_out_of_range() {
+        writes.sort_by_key(|write| write.new.abs_diff(index).min(UNRELATED_DISTANCE));
+    }
+
+    // The elements of a slice such as nextIndex share a name. Keep only the first, which is now the most relevant.
     let mut names = BTreeSet::new();
     writes.retain(|write| names.insert(write.name()));
     writes.truncate(WRITES_MAX);
     writes
 }
 
+/// Whether the written field can hold a log index. The course's field `me` is the server's own ID.
 fn may_be_log_index(write: &Write) -> bool {
     match write.kind {
         Field::Term | Field::Vote | Field::Role => false,
@@ -196,19 +207,22 @@ fn may_be_log_index(write: &Write) -> bool {
     }
 }
 
-/// The mistake by which a server removed a committed entry, if it then reads beyond its log in a function that goes
-/// by the commit index.
+/// Finds the cause of a common panic: a server removes a committed entry, and later runs off the end of its log while
+/// reading up to its commit index. Returns the mistake that removed the entry.
 fn removal_of_committed_entry(inquiry: Inquiry<'_>, harm: &Harm) -> Option<Mistake> {
     let run = inquiry.run;
     let server = inquiry.final_state(harm.server)?;
-    let missing = server.log.last_index() + 1;
+    let first_missing = server.log.last_index() + 1;
     let commit = run.journal.last(harm.server, END_OF_RUN_US, Field::Commit)?;
     let frames = run.outline.frames(&harm.stack);
     let uses_commit = frames.iter().any(|frame| frame.function_uses(commit.name()));
-    if harm.index_out_of_range()? < 0 || server.commit? < missing || !uses_commit {
+    let reads_past_end = harm.index_out_of_range()? >= 0;
+    let lacks_committed_entry = server.commit? >= first_missing;
+    if !reads_past_end || !lacks_committed_entry || !uses_commit {
         return None;
     }
-    inquiry.first_mistake(&|mistake| inquiry.server(mistake.event) == harm.server && affects_entry(mistake, missing))
+    inquiry
+        .first_mistake(&|mistake| inquiry.server(mistake.event) == harm.server && affects_entry(mistake, first_missing))
 }
 
 /// Concludes from the harm alone, without a violation or a mistake in the trace.
@@ -229,7 +243,8 @@ fn explain_from_harm_alone(
     }
 }
 
-/// One line for each of the writes that has no place, because it is the value with which the server started.
+/// Describes the writes without a call stack, one per line. These are the values with which the server started, so
+/// there is no code to quote.
 fn describe_initial_values(writes: &[&Write]) -> String {
     let mut lines = String::new();
     for write in writes.iter().filter(|write| write.stack.is_empty()) {
