@@ -129,10 +129,19 @@ impl Reader {
             return Err(limit);
         }
 
-        self.flush()?;
-        self.reject_reversed_file();
+        // Parse the text that is still buffered, such as a last line without a line break.
+        let mut parse_line = |text: &[u8], line| self.objects.push(text, line);
+        let problem = self
+            .decoder
+            .finish(&mut |text| self.lines.push(text, &mut parse_line))?;
+        self.lines.finish(&mut parse_line)?;
+        if let Some(problem) = problem {
+            self.objects.skip(problem, self.lines.count.max(1));
+        }
+
+        reject_reversed_file(&mut self.objects);
         self.objects.statements.shrink_to_fit();
-        let other_log = self.recognized_other_log();
+        let other_log = recognized_other_log(&self.objects);
         let statements = self.objects.statements;
         let mut skipped = self.objects.skipped;
 
@@ -160,39 +169,25 @@ impl Reader {
             ..Loading::empty()
         })
     }
+}
 
-    /// Parses the text that is still buffered, such as a last line without a line break.
-    fn flush(&mut self) -> Result<(), TooLarge> {
-        let mut parse_line = |text: &[u8], line| self.objects.push(text, line);
-        let problem = self
-            .decoder
-            .finish(&mut |text| self.lines.push(text, &mut parse_line))?;
-        self.lines.finish(&mut parse_line)?;
-        if let Some(problem) = problem {
-            self.objects.skip(problem, self.lines.count.max(1));
-        }
-        Ok(())
+/// Discards all statements and reports a problem if the file lists its newest line first. Reversing the statements
+/// would not help, because run markers and etcd's lines were interpreted using the lines before them.
+fn reject_reversed_file(objects: &mut Objects) {
+    if let Some(line) = order::first_reversed_line(&objects.statements) {
+        objects.skip(Problem::NewestFirst, line);
+        objects.statements = Statements::default();
     }
+}
 
-    /// Discards all statements and reports a problem if the file lists its newest line first. Reversing the statements
-    /// would not help, because run markers and etcd's lines were interpreted using the lines before them.
-    fn reject_reversed_file(&mut self) {
-        if let Some(line) = order::first_reversed_line(&self.objects.statements) {
-            self.objects.skip(Problem::NewestFirst, line);
-            self.objects.statements = Statements::default();
-        }
-    }
-
-    /// The well-known kind of log that the file resembles, unless the file is a trace.
-    fn recognized_other_log(&self) -> Option<OtherLog> {
-        let objects = &self.objects;
-        let is_reversed_trace = objects
-            .skipped
-            .iter()
-            .any(|lines| lines.problem == Problem::NewestFirst);
-        let is_trace = !objects.statements.records.is_empty() || is_reversed_trace;
-        if is_trace { None } else { objects.other_log }
-    }
+/// The well-known kind of log that the file resembles, unless the file is a trace.
+fn recognized_other_log(objects: &Objects) -> Option<OtherLog> {
+    let is_reversed_trace = objects
+        .skipped
+        .iter()
+        .any(|lines| lines.problem == Problem::NewestFirst);
+    let is_trace = !objects.statements.records.is_empty() || is_reversed_trace;
+    if is_trace { None } else { objects.other_log }
 }
 
 /// A fully read file whose runs are still being built.
