@@ -3,31 +3,15 @@
 //! [`CostChecker`] begins after a disturbance, such as a restart, when a group with a majority works again. It counts
 //! the requests between its servers. Replies need no bound: there is at most one to each request that arrives.
 //!
-//! The bound follows from the settings, from the time, and from the work: *entries* are those that the server lacked,
-//! and those that leaders have appended since. A *round trip* is twice the longest latency and a disk write. A message
-//! can be sent as many as *copies* = 2 + round trip / heartbeat interval times before its answer arrives, because
-//! heartbeats repeat it. A server receives at most:
+//! Five kinds of traffic are limited for each server: AppendEntries requests, the bytes of their entries, snapshots,
+//! snapshot chunks and vote requests. Each limit adds up the legitimate reasons for sending, given the settings, the
+//! elapsed time and the work to do. The functions that compute the limits explain each reason, using these terms:
 //!
-//! | traffic | allowance (the rows of one kind add up) |
-//! | --- | --- |
-//! | AppendEntries | one in each heartbeat interval, and one for each read that asks a majority |
-//! | | three for each entry: messages that overtake earlier ones are rejected and sent again |
-//! | | one for each entry if the leader announces commits |
-//! | | 2 × copies from each leader, until it knows where the logs match |
-//! | | copies for each pair of conflicting terms on the way there: a round trip skips one such pair (§5.3) |
-//! | | three full windows from each leader, until it has found out that messages overtake each other |
-//! | | one for each message that was on its way at the beginning, such as all heartbeats of a pause |
-//! | bytes of entries | 3 × copies of each entry from each leader |
-//! | | copies of each entry for each pair of conflicting terms, and one for each message that was on its way |
-//! | | as many full windows as each leader needs to halve the window down to one message |
-//! | snapshots | two from each leader since it joined: the log can be compacted again while the first one arrives |
-//! | chunks | 1 + copies of each: the network may duplicate them, too; three times that for a removed server |
-//! | vote requests | from each other server two in a heartbeat interval, until there must be a leader |
-//!
-//! A network that duplicates messages raises the bound only for chunks and for the bytes of those windows, which count
-//! four times. A request can then draw four replies, and while late acknowledgements alternate with late rejections,
-//! each reply makes the leader send the missing entries again. These copies are accepted, so they cause no further
-//! ones. The messages and bytes for each committed entry stay limited.
+//! - The *needed entries* are those that the server lacked at first, plus those that leaders have appended since.
+//! - *Copies* is how often a message can be sent before its answer arrives, because heartbeats repeat it.
+//! - A *window* is the most messages with entries that a leader may have in flight to one follower.
+//! - A *conflict* is a pair of terms, the server's and the leader's, for which the server has rejected a request. Each
+//!   round trip skips one conflict (§5.3).
 
 mod account;
 mod usage;
@@ -54,6 +38,7 @@ pub struct CostChecker {
     since: Instant,
     /// All messages up to this number have been counted.
     last_counted_message: u64,
+    /// What each server has received so far.
     accounts: BTreeMap<NodeId, Account>,
     /// The members of the latest configuration.
     members: Vec<NodeId>,
@@ -70,7 +55,7 @@ pub struct CostChecker {
 }
 
 impl CostChecker {
-    /// Begins to count. A server that is not among `members` starts anew when it joins.
+    /// Starts counting. If a server that is not among `members` joins later, its count of snapshots is reset.
     pub fn new(world: &World, members: Vec<NodeId>) -> CostChecker {
         let accounts = world.running_nodes().map(|node| (node.id(), Account::new(node, world)));
         CostChecker {
@@ -86,7 +71,7 @@ impl CostChecker {
         }
     }
 
-    /// Records an event.
+    /// Notes the events that raise the limits: new entries, conflicts, elections and reads.
     pub fn record(&mut self, event: &Event) {
         let (EventKind::Because(reason), Some(server)) = (&event.kind, event.server) else {
             return;
@@ -110,18 +95,7 @@ impl CostChecker {
 
     /// Counts the messages that servers of the group have sent each other in the last step.
     pub fn count(&mut self, world: &World, group: &BTreeSet<NodeId>) {
-        // An event names only an entry's index, so its size is looked up after the step.
-        for (server, index) in std::mem::take(&mut self.unsized_entries) {
-            let Some(server) = world.server(server) else { continue };
-            let Some((_, entry)) = server.log().iter_from(index).next() else {
-                continue;
-            };
-            self.appended.add([entry]);
-            if let Payload::Configuration(next) = &entry.payload {
-                self.change_members(next);
-            }
-        }
-
+        self.measure_appended_entries(world);
         if self.last_counted_message == world.messages() {
             return;
         }
@@ -138,6 +112,21 @@ impl CostChecker {
             }
         }
         self.last_counted_message = world.messages();
+    }
+
+    /// Adds the last step's new entries to `appended` and follows their membership changes. An event names only an
+    /// entry's index, so the entry is looked up after the step.
+    fn measure_appended_entries(&mut self, world: &World) {
+        for (server, index) in std::mem::take(&mut self.unsized_entries) {
+            let Some(server) = world.server(server) else { continue };
+            let Some((_, entry)) = server.log().iter_from(index).next() else {
+                continue;
+            };
+            self.appended.add([entry]);
+            if let Payload::Configuration(next) = &entry.payload {
+                self.change_members(next);
+            }
+        }
     }
 
     /// A leader keeps no entries for a server that is not a member, so one that joins may need a snapshot each time.
@@ -157,7 +146,7 @@ impl CostChecker {
             .map(|(&id, account)| (id, self.usage(account, world)))
     }
 
-    /// Applies the bounds in the table at the top of the file.
+    /// Pairs each kind of traffic that a server has received with its limit.
     fn usage(&self, account: &Account, world: &World) -> Usages {
         let copies = copies_per_message(world);
         let chunks_needed: u64 = account.snapshots.values().map(|chunks| chunks.needed).sum();
@@ -176,6 +165,7 @@ impl CostChecker {
         };
         let chunks = Usage {
             spent: account.snapshots.values().map(|chunks| chunks.sent).sum(),
+            // The extra copy allows for duplication by the network.
             allowed: (1 + copies) * chunks_needed,
         };
         let vote_requests = Usage {
@@ -192,15 +182,21 @@ impl CostChecker {
 
         let heartbeats = world.now().since_us(self.since) / settings.heartbeat_interval_us + 1;
         let replication = REORDERING_FACTOR * entries;
+        // A leader that announces commits can send one more request for each entry.
         let announcements = if settings.announce_commit { entries } else { 0 };
+        // Finding where the logs match takes two round trips for each leader and one for each conflict.
         let probes = copies * (2 * leaders + account.conflicts.len() as u64);
+        // Each leader sends full windows until it notices that messages overtake each other.
         let first_windows = REORDERING_FACTOR * settings.in_flight_max as u64 * leaders;
+        // Each read that asks a majority can cause a request, and so can each message that was in flight at first.
         heartbeats + self.reads + replication + announcements + probes + first_windows + account.unanswered
     }
 
     fn entry_bytes_allowed(&self, account: &Account, copies: u64, world: &World) -> u64 {
         let leaders = 1 + self.leaders_elected;
         let needed_bytes = account.lacked.bytes + self.appended.bytes;
+        // Every leader can send all needed entries, and repeat them after reordering. They can be sent again after each
+        // conflict, and for each message that was in flight at first.
         let sends_per_entry =
             copies * (REORDERING_FACTOR * leaders + account.conflicts.len() as u64) + account.unanswered;
 
@@ -208,13 +204,16 @@ impl CostChecker {
         let window = world.settings().in_flight_max as u64;
         let window_bytes = window * account.lacked.largest.max(self.appended.largest);
         let halvings = u64::from(window.ilog2()) + 2;
-        // If a request and both its replies are duplicated, the leader gets four replies.
+        // If a request and both its replies are duplicated, the leader gets four replies. While late acknowledgements
+        // alternate with late rejections, each reply makes it resend the entries. Those copies are accepted, so they
+        // cause no further ones.
         let is_duplicating = world.network().all().duplication_ppm > 0;
         let replies = if is_duplicating { 4 } else { 1 };
 
         sends_per_entry * needed_bytes + leaders * halvings * replies * window_bytes
     }
 
+    /// Allows two requests from each other server per heartbeat interval, but only for as long as elections may take.
     fn vote_requests_allowed(&self, world: &World) -> u64 {
         // A leader that hands over or is removed causes another election.
         let elections = 1 + self.handovers;
@@ -222,15 +221,15 @@ impl CostChecker {
             .now()
             .since_us(self.since)
             .min(elections * world.liveness_timeout_us());
+        // The 2 covers a partial interval at each end.
         let intervals = election_us / world.settings().heartbeat_interval_us + 2;
         let other_servers = world.servers().len() as u64 - 1;
         2 * other_servers * intervals
     }
 }
 
-/// The *copies* in the table at the top of the file.
-///
-/// How often a message can be sent before its answer arrives: once, and again with each heartbeat in a round trip.
+/// How often a message can be sent before its answer arrives: once, and again with each heartbeat in a round trip. For
+/// example, a round trip of 120 ms can include three heartbeats that are 50 ms apart, which makes four copies.
 fn copies_per_message(world: &World) -> u64 {
     let write_us = world.servers().iter().map(|server| server.disk().config().write_us_max);
     let round_trip_us = 2 * world.network().all().latency_us_max + write_us.max().unwrap_or(0);

@@ -1,27 +1,30 @@
 //! Checks liveness while some servers are faulty or removed.
 //!
-//! The world itself checks liveness only if all members work ([`World::is_healthy`]). This checker looks for a *group*:
-//! servers that run, reach each other in both directions, keep to the timing requirement, and have a majority of every
-//! configuration that can be in force (of both halves of a joint one). If there is such a group, Raft guarantees two
-//! things:
+//! The simulator checks liveness only while all members work ([`World::is_healthy`]). Raft promises more: a working
+//! majority is enough. This checker looks for such a majority, called the *group*. Its servers are running, reach each
+//! other in both directions and meet Raft's timing requirement. They must be a majority of every configuration that can
+//! be in force, including both halves of a joint one.
 //!
-//! - **Commits**: the cluster commits something new within [`World::liveness_timeout_us`], or has nothing left to
-//!   commit. Servers outside the group can disturb only single elections: with PreVote and CheckQuorum they cannot
-//!   raise the term again and again.
-//! - **The leader stays**: once the whole group follows a leader of the group, none of its servers times out. This also
-//!   holds during a transfer of leadership or a membership change, unless the change removes the leader, and when
-//!   all servers get other timeouts.
+//! # What is checked
 //!
-//! With PreVote and CheckQuorum, the servers outside the group can be faulty in any way. Without them, partly connected
-//! servers can depose leaders forever, and a leader that receives nothing does not step down (dissertation, §6.2).
-//! Then the guarantee is only about commits, and only if there is at most one such server, which receives nothing and
-//! is not the leader, or whose disk has stalled.
+//! - **Commits**: the cluster commits something new within [`World::liveness_timeout_us`], unless it has nothing left
+//!   to commit.
+//! - **The leader stays**: once the whole group follows one of its servers, none of them times out. This holds even
+//!   during a leadership transfer, a change of all servers' timeouts, or a membership change that keeps the leader.
+//! - **Removed servers stop campaigning**: a server that missed its own removal gives up after two elections, provided
+//!   that it asks a server that knows of the removal.
+//! - **Little is wasted**: no server in the group receives more than [`CostChecker`] allows.
 //!
-//! Two more things are guaranteed to the servers of a group:
+//! # Which faults are tolerated
 //!
-//! - **Removed servers learn of it**: a server that was away when it was removed stops its elections after two of them,
-//!   if it asks a server that knows.
-//! - **Little is wasted**: no server receives more than [`CostChecker`] allows.
+//! With PreVote and CheckQuorum, the servers outside the group can be faulty in any way. They can spoil a single
+//! election, but cannot keep raising the term.
+//!
+//! Without those extensions, partly connected servers can depose leaders forever, and a leader that receives nothing
+//! never steps down (dissertation, §6.2). The leader is then not required to stay. Commits are required only if at most
+//! one server is faulty in this way, and it either has a stalled disk or is a non-leader that receives nothing.
+//!
+//! # Usage
 //!
 //! The caller passes every event to `record`, and calls `check` after every step or command. A *disturbance* is a
 //! command that can change which servers work. After each one, the checker finds the group again and starts over.
@@ -59,7 +62,7 @@ const REMOVED_CHUNKS_FACTOR: u64 = 3;
 /// Observes a world, and checks it after each step.
 #[derive(Clone, Debug, Default)]
 pub struct LivenessChecker {
-    /// The events since the last check.
+    /// The events since the last check that matter for liveness.
     signals: Vec<Signal>,
     /// The settings after the last disturbance.
     settings: Option<Settings>,
@@ -72,7 +75,8 @@ pub struct LivenessChecker {
     membership: Membership,
     leadership: Leadership,
     disturbed_at: Instant,
-    /// The last entry that was committed before all servers had time to answer after the last disturbance.
+    /// The last entry that was committed within an election timeout of the last disturbance. A server may have missed a
+    /// removal up to this index.
     unsettled_until: Index,
     /// When the cluster last made progress.
     progress_at: Instant,
@@ -84,6 +88,7 @@ pub struct LivenessChecker {
     cost: Option<CostChecker>,
     /// How close any member has come to the bounds.
     highest_usages: Usages,
+    /// Checks that nobody waits for an answer that a server could give. This applies even without a group.
     waits: WaitChecker,
 }
 
@@ -143,6 +148,8 @@ impl LivenessChecker {
         if let Some(cost) = &mut self.cost {
             cost.count(world, &self.group);
         }
+
+        // The remaining checks run only after a relevant event, or when the periodic check is due.
         if self.signals.is_empty() && world.now() < self.check_at {
             return Ok(());
         }
@@ -161,11 +168,7 @@ impl LivenessChecker {
 
         self.guarantee = guarantee_for(&self.group, &self.membership, world);
         if is_disturbed || self.guarantee == Guarantee::Nothing {
-            self.leadership = Leadership::default();
-            self.cost = None;
-            self.progress_at = world.now();
-            self.progress = Progress::default();
-            self.disturbed_at = world.now();
+            self.start_over(world.now());
             return Ok(());
         }
 
@@ -176,6 +179,15 @@ impl LivenessChecker {
         self.track_leader(world);
         self.check_progress(world)?;
         self.check_cost(world)
+    }
+
+    /// Forgets the leader and the counted traffic, and gives the cluster its full time to make progress again.
+    fn start_over(&mut self, now: Instant) {
+        self.leadership = Leadership::default();
+        self.cost = None;
+        self.progress_at = now;
+        self.progress = Progress::default();
+        self.disturbed_at = now;
     }
 
     /// Notes whether the group has a leader that must stay from now on.
@@ -217,12 +229,15 @@ impl LivenessChecker {
             .cost
             .get_or_insert_with(|| CostChecker::new(world, members.clone()));
         for (id, usages) in cost.usages(world) {
-            if self.group.contains(&id) && members.contains(&id) {
+            if !self.group.contains(&id) {
+                continue;
+            }
+            if members.contains(&id) {
                 self.highest_usages.keep_highest(&usages);
                 if let Some(resource) = usages.exceeded() {
                     return Err(Outage::Waste(resource));
                 }
-            } else if self.group.contains(&id) {
+            } else {
                 // For a removed server, only the chunks are limited.
                 let chunks = usages.of(Resource::Chunks);
                 if chunks.spent > REMOVED_CHUNKS_FACTOR * chunks.allowed {

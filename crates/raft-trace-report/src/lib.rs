@@ -31,25 +31,28 @@ pub struct Report {
 pub fn report(trace: &Trace) -> Report {
     let mut lines = Vec::new();
     let mut violations = 0;
-    let mut has_failed = false;
+    let mut has_failed_test = false;
     let mut is_withheld = false;
 
     // Each run gets a heading, its violations, and the test's own failure if the trace records one.
     for (number, run) in (1..).zip(&trace.runs) {
         let summary = shown(&describe::summary(&run.history));
-        lines.push(match &run.name {
+        let heading = match &run.name {
             Some(name) => format!("{}: {summary}", describe::short(name)),
             None if trace.runs.len() > 1 => format!("{}: {summary}", shown(&words::run_number(number))),
             None => summary,
-        });
+        };
+        lines.push(heading);
+        // If the trace does not mark where this run starts, name the line that the reader has guessed.
         lines.extend(run.guessed_at.map(|line| indented(&describe::guessed_run(line))));
 
         let mut verdict = verdict(&run.history);
         violations += verdict.violations.len();
+        // A failed test can forbid hints. Its verdict is then emptied, because it would explain the failure.
         is_withheld |= withhold_verdict(&run.history, &mut verdict);
         lines.extend(verdict_lines(&run.history, &verdict, |_| None));
         if let Some(TestFailure { event, headline }) = TestFailure::find(&run.history) {
-            has_failed = true;
+            has_failed_test = true;
             let step = step_line(&run.history, event as usize, &describe::short(headline));
             lines.push(texts::test_failed(&step));
         }
@@ -61,18 +64,29 @@ pub fn report(trace: &Trace) -> Report {
     }
 
     // The last line is the verdict on the whole file.
-    lines.push(match (trace.runs.len(), violations) {
-        (0, _) if trace.skipped.iter().any(|lines| lines.problem == Problem::NewestFirst) => {
-            texts::nothing_checked().to_owned()
-        }
-        (0, _) => shown(&describe::no_events(texts::the_file())) + texts::see_help(),
-        _ if is_withheld => texts::no_hints().to_owned(),
-        (_, 0) if has_failed => texts::failed_anyway().to_owned(),
-        (_, 0) => shown(&describe::all_hold(&trace.skipped)) + texts::period(),
-        (_, count) => texts::broken_count(count as u64),
-    });
+    let last_line = if trace.runs.is_empty() {
+        explain_empty_trace(trace)
+    } else if is_withheld {
+        texts::no_hints().to_owned()
+    } else if violations > 0 {
+        texts::broken_count(violations as u64)
+    } else if has_failed_test {
+        texts::failed_anyway().to_owned()
+    } else {
+        shown(&describe::all_hold(&trace.skipped)) + texts::period()
+    };
+    lines.push(last_line);
     let text = lines.join("\n") + "\n";
     Report { text, violations }
+}
+
+/// Says why a trace has no runs: either its lines are in reverse order, or it has no events.
+fn explain_empty_trace(trace: &Trace) -> String {
+    if trace.skipped.iter().any(|lines| lines.problem == Problem::NewestFirst) {
+        texts::nothing_checked().to_owned()
+    } else {
+        shown(&describe::no_events(texts::the_file())) + texts::see_help()
+    }
 }
 
 /// Describes the guarantees that one run breaks. Where the trace can only guess at a violation's cause, `known_cause`
@@ -82,6 +96,8 @@ pub fn describe_run(history: &History, known_cause: impl Fn(&Violation) -> Optio
     lines.join("\n").trim().to_owned()
 }
 
+/// Returns a paragraph for each violation that does not follow from another one. After those come the checker's doubts:
+/// suspicious events that a gap in the trace could explain.
 fn verdict_lines(
     history: &History,
     verdict: &Verdict,
@@ -114,6 +130,7 @@ fn add_violation(
     let steps = diagnosis.steps.iter();
     lines.extend(steps.map(|(event, what)| step_line(history, *event as usize, &shown(what))));
     let causes: Vec<String> = diagnosis.causes.iter().map(cause_text).collect();
+    // A mistake that the trace itself shows takes precedence over the caller's cause, which in turn beats a guess.
     lines.extend(match known_cause {
         Some(cause) if !diagnosis.shows_mistake => conclusion(&[cause], true),
         _ => conclusion(&causes, diagnosis.shows_mistake),
@@ -150,7 +167,8 @@ pub fn cause_text(cause: &Cause) -> String {
     shown(&cause.text) + &rule.unwrap_or_default()
 }
 
-/// Names the only cause, or lists the possible ones.
+/// Names the only cause, or lists the possible ones. A single cause is stated as a fact if the trace `shows_mistake`,
+/// and otherwise as the usual explanation.
 pub fn conclusion(causes: &[String], shows_mistake: bool) -> Option<String> {
     Some(match causes {
         [] => return None,

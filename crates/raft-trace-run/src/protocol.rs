@@ -1,4 +1,15 @@
-//! Converts a program's inputs to JSON, and its answers from JSON.
+//! The line protocol between the test runner and a server program.
+//!
+//! The runner writes one JSON object with the virtual time and an input. The program answers with one object that has
+//! its state and what it wants done, and every field is optional:
+//!
+//! ```text
+//! runner:  {"us":150000,"write":7}
+//! program: {"role":"leader","term":2,"log":[1,2],"wake":220000}
+//! ```
+//!
+//! People write these programs in many languages, so common variations are accepted. Errors are messages for the
+//! program's author.
 
 use command_text::protocol as texts;
 pub(crate) use raft_trace_check::describe::short;
@@ -113,28 +124,31 @@ fn read_reply(reply: &Value) -> Result<Reply, String> {
     Ok(Reply { id, value })
 }
 
-/// Many implementations keep a placeholder at index 0, which is dropped if it says so in an `index` field. Without
-/// indexes, a first entry from term 0 is ambiguous and is refused. Without `after`, the first entry's index says where
-/// the log starts.
-fn read_log(after: Option<u64>, entries: &[Value]) -> Result<Log, String> {
-    let first_index = entries
+/// Parses an answer's `log`. The entries follow the index `after`. If that is not given, they start at the first
+/// entry's `index` field, or else at 1.
+fn read_log(after: Option<u64>, values: &[Value]) -> Result<Log, String> {
+    let first_index = values
         .first()
         .and_then(|entry| field(entry, ["index", "Index"]).as_u64());
-    let has_placeholder = first_index == Some(0);
-    let entries = entries.iter().skip(usize::from(has_placeholder));
-    let entries = entries.map(|entry| read_entry(entry).ok_or_else(|| wrong_value("log", texts::a_log(), entry)));
-    let log = Log {
-        after: after.or(first_index.map(|index| index.saturating_sub(1))).unwrap_or(0),
-        entries: entries.collect::<Result<_, _>>()?,
-    };
+    let after = after.unwrap_or(first_index.unwrap_or(1).saturating_sub(1));
 
-    if first_index.is_none() && log.after == 0 && log.entries.first().is_some_and(|entry| entry.term == 0) {
+    // Many implementations keep a placeholder at index 0, which is not part of the log.
+    let values = if first_index == Some(0) { &values[1..] } else { values };
+    let mut entries = Vec::new();
+    for value in values {
+        entries.push(read_entry(value).ok_or_else(|| wrong_value("log", texts::a_log(), value))?);
+    }
+
+    // Without an index, a first entry from term 0 may or may not be that placeholder. A wrong guess would shift the
+    // whole log.
+    let starts_in_term_zero = entries.first().is_some_and(|entry| entry.term == 0);
+    if first_index.is_none() && after == 0 && starts_in_term_zero {
         return Err(texts::term_zero().to_owned());
     }
-    Ok(log)
+    Ok(Log { after, entries })
 }
 
-/// An entry is either a bare term or an object.
+/// Parses an entry: either a bare term, or an object such as `{"term":2,"value":7}`.
 pub(crate) fn read_entry(entry: &Value) -> Option<Entry> {
     Some(Entry {
         term: entry.as_u64().or_else(|| field(entry, ["term", "Term"]).as_u64())?,
@@ -156,6 +170,7 @@ pub(crate) fn role_name(role: Role) -> &'static str {
     }
 }
 
+/// Encodes entries in the forms that [`read_entry`] accepts. An entry without a value becomes a bare term.
 pub(crate) fn write_entries(entries: &[Entry]) -> Value {
     let write = |Entry { term, value }: &Entry| match value {
         Value::Null => json!(term),
@@ -167,10 +182,15 @@ pub(crate) fn write_entries(entries: &[Entry]) -> Value {
 /// The first field in which two answers differ, with both values.
 pub(crate) fn difference(answers: [&Answer; 2]) -> Option<(&'static str, [String; 2])> {
     let [first, second] = answers.map(answer_fields);
-    let ((field, first), (_, second)) = first.into_iter().zip(second).find(|(a, b)| a != b)?;
-    Some((field, [first, second].map(|value| short(&value.to_string()))))
+    for ((name, first), (_, second)) in first.into_iter().zip(second) {
+        if first != second {
+            return Some((name, [short(&first.to_string()), short(&second.to_string())]));
+        }
+    }
+    None
 }
 
+/// Converts an answer back to the protocol's field names and values.
 fn answer_fields(answer: &Answer) -> [(&'static str, Value); 12] {
     let replies = answer
         .replies

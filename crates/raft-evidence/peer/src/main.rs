@@ -1,20 +1,25 @@
-//! Compares the core with the crate `raft`, with the same work in the same run.
+//! Benchmarks `raft-core` (the *core*) against TiKV's crate `raft` (the *peer*), and fails if the core is not at least
+//! `SPEEDUP_MIN` times as fast on every task.
 //!
-//! Both run their servers in memory. Neither encodes messages, waits for a disk or lets time pass, so the protocol and
-//! its bookkeeping are measured. Both announce commits immediately and have the same limits for batches and messages in
-//! flight; the number of delivered messages is printed, too. Neither side formats the reasons for its decisions.
+//! # What is measured
 //!
-//! The host of the core is a `Sink`. The last column has the ratio for a host that collects `Effects` in a list first.
+//! Only the protocol and its bookkeeping are timed. Both clusters run in memory, without encoding messages, waiting for
+//! disks or formatting log output. Both announce commits immediately and have the same limits on batches and messages
+//! in flight. The peer uses its default codec, which also decides how it stores entries.
 //!
-//! The core is generic over commands, so a number of eight bytes is a number there; the crate `raft` takes a vector of
-//! bytes. On both sides, the copies of a larger value share its bytes. The crate `raft` has its default codec, which
-//! also decides how it holds entries.
+//! The core is generic over commands, so it takes an 8-byte value as a `u64`, while the peer takes a byte vector. On
+//! both sides, copies of a larger value share its bytes.
 //!
-//! After each round all servers must have applied exactly what was written. Then they compact their logs, outside the
-//! measurement, because a growing log would measure the kernel's memory management. The rounds of both alternate and
-//! are short, so that other processes disturb few of them and both sides equally. The result is the median of the
-//! ratios. Before each measured round there is one that does not count, because it pays for what the other side has
-//! left in the caches and in the allocator.
+//! The core normally hands each effect straight to its host, through a `Sink`. The column "with a list" shows the
+//! speedup if the host collects the effects in a list first.
+//!
+//! # How it is measured
+//!
+//! The two sides take turns running short rounds, so that other processes disturb few rounds and both sides equally.
+//! The result is the median of the rounds' speedups.
+//!
+//! After each round, all servers must have applied exactly what was written. The logs are then compacted outside the
+//! timed section, because a growing log would measure the kernel's memory management.
 
 mod core;
 mod peer;
@@ -178,18 +183,18 @@ impl<C: Cluster> Bench<C> {
         }
     }
 
-    /// The next commands. Each is used only once.
-    fn commands(&mut self, count: u64) -> Range<u64> {
+    /// Returns `count` unused commands, and adds them to what the servers are expected to apply.
+    fn issue_commands(&mut self, count: u64) -> Range<u64> {
         let commands = self.expected.commands..self.expected.commands + count;
         commands.clone().for_each(|command| self.expected.apply(command));
         commands
     }
 
     /// Runs a round. Fails if a server has not applied exactly the expected commands.
-    fn round(&mut self, work: Work) -> Cost {
+    fn run_round(&mut self, work: Work) -> Cost {
         let cost = match work {
             Work::Writes { at_once, times } => {
-                let commands = self.commands(at_once * times);
+                let commands = self.issue_commands(at_once * times);
                 self.timed(at_once * times, |cluster| {
                     for batch in 0..times {
                         let first = commands.start + batch * at_once;
@@ -200,11 +205,12 @@ impl<C: Cluster> Bench<C> {
             Work::Heartbeats { times } => self.timed(times, |cluster| (0..times).for_each(|_| cluster.heartbeat())),
             Work::CatchUp { entries } => {
                 let behind = self.expected;
-                let commands = self.commands(entries);
+                let commands = self.issue_commands(entries);
                 self.cluster.cut_off_the_last(true);
                 commands.for_each(|command| self.cluster.write(command..command + 1));
                 assert_eq!(self.cluster.applied().last(), Some(&behind), "it is not behind");
                 self.cluster.cut_off_the_last(false);
+                // Only the catch-up is timed, which the next heartbeat sets off.
                 self.timed(entries, Cluster::heartbeat)
             }
         };
@@ -219,11 +225,12 @@ impl<C: Cluster> Bench<C> {
 
     /// Runs two rounds and returns the cost of the second one, because the first one pays for what the other
     /// implementation has left in the caches.
-    fn second_round(&mut self, work: Work) -> Cost {
-        self.round(work);
-        self.round(work)
+    fn run_warm_round(&mut self, work: Work) -> Cost {
+        self.run_round(work);
+        self.run_round(work)
     }
 
+    /// Runs `work` and returns its cost divided by `units`, the number of writes, intervals or entries.
     fn timed(&mut self, units: u64, work: impl FnOnce(&mut C)) -> Cost {
         let before = self.cluster.delivered();
         let started = Instant::now();
@@ -278,31 +285,44 @@ fn verdict(missed: usize) -> String {
     }
 }
 
-/// The cost of each round of a task, for the core and for the crate `raft`.
-fn compare<Core: Cluster>(task: &Task) -> Vec<(Cost, Cost)> {
+/// What the same round has cost on each side.
+struct Comparison {
+    core: Cost,
+    peer: Cost,
+}
+
+/// Runs a task's rounds on the core and the peer in turn.
+fn compare<Core: Cluster>(task: &Task) -> Vec<Comparison> {
     let mut core = Bench::<Core>::new(task.setup);
     let mut peer = Bench::<peer::Servers>::new(task.setup);
-    // The first rounds warm up.
-    let rounds = (0..=task.rounds).map(|_| (core.second_round(task.work), peer.second_round(task.work)));
+    let rounds = (0..=task.rounds).map(|_| Comparison {
+        core: core.run_warm_round(task.work),
+        peer: peer.run_warm_round(task.work),
+    });
+    // The extra first round only warms up.
     rounds.skip(1).collect()
 }
 
-/// Measures one task and prints its line. Returns how many times as fast as the crate `raft` the core is.
+fn median_speedup(rounds: &[Comparison]) -> f64 {
+    median(rounds.iter().map(|round| round.peer.ns / round.core.ns))
+}
+
+/// Measures one task, with `C` as the core's command type, and prints its line. Returns the core's speedup.
 fn measure<C: core::Write>(task: &Task) -> f64 {
+    const BUFFERS_EFFECTS: bool = true;
+
     let name = task.name;
-    let ratio_of = |rounds: &[(Cost, Cost)]| median(rounds.iter().map(|(core, peer)| peer.ns / core.ns));
     let rounds = compare::<core::Servers<C>>(task);
-    let core = median(rounds.iter().map(|(core, _)| core.ns));
-    let peer = median(rounds.iter().map(|(_, peer)| peer.ns));
-    let ratio = ratio_of(&rounds);
-    let with_list = ratio_of(&compare::<core::Servers<C, true>>(task));
+    let core = median(rounds.iter().map(|round| round.core.ns));
+    let peer = median(rounds.iter().map(|round| round.peer.ns));
+    let ratio = median_speedup(&rounds);
+    let with_list = median_speedup(&compare::<core::Servers<C, BUFFERS_EFFECTS>>(task));
 
     let messages = |cost: &Cost| format!("({:.2})", cost.messages);
-    let (core_cost, peer_cost) = &rounds[0];
     println!(
         "{name:<34} {core:>9.0} {:>8} {peer:>9.0} {:>8} {ratio:>6.1}x {with_list:>11.1}x",
-        messages(core_cost),
-        messages(peer_cost)
+        messages(&rounds[0].core),
+        messages(&rounds[0].peer)
     );
     ratio
 }

@@ -3,6 +3,10 @@
 //! For a leader, the explanation counts the voters that really had the entry, and looks for the reason why the leader
 //! counted more. For a follower, it asks whether the follower accepted a request that it should have rejected, or only
 //! advanced its commit index too far.
+//!
+//! An explanation is a `CauseChain`: the steps that led to the commit, and the rule of Raft that was probably broken. A
+//! `Step` is a fact about one server at one event, and a `Flight` is a message with the events of its departure and
+//! arrival. Traces can leave out messages or their fields, so some rules are only a best guess.
 
 use raft_core::Rule;
 
@@ -12,8 +16,9 @@ use crate::log::EntryId;
 use crate::quorum::is_majority;
 use crate::violation::{Fact, Step};
 
-/// Explains two different committed entries when no leader is known to have lacked one: either a follower committed too
-/// much, or one of two leaders committed too early.
+/// Explains why `first` and `second` committed different entries at one index, when no leader is known to have lacked a
+/// committed entry. Either a follower committed too much, or one of two leaders committed too early. The second commit
+/// is suspected first. `logs_differ` says whether the trace also violates Log Matching.
 pub(super) fn explain_different_commits(
     history: &History,
     first: &Step,
@@ -67,8 +72,9 @@ fn explain_follower_commit(history: &History, follower: &Step, logs_differ: bool
     CauseChain::new(written.into_iter().collect(), rule)
 }
 
-/// Whether the follower has accepted a request of this term that begins after the index. `None` if the trace has no
-/// requests.
+/// Whether the follower, before its commit, accepted an AppendEntries from `term` whose prevLogIndex is at least
+/// `index`. Its entry at `index` is wrong, so the consistency check should have rejected such a request. Returns `None`
+/// if the trace shows no delivered request with a prevLogIndex.
 fn has_accepted_request_after(history: &History, follower: &Step, index: u64, term: Option<u64>) -> Option<bool> {
     let is_request = |flight: &Flight| {
         flight.arrived && flight.message.kind == MessageKind::AppendEntries && flight.message.index.is_some()
@@ -79,7 +85,7 @@ fn has_accepted_request_after(history: &History, follower: &Step, index: u64, te
 
     // Follow the follower's requests and replies up to the commit. Such a request counts as accepted if the reply is
     // not a rejection, or if it is the last request and has no reply.
-    let mut is_unanswered = false;
+    let mut awaits_reply = false;
     for (event, change) in changes_by(history, follower.server) {
         match *change {
             Change::Received(id) => {
@@ -89,19 +95,19 @@ fn has_accepted_request_after(history: &History, follower: &Step, index: u64, te
                 let request = history.message(id);
                 if request.kind == MessageKind::AppendEntries {
                     let begins_after = request.index.is_some_and(|previous| previous >= index);
-                    is_unanswered = begins_after && (request.term.is_none() || request.term == term);
+                    awaits_reply = begins_after && (request.term.is_none() || request.term == term);
                 }
             }
             Change::Sent(id) if history.message(id).kind == MessageKind::AppendEntriesReply => {
-                if is_unanswered && history.message(id).accepts != Some(false) {
+                if awaits_reply && history.message(id).accepts != Some(false) {
                     return Some(true);
                 }
-                is_unanswered = false;
+                awaits_reply = false;
             }
             _ => (),
         }
     }
-    Some(is_unanswered)
+    Some(awaits_reply)
 }
 
 /// All of a server's changes in order, each with its event.
@@ -136,27 +142,29 @@ pub(super) fn explain_minority_commit(
         return Some(CauseChain::new(vec![step, counted], Rule::AcknowledgeOnlyTheRequest));
     }
 
-    let mut others = (0..state.servers().len()).map(|slot| ServerId(slot as u16));
-    let has_learner = others.any(|id| {
-        let server = state.server(id);
-        !voter_ids.contains(&id) && server.log.last_index() > 0 && has_entry(history, server, index, entry)
-    });
-    // The leader either counted a learner, took too few servers for a majority, or took the index in a rejection for a
-    // match index.
-    let rule = if has_learner {
+    let is_exactly_half = holder_count * 2 == voter_ids.len();
+    let rule = if is_held_by_learner(history, state, &voter_ids, index, entry) {
         Rule::OnlyVotersCount
-    } else if holder_count * 2 == voter_ids.len()
-        || has_replies_from_minority(history, committed, &voter_ids, index, entry)
-    {
+    } else if is_exactly_half || has_replies_from_minority(history, committed, &voter_ids, index, entry) {
+        // The leader took too few servers for a majority.
         Rule::Majority
     } else {
+        // Enough voters replied, but too few had the entry. The leader probably took a rejection's index for a match.
         Rule::HintIsNotMatch
     };
     Some(CauseChain::new(vec![counted], rule))
 }
 
-/// Whether fewer than a majority have replied since the leader had the entry, not counting acknowledgements of earlier
-/// entries. If the trace has no replies, this is guessed from how often leaders commit early.
+/// Whether a server that is not a voter has the entry, so that the leader may have counted its copy.
+fn is_held_by_learner(history: &History, state: &State, voter_ids: &[ServerId], index: u64, entry: EntryId) -> bool {
+    state.servers().iter().enumerate().any(|(slot, server)| {
+        let is_learner = !voter_ids.contains(&ServerId(slot as u16));
+        is_learner && server.log.last_index() > 0 && has_entry(history, server, index, entry)
+    })
+}
+
+/// Whether the leader heard from fewer than a majority between appending the entry and committing it. Rejections count,
+/// but acknowledgements of earlier entries do not. If the trace has no replies, `often_commits_early` makes a guess.
 fn has_replies_from_minority(
     history: &History,
     committed: &Step,
@@ -191,8 +199,11 @@ fn has_replies_from_minority(
     !is_majority(answered, voter_ids.len())
 }
 
-/// Whether at least a quarter of all commits come before a majority has the entry. A wrong majority causes that all the
-/// time, but a wrong match index only after a rejection.
+/// Whether leaders habitually commit before a majority has the entry: more than once, and in at least a quarter of
+/// their commits.
+///
+/// This tells two bugs apart. A leader that requires too few copies commits early all the time, while one that misreads
+/// rejections does so only after a rejection.
 fn often_commits_early(history: &History) -> bool {
     let mut state = history.state(0);
     let mut early_commits = 0_u64;
@@ -218,7 +229,6 @@ fn often_commits_early(history: &History) -> bool {
 
 /// Finds a server that acknowledged the entry without having it.
 fn find_false_acknowledgement(history: &History, committed: &Step, index: u64, entry: EntryId) -> Option<Step> {
-    let until = committed.event;
     let Fact::Committed { in_term, .. } = committed.fact else {
         return None;
     };
@@ -232,12 +242,14 @@ fn find_false_acknowledgement(history: &History, committed: &Step, index: u64, e
     });
 
     for flight in acknowledgements {
-        let (Some(event), Some(server)) = (flight.sent.filter(|&sent| sent <= until), flight.message.from) else {
+        let Some(event) = flight.sent else { continue };
+        let Some(server) = flight.message.from else { continue };
+        if event > committed.event {
             continue;
-        };
+        }
+
         let state = history.state_after(event);
-        let log = &state.server(server).log;
-        if index > log.base() && !log.get(index).is_some_and(|mine| history.are_same(mine, entry)) {
+        if !has_entry(history, state.server(server), index, entry) {
             let fact = Fact::AcknowledgedWithout { index };
             return Some(Step { event, server, fact });
         }
@@ -254,7 +266,8 @@ pub(super) fn holders(history: &History, committed: &Step, index: u64, entry: En
     holders
 }
 
-/// For each server, the event in which it first had the entry.
+/// For each server, the event in which it first wrote the entry to its log, or `None` if it had not done so by the
+/// event `until`.
 fn first_write_events(history: &History, until: u32, index: u64, entry: EntryId) -> Vec<Option<u32>> {
     let mut first = vec![None; history.servers().len()];
     for event in 0..=until {

@@ -15,72 +15,89 @@ pub(super) fn inferred_causes(history: &History, violation: &Violation) -> Vec<C
     let Some(rule) = violation.rule else {
         return cause_of_lowered_commit(history, violation).into_iter().collect();
     };
-    // The step, if any, in which a server won or committed without a majority: it `had` only so many of the `voters`.
-    let counted = violation.led_to.iter().find_map(|step| match step.fact {
-        Fact::Counted { had, voters } => Some((step, had as usize, voters as usize)),
-        _ => None,
-    });
-    let is_election = |step: &Step| {
-        history
+
+    // The checker adds a `Counted` step if a server won an election or committed an entry without a majority.
+    let miscount = violation
+        .led_to
+        .iter()
+        .find(|step| matches!(step.fact, Fact::Counted { .. }));
+    if let Some(step) = miscount
+        && let Fact::Counted { had, voters } = step.fact
+    {
+        let is_election = history
             .changes(step.event as usize)
-            .contains(&Change::Role(Role::Leader))
-    };
-    match (rule, counted) {
-        (_, Some((step, votes, voters))) if is_election(step) => causes_of_miscount(history, step, votes, voters),
-        (Rule::Majority, Some((_, holders, voters))) => {
-            vec![
-                Cause::too_few(holders, voters),
+            .contains(&Change::Role(Role::Leader));
+        if is_election {
+            return causes_of_miscount(history, step, had as usize, voters as usize);
+        }
+        if rule == Rule::Majority {
+            // The leader either required too few copies, or counted a follower that lacked the entry.
+            return vec![
+                Cause::too_few(had as usize, voters as usize),
                 Cause::new(words::blame_match_too_high()),
-            ]
+            ];
         }
-        (Rule::CheckPreviousEntry, _) => vec![Cause::of(rule), Cause::new(words::blame_kept_conflict())],
-        (Rule::LogUpToDate, _) if violation.led_to.is_empty() => {
-            vec![Cause::of(rule), Cause::new(words::blame_too_few())]
-        }
+    }
+
+    match rule {
+        // A follower also ends up with a wrong entry if it checks correctly but keeps a conflicting entry.
+        Rule::CheckPreviousEntry => vec![Cause::of(rule), Cause::new(words::blame_kept_conflict())],
+        // No step shows a vote for an outdated log, so a majority that is too small would explain it as well.
+        Rule::LogUpToDate if violation.led_to.is_empty() => vec![Cause::of(rule), Cause::new(words::blame_too_few())],
         _ => vec![Cause::of(rule)],
     }
 }
 
-/// The bugs that can explain why a candidate won with too few `votes`.
+/// Lists the bugs that can explain why a candidate won although its `votes` are not a majority of the `voters`.
+///
+/// The votes are recounted as each bug would count them. For example, a candidate with two of five votes and one grant
+/// from an earlier term reaches a majority if it ignores the terms of replies.
 fn causes_of_miscount(history: &History, elected: &Step, votes: usize, voters: usize) -> Vec<Cause> {
     let term = history.state_after(elected.event).server(elected.server).term;
-    let VoteReplies {
-        stale,
-        granted,
-        refused,
-    } = VoteReplies::count(history, elected, term);
+    let replies = VoteReplies::count(history, elected, term);
 
-    // List each miscount that would have given the candidate a majority. If the trace shows no replies, the common ones
-    // all remain possible.
-    let has_no_replies = stale + granted + refused == 0;
     let is_majority = |votes: usize| votes * 2 > voters;
+    let wins_with_stale_grants = is_majority(votes + replies.stale);
+    // The 1 is the candidate's own vote.
+    let wins_with_duplicates = is_majority(1 + replies.granted);
+    let wins_with_refusals = is_majority(votes + replies.refused);
+    // If the trace shows no replies, all the common bugs remain possible.
+    let has_no_replies = replies.stale + replies.granted + replies.refused == 0;
+
     let mut causes = Vec::new();
-    if has_no_replies || is_majority(votes + stale) {
+    if wins_with_stale_grants || has_no_replies {
         causes.push(Cause::of(Rule::MatchVoteTerm));
     }
-    // The candidate's own vote, plus every grant including duplicates.
-    if has_no_replies || is_majority(1 + granted) {
+    if wins_with_duplicates || has_no_replies {
         causes.push(Cause::of(Rule::DistinctVotes));
     }
-    if is_majority(votes + refused) {
+    if wins_with_refusals {
         causes.push(Cause::new(words::blame_counted_refusal()));
     }
-    if votes == voters / 2 || has_no_replies || causes.is_empty() {
+
+    // The size of a majority may be off by one. A wrong size is also the fallback if no recount fits.
+    let is_one_vote_short = votes == voters / 2;
+    if is_one_vote_short || has_no_replies || causes.is_empty() {
         causes.push(Cause::too_few(votes, voters));
     }
 
     // If stale or repeated replies do not explain the win, the candidate may have kept an earlier election's votes.
-    let had_votes_before = history.messages().iter().any(|flight| {
-        let reply = &flight.message;
-        (reply.kind, reply.accepts, reply.to) == (MessageKind::RequestVoteReply, Some(true), Some(elected.server))
-            && flight.arrived
-            && flight.ended < elected.event
-            && reply.term < term
-    });
-    if (had_votes_before || votes < voters / 2) && !is_majority(votes + stale) && !is_majority(1 + granted) {
+    let is_several_votes_short = votes < voters / 2;
+    let may_have_kept_votes = has_received_earlier_grant(history, elected, term) || is_several_votes_short;
+    if may_have_kept_votes && !wins_with_stale_grants && !wins_with_duplicates {
         causes.push(Cause::new(words::blame_kept_votes()));
     }
     causes
+}
+
+/// Whether the candidate had received a vote from before `term`, or from an unknown term, before it was elected.
+fn has_received_earlier_grant(history: &History, elected: &Step, term: Option<u64>) -> bool {
+    history.messages().iter().any(|flight| {
+        let reply = &flight.message;
+        let is_grant = reply.kind == MessageKind::RequestVoteReply && reply.accepts == Some(true);
+        let was_received = reply.to == Some(elected.server) && flight.arrived && flight.ended < elected.event;
+        is_grant && was_received && reply.term < term
+    })
 }
 
 /// The vote replies that a candidate received during one candidacy, including duplicates.

@@ -1,7 +1,11 @@
 package mit
 
 // This file works out the role, term and vote of a student's server for the trace. The course's interface reveals only
-// the term and whether the server leads, so the rest is inferred.
+// the term and whether the server leads, so the rest is inferred:
+//
+//   - A server's vote, and whether it is a candidate, follow from the messages that it has sent.
+//   - Its log and commit index are read from the student's struct by reflection. The guesser finds those fields during
+//     the survey, a calm early run, by checking all fields against evidence of what the server has done.
 
 import (
 	"math/bits"
@@ -15,14 +19,20 @@ import (
 type observer struct {
 	// isInGetState is set while a call to GetState has not returned.
 	isInGetState bool
-	// lateState is the unreported result of a GetState call that blocked and returned after Observe had.
+	// lateState is the result of a GetState call that outlasted its Observe call. It has not been reported yet.
 	lateState *host.State
 	// sent holds the requests since the last observation.
 	sent []sentRequest
 	// hasNewVote is set if the server has voted since the last observation.
 	hasNewVote bool
-	// The last terms in which it has asked for votes, sent entries, claimed to lead, and accepted a leader.
-	campaignedIn, replicatedIn, ledIn, followedIn int
+	// campaignedIn is the last term in which the server has asked for votes.
+	campaignedIn int
+	// replicatedIn is the last term in which recordAppends has seen the server send AppendEntries.
+	replicatedIn int
+	// ledIn is the last term in which GetState has said that the server leads.
+	ledIn int
+	// followedIn is the last term in which the server has accepted a leader.
+	followedIn int
 }
 
 const noVote = -1
@@ -38,9 +48,11 @@ func (n *node) recordVote(v vote) {
 	}
 }
 
-// Observe calls GetState in a task of its own, because GetState takes the solution's lock. Usually the call returns at
-// once. If it blocks, the state is stored in n.lateState when it does return, and the next call to Observe can report
-// that.
+// Observe returns the server's state, or nil if none is available.
+//
+// GetState takes the solution's lock and can block, so it runs in its own simulated goroutine. Usually it has returned
+// by the time that all goroutines wait. If not, Observe gives up, and the goroutine later leaves its result in
+// n.lateState. The next Observe falls back on that result if GetState blocks again.
 func (n *node) Observe() *host.State {
 	lateState := n.lateState
 	n.lateState = nil
@@ -49,15 +61,15 @@ func (n *node) Observe() *host.State {
 	}
 
 	n.isInGetState = true
-	var term, saved int
+	var term, snapshotIndex int
 	var isLeader, hasObserveReturned bool
 	n.server.Go("GetState", func() {
 		term, isLeader = n.raft.GetState()
-		saved = n.savedSnapshot()
+		snapshotIndex = n.savedSnapshot()
 		n.isInGetState = false
 		// A solution that sleeps while it holds its lock may never answer at once.
 		if hasObserveReturned {
-			n.lateState = n.inferState(term, isLeader, saved)
+			n.lateState = n.inferState(term, isLeader, snapshotIndex)
 			n.server.Announce()
 		}
 	})
@@ -67,23 +79,28 @@ func (n *node) Observe() *host.State {
 		hasObserveReturned = true
 		return lateState
 	}
-	return n.inferState(term, isLeader, saved)
+	return n.inferState(term, isLeader, snapshotIndex)
 }
 
-// inferState combines an answer of GetState with the messages and the fields. saved is the index of the saved snapshot.
-func (n *node) inferState(term int, isLeader bool, saved int) *host.State {
-	n.noteCandidacy(term)
+// inferState combines GetState's result with the server's messages and fields. It consumes the requests and the vote
+// that were recorded since the last observation. snapshotIndex is the last index of the saved snapshot.
+func (n *node) inferState(term int, isLeader bool, snapshotIndex int) *host.State {
+	n.recordVoteRequests(term)
 	state := &host.State{Role: "follower", Term: max(term, 0), Vote: n.voteIn(term)}
-	known := n.gatherEvidence(term, saved)
+	known := n.gatherEvidence(term, snapshotIndex)
 
-	if isLeader {
+	if !isLeader {
+		n.recordAppends()
+	}
+	switch {
+	case isLeader:
 		state.Role = "leader"
 		n.ledIn = term
 		known.started = n.startedIn(term)
-	} else if n.actsAsLeader(term) {
+	case n.actsAsLeader(term):
 		state.Role = "leader"
 		state.IsUnadmitted = true
-	} else if state.Vote == n.server.Index && n.hasOpenCampaign(term) {
+	case state.Vote == n.server.Index && n.hasOpenCampaign(term):
 		state.Role = "candidate"
 	}
 
@@ -94,12 +111,12 @@ func (n *node) inferState(term int, isLeader bool, saved int) *host.State {
 }
 
 // gatherEvidence collects what the guesser can check the server's fields against.
-func (n *node) gatherEvidence(term, saved int) evidence {
+func (n *node) gatherEvidence(term, snapshotIndex int) evidence {
 	known := evidence{
 		server:        n.server.Index,
 		raft:          reflect.ValueOf(n.raft),
 		applied:       n.server.Applied(),
-		savedSnapshot: saved,
+		savedSnapshot: snapshotIndex,
 		sent:          n.sent,
 		newVote:       noVote,
 	}
@@ -109,15 +126,20 @@ func (n *node) gatherEvidence(term, saved int) evidence {
 	return known
 }
 
-// actsAsLeader reports whether the server has won the term and sends entries in it. Some solutions' GetState admits
-// that only after a first commit.
-func (n *node) actsAsLeader(term int) bool {
+// recordAppends updates replicatedIn from the requests since the last observation.
+func (n *node) recordAppends() {
 	for _, request := range n.sent {
 		if message := request.described; message.Type == "AppendEntries" && message.Term != nil {
 			n.replicatedIn = max(n.replicatedIn, *message.Term)
 		}
 	}
-	hasWon := bits.OnesCount(n.voters[vote{term, n.server.Index}])*2 > n.clusterSize
+}
+
+// actsAsLeader reports whether the server has won the term and sends entries in it. In some solutions, GetState reports
+// a leader only after its first commit.
+func (n *node) actsAsLeader(term int) bool {
+	votes := bits.OnesCount(n.voters[vote{term, n.server.Index}])
+	hasWon := votes*2 > n.clusterSize
 	return hasWon && term == n.replicatedIn && n.hasOpenCampaign(term)
 }
 
@@ -127,8 +149,10 @@ func (o *observer) hasOpenCampaign(term int) bool {
 	return term == o.campaignedIn && term > max(o.ledIn, o.followedIn)
 }
 
-// noteCandidacy distinguishes real vote requests from pre-votes, which are for a term that the server has not reached.
-func (n *node) noteCandidacy(term int) {
+// recordVoteRequests examines the vote requests since the last observation. A request for a term that the server has
+// not reached is relabeled as a pre-vote. The first request in a new term starts a campaign and implies that the server
+// has voted for itself.
+func (n *node) recordVoteRequests(term int) {
 	for _, request := range n.sent {
 		message := request.described
 		switch {

@@ -1,5 +1,8 @@
-// Package tinykv adapts the RawNode of TinyKV's project 2 to the host. It plays the part of the raftstore: it ticks,
-// and for each Ready it saves, sends, applies and advances.
+// Package tinykv runs a student's solution to TinyKV's project 2 under package host, our test harness.
+//
+// The solution is a RawNode, which does no I/O. It returns its pending work as a Ready: state to save, messages to send
+// and entries to apply. In TinyKV, a component called the raftstore does that work and ticks the node's clock. This
+// package takes the raftstore's place. Channels and sleeps go through package sim, so sim.Send(c)(v) means c <- v.
 //
 // A RawNode is not safe for concurrent use, so each server has one goroutine that calls it. Ticks, messages and
 // proposals reach that goroutine as functions in its inbox. The host counts servers from 0, and TinyKV from 1.
@@ -31,12 +34,16 @@ const readysMax = 100
 
 const inboxCapacity = 4096
 
+// adapter holds what all servers share and what survives their crashes.
 type adapter struct {
 	disks map[int]*storage
-	// readsConfState says whether the solution takes its peers from the storage. The first node to start checks that.
-	isChecked, readsConfState bool
+	// readsConfState says whether the solution takes its peers from the storage rather than from its Config.
+	readsConfState bool
+	// isChecked is set once the first node to start has determined readsConfState.
+	isChecked bool
 }
 
+// node is one server from its start to its next crash.
 type node struct {
 	*adapter
 	server  *host.Server
@@ -51,11 +58,12 @@ type node struct {
 // Main runs the solution.
 func Main() { host.Main(&adapter{disks: map[int]*storage{}}) }
 
+// Summarize reports which parts of Raft the solution has. A TinyKV solution is assumed to have them all.
 func (a *adapter) Summarize(summary *host.Summary) {
 	summary.Replicates, summary.Saves, summary.Snapshots = true, true, true
 }
 
-// Start begins a new life of a server on its old storage, with one goroutine for the RawNode and one for its ticks.
+// Start starts or restarts a server on its storage, with one goroutine for the RawNode and one for its ticks.
 func (a *adapter) Start(server *host.Server, clusterSize int) host.Node {
 	n := &node{adapter: a, server: server, inbox: make(chan func(), inboxCapacity), isBusy: true}
 	for id := 1; id <= clusterSize; id++ {
@@ -65,6 +73,7 @@ func (a *adapter) Start(server *host.Server, clusterSize int) host.Node {
 		a.disks[server.Index] = &storage{peers: n.peers}
 	}
 	n.storage = a.disks[server.Index]
+	// The state machine resumes at the last applied index.
 	server.Restore("start", int(n.storage.applied), sim.Sent{})
 	server.Go("", n.run)
 	server.Go("", func() {
@@ -98,16 +107,19 @@ func (n *node) createRawNode() {
 		n.isChecked = true
 		n.readsConfState = checkConfState(n.server.Index, n.peers)
 	}
+	// Like the raftstore, offer the peers in a ConfState only together with a HardState that is not empty.
 	n.storage.hasConfState = n.readsConfState && !raft.IsEmptyHardState(n.storage.hardState)
 
 	raw, err := newRawNode(uint64(n.server.Index+1), n.storage)
 	if err != nil {
 		panic(err)
 	}
+	// The student has not implemented NewRawNode yet.
 	if raw == nil || raw.Raft == nil {
 		sim.Fail("unfinished", "NewRawNode")
 	}
 
+	// Track changes to the saved vote and the Raft's fields, so that a report can name the line at fault.
 	n.server.WatchNumber("(vote)", func() int { return int(n.storage.hardState.Vote) })
 	n.server.Watch(raw.Raft)
 	n.raw = raw
@@ -142,10 +154,13 @@ func (n *node) save(ready *raft.Ready) {
 	}
 }
 
+// apply passes a committed entry to the host's state machine, and compacts the log if a snapshot is due.
 func (n *node) apply(entry pb.Entry) {
 	var command any
 	if number := commandOf(entry); number > 0 {
 		command = number
+		// The host expects each command at the index that was promised for it. Propose returns no index, so the entry's
+		// own position serves as the promise.
 		host.Promises[number] = host.Promise{Index: int(entry.Index), Term: int(entry.Term)}
 	}
 	// The storage must not have another entry at a committed index.
@@ -162,7 +177,8 @@ func (n *node) apply(entry pb.Entry) {
 }
 
 func (n *node) sendMessages(ready *raft.Ready) {
-	// Each append to the solution's msgs has left a mark with its line. They fit the messages only if the counts agree.
+	// The builder has instrumented each append to the solution's msgs to record its source line, called a mark. Marks
+	// can be paired with messages only if there are equally many.
 	sources := sim.TakeMarks()
 	for i := range ready.Messages {
 		source := ""
@@ -173,6 +189,8 @@ func (n *node) sendMessages(ready *raft.Ready) {
 	}
 }
 
+// send puts a message on the simulated network, unless its receiver does not exist. source names the lines that queued
+// the message, if they are known.
 func (n *node) send(message *pb.Message, source string) {
 	if message.To < 1 || int(message.To) > len(n.peers) {
 		return
@@ -181,6 +199,7 @@ func (n *node) send(message *pb.Message, source string) {
 	described := describe(sent)
 	described.Source = source
 	n.server.Send(int(message.To)-1, described, host.Parcel{
+		// A RawNode is not told about lost messages.
 		Fail: func(int64) {},
 		Arrive: func(receiver host.Node) {
 			to := receiver.(*node)
@@ -199,8 +218,10 @@ func copyMessage(message *pb.Message) *pb.Message {
 	return copied
 }
 
+// post queues an input for the RawNode's goroutine without blocking the caller.
 func (n *node) post(input func()) { n.server.Go("", func() { sim.Send(n.inbox)(input) }) }
 
+// Submit proposes a client's command if this server is the leader.
 func (n *node) Submit(command int) {
 	n.post(func() {
 		if n.raw.Raft.State == raft.StateLeader {
@@ -210,6 +231,7 @@ func (n *node) Submit(command int) {
 	})
 }
 
+// Crash has nothing to do: the scheduler stops the goroutines, and the storage survives as it is.
 func (n *node) Crash() {}
 
 // Observe returns the server's state, with the log from its storage, or nil while an input is being handled.
@@ -246,6 +268,7 @@ func describe(m *pb.Message) *host.Message {
 	number := func(value uint64) *int { converted := int(value); return &converted }
 	described := &host.Message{Type: m.MsgType.String(), Term: number(m.Term), Fields: host.FieldsOf(m)}
 	ok := !m.Reject
+	// Show the message's type by name.
 	for i, field := range described.Fields {
 		if field.Name == "MsgType" {
 			described.Fields[i].Value = described.Type

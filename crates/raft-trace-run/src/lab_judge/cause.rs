@@ -1,4 +1,7 @@
-//! What a report can conclude: the bug that a run shows at work, or what kept the run from showing it.
+//! The conclusions that a report on a student's failed run can reach, and their wording.
+//!
+//! The failure is replayed with a *journal*, which records the line behind each write to a field of the student's Raft.
+//! If that proves a bug, the report names it as a `Cause`. Otherwise a `BlindSpot` says what could not be observed.
 
 use command_text::lab_causes as texts;
 use playground_text::{Text, trace as words};
@@ -9,44 +12,66 @@ use raft_trace_report::cause_text;
 /// "applied" stand for the paper's `matchIndex`, `commitIndex` and `lastApplied`.
 #[derive(Clone, PartialEq)]
 pub(super) enum Cause {
-    /// A rule for which the playground has an example.
+    /// The code breaks one of the rules that the playground demonstrates.
     Breaks(Rule),
-    /// A mistake that the trace checker has found and named.
+    /// A mistake that the trace checker has found: its description, and the rule that it breaks, if any.
     Traced(Text, Option<Rule>),
+
     LoweredTerm,
+    /// A vote reply carries the term that the server had before the request.
     VoteWithOldTerm,
     ClearedVote,
+    /// A server replaces its vote although its term has not changed.
     OverwrittenVote,
     UnrecordedVote,
     VoteNotRestored,
+    /// A candidate changes its term when it wins, and so leads a term in which nobody voted for it.
     NewTermOnWinning,
     LeadsWithoutMajority,
+    /// A server sends AppendEntries in a term that it has not won.
     SendsWithoutLeading,
+    /// A former leader still reads its log at `nextIndex`.
     ReadsWithoutLeading,
+
     MatchTooHigh,
+    /// A new leader keeps the `matchIndex` from before its election.
     MatchNotReset,
+    /// A leader acts on a reply from an earlier term.
     StaleReply,
+    /// A heartbeat carries a commit index beyond the follower's `matchIndex`.
     HeartbeatBeyondMatch,
     LoweredCommit,
+    /// A follower acknowledges an entry that it does not have.
     FalseAcknowledgement,
     WrongPreviousTerm,
+    /// A follower installs a snapshot but keeps a log that conflicts with it.
     KeepsConflictingLog,
     /// TinyKV's `stabled`, the last saved index, still covers an entry that was overwritten.
     StabledNotLowered,
     ReadsCompactedEntry,
+
     /// Two goroutines race to send on `applyCh`.
     TwoSenders,
+    /// Entries are applied before the snapshot or the entries that precede them.
     WrongOrder,
+    /// A snapshot is applied after later entries.
     OutdatedSnapshot,
+    /// One goroutine applies a snapshot while another is still applying entries that it covers.
     SnapshotOvertakes,
+    /// `lastApplied` moves past entries that have not been applied.
     AppliedSkips,
     AppliedMovesBack,
+    /// A snapshot is applied without moving `lastApplied` to its index.
     AppliedBehindSnapshot,
     AppliedNotRestored,
+    /// A save leaves out the current snapshot, which erases it from the disk.
     ErasedSnapshot,
+
     NotUnlocked,
     LocksTwice,
+    /// Goroutines wait for each other's locks.
     LockOrder,
+    /// A goroutine blocks on a channel while it holds the lock.
     SendsLocked,
     WaitsLocked,
     RejectedCall,
@@ -70,17 +95,17 @@ pub(super) enum BlindSpot {
 }
 
 impl Cause {
+    /// Describes the bug in the user's language. Bugs that the trace checker also knows share its wording.
     pub(super) fn text(&self) -> String {
-        let traced = |text: Text| cause_text(&raft_trace_check::Cause::new(text));
         let text = match self {
             Cause::Breaks(rule) => return cause_text(&raft_trace_check::Cause::of(*rule)),
             Cause::Traced(text, rule) => {
                 let rule = rule.map(|rule| command_text::report::rule(rule.id()));
-                return traced(text.clone()) + &rule.unwrap_or_default();
+                return checker_wording(text.clone()) + &rule.unwrap_or_default();
             }
-            Cause::ClearedVote => return traced(words::blame_cleared_vote()),
-            Cause::MatchTooHigh => return traced(words::blame_match_too_high()),
-            Cause::StaleReply => return traced(words::blame_stale_reply()),
+            Cause::ClearedVote => return checker_wording(words::blame_cleared_vote()),
+            Cause::MatchTooHigh => return checker_wording(words::blame_match_too_high()),
+            Cause::StaleReply => return checker_wording(words::blame_stale_reply()),
             Cause::WrongPreviousTerm => command_text::stalls::wrong_previous_term(),
             Cause::VoteWithOldTerm => texts::vote_with_old_term(),
             Cause::MatchNotReset => texts::match_not_reset(),
@@ -116,6 +141,11 @@ impl Cause {
         };
         text.to_owned()
     }
+}
+
+/// Formats one of the trace checker's descriptions as its own report would.
+fn checker_wording(text: Text) -> String {
+    cause_text(&raft_trace_check::Cause::new(text))
 }
 
 impl BlindSpot {

@@ -3,6 +3,10 @@
 //! They come from the trace, which can show a broken guarantee that the course's tests would not see, and from the test
 //! harness, which leaves a `Note` about suspicious behavior. In a passing run they become warnings. In a failing run
 //! they become asides, which get one line each above the failure.
+//!
+//! MIT's course does not prescribe where a solution keeps its log and commit index, so the harness *guesses* those
+//! fields. A violation that rests on them is only as certain as the guess, and its headline says so. An `Inquiry` gives
+//! access to the run's trace and to its *journal*, which records the line behind each write to a field.
 
 use command_text::{lab_setup, lab_verdict as texts};
 use raft_trace_check::{Fact, Guarantee, Mistake, Violation};
@@ -15,6 +19,8 @@ use crate::solution::notes::Note;
 use crate::solution::protocol::LabRun;
 use crate::world::{Halt, PlayedRun};
 
+/// Returns the warnings for a passing run: the `broken` guarantees, the harness's notes, and a flood of messages if one
+/// has ended the run.
 pub(super) fn all(inquiry: Inquiry<'_>, played: &PlayedRun, broken: &[Violation]) -> Vec<Warning> {
     let run = inquiry.run;
     let warning = |kind: &str, explanation: Explanation| Warning {
@@ -25,8 +31,10 @@ pub(super) fn all(inquiry: Inquiry<'_>, played: &PlayedRun, broken: &[Violation]
 
     let mut warnings = Vec::new();
     for violation in broken {
-        // applyCh has shown that the state machines agree, whatever the guessed logs suggest.
-        if violation.follows_from.is_none() && violation.guarantee != Guarantee::StateMachineSafety {
+        let is_root_cause = violation.follows_from.is_none();
+        // The harness has compared the commands on applyCh and found them equal, whatever the guessed logs suggest.
+        let is_disproved = violation.guarantee == Guarantee::StateMachineSafety;
+        if is_root_cause && !is_disproved {
             let explanation = explain_violation(inquiry, violation, broken);
             warnings.push(warning(violation.guarantee.id(), explanation));
         }
@@ -66,7 +74,8 @@ fn replacement_remark(folders: &[String]) -> String {
     if folders.is_empty() {
         return String::new();
     }
-    // Until 2024, the Persister was in the Raft package, where it is not replaced.
+    // The remark names a replaced function as an example. Since 2025, the course's Persister is in `tester1`. Before
+    // that, it was in the student's Raft package, which is not replaced.
     let has_tester = folders.iter().any(|folder| folder == "tester1");
     let example = if has_tester { "Persister.Save" } else { "ClientEnd.Call" };
     lab_setup::replaced_packages(folders.join(", "), example) + "\n"
@@ -85,7 +94,7 @@ fn is_another_bug(inquiry: Inquiry<'_>, mistake: &Mistake, failure: &Explanation
 /// Explains a violation under a headline that claims no more than is certain.
 fn explain_violation(inquiry: Inquiry<'_>, violation: &Violation, broken: &[Violation]) -> Explanation {
     let explanation = violations::explain(inquiry, violation, broken);
-    if let Some(headline) = mislabeled_vote(inquiry, violation) {
+    if let Some(headline) = mislabeled_vote_headline(inquiry, violation) {
         // The trace's steps would repeat the reply's false claim.
         return Explanation {
             headline,
@@ -95,7 +104,8 @@ fn explain_violation(inquiry: Inquiry<'_>, violation: &Violation, broken: &[Viol
     }
 
     let headline = match violation.guarantee {
-        Guarantee::OneVotePerTerm | Guarantee::TermsNeverFall => withdrawn_vote(inquiry, violation),
+        // Terms and votes are observed rather than guessed, so these need no caveat.
+        Guarantee::OneVotePerTerm | Guarantee::TermsNeverFall => withdrawn_vote_headline(inquiry, violation),
         // No field of a TinyKV solution is guessed.
         _ if inquiry.run.is_tinykv => None,
         _ => Some(texts::if_guessed_right(&explanation.headline)),
@@ -106,8 +116,9 @@ fn explain_violation(inquiry: Inquiry<'_>, violation: &Violation, broken: &[Viol
     }
 }
 
-/// The headline for a vote whose reply names an earlier term than the one in which it was cast.
-fn mislabeled_vote(inquiry: Inquiry<'_>, violation: &Violation) -> Option<String> {
+/// Returns a headline if the violation comes from a vote reply with an outdated term. For example, a server that votes
+/// in term 5 but puts term 4 in its reply seems to have voted twice in term 4.
+fn mislabeled_vote_headline(inquiry: Inquiry<'_>, violation: &Violation) -> Option<String> {
     let vote = violation.contradiction.last()?;
     let Fact::Voted { term, .. } = vote.fact else {
         return None;
@@ -120,18 +131,35 @@ fn mislabeled_vote(inquiry: Inquiry<'_>, violation: &Violation) -> Option<String
 }
 
 /// The headline for a candidate that has taken back its own vote and given it to another server.
-fn withdrawn_vote(inquiry: Inquiry<'_>, violation: &Violation) -> Option<String> {
+fn withdrawn_vote_headline(inquiry: Inquiry<'_>, violation: &Violation) -> Option<String> {
     let history = inquiry.history;
     let [first, second] = violation.contradiction[..] else {
         return None;
     };
-    let (Fact::Voted { term, candidate: own }, Fact::Voted { candidate, .. }) = (first.fact, second.fact) else {
+    let Fact::Voted {
+        term,
+        candidate: first_choice,
+    } = first.fact
+    else {
         return None;
     };
-    let server = history.name(first.server);
-    let candidate = history.name(candidate);
-    let is_withdrawn = own == first.server && !inquiry.restarts_between(&first, &second);
-    is_withdrawn.then(|| texts::withdrawn_vote(server, term, candidate))
+    let Fact::Voted {
+        candidate: second_choice,
+        ..
+    } = second.fact
+    else {
+        return None;
+    };
+
+    // After a restart, the first vote was forgotten rather than withdrawn.
+    if first_choice != first.server || inquiry.restarts_between(&first, &second) {
+        return None;
+    }
+    Some(texts::withdrawn_vote(
+        history.name(first.server),
+        term,
+        history.name(second_choice),
+    ))
 }
 
 fn explain_note(note: &Note, run: &LabRun) -> Explanation {

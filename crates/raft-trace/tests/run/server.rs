@@ -5,6 +5,10 @@
 //!
 //! The test runner calls the server with one input at a time. The handlers collect their messages, replies and next
 //! alarm in `self.answer`, and `take_answer` adds the server's state.
+//!
+//! Messages are JSON objects. Their `index` and `index_term` identify the candidate's last entry in RequestVote, the
+//! entry before the new ones in AppendEntries, and the snapshot's last entry in InstallSnapshot. In the handlers,
+//! `is_current` says whether the message is from this server's term.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,33 +24,49 @@ const HEARTBEAT_US: u64 = 70_000;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Bug {
+    /// The vote is left out of the saved state.
     ForgetsVote,
     HalfIsMajority,
+    /// A follower truncates its log after a request's entries even if nothing conflicts.
     LateMessageCutsLog,
     CommitsOldTerm,
     AnswersBeforeSaving,
+    /// A follower discards its whole log for a snapshot that covers only a prefix of it.
     SnapshotOverNewerEntries,
+    /// Every rejection lowers nextIndex, even a delayed or duplicated one.
     NextIndexFromLateRejection,
     VotesForOlderLog,
+    /// A leader answers reads without going through the log.
     ReadsLocally,
+    /// A leader does not lower nextIndex after a rejection.
     NeverSendsAgain,
     FixedTimeout,
+    /// A leader acts on replies to AppendEntries or InstallSnapshot from earlier terms.
     CountsStaleReply,
+    /// A leader that is elected again does not reset matchIndex.
     KeepsMatchIndex,
+    /// A leader sets matchIndex to its own last index instead of the acknowledged one.
     MatchFromOwnLength,
+    /// A follower acknowledges its whole log instead of the request's last index.
     AcknowledgesOwnLength,
     HeartbeatSkipsCheck,
+    /// A server resets its election timer even when it refuses a vote.
     RefusalResetsTimer,
+    /// The leader's requests do not reset a follower's election timer.
     HeartbeatKeepsTimer,
+    /// A voter refuses a shorter log even if that log ends in a later term.
     DemandsTermAndLength,
     NoHeartbeats,
+    /// A leader does not step down when it sees a higher term.
     LeaderKeepsRole,
     NeverClearsVote,
+    /// A follower clears its vote whenever it hears from the leader.
     ClearsVoteInTerm,
     CountsStaleVotes,
     NeverSaves,
     FollowerReads,
     RepliesBeforeCommit,
+    /// A read before the first write returns 0 instead of no value.
     RegisterStartsAtZero,
 }
 
@@ -162,6 +182,7 @@ impl Raft {
         self.reset_timer();
     }
 
+    /// Copies the state that must survive a crash, so that `call` can tell whether it has changed.
     fn persistent_state(&self) -> impl PartialEq + use<> {
         (self.term, self.vote.clone(), self.snapshot, self.log.clone())
     }
@@ -278,6 +299,8 @@ impl Raft {
         self.reset_timer();
     }
 
+    /// Sends each follower the entries from its nextIndex on, or the snapshot if they have been compacted. This is also
+    /// the heartbeat, and new entries wait for it.
     fn replicate(&mut self) {
         for (to, Progress { next, .. }) in self.progress.clone() {
             if next > self.last_index() && self.has(Bug::NoHeartbeats) {
@@ -403,20 +426,22 @@ impl Raft {
         Some(index)
     }
 
-    fn append(&mut self, after: u64, after_term: u64, request: &Value) -> Option<u64> {
-        if after < self.snapshot.index {
+    /// Handles AppendEntries. Returns the last index that is known to match, or `None` if the consistency check fails.
+    fn append(&mut self, prev_index: u64, prev_term: u64, request: &Value) -> Option<u64> {
+        // The snapshot covers only committed entries, so the logs match up to its end.
+        if prev_index < self.snapshot.index {
             return Some(self.snapshot.index);
         }
         if request["entries"] == json!([]) && self.has(Bug::HeartbeatSkipsCheck) {
-            return Some(after);
+            return Some(prev_index);
         }
-        if self.term_at(after) != Some(after_term) {
+        if self.term_at(prev_index) != Some(prev_term) {
             return None;
         }
 
         let entries = decode_entries(&request["entries"]);
-        let offset = (after - self.snapshot.index) as usize;
-        let last = after + entries.len() as u64;
+        let offset = (prev_index - self.snapshot.index) as usize;
+        let last = prev_index + entries.len() as u64;
         if !self.log[offset..].starts_with(&entries) || self.has(Bug::LateMessageCutsLog) {
             self.log.splice(offset.., entries);
         }
@@ -428,6 +453,7 @@ impl Raft {
         })
     }
 
+    /// Replaces the log and the register with the leader's snapshot, unless this server already has its last entry.
     fn install(&mut self, snapshot: Snapshot) {
         let Snapshot { index, term, register } = snapshot;
         let is_known = index <= self.commit || self.term_at(index) == Some(term);
@@ -461,6 +487,7 @@ impl Raft {
         } else if self.has(Bug::NextIndexFromLateRejection) {
             next = next.saturating_sub(1);
         } else if index + 1 == next && !self.has(Bug::NeverSendsAgain) {
+            // The rejection is for the current nextIndex rather than an earlier attempt, so back up by one entry.
             next = (next - 1).max(matched + 1);
         }
         next = next.min(self.last_index() + 1);

@@ -3,6 +3,13 @@
 //! Each `pub(super)` function that takes `Clues` looks for one bug in a student's Raft. The clues say how the run has
 //! failed, and the `Inquiry` looks up the trace's events and the journal's writes to fields. A detector returns a
 //! `Proof`, which names the line at fault, or `None` as soon as a fact is unknown or does not fit.
+//!
+//! An `event` is a position in the trace and belongs to one server. A `Flight` is a message with the events in which it
+//! was `sent` and `ended`. A `Write` changes a field from `old` to `new` at the virtual time `us`, which is how it is
+//! matched with an event. A `Harm` is a failure that the test harness has seen itself, such as a panic.
+//!
+//! Solutions come from MIT's course or from TinyKV. TinyKV calls matchIndex `Match` and has separate heartbeat
+//! messages, which carry a commit index but get no consistency check.
 
 use std::ops::RangeInclusive;
 
@@ -31,7 +38,11 @@ struct MatchIndexUse {
     match_indexes: RangeInclusive<u64>,
 }
 
-/// A leader relies on a matchIndex that no reply from its term supports, for a follower that lacks the entry.
+/// Detects a leader whose matchIndex for a follower is higher than anything that follower has acknowledged in this
+/// term.
+///
+/// For each event that such a matchIndex could explain, this looks for a follower that lacked the entry although the
+/// leader's matchIndex covered it. `blame_match` then works out how the value got there.
 pub(super) fn unearned_match(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     for MatchIndexUse { event, match_indexes } in suspect_match_index_uses(inquiry, clues) {
         let state = inquiry.history.state(event as usize + 1);
@@ -67,9 +78,9 @@ pub(super) fn commit_of_earlier_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) ->
         }
 
         let write = inquiry.last_write(event, Field::Commit)?;
-        let what = texts::committed_earlier_term(inquiry.name(event), term, index, entry_term);
+        let evidence = texts::committed_earlier_term(inquiry.name(event), term, index, entry_term);
         let proof = Proof::new(Cause::Breaks(rule), Place::of_write(write));
-        Some(proof.with_evidence(write.us, what))
+        Some(proof.with_evidence(write.us, evidence))
     })
 }
 
@@ -88,9 +99,9 @@ pub(super) fn heartbeat_beyond_match(inquiry: Inquiry<'_>, clues: &Clues<'_>) ->
             return None;
         }
 
-        let what = texts::told_beyond_match(inquiry.name(sent), inquiry.name(event), leader_commit, matched);
+        let evidence = texts::told_beyond_match(inquiry.name(sent), inquiry.name(event), leader_commit, matched);
         let proof = Proof::new(Cause::HeartbeatBeyondMatch, inquiry.place_of_message(heartbeat));
-        Some(proof.with_evidence(inquiry.at_us(sent), what))
+        Some(proof.with_evidence(inquiry.at_us(sent), evidence))
     })
 }
 
@@ -106,14 +117,14 @@ pub(super) fn commit_beyond_request(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
             return None;
         }
 
-        let what = texts::committed_beyond_request(inquiry.name(event), index, last);
+        let evidence = texts::committed_beyond_request(inquiry.name(event), index, last);
         let proof = Proof::new(Cause::Breaks(Rule::BoundCommitByMatch), Place::of_write(write));
-        Some(proof.with_evidence(write.us, what))
+        Some(proof.with_evidence(write.us, evidence))
     })
 }
 
-/// A write lowers the commit index. Either that is the violation, or the server then fails to read up to that index
-/// because it has already applied more.
+/// Detects a write that lowers the commit index. The run can fail in two ways: the checker sees the index fall, or the
+/// server panics in a line that expects commitIndex to be at least lastApplied.
 pub(super) fn lowered_commit(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let write = if let Some(violation) = clues.violation
         && violation.guarantee == Guarantee::CommitsNeverFall
@@ -173,7 +184,8 @@ fn suspect_match_index_uses(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Vec<Matc
         }
     }
 
-    // A leader does not back up any further after a refusal.
+    // A follower rejects the leader's request. Leaders often keep nextIndex above matchIndex, so a matchIndex equal to
+    // the rejected prevLogIndex would explain why this one does not try an earlier index.
     if let Some(request) = clues.refused_request()
         && let Some(sent) = request.sent
         && let Some(index) = request.message.index
@@ -198,28 +210,34 @@ fn commits_without_majority(inquiry: Inquiry<'_>, event: u32, index: u64) -> boo
     !has_majority && inquiry.has_change(event, |change| matches!(change, Change::Commit(_)))
 }
 
-/// Compares a write to matchIndex with the replies that the leader had received by `event`.
+/// Works out why `write` left the leader with a wrong matchIndex for `follower` at `event`:
+///
+/// - If the write came before the election, the leader did not reset matchIndex.
+/// - If it coincides with a reply from an earlier term, the leader trusted that stale reply.
+/// - Otherwise, the leader computed a value that is too high.
+///
+/// Returns `None` if a reply from the current term could justify the value.
 fn blame_match(inquiry: Inquiry<'_>, event: u32, follower: ServerId, write: &Write) -> Option<Proof> {
     let elected = inquiry.last_election(event)?;
     let term = inquiry.state_after(event).term;
     let kinds = [MessageKind::AppendEntriesReply, MessageKind::InstallSnapshotReply];
     // The write can stem from a reply that arrived just after the event, at the same time.
     let last = *inquiry.simultaneous_events(event).end();
-    let replies = inquiry.received_messages(last).filter(|Flight { message, .. }| {
+    let acknowledgements = inquiry.received_messages(last).filter(|Flight { message, .. }| {
         kinds.contains(&message.kind) && message.from == Some(follower) && message.accepts != Some(false)
     });
 
     // In the comparisons below, an unknown term (`None`) is less than any known one.
-    let current_replies = replies.clone().filter(|reply| reply.message.term >= term);
+    let current_replies = acknowledgements.clone().filter(|reply| reply.message.term >= term);
     let acknowledged = acknowledged_below(inquiry, current_replies, write)?;
 
     let is_stale = |reply: &Flight| reply.message.term < term && inquiry.at_us(reply.ended) == write.us;
-    let role = inquiry.last_write(elected, Field::Role);
-    let elected_us = role.map_or(inquiry.at_us(elected), |role| role.us);
+    let role_write = inquiry.last_write(elected, Field::Role);
+    let elected_us = role_write.map_or(inquiry.at_us(elected), |role_write| role_write.us);
     let proof = if write.us < elected_us {
-        let what = texts::became_leader(inquiry.name(event));
-        Proof::new(Cause::MatchNotReset, Place::new(what, &role?.stack))
-    } else if replies.clone().any(is_stale) {
+        let caption = texts::became_leader(inquiry.name(event));
+        Proof::new(Cause::MatchNotReset, Place::new(caption, &role_write?.stack))
+    } else if acknowledgements.clone().any(is_stale) {
         Proof::new(Cause::StaleReply, Place::of_write(write))
     } else {
         Proof::new(Cause::MatchTooHigh, Place::of_write(write))
@@ -227,8 +245,8 @@ fn blame_match(inquiry: Inquiry<'_>, event: u32, follower: ServerId, write: &Wri
 
     let leader = inquiry.name(event);
     let follower = inquiry.history.name(follower);
-    let what = texts::matched_beyond_replies(leader, &write.field, write.new, follower, acknowledged);
-    Some(proof.with_evidence(inquiry.at_us(event), what))
+    let evidence = texts::matched_beyond_replies(leader, &write.field, write.new, follower, acknowledged);
+    Some(proof.with_evidence(inquiry.at_us(event), evidence))
 }
 
 /// The highest index that the replies acknowledge. `None` if any of them could justify the write to matchIndex.
@@ -250,7 +268,8 @@ fn acknowledged_below<'a>(
     Some(acknowledged)
 }
 
-/// Whether a field of the reply, other than a term, is within one of `index`.
+/// Whether the leader could have taken `index` from a field of the reply other than a term. The field may be off by
+/// one, because a reply can name the next index instead of the last matching one.
 fn carries_index(inquiry: Inquiry<'_>, reply: &Flight, index: i64) -> bool {
     let fields = inquiry.message_fields(reply).iter();
     fields
@@ -258,7 +277,7 @@ fn carries_index(inquiry: Inquiry<'_>, reply: &Flight, index: i64) -> bool {
         .any(|field| field.number().is_some_and(|number| number.abs_diff(index) <= 1))
 }
 
-/// The last write to the event's server's matchIndex for a follower.
+/// Returns the leader's last write to its matchIndex for `follower`, as of one of the leader's events.
 pub(super) fn last_match_index_write(inquiry: Inquiry<'_>, event: u32, follower: usize) -> Option<&Write> {
     let journal = &inquiry.run.journal;
     let mut writes = journal.before(inquiry.server(event), inquiry.at_us(event));
@@ -268,6 +287,7 @@ pub(super) fn last_match_index_write(inquiry: Inquiry<'_>, event: u32, follower:
 /// The TinyKV heartbeat for which a follower has committed an entry that the heartbeat's sender does not have.
 fn misleading_heartbeat(inquiry: Inquiry<'_>, event: u32, index: u64) -> Option<&Flight> {
     let received = inquiry.last_received(event)?;
+    // The paper has no separate heartbeat message, so the trace lists TinyKV's as `Other`.
     let is_heartbeat = inquiry.run.is_tinykv && received.message.kind == MessageKind::Other && received.ended == event;
     (is_heartbeat && differs_from_sender(inquiry, event, received, index)?).then_some(received)
 }

@@ -1,5 +1,11 @@
 //! The JSON that is exchanged with the Go program that runs a student's cluster. `lab/host/protocol.go` and
 //! `lab/sim/settings.go` declare the same types.
+//!
+//! One process plays one run. It starts with the `Settings`, answers each command with a `Reply`, and ends with a
+//! `Summary`. Servers are numbered from 0, and times are virtual microseconds.
+//!
+//! Two kinds of runs report more. The *survey* is a calm early run that makes a *guess* at which of the student's
+//! fields hold the log, commit index and vote. And a failure is replayed with a *journal* of all writes to fields.
 
 use std::collections::BTreeMap;
 
@@ -56,12 +62,18 @@ pub(crate) struct Printed {
 #[derive(Serialize)]
 pub(super) struct Settings<'a> {
     pub(super) seed: u64,
+    /// Whether the scheduler holds up goroutines at random, as a busy machine would.
     pub(super) stalls: bool,
+    /// The number of entries between two snapshots, or 0 for no snapshots.
     pub(super) snapshot_interval: u64,
+    /// The builder's description of the student's Go module, passed on unread.
     pub(super) project: &'a Value,
+    /// Collects what the solution prints, if the user wants to see it.
     pub(super) output_file: &'a str,
     pub(super) keeps_journal: bool,
+    /// Maps `log`, `commit` or `offset` to the field that the user has named for it.
     pub(super) fields: &'a BTreeMap<String, String>,
+    /// The survey's result, or `None` during the survey itself.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) guess: Option<&'a Guess>,
 }
@@ -70,17 +82,20 @@ pub(super) struct Settings<'a> {
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(super) struct Reply {
-    /// `None` if time has passed without anything to report.
+    /// The server that this reply is about, or `None` if time has passed without anything to report.
     pub(super) server: Option<usize>,
     pub(super) us: u64,
     /// The earliest time at which a `wait` can have a result.
     pub(super) next_us: Option<u64>,
     pub(super) state: Option<State>,
+    /// The messages that the server has sent.
     pub(super) send: Vec<Value>,
-    /// The newest write that the server has applied.
+    /// The number of the newest client write that the server has applied.
     pub(super) applied: u64,
+    /// A failure that the program has seen itself, such as a panic.
     pub(super) harm: Option<Harm>,
     pub(super) printed: Vec<Printed>,
+    /// The journal's new records. These are writes to fields, not client writes.
     pub(super) writes: Vec<Write>,
 }
 
@@ -107,6 +122,8 @@ struct LogChange {
 }
 
 impl State {
+    /// Converts the state to the form in which any other server program reports it. A vote for an index outside the
+    /// cluster of `servers` counts as no vote.
     pub(super) fn into_answer(self, servers: usize) -> Answer {
         let entry = |&(term, command): &(u64, u64)| Entry {
             term,
