@@ -8,7 +8,8 @@
 //! always the state at the end of `history`.
 //!
 //! A file can hold several runs, which share the tables in [`Statements`]. A history has its own tables, so the IDs of
-//! servers, entries, configurations and notes are translated from the file's to the run's.
+//! servers, entries, configurations and notes are translated from the file's to the run's. A `slot` is an index
+//! into one of those tables.
 
 mod implicit_snapshots;
 mod inference;
@@ -34,20 +35,24 @@ const NOT_MAPPED: u32 = u32::MAX;
 /// Builds a history event by event. Every call must pass the same `Statements`.
 #[derive(Debug)]
 pub(crate) struct Builder {
+    /// The run's records in order, each with its time in microseconds.
     order: Order,
     /// How many records in `order` have been added.
     events_added: usize,
     history: History,
     state: State,
-    /// This table and the next three map the file's IDs to the run's IDs.
+
+    // These tables map the file's IDs to the run's IDs.
     servers: Vec<Option<ServerId>>,
     entries: Vec<u32>,
     members: HashMap<u32, u32>,
     notes: HashMap<u32, u32>,
-    /// Whether logs, votes or terms must be inferred from messages because no line reports them.
+
+    // Whether logs, votes or terms must be inferred from messages because no line reports them.
     infers_logs: bool,
     infers_votes: bool,
     infers_terms: bool,
+
     /// For each server, whether the trace has reported its log, even an empty one.
     has_log: Vec<bool>,
     /// The messages that have not arrived yet, oldest first, by a hash of their ID or content.
@@ -62,6 +67,8 @@ pub(crate) struct Builder {
 }
 
 impl Builder {
+    /// Prepares an empty history, after scanning the run for the kinds of facts that it reports. `killed_instance_line`
+    /// is the first line that was left out of the run because a killed server wrote it.
     pub(crate) fn new(statements: &Statements, order: Order, killed_instance_line: Option<u32>) -> Builder {
         let (names, servers) = server_names::assign_ids(statements, &order);
 
@@ -80,14 +87,15 @@ impl Builder {
             Some(ImplicitSnapshots::new(names.len(), has_commits))
         };
 
-        // If the logs cannot be reconstructed reliably, the checker must not blame a server for them.
         let has_placeholder = first_entry::is_placeholder(statements, &order);
-        let has_unplaced_log = order
+        let has_unknown_log_start = order
             .iter()
             .any(|&(record, _)| lacks_log_start(statements, record as usize));
-        let logs_in_doubt = if has_unplaced_log {
+        // If the logs cannot be reconstructed reliably, the checker must not blame a server for them.
+        let logs_in_doubt = if has_unknown_log_start {
             Some(Doubt::LogStart)
         } else if has_placeholder.is_none() {
+            // A leading entry of term 0 could be either entry 1 or a placeholder.
             Some(Doubt::FirstEntry)
         } else if infers_logs && !inference.can_follow_logs() {
             Some(Doubt::UnknownLogs)
@@ -129,10 +137,11 @@ impl Builder {
     /// the history needs more than `bytes_max` of memory.
     pub(crate) fn advance(&mut self, statements: &Statements, events: usize, bytes_max: usize) -> Result<bool, u32> {
         let end = self.order.len().min(self.events_added.saturating_add(events));
-        for slot in self.events_added..end {
-            let (record, at_us) = self.order[slot];
+        for event in self.events_added..end {
+            let (record, at_us) = self.order[event];
             self.add_event(statements, record as usize, at_us);
-            if slot + 1 == self.order.len() {
+            let is_last = event + 1 == self.order.len();
+            if is_last {
                 self.end_lost_flights();
                 self.history.complete_keyframes(bytes_max);
             }
@@ -173,41 +182,57 @@ impl Builder {
         self.history.begin_event(&mut self.state);
         self.allow_for_snapshot(server, &reported, line);
 
-        let mut must_infer = self.infers_logs;
+        // If the trace has no logs, infer this server's log at most once per line: after the line's received message
+        // and term are applied, but before the first fact that depends on the log.
+        let mut must_infer_log = self.infers_logs;
         for &fact in facts {
-            // Infer after the line's arrival and term, but before any fact that depends on the log.
-            if must_infer && matches!(fact, Claim::LastIndex(_) | Claim::Commit(_) | Claim::Sent(_)) {
-                must_infer = false;
+            let depends_on_log = matches!(fact, Claim::LastIndex(_) | Claim::Commit(_) | Claim::Sent(_));
+            if must_infer_log && depends_on_log {
+                must_infer_log = false;
                 self.infer_from_state(server, &reported);
             }
-            match fact {
-                Claim::Started => self.start(server, &reported),
-                Claim::Stopped => self.set_role(server, Role::Down),
-                Claim::Role(role) => self.set_role(server, role),
-                Claim::Term(term) => self.set_term(server, term, &reported),
-                Claim::Vote(vote) => {
-                    let vote = vote.and_then(|vote| self.servers[usize::from(vote.0)]);
-                    self.set_vote(server, vote);
-                }
-                Claim::Commit(index) => self.set_commit(server, index),
-                Claim::Log(slot) => self.set_log(statements, server, slot),
-                Claim::LastIndex(index) => {
-                    if !self.infers_logs {
-                        self.forget_uncommitted(server);
-                    }
-                    self.set_last_index(server, index, term_as_leader);
-                }
-                Claim::Snapshot(index) => self.set_snapshot(server, index, &reported),
-                Claim::Members(slot) => self.set_members(statements, server, slot),
-                Claim::Cut(slot) => self.set_cut(server, &statements.cuts[slot as usize]),
-                Claim::Sent(id) => self.send(statements, server, id, &reported),
-                Claim::Received(id) => self.end_flight(statements, server, id, Delivery::Arrived, &reported),
-                Claim::Lost(id) => self.end_flight(statements, server, id, Delivery::Lost, &reported),
-                Claim::Noted(note) => self.add_note(statements, server, note),
-                Claim::Source(note) => self.add_source(statements, note),
-            }
+            self.apply_fact(statements, server, fact, &reported, term_as_leader);
         }
         self.history.end_event(at_us, line, server, &mut self.state);
+    }
+
+    /// Applies one fact of a line. `reported` summarizes the whole line, and `term_as_leader` is the server's term if
+    /// it was the leader before the line.
+    fn apply_fact(
+        &mut self,
+        statements: &Statements,
+        server: ServerId,
+        fact: Claim,
+        reported: &ReportedState,
+        term_as_leader: Option<u64>,
+    ) {
+        match fact {
+            Claim::Started => self.start(server, reported),
+            Claim::Stopped => self.set_role(server, Role::Down),
+            Claim::Role(role) => self.set_role(server, role),
+            Claim::Term(term) => self.set_term(server, term, reported),
+            Claim::Vote(vote) => {
+                let vote = vote.and_then(|vote| self.servers[usize::from(vote.0)]);
+                self.set_vote(server, vote);
+            }
+            Claim::Commit(index) => self.set_commit(server, index),
+            Claim::Log(slot) => self.set_log(statements, server, slot),
+            Claim::LastIndex(index) => {
+                // A length alone does not show whether a leader has replaced uncommitted entries.
+                if !self.infers_logs {
+                    self.forget_uncommitted(server);
+                }
+                self.set_last_index(server, index, term_as_leader);
+            }
+            Claim::Snapshot(index) => self.set_snapshot(server, index, reported),
+            Claim::Members(slot) => self.set_members(statements, server, slot),
+            Claim::Cut(slot) => self.set_cut(server, &statements.cuts[slot as usize]),
+            Claim::Sent(id) => self.send(statements, server, id, reported),
+            Claim::Received(id) => self.end_flight(statements, server, id, Delivery::Arrived, reported),
+            Claim::Lost(id) => self.end_flight(statements, server, id, Delivery::Lost, reported),
+            Claim::Noted(note) => self.add_note(statements, server, note),
+            Claim::Source(note) => self.add_source(statements, note),
+        }
     }
 
     /// Adds a change to the current event, and applies it to the state.
@@ -228,6 +253,7 @@ impl Builder {
         self.apply_change(server, Change::Noted(slot));
     }
 
+    /// Records where in the program's source the current event was logged. The text is stored like a note.
     fn add_source(&mut self, statements: &Statements, note: u32) {
         let event = self.history.events.len() as u32;
         let slot = self.intern_note(statements, note);

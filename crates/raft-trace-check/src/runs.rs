@@ -1,16 +1,19 @@
-//! Separates the runs in a file, which tests write either sequentially or interleaved.
+//! Splits a trace file into runs. A *run* is the life of one cluster, usually one test, and a *record* is one parsed
+//! line.
 //!
-//! Usually a line announces each run. Otherwise a run begins where all servers start again and have forgotten
-//! everything.
+//! Usually a *marker* line announces each run, such as Go's `=== RUN TestElection`. Parallel tests interleave their
+//! output, and `=== CONT TestElection` switches back to an earlier run. [`RunMarkers`] collects the markers while the
+//! file is read, and [`split`] then assigns the records to their runs. In a file without markers, a run begins where
+//! all servers start again and have forgotten everything.
 //!
-//! A *run* is the life of one cluster, and a *record* is one parsed line. While the file is read, [`RunMarkers`]
-//! collects the announcements. Afterwards, [`split`] assigns the records to their runs.
+//! The tests of MIT's course 6.5840 "kill" a server by disconnecting it. Such a server keeps timing out and logging its
+//! candidacies, even during later tests, under the same name as its replacement. Those records are left out.
 
 mod unmarked;
 
 use crate::history::Role;
 use crate::killed_instances;
-use crate::statement::Statements;
+use crate::statement::{ReportedState, Statements};
 
 /// The records that belong to one run.
 #[derive(Debug, Default, PartialEq)]
@@ -29,6 +32,7 @@ pub(crate) struct RunMarkers {
     runs: Vec<MarkedRun>,
     /// Each switch between runs, in the order of the file.
     switches: Vec<RunSwitch>,
+    /// The total length of the runs' names.
     name_bytes: usize,
 }
 
@@ -46,6 +50,7 @@ struct RunSwitch {
 }
 
 impl RunMarkers {
+    /// Begins a new run at this record, even if an earlier run has the same name.
     pub(crate) fn begin(&mut self, record: usize, name: &str) {
         self.switches.push(RunSwitch {
             record,
@@ -70,7 +75,7 @@ impl RunMarkers {
     /// Continues the last run of this name, or begins it.
     pub(crate) fn resume(&mut self, record: usize, name: &str) {
         match self.find_by_name(name) {
-            run @ Some(_) if run == self.current() => (),
+            Some(run) if self.current() == Some(run) => (),
             Some(run) => self.switches.push(RunSwitch { record, run }),
             None => self.begin(record, name),
         }
@@ -86,6 +91,7 @@ impl RunMarkers {
         self.switches.last().map(|switch| switch.run)
     }
 
+    /// Whether the current run has ended.
     pub(crate) fn has_ended(&self) -> bool {
         self.current().is_some_and(|run| self.runs[run].has_ended)
     }
@@ -112,10 +118,8 @@ pub(crate) fn split(statements: &Statements, RunMarkers { runs, mut switches, ..
         ..RunLines::default()
     }));
     if switches.is_empty() {
-        for (run, first) in unmarked::run_starts(statements, &is_from_killed)
-            .into_iter()
-            .enumerate()
-        {
+        let starts = unmarked::run_starts(statements, &is_from_killed);
+        for (run, first) in starts.into_iter().enumerate() {
             switches.push(RunSwitch { record: first, run });
             parts.push(RunLines {
                 guessed_at: Some(records[first].line),
@@ -136,28 +140,48 @@ pub(crate) fn split(statements: &Statements, RunMarkers { runs, mut switches, ..
 fn assign_records(statements: &Statements, switches: Vec<RunSwitch>, is_from_killed: &[bool], parts: &mut [RunLines]) {
     let mut switches = switches.into_iter().peekable();
     let mut part: usize = 0;
-    // The part in which each server last started. It advances when the server does anything but campaign in a later
-    // part.
-    let mut start_parts: Vec<Option<usize>> = vec![None; statements.servers.len()];
-    let mut is_new_cluster = vec![false; parts.len()];
+    let mut leftovers = LeftoverServers {
+        last_live_part: vec![None; statements.servers.len()],
+        has_new_cluster: vec![false; parts.len()],
+    };
     for (position, record) in statements.records.iter().enumerate() {
         while let Some(RunSwitch { run, .. }) = switches.next_if(|switch| switch.record <= position) {
             part = run + 1;
         }
 
-        let line = statements.reported(position);
-        let started_in = &mut start_parts[usize::from(record.server.0)];
-        is_new_cluster[part] |= line.starts && line.term == Some(0);
-        if line.starts || (started_in.is_some() && line.role != Some(Role::Candidate)) {
-            *started_in = Some(part.max(started_in.unwrap_or(part)));
-        }
-
-        // A server that last started before this cluster did is left over from an earlier test.
-        let is_left_over = is_new_cluster[part] && started_in.is_some_and(|earlier| earlier < part);
-        if is_from_killed[position] || is_left_over {
+        let server = usize::from(record.server.0);
+        leftovers.observe(server, part, &statements.reported(position));
+        if is_from_killed[position] || leftovers.is_left_over(server, part) {
             parts[part].killed_instance_line.get_or_insert(record.line);
         } else {
             parts[part].records.push(position as u32);
         }
+    }
+}
+
+/// Recognizes servers from an earlier test that are still campaigning during a later one.
+struct LeftoverServers {
+    /// For each server, the latest part in which it has started or done anything but campaign. `None` until the server
+    /// reports a start.
+    last_live_part: Vec<Option<usize>>,
+    /// For each part, whether any server has started in term 0 so far.
+    has_new_cluster: Vec<bool>,
+}
+
+impl LeftoverServers {
+    fn observe(&mut self, server: usize, part: usize, line: &ReportedState) {
+        self.has_new_cluster[part] |= line.starts && line.term == Some(0);
+
+        let last_live = self.last_live_part[server];
+        let has_started_before = last_live.is_some();
+        let is_campaigning = line.role == Some(Role::Candidate);
+        if line.starts || (has_started_before && !is_campaigning) {
+            self.last_live_part[server] = last_live.max(Some(part));
+        }
+    }
+
+    /// Whether this part has started a new cluster that the server has not joined.
+    fn is_left_over(&self, server: usize, part: usize) -> bool {
+        self.has_new_cluster[part] && self.last_live_part[server].is_some_and(|last_live| last_live < part)
     }
 }

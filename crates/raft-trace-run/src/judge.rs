@@ -1,4 +1,12 @@
-//! Finds and describes the first problem in a run.
+//! Finds and describes the first problem in a finished run of a user's servers. The checks are, in order:
+//!
+//! 1. The trace must keep Raft's guarantees, such as one leader per term.
+//! 2. The replies to clients must be linearizable.
+//! 3. The run must not have *halted*, which it does if a server exits or floods the network, or if the cluster does not
+//!    recover after the faults end.
+//!
+//! The first check that fails yields a `Judgement`: the failure's category (a `Finding`), its time and its report.
+//! `blame` supplies the likely cause. A student's solution of a course lab is checked by `lab_judge` instead.
 
 use raft_trace_check::internal::TEST_FAILED;
 use raft_trace_check::{History, check};
@@ -11,6 +19,8 @@ use crate::server::{Error, name};
 use crate::world::{Halt, PlayedRun};
 use crate::{blame, lab_judge};
 
+/// Returns the run's failure, if any, and its warnings. An error means that the servers cannot be tested at all, for
+/// example because an answer is malformed.
 pub(crate) fn judge(played: &PlayedRun) -> Result<Judged, Error> {
     match &played.lab {
         Some(run) => lab_judge::judge(played, run),
@@ -97,7 +107,8 @@ impl Judgement {
         }
     }
 
-    /// The trace of the run, with this verdict in it.
+    /// Returns the run's trace. If `noted_at` names a server, adds a "test failed" event on that server with the
+    /// report's first line, because the trace alone would not show why the run failed.
     pub(crate) fn trace(&self, played: &PlayedRun) -> String {
         let mut trace = played.trace.clone();
         let Some(server) = self.noted_at.map(name) else {
@@ -108,21 +119,24 @@ impl Judgement {
             Finding::Broken(_) => (self.at_us, offset_after(&trace, self.at_us)),
             _ => (played.end_us, trace.len()),
         };
-        let event = json!(format!("{TEST_FAILED}{}", self.text.lines().next().unwrap_or_default()));
+
+        let headline = self.text.lines().next().unwrap_or_default();
+        let event = json!(format!("{TEST_FAILED}{headline}"));
         let note = format!("{{\"us\":{at_us},\"server\":\"{server}\",\"event\":{event}}}\n");
         trace.insert_str(offset, &note);
         trace
     }
 }
 
-/// Where the first line after `at_us` starts.
+/// The byte offset of the first line whose time is after `at_us`, or the trace's length if there is none.
 fn offset_after(trace: &str, at_us: u64) -> usize {
-    let time_of = |line: &str| {
-        serde_json::from_str::<Value>(line)
-            .ok()
-            .and_then(|event| event["us"].as_u64())
-    };
-    let is_later = |line: &str| time_of(line).is_some_and(|us| us > at_us);
-    let lines = trace.split_inclusive('\n').take_while(|line| !is_later(line));
-    lines.map(str::len).sum()
+    let mut offset = 0;
+    for line in trace.split_inclusive('\n') {
+        let event: Value = serde_json::from_str(line).unwrap_or_default();
+        if event["us"].as_u64().is_some_and(|us| us > at_us) {
+            break;
+        }
+        offset += line.len();
+    }
+    offset
 }

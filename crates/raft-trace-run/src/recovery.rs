@@ -7,6 +7,9 @@
 //! problem remains at the time limit.
 //!
 //! A script can keep a minority cut off. Those servers are absent, and only the present ones have to recover.
+//!
+//! The servers under test need not report their roles, logs or commit indexes, nor answer clients. Each check uses the
+//! evidence that there is. `Habits` records what their answers have revealed so far, such as whether they report roles.
 
 use command_text::recovery as texts;
 use raft_trace_check::Role;
@@ -35,7 +38,9 @@ const STEADY_CHECKS: u64 = 3;
 pub(crate) struct Recovery {
     /// The minority that stays cut off.
     pub(crate) absent: Group,
+    /// When the faults ended.
     healed_us: u64,
+    /// The election timeout, which is also the time between checks.
     timeout_us: u64,
     checks: u64,
     has_had_leader: bool,
@@ -65,11 +70,13 @@ struct Lag {
 /// usual goal does not apply.
 #[derive(Clone, Copy)]
 pub(crate) enum LabGoal<'a> {
+    /// One leader must last for `STEADY_CHECKS`, and every server must be in its term.
     SteadyLeader,
     /// Every server must apply a new write. The slice holds the newest write that each server has applied.
     Applied(&'a [u64]),
 }
 
+/// What the simulation should do after a check.
 pub(crate) enum RecoveryStep {
     Wait,
     /// A client reads from this server and writes: a leader commits earlier entries only with one of its own term.
@@ -147,10 +154,7 @@ impl Recovery {
             return RecoveryStep::Done;
         };
 
-        let is_postponed = habits.postponed.is_some()
-            && !self.has_had_leader
-            && self.checks == POSTPONED_TIMEOUTS_MAX
-            && self.is_newest_waiting(servers, &present);
+        let is_postponed = self.is_election_postponed(servers, &present, habits);
         if self.checks < TIMEOUTS_MAX && !is_postponed {
             return self.keep_trying(&present);
         }
@@ -176,24 +180,31 @@ impl Recovery {
         lab: Option<LabGoal<'_>>,
         lag: Option<Lag>,
     ) -> Option<String> {
-        // A program that never reports its role is judged by its replies.
         let has_replies = clients.replies() > 0;
-        let reports_roles = habits.shows_roles() && (servers.iter().any(has_campaigned) || !has_replies);
-        let needs_write_reply = has_replies && (self.leader.is_none() || lab.is_none());
-        let headline = if self.leader.is_none() && reports_roles {
-            texts::no_single_leader().to_owned()
-        } else if self.leader.is_none() && !has_replies {
-            texts::no_replies().to_owned()
-        } else if self.leader.is_some() && !self.has_steady_leader(lab) {
-            texts::leader_changes().to_owned()
-        } else if let Some(lag) = lag {
-            lag.headline
-        } else if needs_write_reply && !clients.has_written_since(self.healed_us) {
-            texts::no_write_replies().to_owned()
-        } else {
-            return None;
-        };
-        Some(headline)
+        if self.leader.is_none() {
+            // If clients get replies although no server appears to lead or campaign, the reported roles are unreliable.
+            // Such a program is judged by its replies, like one that reports no roles.
+            let trusts_roles = habits.shows_roles() && (servers.iter().any(has_campaigned) || !has_replies);
+            if trusts_roles {
+                return Some(texts::no_single_leader().to_owned());
+            }
+            if !has_replies {
+                return Some(texts::no_replies().to_owned());
+            }
+        } else if !self.has_steady_leader(lab) {
+            return Some(texts::leader_changes().to_owned());
+        }
+
+        if let Some(lag) = lag {
+            return Some(lag.headline);
+        }
+
+        // A program that answers clients at all must also answer a new write. For a lab, its own goal is enough.
+        let has_met_lab_goal = lab.is_some() && self.leader.is_some();
+        if has_replies && !has_met_lab_goal && !clients.has_written_since(self.healed_us) {
+            return Some(texts::no_write_replies().to_owned());
+        }
+        None
     }
 
     /// Updates the leader, the goal and the record of who has campaigned.
@@ -237,13 +248,20 @@ impl Recovery {
         RecoveryStep::Wait
     }
 
-    /// Whether the server with the newest log has been a follower at every check.
-    fn is_newest_waiting(&self, servers: &[TracedState], present: &[usize]) -> bool {
+    /// Whether to give up early because the servers reset their election timers when they refuse a vote. With that bug,
+    /// candidates that cannot win keep the server with the newest log from campaigning.
+    fn is_election_postponed(&self, servers: &[TracedState], present: &[usize], habits: Habits) -> bool {
+        let refusals_reset_timers = habits.postponed.is_some();
+        if !refusals_reset_timers || self.has_had_leader || self.checks != POSTPONED_TIMEOUTS_MAX {
+            return false;
+        }
+
         // Logs compare by last term and then by last index. An unknown log or term sorts first.
         let newest = present.iter().max_by_key(|&&server| servers[server].last_entry());
         newest.is_some_and(|&server| !contains(self.campaigned, server))
     }
 
+    /// The first present server that has not met the lab's goal.
     fn lag_in_lab(
         &self,
         goal: LabGoal<'_>,
@@ -272,6 +290,8 @@ impl Recovery {
         }
     }
 
+    /// The first present server that has not stored the entry at `self.goal`, or else the first that has not committed
+    /// it. An index that a server does not report is not held against it.
     fn lag_in_log(&self, servers: &[TracedState], present: &[usize]) -> Option<Lag> {
         let goal = self.goal?;
         let is_behind = |index: Option<u64>| index.is_some_and(|index| index < goal);
@@ -309,22 +329,25 @@ fn describe_servers(servers: &[TracedState], habits: Habits) -> Vec<String> {
     }
 }
 
+/// One line with the server's name, its role and the numbers that it has reported.
 fn describe((index, server): (usize, &TracedState)) -> String {
     let numbers = [
         (texts::term(), server.term),
         (texts::last_index(), server.last_index()),
         (texts::commit_index(), server.commit),
     ];
-    let numbers = numbers
-        .iter()
-        .filter_map(|(what, number)| Some(texts::number(what, (*number)?)));
-    let numbers: String = numbers.collect();
+    let mut details = String::new();
+    for (label, number) in &numbers {
+        if let Some(number) = *number {
+            details += &texts::number(label, number);
+        }
+    }
     let role = if server.has_shown_role {
         role_name(server.role)
     } else {
         texts::role_unknown()
     };
-    format!("{}: {role}{numbers}", name(index))
+    format!("{}: {role}{details}", name(index))
 }
 
 /// Says what the cluster is waiting for, and lists its servers.

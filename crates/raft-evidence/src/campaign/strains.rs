@@ -1,7 +1,13 @@
-//! The fourth phase of a campaign: one fault that needs several things to happen in the right order, in a cluster that
-//! otherwise works. [`LivenessChecker`] and the world's own properties judge the result.
+//! Staged faults: the fourth phase of a campaign, which is one seeded run of a simulated cluster under random faults.
+//!
+//! Some liveness bugs show only if several things happen in the right order, which is rare by chance. This phase
+//! repairs the cluster, picks one such sequence and plays it step by step.
+//!
+//! The functions here assert nothing themselves. [`LivenessChecker`] and the simulator's properties are checked as time
+//! passes, so a failure comes back as an error from `advance_us`, or from `await_agreement`, which waits until there is
+//! a leader and all members have caught up with it.
 
-use raft_core::{Body, ElectionStyle};
+use raft_core::{Body, ElectionStyle, Settings};
 use raft_sim::{ClientId, Command, DiskConfig, InFlight, MessageId, NodeId, Packet, Server, World};
 
 use super::erasure::{ERASE_ATTEMPTS, is_redundant_follower};
@@ -10,8 +16,14 @@ use super::{Campaign, MS, PhaseResult};
 use crate::liveness::LivenessChecker;
 use crate::swarm::{LARGE_BATCH_BYTES, choose, pick_index, scale_timing};
 
-/// The size of the large write, which leaves no room for any other write.
+/// The size of the large write. The phase limits the leader's uncommitted commands to about this size, so the large
+/// write leaves no room for any other.
 const LARGE_BYTES: u64 = 200;
+
+/// While the disks are slow, clients write a little more often than the leader sends heartbeats, so that each heartbeat
+/// has a new entry. Both intervals are long, because there are few clients and each waits for its answer.
+const SLOW_DISK_HEARTBEAT_US: u64 = 75 * MS;
+const SLOW_DISK_WRITE_INTERVAL_US: u64 = 70 * MS;
 
 /// A fault that is staged step by step. Each campaign has one.
 #[derive(Clone, Copy, PartialEq)]
@@ -29,24 +41,29 @@ const STAGED_FAULTS: &[StagedFault] = &[
     StagedFault::SlowDisks,
 ];
 
+impl StagedFault {
+    /// Turns the campaign's settings into those under which this fault is staged.
+    fn adjust_settings(self, mut settings: Settings) -> Settings {
+        settings.batch_bytes_max = LARGE_BATCH_BYTES;
+        settings.uncommitted_bytes_max = LARGE_BYTES + 1;
+        // The fault may leave only one server whose log can win. Two-stage elections could then take any number of
+        // terms, which would look like a liveness bug.
+        settings.election_style = ElectionStyle::Standard;
+        if self == StagedFault::SlowDisks {
+            settings.check_quorum = true;
+            settings.heartbeat_interval_us = SLOW_DISK_HEARTBEAT_US;
+        }
+        settings
+    }
+}
+
 impl Campaign {
     /// Runs the phase. The settings are the same afterwards.
     pub(super) fn run_staged_fault(&mut self) -> PhaseResult {
         self.repair();
         let settings = self.world.settings().clone();
-        let mut phase_settings = settings.clone();
-        phase_settings.batch_bytes_max = LARGE_BATCH_BYTES;
-        phase_settings.uncommitted_bytes_max = LARGE_BYTES + 1;
-        // After the fault, only one log may be able to win, and two-stage elections can then take any number of terms.
-        phase_settings.election_style = ElectionStyle::Standard;
-
         let fault = choose(&mut self.random, STAGED_FAULTS);
-        if fault == StagedFault::SlowDisks {
-            // A few writers must be enough to put a new entry into each heartbeat.
-            phase_settings.check_quorum = true;
-            phase_settings.heartbeat_interval_us = 75 * MS;
-        }
-
+        let phase_settings = fault.adjust_settings(settings.clone());
         self.issue(Command::SetSettings(phase_settings.into()));
         self.liveness = Some(LivenessChecker::default());
         self.await_agreement()?;
@@ -89,6 +106,8 @@ impl Campaign {
         let Some(&server) = followers.get(pick_index(&mut self.random, followers.len())) else {
             return Ok(());
         };
+
+        // Raft does not tolerate a lost disk in general, so wait until no vote or entry depends on this one.
         for _ in 0..ERASE_ATTEMPTS {
             if is_redundant_follower(&self.world, server) {
                 self.issue(Command::EraseDisk { server });
@@ -100,7 +119,7 @@ impl Campaign {
         Ok(())
     }
 
-    /// A large write must not be passed over while other clients write without a pause.
+    /// A large write must not starve while other clients keep sending small ones, which get a head start.
     fn write_large_among_small(&mut self, leader: NodeId) -> PhaseResult {
         let large_writer = ClientId(*WRITERS.end());
         let asks_at = self.world.now().after_us(100 * MS);
@@ -108,7 +127,11 @@ impl Campaign {
         let mut has_asked = false;
         // Reaching the deadline is not a failure: a client that tries servers at random can take arbitrarily long to
         // find the leader among many removed servers.
-        while (!has_asked || self.is_waiting(large_writer)) && self.world.now() < deadline {
+        while self.world.now() < deadline {
+            let is_answered = has_asked && !self.is_waiting(large_writer);
+            if is_answered {
+                break;
+            }
             if !has_asked && self.world.now() >= asks_at {
                 self.write_large_value(large_writer, leader);
                 has_asked = true;
@@ -119,6 +142,7 @@ impl Campaign {
         Ok(())
     }
 
+    /// Writes the next unique value, padded with zeros to `LARGE_BYTES`.
     fn write_large_value(&mut self, writer: ClientId, leader: NodeId) {
         self.values_written += 1;
         let value = format!("{:0width$}", self.values_written, width = LARGE_BYTES as usize);
@@ -139,6 +163,7 @@ impl Campaign {
     }
 
     /// The followers' disks take longer than an election timeout, and each follower misses one message with entries.
+    /// Clients keep writing. The followers are slow but alive, so CheckQuorum must not depose the leader.
     fn lose_entries_for_slow_disks(&mut self, leader: NodeId) -> PhaseResult {
         let write_us = self.world.settings().election_timeout_us_max + 100 * MS;
         let disk = DiskConfig {
@@ -149,10 +174,9 @@ impl Campaign {
         self.write_with_an_idle_client(leader, None);
         self.drop_next_entries()?;
 
-        // Keep writing, a little more often than the leader sends heartbeats.
         for _ in 0..12 {
             self.write_with_an_idle_client(leader, None);
-            self.advance_us(70 * MS)?;
+            self.advance_us(SLOW_DISK_WRITE_INTERVAL_US)?;
         }
         Ok(())
     }

@@ -1,9 +1,12 @@
-//! Openings: commands at the start of a swarm that bring a cluster near a rare violation.
+//! Openings: scripted commands that bring a cluster close to a rare violation, before the random faults begin.
 //!
-//! Some rules matter only after a sequence of events that random faults almost never produce. Each function here sets
-//! up a swarm (a campaign's cluster and its faults) to play that sequence first. A script lists commands with their
-//! times in milliseconds. The times are only approximate: `open_with` delays some at random, and the search tries seeds
-//! until the timing works.
+//! To show that a rule of Raft is needed, the search switches the rule off and runs clusters under random faults until
+//! a property is violated. Some rules matter only after a sequence of events that such faults almost never produce.
+//! Each opening edits a `Swarm` (one run's cluster configuration and mix of faults) to play that sequence first.
+//!
+//! A script lists commands with their times in milliseconds. The times are only approximate: `open_with` delays some at
+//! random, and the search tries seeds until the timing works. `TimeOut` makes a follower campaign, and makes a leader
+//! send heartbeats. An entry is named after the key that it writes.
 
 use raft_core::{Change, Configuration, Random, ReadMode};
 use raft_sim::{ClientId, Command, Config, DiskConfig, Instant, Links, NodeId};
@@ -12,9 +15,8 @@ use super::MS;
 use super::biases::{frequent_elections, one_entry_per_message, set_faults};
 use crate::swarm::{Fault, Swarm, one_in};
 
-/// Server 1 leads term 1 and sends entry x to 3 with a long delay. It crashes before x is durable, and 2 becomes the
-/// leader with its vote. Server 3 learns of term 2 with that leader's first entry and acknowledges it. It crashes
-/// before the term is durable, and then accepts x.
+/// Exposes a server that saves a new term only after the entries that came with it. S3 acknowledges an entry from term
+/// 2 but crashes before the term is durable. Back in term 1, it accepts a delayed entry x from the old leader.
 pub(super) fn term_after_entries(swarm: &mut Swarm, random: &mut Random) {
     frequent_elections(swarm, random);
     use_three_servers(swarm, 10 * MS);
@@ -58,9 +60,8 @@ pub(super) fn term_after_entries(swarm: &mut Swarm, random: &mut Random) {
     open_with(swarm, random, script);
 }
 
-/// Figure 8 with three servers and one entry per message. Server 1 appends a and crashes. Server 3 becomes the leader
-/// with the vote of 2, and only it has its no-op. Server 1 becomes the leader again, replicates a to 2, and commits it
-/// by counting. Then 3 becomes the leader with the vote of 2.
+/// Exposes a leader that commits an earlier term's entry by counting replicas, as in the paper's figure 8. Each message
+/// carries only one entry, so that the old entry `a` can reach a majority ahead of the leader's own no-op.
 pub(super) fn figure_8(swarm: &mut Swarm, random: &mut Random) {
     frequent_elections(swarm, random);
     use_three_servers(swarm, 10 * MS);
@@ -68,7 +69,7 @@ pub(super) fn figure_8(swarm: &mut Swarm, random: &mut Random) {
     let [s1, s2, s3] = [1, 2, 3].map(NodeId);
     let script = [
         (0, Command::TimeOut { server: s1 }),
-        // Only S1 gets a.
+        // Only S1 gets `a`.
         (200, partition(&[&[s2, s3]])),
         (200, Command::put(ClientId(1), "a", "1").to(s1)),
         (250, Command::Crash { server: s1 }),
@@ -76,14 +77,14 @@ pub(super) fn figure_8(swarm: &mut Swarm, random: &mut Random) {
         (255, Command::TimeOut { server: s3 }),
         (280, Command::Cut { from: s3, to: s2 }),
         (300, Command::Crash { server: s3 }),
-        // S1 wins again. It replicates a to S2, but not its own no-op.
+        // S1 wins again. It replicates `a` to S2, but not its own no-op.
         (300, Command::HealAll),
         (300, Command::Restart { server: s1 }),
         (310, Command::TimeOut { server: s1 }),
         (330, Command::TimeOut { server: s1 }),
         (395, Command::Cut { from: s1, to: s2 }),
         (430, Command::Crash { server: s1 }),
-        // S3 wins without a.
+        // S3 wins without `a`.
         (430, Command::Restart { server: s3 }),
         (430, Command::HealAll),
         (440, Command::TimeOut { server: s3 }),
@@ -92,8 +93,8 @@ pub(super) fn figure_8(swarm: &mut Swarm, random: &mut Random) {
     open_with(swarm, random, script);
 }
 
-/// The clock of the leader, 1, runs as slow as allowed, those of the others as fast as allowed. Then 1 is cut off,
-/// another server becomes the leader and commits a write, and clients read from 1.
+/// Exposes a lease that does not allow for clock drift: the old leader still answers reads after a new leader has
+/// committed a write.
 pub(super) fn old_lease(swarm: &mut Swarm, random: &mut Random) {
     frequent_elections(swarm, random);
     use_three_servers(swarm, MS);
@@ -106,16 +107,20 @@ pub(super) fn old_lease(swarm: &mut Swarm, random: &mut Random) {
     let [s1, s2, s3] = [1, 2, 3].map(NodeId);
     let drift = |server, ppm| Command::SetDrift { server, ppm };
     let script = [
+        // S2 and S3 start late, so S1 times out first and wins.
         (0, Command::Crash { server: s2 }),
         (0, Command::Crash { server: s3 }),
         (140, Command::Restart { server: s2 }),
         (140, Command::Restart { server: s3 }),
+        // S1's clock runs as slow as allowed, and the other clocks run as fast as allowed.
         (600, drift(s1, -300_000)),
         (600, drift(s2, 300_000)),
         (600, drift(s3, 300_000)),
+        // S1 is cut off. Either S2 or S3 takes over, so both get a write.
         (700, partition(&[&[s2, s3]])),
         (820, Command::put(ClientId(2), "x", "2").to(s2)),
         (820, Command::put(ClientId(3), "x", "3").to(s3)),
+        // By its own clock, S1 still holds the lease.
         (880, Command::read(ClientId(1), "x", ReadMode::Lease).to(s1)),
         (880, Command::read(ClientId(4), "x", ReadMode::Lease).to(s1)),
     ];
@@ -123,8 +128,7 @@ pub(super) fn old_lease(swarm: &mut Swarm, random: &mut Random) {
     set_faults(swarm, &[]);
 }
 
-/// Servers 4 and 5 are learners. Server 1 appends a change to {1, 4, 5}, which neither 2 nor 3 receives. Server 4 has a
-/// majority of the new voters, and 2 and 3 are a majority of the old ones. Then 4 and 2 campaign at the same time.
+/// Exposes a joint configuration in which a majority of the new voters is enough: one term gets two leaders.
 pub(super) fn new_side_decides(swarm: &mut Swarm, random: &mut Random) {
     frequent_elections(swarm, random);
     use_three_servers(swarm, 10 * MS);
@@ -134,8 +138,10 @@ pub(super) fn new_side_decides(swarm: &mut Swarm, random: &mut Random) {
         (0, Command::TimeOut { server: s1 }),
         (150, change(Change::AddLearner(s4))),
         (300, change(Change::AddLearner(s5))),
+        // S2 and S3 never learn of the change from {S1, S2, S3} to {S1, S4, S5}.
         (450, partition(&[&[s1, s4, s5], &[s2, s3]])),
         (460, change(Change::Replace(Configuration::new([s1, s4, s5])))),
+        // S4 wins among the new voters, and S2 wins among the old ones.
         (520, Command::TimeOut { server: s4 }),
         (520, Command::TimeOut { server: s2 }),
     ];
@@ -143,9 +149,7 @@ pub(super) fn new_side_decides(swarm: &mut Swarm, random: &mut Random) {
     set_faults(swarm, &[]);
 }
 
-/// Servers 6 and 7 are learners. Server 3 appends a change to {3, 4, 5} that no other server has. Server 1 becomes the
-/// leader, and its entry counts as committed with 2, 6 and 7. Then 3 becomes the leader with the majorities of its own
-/// configuration, which include 4 and 5.
+/// Exposes learners that count toward a majority: a server is elected without a committed entry.
 pub(super) fn learners_decide(swarm: &mut Swarm, random: &mut Random) {
     frequent_elections(swarm, random);
     use_three_servers(swarm, 10 * MS);
@@ -156,11 +160,14 @@ pub(super) fn learners_decide(swarm: &mut Swarm, random: &mut Random) {
         (0, Command::TimeOut { server: s3 }),
         (150, change(Change::AddLearner(NodeId(6)))),
         (300, change(Change::AddLearner(NodeId(7)))),
+        // S3 is cut off and appends a change that drops the learners.
         (450, partition(&[&[1, 2, 4, 5, 6, 7].map(NodeId)])),
         (450, change(Change::Replace(Configuration::new([s3, s4, s5])))),
+        // S1 wins. It commits its no-op with S2 and the two learners, but without S4 and S5.
         (470, Command::TimeOut { server: s1 }),
         (485, Command::Cut { from: s1, to: s4 }),
         (485, Command::Cut { from: s1, to: s5 }),
+        // S3 can now win with the votes of S4 and S5, because its configuration has no learners.
         (540, Command::Crash { server: s1 }),
         (540, Command::Crash { server: s2 }),
         (540, Command::HealAll),
@@ -168,11 +175,8 @@ pub(super) fn learners_decide(swarm: &mut Swarm, random: &mut Random) {
     open_with(swarm, random, script);
 }
 
-/// Makes a snapshot arrive after entries that follow it.
-///
-/// S1 leads and has not heard from S3 for an election timeout, so it no longer keeps the entries that S3 lacks. Entries
-/// x and y travel slowly to S3, and only x reaches S2. S1 compacts x, learns that S3 lacks y, and sends the snapshot.
-/// But x and y arrive first, and y is committed.
+/// Exposes a follower that discards its whole log when it installs a snapshot. The snapshot arrives after the follower
+/// has acknowledged a later entry.
 pub(super) fn late_snapshot(swarm: &mut Swarm, random: &mut Random) {
     frequent_elections(swarm, random);
     use_three_servers(swarm, 10 * MS);
@@ -186,16 +190,21 @@ pub(super) fn late_snapshot(swarm: &mut Swarm, random: &mut Random) {
     };
     let script = [
         (0, Command::TimeOut { server: s1 }),
+        // S1 hears nothing from S3 for an election timeout, so it stops keeping the entries that S3 lacks.
         (200, Command::Cut { from: s3, to: s1 }),
+        // Entries x and y travel slowly to S3. Only x reaches S2.
         (520, latency(100 * MS)),
         (520, Command::put(ClientId(1), "x", "1").to(s1)),
         (535, Command::put(ClientId(2), "y", "2").to(s1)),
         (543, Command::Cut { from: s1, to: s2 }),
+        // S1 compacts x. A fast heartbeat overtakes the entries, and S3 rejects it.
         (556, Command::TakeSnapshot { server: s1 }),
         (556, Command::Heal { from: s3, to: s1 }),
         (556, latency(5 * MS)),
         (557, Command::TimeOut { server: s1 }),
+        // S1 sends the snapshot, slowly. Meanwhile x and y arrive, and y is committed.
         (565, latency(90 * MS)),
+        // The snapshot has made S3 discard y, so S2 can win without y.
         (666, Command::Crash { server: s1 }),
         (666, Command::HealAll),
         (670, Command::TimeOut { server: s2 }),
@@ -203,21 +212,25 @@ pub(super) fn late_snapshot(swarm: &mut Swarm, random: &mut Random) {
     open_with(swarm, random, script);
 }
 
-/// S3 leads and appends x and y, which reach nobody. S1 is elected with S2's vote. S3 receives S1's empty heartbeat and
-/// acknowledges up to y. S1 appends z before that reply arrives, and so wrongly counts S3 as having z.
+/// Exposes a follower that acknowledges its whole log instead of only the request's entries. The leader mistakes the
+/// follower's leftover entries for its own.
 pub(super) fn stale_tail(swarm: &mut Swarm, random: &mut Random) {
     frequent_elections(swarm, random);
     use_three_servers(swarm, 10 * MS);
     let [s1, s2, s3] = [1, 2, 3].map(NodeId);
     let script = [
         (0, Command::TimeOut { server: s3 }),
+        // S3 appends x and y, which reach nobody, and S1 takes over.
         (200, partition(&[&[s1, s2]])),
         (200, Command::put(ClientId(1), "x", "1").to(s3)),
         (200, Command::put(ClientId(2), "y", "2").to(s3)),
         (260, Command::TimeOut { server: s1 }),
+        // S3 answers S1's empty heartbeat by acknowledging everything up to y.
         (300, Command::HealAll),
         (320, Command::TimeOut { server: s1 }),
+        // S1 appends z before that reply arrives, and so counts S3 as having z.
         (325, Command::put(ClientId(3), "z", "3").to(s1)),
+        // S1 fails, and S3 campaigns without z.
         (340, Command::Cut { from: s1, to: s2 }),
         (340, Command::Cut { from: s1, to: s3 }),
         (350, Command::Crash { server: s1 }),
@@ -245,7 +258,7 @@ pub(super) fn open_with<const N: usize>(swarm: &mut Swarm, random: &mut Random, 
     swarm.pause_us = 300 * MS;
 }
 
-/// Three servers on a network with a constant latency.
+/// Resets the swarm's configuration to the defaults, but with three servers and a constant latency.
 pub(super) fn use_three_servers(swarm: &mut Swarm, latency_us: u64) {
     swarm.config = Config {
         servers: 3,
@@ -256,6 +269,7 @@ pub(super) fn use_three_servers(swarm: &mut Swarm, latency_us: u64) {
     network.latency_us_max = latency_us;
 }
 
+/// Splits the network into these groups. A server that is in no group is isolated.
 fn partition(groups: &[&[NodeId]]) -> Command {
     let groups = groups.iter().map(|group| group.to_vec()).collect();
     Command::Partition { groups }

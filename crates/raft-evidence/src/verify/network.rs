@@ -1,6 +1,8 @@
-//! The network: a set of all messages that have been sent. Each can arrive at any time, any number of times, or never.
+//! The model checker's network: the set of all messages that have been sent.
 //!
-//! So a single action, the arrival, covers loss, delay, reordering and duplication without limits.
+//! A message stays in the set when it arrives, so it can arrive at any time, any number of times, or never. That models
+//! loss, delay, reordering and duplication. A message can be removed once it is *dead*, meaning that it can never
+//! affect its receiver again. States that differ only in dead messages then become equal, which shortens the search.
 //!
 //! A state holds only small [`Envelope`]s, which are cheap to copy and hash. The messages themselves are stored once
 //! for the whole search, in [`Messages`].
@@ -47,8 +49,8 @@ impl Envelope {
 
     /// Whether the message can never have an effect on its receiver again, so that the search can drop it.
     ///
-    /// Most replies are dead once the receiver has a later term on disk, because no crash can take it back to theirs. A
-    /// reply from the current term is dead if that term is on disk and the receiver's role has no use for it.
+    /// Most replies are dead once the receiver has a later term on disk, because no crash can undo that term. A reply
+    /// from the current term is dead if that term is on disk and the receiver's role has no use for it.
     pub(super) fn is_dead(self, node: &Node<u64>, disk: &Stable<u64>) -> bool {
         let term = Term(self.term.into());
         let durable_term = disk.hard_state.current_term;
@@ -57,17 +59,15 @@ impl Envelope {
         match (self.kind, node.role()) {
             // Even a request from an earlier term is answered.
             (Kind::Request, _) => false,
+            // A pre-vote is about a future term, so it is useless once the receiver has reached that term.
             (Kind::PreVoteReply, _) => term <= durable_term,
             (Kind::VoteReply, Role::Candidate(_)) => is_old,
             (Kind::LeaderReply, Role::Leader(leader)) => {
-                is_old
-                    || self
-                        .acknowledged
-                        .is_some_and(|acknowledged| acknowledged.is_superseded(leader))
+                is_old || self.acknowledged.is_some_and(|ack| ack.is_superseded(leader))
             }
-
-            // In a two-stage election, this follower can still become a candidate in its term.
+            // In a two-stage election, a follower increments its term first and campaigns in it after a delay.
             (Kind::VoteReply, Role::Follower(follower)) if follower.waits_to_stand => is_old,
+            // The receiver's role has no use for the reply.
             (Kind::VoteReply | Kind::LeaderReply, _) => is_old || is_current_and_durable,
         }
     }
@@ -118,6 +118,7 @@ pub(super) struct Messages {
 
 #[derive(Debug, Default)]
 struct Table {
+    /// Indexed by `Envelope::number`.
     list: Vec<Message<u64>>,
     envelopes: HashMap<Message<u64>, Envelope, ahash::RandomState>,
 }
@@ -126,12 +127,16 @@ impl Messages {
     /// The message's envelope. Adds the message to the table if it is new.
     pub(super) fn envelope(&self, message: Message<u64>) -> Envelope {
         let known = self.table.read().expect(NO_PANIC).envelopes.get(&message).copied();
-        known.unwrap_or_else(|| {
-            let Table { list, envelopes } = &mut *self.table.write().expect(NO_PANIC);
-            *envelopes.entry(message).or_insert_with_key(|message| {
-                list.push(message.clone());
-                envelope(list.len() - 1, message)
-            })
+        if let Some(envelope) = known {
+            return envelope;
+        }
+
+        // Look again under the write lock, because another thread may have added the message in the meantime.
+        let mut table = self.table.write().expect(NO_PANIC);
+        let Table { list, envelopes } = &mut *table;
+        *envelopes.entry(message).or_insert_with_key(|message| {
+            list.push(message.clone());
+            new_envelope(list.len() - 1, message)
         })
     }
 
@@ -142,7 +147,7 @@ impl Messages {
 
 const NO_PANIC: &str = "nobody panics while holding the table of messages";
 
-fn envelope(number: usize, message: &Message<u64>) -> Envelope {
+fn new_envelope(number: usize, message: &Message<u64>) -> Envelope {
     let (kind, term) = match message.body {
         Body::RequestPreVoteReply { next_term, .. } => (Kind::PreVoteReply, next_term.max(message.term)),
         Body::RequestVoteReply { .. } => (Kind::VoteReply, message.term),

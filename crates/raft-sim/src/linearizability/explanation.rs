@@ -3,6 +3,11 @@
 //! A call is *open* from its start until it returns, and takes effect at some unknown moment in between. The checker
 //! keeps one explanation for each possibility that the answers so far allow. One explanation *covers* another if it
 //! allows every future answer that the other does, in which case the other can be dropped.
+//!
+//! Suppose that `put 1`, `put 2` and a read are open, and `put 2` returns. `put 1` may still be pending, or it may have
+//! taken effect just before `put 2` and been overwritten. One explanation stands for both cases: the value is 2, and
+//! the other two calls have a *gap*, the moment just before `put 2`. If the read later returns 1, `apply_in_gap` places
+//! `put 1` there in hindsight.
 
 use super::answers::Value;
 use super::call::OpenCall;
@@ -23,8 +28,7 @@ pub(super) struct Explanation {
 pub(super) struct CallState {
     /// Whether a write has taken effect. A compare-and-set takes effect if it succeeds.
     pub(super) done: bool,
-    /// Whether there has been a gap since the call started. A gap means that a put took effect, and that this call may
-    /// have taken effect just before it, unobserved.
+    /// Whether any put has taken effect since this call started. If so, this call can be placed just before that put.
     pub(super) gap: bool,
     /// For a read: the values of the key since the call started, sorted. For a compare-and-set: the expected value
     /// and one other, if the key has had them. Empty for a put.
@@ -38,7 +42,7 @@ impl Explanation {
         Explanation { value, calls }
     }
 
-    /// Extends the explanation by letting an open write take effect now.
+    /// Extends the explanation by letting the write `open[pos]` take effect now.
     pub(super) fn apply(&self, open: &[OpenCall], pos: usize) -> Explanation {
         let mut next = self.clone();
         let Operation::Write(write) = &open[pos].operation else {
@@ -53,9 +57,10 @@ impl Explanation {
         next
     }
 
-    /// Extends the explanation by letting an open put take effect in the latest gap, where the calls that were open at
-    /// the time may have seen its value. Earlier gaps would explain nothing more, because any call that was open then
-    /// and is still open was also open in the latest gap.
+    /// Extends the explanation by placing the put `open[pos]` in the latest gap. The key's current value stays the
+    /// same, but the calls that were open at the time may have seen the put's value.
+    ///
+    /// An earlier gap would explain nothing more: a call that has been open since then was open in the latest gap too.
     pub(super) fn apply_in_gap(&self, open: &[OpenCall], pos: usize) -> Explanation {
         let mut next = self.clone();
         let Operation::Write(Write::Put { value, .. }) = &open[pos].operation else {
@@ -81,26 +86,36 @@ impl Explanation {
 impl CallState {
     /// Records that the key had this value while the call was open.
     pub(super) fn see(&mut self, operation: &Operation, value: &Value) {
-        // A read needs every distinct value. A compare-and-set only needs to know whether a value was the expected one.
-        let is_equivalent = |seen: &Value| match operation {
-            Operation::Read { .. } => seen == value,
-            Operation::Write(Write::CompareAndSet { expected, .. }) => (seen == expected) == (value == expected),
-            Operation::Write(Write::Put { .. }) => true,
+        let is_new = match operation {
+            // A read can return any value that it has seen.
+            Operation::Read { .. } => !self.seen_values.contains(value),
+            // A compare-and-set's answer depends only on whether the value was the expected one.
+            Operation::Write(Write::CompareAndSet { expected, .. }) => {
+                if value == expected {
+                    !self.seen_values.contains(expected)
+                } else {
+                    self.seen_values.iter().all(|seen| seen == expected)
+                }
+            }
+            // A put's answer does not depend on the value.
+            Operation::Write(Write::Put { .. }) => return,
         };
-        if matches!(operation, Operation::Write(Write::Put { .. })) || self.seen_values.iter().any(is_equivalent) {
-            return;
+        if is_new {
+            let pos = self.seen_values.partition_point(|seen| seen < value);
+            self.seen_values.insert(pos, value.clone());
         }
-        let pos = self.seen_values.partition_point(|seen| seen < value);
-        self.seen_values.insert(pos, value.clone());
     }
 
     /// Whether this state allows everything that `other` does, apart from the values seen. A pending put with a gap
     /// covers a put that is done, because it can still be applied in hindsight.
     pub(super) fn covers(&self, other: &CallState) -> bool {
-        // Every other call sees a value as soon as it starts.
+        if other.gap && !self.gap {
+            return false;
+        }
+        // Reads and compare-and-sets see a value as soon as they start, so only a put has seen none.
         let is_put = self.seen_values.is_empty();
-        let covers_done = self.done == other.done || (is_put && !self.done && self.gap);
-        covers_done && (self.gap || !other.gap)
+        let can_apply_in_gap = is_put && !self.done && self.gap;
+        self.done == other.done || can_apply_in_gap
     }
 }
 
@@ -116,6 +131,7 @@ pub(super) fn remove_covered(mut explanations: Vec<Explanation>) -> Vec<Explanat
     explanations.sort_unstable();
     explanations.dedup();
     let mut needed = Vec::new();
+    // Only explanations with the same value can cover each other, and sorting has made them adjacent.
     for group in explanations.chunk_by(|one, next| one.value == next.value) {
         let is_needed = |this: &&Explanation| {
             let mut others = group.iter().filter(|other| !std::ptr::eq(*other, *this));

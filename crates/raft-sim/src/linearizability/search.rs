@@ -5,6 +5,12 @@
 //!
 //! An open call has a *gap* if a put has taken effect since the call started. Another put could have taken effect just
 //! before that one and been overwritten at once, so the search can insert it there in hindsight.
+//!
+//! For example, a read that returns 1 is justified in one of three ways:
+//!
+//! 1. The key has already had the value 1 while the read was open. Nothing has to change.
+//! 2. An open `put 1` is inserted in a gap that it shares with the read. The key keeps its current value.
+//! 3. Open writes take effect now and leave the value 1, such as `put 0` followed by a compare-and-set from 0 to 1.
 
 use super::Linearizability;
 use super::answers::Value;
@@ -31,7 +37,7 @@ pub(super) struct ExplanationSearch<'a> {
 }
 
 impl ExplanationSearch<'_> {
-    /// Finds the shortest extensions of an explanation in which the call returns this answer.
+    /// Finds the shortest extensions of an explanation in which the call returns this answer. Adds them to `found`.
     pub(super) fn extend(&mut self, from: &Explanation, answer: &Answer) -> Result<(), TooManyExplanations> {
         let pos = self.pos;
         let state = &from.calls[pos];
@@ -44,16 +50,21 @@ impl ExplanationSearch<'_> {
                 self.apply_until(from, &|explanation| explanation.calls[pos].done)
             }
             (Operation::Write(Write::CompareAndSet { expected, .. }), Answer::NotAsExpected) => {
-                self.see_value(from, &|value| value != expected)
+                self.explain_observation(from, &|value| value != expected)
             }
-            (Operation::Read { .. }, Answer::Value(value)) => self.see_value(from, &|seen| seen == value),
+            (Operation::Read { .. }, Answer::Value(value)) => self.explain_observation(from, &|seen| seen == value),
             // The answer does not fit the kind of call.
             _ => Ok(()),
         }
     }
 
-    /// Finds extensions in which the call has seen a value that `fits` and left it unchanged.
-    fn see_value(&mut self, from: &Explanation, fits: &dyn Fn(&Value) -> bool) -> Result<(), TooManyExplanations> {
+    /// Explains a read or a failed compare-and-set: finds extensions in which the key had a value that `fits` the
+    /// answer while the call was open.
+    fn explain_observation(
+        &mut self,
+        from: &Explanation,
+        fits: &dyn Fn(&Value) -> bool,
+    ) -> Result<(), TooManyExplanations> {
         let state = &from.calls[self.pos];
         // A compare-and-set that has taken effect cannot also have failed.
         if state.done {
@@ -89,7 +100,7 @@ impl ExplanationSearch<'_> {
         from: &Explanation,
         is_goal: &dyn Fn(&Explanation) -> bool,
     ) -> Result<(), TooManyExplanations> {
-        // This list is kept sorted. It is usually short, and never longer than `STEPS_MAX`.
+        // A depth-first search. `reached` is a sorted list: it is usually short, and never longer than `STEPS_MAX`.
         let mut reached = Vec::new();
         let mut unexplored = vec![from.clone()];
         while let Some(explanation) = unexplored.pop() {
@@ -98,7 +109,7 @@ impl ExplanationSearch<'_> {
                 continue;
             }
             for next in self.successors(&explanation, is_goal) {
-                self.count(&next)?;
+                self.charge_steps(&next)?;
                 if let Err(position) = reached.binary_search(&next) {
                     reached.insert(position, next.clone());
                     unexplored.push(next);
@@ -108,26 +119,31 @@ impl ExplanationSearch<'_> {
         Ok(())
     }
 
-    /// The explanations that result from one more open write. Puts are better applied in hindsight, so a put is
-    /// considered only if it reaches the goal, or if a compare-and-set that needs its value follows immediately.
+    /// The explanations that result from letting one more open write take effect.
+    ///
+    /// A put whose value nothing needs yet is skipped, because it can still take effect later or in a gap. So a put is
+    /// applied only if it reaches the goal, or together with a compare-and-set that expects its value.
     fn successors(&self, from: &Explanation, is_goal: &dyn Fn(&Explanation) -> bool) -> Vec<Explanation> {
         let mut successors = Vec::new();
-        let is_done = |pos: usize| from.calls[pos].done;
-        for (pos, call) in self.open.iter().enumerate().filter(|&(pos, _)| !is_done(pos)) {
+        for (pos, call) in self.open.iter().enumerate() {
+            if from.calls[pos].done {
+                continue;
+            }
             match &call.operation {
                 Operation::Write(Write::CompareAndSet { expected, .. }) if *expected == from.value => {
                     successors.push(from.apply(self.open, pos));
                 }
                 Operation::Write(Write::Put { .. }) => {
-                    let put = from.apply(self.open, pos);
-                    if is_goal(&put) {
-                        successors.push(put);
+                    let after_put = from.apply(self.open, pos);
+                    if is_goal(&after_put) {
+                        successors.push(after_put);
                         continue;
                     }
-                    let expects_put_value =
-                        |&next: &usize| !put.calls[next].done && self.open[next].operation.expects(&put.value);
-                    let next = (0..self.open.len()).filter(expects_put_value);
-                    successors.extend(next.map(|next| put.apply(self.open, next)));
+                    for (next_pos, next_call) in self.open.iter().enumerate() {
+                        if !after_put.calls[next_pos].done && next_call.operation.expects(&after_put.value) {
+                            successors.push(after_put.apply(self.open, next_pos));
+                        }
+                    }
                 }
                 _ => (),
             }
@@ -136,13 +152,13 @@ impl ExplanationSearch<'_> {
     }
 
     fn add(&mut self, explanation: Explanation) -> Result<(), TooManyExplanations> {
-        self.count(&explanation)?;
+        self.charge_steps(&explanation)?;
         self.found.push(explanation);
         Ok(())
     }
 
     /// Counts an explanation toward the step limit. It costs more if its calls have seen many values.
-    fn count(&mut self, explanation: &Explanation) -> Result<(), TooManyExplanations> {
+    fn charge_steps(&mut self, explanation: &Explanation) -> Result<(), TooManyExplanations> {
         let seen: usize = explanation.calls.iter().map(|state| state.seen_values.len()).sum();
         self.steps += 1 + seen / VALUES_PER_STEP;
         if self.steps > Linearizability::STEPS_MAX {

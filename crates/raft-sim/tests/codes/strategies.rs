@@ -34,6 +34,7 @@ fn message() -> BoxedStrategy<MessageId> {
     number().prop_map(MessageId).boxed()
 }
 
+/// A key or a value: "x", a small number, digits that may overflow a `u64`, printable characters, or anything.
 fn text() -> BoxedStrategy<Arc<str>> {
     let number = (0..30u64).prop_map(|number| number.to_string());
     prop_oneof![
@@ -96,21 +97,30 @@ fn min_and_max() -> BoxedStrategy<(u64, u64)> {
     (number(), number()).prop_map(|(a, b)| (a.min(b), a.max(b))).boxed()
 }
 
-/// Valid settings, mostly the usual ones.
+/// Valid settings: the defaults half of the time.
 fn settings() -> BoxedStrategy<Settings> {
-    let options = (any::<(bool, bool, bool, bool)>(), prop::option::of(0..1_000_000u64));
-    let times = (2..1_000_000u64, any::<u64>(), 1..1_000_000u64, 2..1_000_000u64);
-    let sizes = (number(), 1..=usize::MAX, number(), number(), 1..=usize::MAX);
-    let rules = prop::collection::vec(rule(), 0..4);
-    let any = (options, times, sizes, rules).prop_map(|(options, times, sizes, rules)| {
-        let ((pre_vote, check_quorum, announce_commit, two_stage), lease) = options;
-        let (min, spread, heartbeat, heartbeat_timeout) = times;
-        let (batch_bytes_max, in_flight_max, uncommitted_bytes_max, compaction_keeps, snapshot_chunk_bytes) = sizes;
-        let heartbeat_timeout_us = heartbeat_timeout.max(2);
+    prop_oneof![Just(Settings::default()), random_settings()].boxed()
+}
+
+prop_compose! {
+    /// Draws each setting independently, and then resolves the conflicts that `Settings::check` would reject.
+    fn random_settings()(
+        (pre_vote, check_quorum, announce_commit, two_stage) in any::<(bool, bool, bool, bool)>(),
+        lease_drift_ppm_max in prop::option::of(0..1_000_000u64),
+        (election_timeout_us_min, election_spread_us) in (2..1_000_000u64, any::<u64>()),
+        (heartbeat_interval_us, heartbeat_timeout_us) in (1..1_000_000u64, 2..1_000_000u64),
+        batch_bytes_max in number(),
+        in_flight_max in 1..=usize::MAX,
+        uncommitted_bytes_max in number(),
+        compaction_keeps in number(),
+        snapshot_chunk_bytes in 1..=usize::MAX,
+        disabled_rules in prop::collection::vec(rule(), 0..4),
+    ) -> Settings {
+        let shortest_timeout_us = u64::min(election_timeout_us_min, heartbeat_timeout_us);
         Settings {
-            election_timeout_us_min: min,
-            election_timeout_us_max: min.saturating_add(spread),
-            heartbeat_interval_us: heartbeat.min(min - 1).min(heartbeat_timeout_us - 1),
+            election_timeout_us_min,
+            election_timeout_us_max: election_timeout_us_min.saturating_add(election_spread_us),
+            heartbeat_interval_us: heartbeat_interval_us.min(shortest_timeout_us - 1),
             election_style: if two_stage {
                 ElectionStyle::TwoStage { heartbeat_timeout_us }
             } else {
@@ -118,17 +128,16 @@ fn settings() -> BoxedStrategy<Settings> {
             },
             pre_vote: pre_vote && !two_stage,
             check_quorum,
-            lease_drift_ppm_max: if check_quorum { lease } else { None },
+            lease_drift_ppm_max: if check_quorum { lease_drift_ppm_max } else { None },
             batch_bytes_max,
             in_flight_max,
             uncommitted_bytes_max,
             compaction_keeps,
             snapshot_chunk_bytes,
             announce_commit,
-            rules: rules.into_iter().fold(Rules::ALL, Rules::without),
+            rules: disabled_rules.into_iter().fold(Rules::ALL, Rules::without),
         }
-    });
-    prop_oneof![Just(Settings::default()), any].boxed()
+    }
 }
 
 fn disk() -> BoxedStrategy<DiskConfig> {
@@ -140,39 +149,45 @@ fn disk() -> BoxedStrategy<DiskConfig> {
         .boxed()
 }
 
-fn workload() -> BoxedStrategy<Workload> {
-    (1..=16u64, 1..=u64::MAX, 1..=8u64, 0..=50u64, 0..=50u64, read_mode())
-        .prop_map(
-            |(clients, interval_us, keys, reads, compare_and_sets, read_mode)| Workload {
-                clients,
-                interval_us,
-                keys,
-                reads_percent: reads,
-                compare_and_sets_percent: compare_and_sets,
-                read_mode,
-            },
-        )
-        .boxed()
+prop_compose! {
+    fn workload()(
+        clients in 1..=16u64,
+        interval_us in 1..=u64::MAX,
+        keys in 1..=8u64,
+        reads_percent in 0..=50u64,
+        compare_and_sets_percent in 0..=50u64,
+        read_mode in read_mode(),
+    ) -> Workload {
+        Workload { clients, interval_us, keys, reads_percent, compare_and_sets_percent, read_mode }
+    }
+}
+
+prop_compose! {
+    fn network()(
+        (latency_us_min, latency_us_max) in min_and_max(),
+        loss_ppm in 0..=Config::PPM_MAX,
+        duplication_ppm in 0..=Config::PPM_MAX,
+        reordering_ppm in 0..=Config::PPM_MAX,
+    ) -> NetworkConfig {
+        NetworkConfig { latency_us_min, latency_us_max, loss_ppm, duplication_ppm, reordering_ppm }
+    }
 }
 
 fn config() -> BoxedStrategy<Config> {
-    let ppm = || 0..=Config::PPM_MAX;
-    let network = (min_and_max(), ppm(), ppm(), ppm()).prop_map(
-        |((latency_us_min, latency_us_max), loss, duplication, reordering)| NetworkConfig {
-            latency_us_min,
-            latency_us_max,
-            loss_ppm: loss,
-            duplication_ppm: duplication,
-            reordering_ppm: reordering,
-        },
-    );
-    let clients = (
-        1..=u64::MAX,
-        prop::option::of(workload()),
-        prop::option::of(1..=u64::MAX),
-    );
-    let any = (1..=9u64, settings(), network, disk(), clients).prop_map(|(servers, raft, network, disk, clients)| {
-        let (client_timeout_us, mut workload, snapshot_every) = clients;
+    prop_oneof![Just(Config::default()), config_without_disks(), config_with_disks()].boxed()
+}
+
+prop_compose! {
+    fn config_without_disks()(
+        servers in 1..=9u64,
+        raft in settings(),
+        network in network(),
+        disk in disk(),
+        client_timeout_us in 1..=u64::MAX,
+        mut workload in prop::option::of(workload().boxed()),
+        snapshot_every in prop::option::of(1..=u64::MAX),
+    ) -> Config {
+        // A workload can use lease reads only if the settings enable them.
         if let Some(workload) = &mut workload
             && raft.lease_drift_ppm_max.is_none()
             && workload.read_mode == ReadMode::Lease
@@ -201,8 +216,7 @@ fn config() -> BoxedStrategy<Config> {
             initial_disks: Vec::new(),
             zones: raft_sim::Zones::default(),
         }
-    });
-    prop_oneof![Just(Config::default()), any, config_with_disks()].boxed()
+    }
 }
 
 /// A configuration with initial disks. All disks are the same, since a real cluster can always reach such a state.
@@ -288,46 +302,57 @@ fn command() -> BoxedStrategy<Command> {
     .boxed()
 }
 
-/// The steps and microseconds to the next moment.
-fn gap_to_next_moment() -> BoxedStrategy<(u64, u64)> {
-    let us = prop_oneof![
-        Just(0),
-        0..3_000_000u64,
-        (0..30_000u64).prop_map(|points| points * 100),
-        any::<u64>()
-    ];
-    (prop_oneof![9 => 1..1_000u64, 1 => any::<u64>()], us).boxed()
+/// The distance between two moments of a recording.
+#[derive(Clone, Copy, Debug)]
+struct Gap {
+    steps: u64,
+    us: u64,
 }
 
-pub(super) fn code() -> BoxedStrategy<Code> {
-    let commands = prop::collection::vec((gap_to_next_moment(), command()), 0..40);
-    let head = (config(), prop_oneof![number(), any::<u64>()], 0..5u32, any::<u16>());
-    (head, commands, gap_to_next_moment(), any::<prop::sample::Index>())
-        .prop_map(|((config, seed, engine, trace), gaps_and_commands, last_gap, nth)| {
-            let mut commands: Vec<(Moment, Command)> = Vec::new();
-            let mut last = Moment::default();
-            for ((steps, us), command) in gaps_and_commands {
-                let Some(step) = last.step.checked_add(steps) else {
-                    break;
-                };
-                last = Moment {
-                    step,
-                    at: Instant(last.at.0.saturating_add(us)),
-                };
-                commands.push((last, command));
-            }
+impl Gap {
+    fn after(self, moment: Moment) -> Moment {
+        Moment {
+            step: moment.step.saturating_add(self.steps),
+            at: Instant(moment.at.0.saturating_add(self.us)),
+        }
+    }
+}
 
-            // The moment to show is between the commands, or after them.
-            let (steps, us) = last_gap;
-            let after = commands
-                .get(nth.index(commands.len() + 1))
-                .map_or(last, |(moment, _)| *moment);
+fn gap() -> BoxedStrategy<Gap> {
+    let steps = prop_oneof![9 => 1..1_000u64, 1 => any::<u64>()];
+    let round_us = (0..30_000u64).prop_map(|hundreds| hundreds * 100);
+    let us = prop_oneof![Just(0), 0..3_000_000u64, round_us, any::<u64>()];
+    (steps, us).prop_map(|(steps, us)| Gap { steps, us }).boxed()
+}
+
+/// Gives each command a moment by adding up the gaps. Drops the remaining commands if the step count overflows.
+fn schedule(commands: Vec<(Gap, Command)>) -> Vec<(Moment, Command)> {
+    let mut scheduled = Vec::new();
+    let mut moment = Moment::default();
+    for (gap, command) in commands {
+        if moment.step.checked_add(gap.steps).is_none() {
+            break;
+        }
+        moment = gap.after(moment);
+        scheduled.push((moment, command));
+    }
+    scheduled
+}
+
+/// A recording of fewer than 40 commands, and a moment to show, which follows a random one of them.
+pub(super) fn code() -> BoxedStrategy<Code> {
+    let seed = prop_oneof![number(), any::<u64>()];
+    let engine = 0..5u32;
+    let trace = any::<u16>();
+    let commands = prop::collection::vec((gap(), command()), 0..40).prop_map(schedule);
+    let choice = any::<prop::sample::Index>();
+    (config(), seed, engine, trace, commands, gap(), choice)
+        .prop_map(|(config, seed, engine, trace, commands, gap, choice)| {
+            let chosen = commands.get(choice.index(commands.len() + 1)).or(commands.last());
+            let chosen_moment = chosen.map_or(Moment::default(), |(moment, _)| *moment);
             Code {
                 recording: Recording { config, seed, commands },
-                moment: Moment {
-                    step: after.step.saturating_add(steps),
-                    at: Instant(after.at.0.saturating_add(us)),
-                },
+                moment: gap.after(chosen_moment),
                 engine,
                 trace,
             }

@@ -4,6 +4,9 @@
 //! `explain_lost_entry` tests these links in turn, and blames the first that broke. The *holders* are the voters that
 //! had the entry at some time until it was committed.
 //!
+//! A `Step` is a fact about one server at one event. The result is a `CauseChain`: the rule that was most likely
+//! broken, and the steps that show it. Those steps are found by replaying the history.
+//!
 //! A term that the trace does not report is `None`, which compares as lower than any known term.
 
 use raft_core::Rule;
@@ -15,7 +18,8 @@ use crate::history::{Change, Flight, History, Message, MessageKind, Role, Server
 use crate::log::Log;
 use crate::violation::{Fact, Step};
 
-/// Why a later leader lacks a committed entry.
+/// Why a later leader lacks a committed entry. `committed` is the entry's commit, and `lacks` is the step at which that
+/// leader was found without it.
 pub(super) fn explain_lost_entry(history: &History, committed: &Step, lacks: &Step) -> CauseChain {
     let (&Fact::Committed { index, entry, in_term }, Fact::Lacks { .. }) = (&committed.fact, lacks.fact) else {
         return CauseChain::default();
@@ -58,12 +62,9 @@ fn find_stale_acceptance(history: &History, committed: &Step, holders: &[ServerI
 
         let current = state.server(server);
         let new_entry = current.log.get(index);
-        if new_entry != old_entry
-            && new_entry.is_some_and(|new| history.are_same(new, entry))
-            && current.role != Role::Down
-            && current.term > in_term
-            && holders.contains(&server)
-        {
+        let gains_entry = new_entry != old_entry && new_entry.is_some_and(|new| history.are_same(new, entry));
+        let knows_later_term = current.role != Role::Down && current.term > in_term;
+        if gains_entry && knows_later_term && holders.contains(&server) {
             let fact = Fact::Has {
                 index,
                 entry,
@@ -76,7 +77,7 @@ fn find_stale_acceptance(history: &History, committed: &Step, holders: &[ServerI
     None
 }
 
-/// Finds a server that had the committed entry but removed it before the leader was elected.
+/// Finds the first holder that wrongly removed the committed entry, up to and including the event `until`.
 fn explain_removal_by_holder(
     history: &History,
     holders: &[ServerId],
@@ -127,21 +128,15 @@ fn explain_removal_by_holder(
             continue;
         }
 
-        // The circumstances of the removal show which rule was broken.
-        let request = last_received[usize::from(server.0)];
         let has_started = history.changes(event).contains(&Change::Started);
-        let rule = if has_started || current.role == Role::Down || role_before == Role::Down {
-            Rule::PersistBeforeAcknowledge
-        } else if request.is_some_and(|request| request.kind == MessageKind::InstallSnapshot) {
-            Rule::KeepMatchingSuffix
-        } else if request.is_some_and(|request| request.term.is_some() && request.term < term_before) {
-            Rule::RefuseLowerTerm
-        } else if current.log.get(index).is_none() {
-            Rule::TruncateOnlyOnConflict
-        } else {
-            // Another leader's entry replaced it, so that leader was elected without it.
-            continue;
+        let removal = Removal {
+            is_crash_or_restart: has_started || current.role == Role::Down || role_before == Role::Down,
+            last_received: last_received[usize::from(server.0)],
+            term_before,
+            is_replaced: current.log.get(index).is_some(),
         };
+        let Some(rule) = removal.broken_rule() else { continue };
+
         let first = first_removed_index(&current.log, index);
         let removed = Step {
             event: event as u32,
@@ -153,22 +148,56 @@ fn explain_removal_by_holder(
     None
 }
 
+/// The circumstances in which a holder lost the committed entry.
+struct Removal {
+    is_crash_or_restart: bool,
+    /// The holder's latest incoming message, which presumably caused the removal.
+    last_received: Option<Message>,
+    /// The holder's term before the removal.
+    term_before: Option<u64>,
+    /// Whether the log now has another entry at the same index.
+    is_replaced: bool,
+}
+
+impl Removal {
+    /// The rule that the holder broke, or `None` if the holder is not to blame.
+    fn broken_rule(&self) -> Option<Rule> {
+        if self.is_crash_or_restart {
+            return Some(Rule::PersistBeforeAcknowledge);
+        }
+        if let Some(request) = self.last_received {
+            if request.kind == MessageKind::InstallSnapshot {
+                return Some(Rule::KeepMatchingSuffix);
+            }
+            if request.term.is_some() && request.term < self.term_before {
+                return Some(Rule::RefuseLowerTerm);
+            }
+        }
+        if self.is_replaced {
+            // A follower must accept its leader's entries. The mistake was to elect a leader that lacks this one.
+            return None;
+        }
+        Some(Rule::TruncateOnlyOnConflict)
+    }
+}
+
 /// The removed range begins at the first index that is now missing, or at `index` if the entry there was replaced.
 fn first_removed_index(log: &Log, index: u64) -> u64 {
     let missing = (1..=index).rev().take_while(|&at| log.get(at).is_none());
     missing.last().unwrap_or(index)
 }
 
-/// Why a server removed committed entries, if that is how its commit index fell.
+/// The rule to blame when a server's commit index decreases because the server has removed committed entries. `None`
+/// if it has removed none, or if its last message does not explain the removal.
 pub(super) fn rule_broken_by_removal(history: &History, fell: &Step) -> Option<Rule> {
-    let Fact::CommitFell { from, .. } = fell.fact else {
+    let Fact::CommitFell { from: old_commit, .. } = fell.fact else {
         return None;
     };
     let changes = history.changes(fell.event as usize);
     let removes_committed = |change: &Change| {
         let Change::Log(slot) = *change else { return false };
         let (log_change, _) = history.log_change(slot);
-        log_change.removes_from.is_some_and(|first| first <= from)
+        log_change.removes_from.is_some_and(|first| first <= old_commit)
     };
     if !changes.iter().any(removes_committed) {
         return None;

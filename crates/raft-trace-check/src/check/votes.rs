@@ -1,12 +1,14 @@
-//! Checks terms and votes. A restart may lose a term or vote that no other server has been told about.
+//! Checks that a server's term never decreases, and that it votes for at most one candidate in each term.
 //!
-//! The checker keeps each server's first vote in each term, and a vote for another candidate is a violation. A term or
-//! a vote is *promised* once another server can rely on it, and must then survive restarts. Promises are read from the
-//! messages that a server sends. If the trace has no election messages, they are also inferred from the servers'
-//! states.
+//! A correct server can appear to break these rules in two ways:
 //!
-//! Some programs log a new term in one line and the matching role or vote in the next. The first line is then *half
-//! changed*. A vote that it shows may be left over from the old term, so contradicting that vote only raises a doubt.
+//! - It crashes before saving a new term or vote. That is harmless unless the term or vote was *promised*, meaning that
+//!   another server can rely on it. Promises are read from the messages that a server sends. If the trace has no
+//!   election messages, they are also inferred from the servers' states.
+//! - It logs one state change in two lines: first `term 5, vote S1`, where the vote is left over from term 4, and then
+//!   `term 5, vote S2`. The state in the first line is *half changed*.
+//!
+//! Where the trace cannot tell these cases from a bug, the checker raises a `Doubt` instead of reporting a violation.
 
 use super::{Checker, step};
 use crate::doubt::Doubt;
@@ -18,6 +20,7 @@ const AT_ONCE_US: u64 = 2_000;
 /// The most lines that other servers write between those two.
 const AT_ONCE_EVENTS: usize = 32;
 
+/// A server's vote in one term. `Checker::votes` holds these by voter and term.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct CastVote {
     candidate: ServerId,
@@ -36,7 +39,7 @@ pub(super) struct Promises {
     /// The term and candidate of the last vote that the server granted.
     granted: Option<(u64, ServerId)>,
     /// Whether the server has started and has not reported a different term since.
-    has_started: bool,
+    awaits_term_after_start: bool,
 }
 
 /// Whether the server's next line follows immediately and changes only its role or vote, completing this event's state
@@ -65,7 +68,7 @@ impl Checker {
     /// Checks that the term does not decrease. A restart may lose a term that no other server was told about.
     pub(super) fn check_term(&mut self, event: u32, id: ServerId, before: Option<u64>, changes: &[Change]) {
         if changes.contains(&Change::Started) {
-            self.record_mut(id).promises.has_started = true;
+            self.record_mut(id).promises.awaits_term_after_start = true;
             self.forget_unpromised_votes(id, changes);
         }
         let (Some(from), Some(to)) = (before, self.state.server(id).term) else {
@@ -77,7 +80,7 @@ impl Checker {
 
         // The first new term after a start must reach the promised term. Any other must reach the previous term.
         let promises = &mut self.record_mut(id).promises;
-        let is_first_after_start = std::mem::take(&mut promises.has_started);
+        let is_first_after_start = std::mem::take(&mut promises.awaits_term_after_start);
         let term_min = if is_first_after_start { promises.term } else { from };
         if to < term_min {
             let fact = Fact::TermFell {
@@ -86,6 +89,7 @@ impl Checker {
             };
             self.report_violation(Guarantee::TermsNeverFall, event, vec![step(event, id, fact)]);
         } else if to < from && !self.has_vote_messages {
+            // The restart has lost a term, and only messages could show that it was never promised.
             self.raise_doubt(Doubt::Unsaved, event);
         }
     }
@@ -94,16 +98,20 @@ impl Checker {
     /// show whether anyone relied on them, so they are kept but marked as doubtful.
     fn forget_unpromised_votes(&mut self, id: ServerId, changes: &[Change]) {
         let current = self.state.server(id);
-        let has_lost_vote = changes.contains(&Change::Vote(None));
-        let saved_term = if has_lost_vote { current.term } else { None };
-        self.votes.retain(|&(server, term), cast| {
-            // A candidate saves its new term together with its own vote.
-            let was_saved = cast.candidate == id && saved_term == Some(term);
-            if server != id || cast.is_promised || was_saved {
+        let has_no_vote = changes.contains(&Change::Vote(None));
+        let term_without_vote = if has_no_vote { current.term } else { None };
+        self.votes.retain(|&(voter, term), vote| {
+            // A candidate must save its new term and its own vote together. If the term has survived the restart, the
+            // crash does not excuse the loss of that vote.
+            let should_have_survived = vote.candidate == id && term_without_vote == Some(term);
+            if voter != id || vote.is_promised || should_have_survived {
                 return true;
             }
-            cast.doubt = Some(Doubt::Unsaved);
-            !self.has_vote_messages
+            if self.has_vote_messages {
+                return false;
+            }
+            vote.doubt = Some(Doubt::Unsaved);
+            true
         });
     }
 
@@ -113,7 +121,7 @@ impl Checker {
         for change in changes {
             match *change {
                 Change::Sent(message) => {
-                    self.record_message_promise(event, id, &history.messages()[message.0 as usize], history);
+                    self.check_sent_message(event, id, &history.messages()[message.0 as usize], history);
                 }
                 Change::Log(_) | Change::Role(Role::Leader) if !self.has_vote_messages => {
                     self.record_implied_promise(id, changes);
@@ -139,9 +147,9 @@ impl Checker {
         }
     }
 
-    /// Records what a message promises. A rejection promises nothing; an acknowledgement promises only the acknowledged
-    /// entry's term.
-    fn record_message_promise(&mut self, event: u32, id: ServerId, flight: &Flight, history: &History) {
+    /// Records the vote that a message casts, if any, and the term that it promises. A rejection promises nothing, and
+    /// an acknowledgement promises only the acknowledged entry's term.
+    fn check_sent_message(&mut self, event: u32, id: ServerId, flight: &Flight, history: &History) {
         let message = &flight.message;
         let Some(term) = message.term.or(self.state.server(id).term) else {
             return;
@@ -193,7 +201,8 @@ impl Checker {
         let (Vote::For(candidate), Some(term)) = (server.vote, server.term) else {
             return;
         };
-        // A buggy server may vote without adopting the candidate's term.
+        // A buggy server may vote without adopting the candidate's term. Its reply has already been recorded as a vote
+        // in that later term, so the same vote must not count in the server's own term too.
         let granted = self.servers[usize::from(id.0)].promises.granted;
         if granted.is_some_and(|(in_term, to)| to == candidate && in_term > term) {
             return;
@@ -219,9 +228,12 @@ impl Checker {
         let role = self.state.server(id).role;
         let is_half_changed = self.servers[usize::from(id.0)].is_half_changed;
         if candidate == id {
+            // Only a candidate has a reason to vote for itself.
             return is_half_changed && !matches!(role, Role::Candidate | Role::Unknown);
         }
 
+        // A vote for another server is suspect if the voter is campaigning itself, or if the other server has not
+        // campaigned in this term.
         let candidates_vote = self.votes.get(&(candidate, term));
         let has_campaigned = candidates_vote.is_some_and(|vote| vote.candidate == candidate);
         role == Role::Candidate || (is_half_changed && !has_campaigned)
@@ -235,6 +247,7 @@ impl Checker {
             is_promised: false,
             doubt,
         };
+        // The term's first vote is kept for later comparisons, unless it is in doubt.
         let known = self.votes.entry((id, term)).or_insert(new);
         let first = *known;
         if first.doubt.is_some() {
@@ -243,6 +256,7 @@ impl Checker {
         if first.candidate == candidate {
             return;
         }
+
         match first.doubt {
             Some(Doubt::HalfChanged) => self.raise_doubt(Doubt::HalfChanged, first.event),
             Some(doubt) => self.raise_doubt(doubt, event),

@@ -1,4 +1,11 @@
-//! Reads the object in a line's `send`, `receive` or `lose` field. All its fields are optional.
+//! Reads the object in a line's `send`, `receive` or `lose` field. All its fields are optional. For example:
+//!
+//! ```text
+//! "send":{"type":"AppendEntries","to":"S2","term":3,"index":7,"index_term":2,"entries":[3,3],"commit":6}
+//! ```
+//!
+//! `entries` is a list or just a count. An unknown field or a value of the wrong type is reported as a problem, and the
+//! rest of the message is still read.
 
 use playground_text::shortened;
 
@@ -23,49 +30,30 @@ pub(super) fn read_message(
     statements: &mut Statements,
     problems: &mut Vec<Problem>,
 ) -> u32 {
-    let mut message = Message::default();
-    let mut id = None;
-    let mut entries_text = None;
-    let fields = json::fields(text, |key, value| {
-        let is_null = value == JsonValue::Null;
-        // Each arm stores the value if it has the right type, and says whether it did.
-        let is_read = match &*lower_case(key) {
-            "type" => value.as_name().map(|name| message.kind = message_kind(name)).is_some(),
-            "to" => value
-                .as_name()
-                .map(|name| message.to = statements.server(name))
-                .is_some(),
-            "from" => value
-                .as_name()
-                .map(|name| message.from = statements.server(name))
-                .is_some(),
-            "id" => value.as_name().map(|name| id = Some(name.to_string())).is_some(),
-            "term" => value.as_u64().map(|term| message.term = Some(term)).is_some(),
-            "index" => value.as_u64().map(|index| message.index = Some(index)).is_some(),
-            "index_term" => value.as_u64().map(|term| message.index_term = Some(term)).is_some(),
-            "commit" => value.as_u64().map(|commit| message.commit = Some(commit)).is_some(),
-            "ok" => value.as_bool().map(|ok| message.accepts = Some(ok)).is_some(),
-            "entries" => match value {
-                JsonValue::List(text) => {
-                    entries_text = Some(text);
-                    true
+    let mut fields = MessageFields::default();
+    let parsed = json::fields(text, |key, value| {
+        match fields.set(&lower_case(key), &value, statements) {
+            Ok(()) => (),
+            Err(FieldError::UnknownKey) => problems.push(Problem::UnknownField(shortened(key))),
+            Err(FieldError::WrongType) => {
+                // A null stands for an absent field.
+                if value != JsonValue::Null {
+                    problems.push(wrong_value(&lower_case(key)));
                 }
-                other => other.as_u64().map(|count| message.entries = count as u32).is_some(),
-            },
-            _ => {
-                problems.push(Problem::UnknownField(shortened(key)));
-                return;
             }
-        };
-        if !is_read && !is_null {
-            problems.push(wrong_value(&lower_case(key)));
         }
     });
-    if fields.is_err() {
+    if parsed.is_err() {
         problems.push(wrong_value("message"));
     }
+    let MessageFields {
+        mut message,
+        id,
+        entries_text,
+    } = fields;
 
-    // A lost message can be reported by its sender or by its intended receiver.
+    // The line's server is one end of the message. Either end can report a loss, so a message that names only its
+    // receiver is taken to come from this server.
     let names_only_receiver = message.from.is_none() && message.to.is_some();
     if direction == Direction::Outgoing || names_only_receiver {
         message.from = Some(server);
@@ -80,6 +68,47 @@ pub(super) fn read_message(
     // Without an index, nothing says where the entries belong.
     let entries = if message.index.is_some() { entries } else { None };
     statements.message(message, id.as_deref(), entries)
+}
+
+/// The fields that have been read so far.
+#[derive(Default)]
+struct MessageFields<'a> {
+    message: Message,
+    /// The trace's own ID for the message, which pairs a send with its arrival.
+    id: Option<String>,
+    /// The JSON list of entries. It is parsed last, because the entries' positions depend on `index`.
+    entries_text: Option<&'a [u8]>,
+}
+
+enum FieldError {
+    UnknownKey,
+    WrongType,
+}
+
+impl<'a> MessageFields<'a> {
+    /// Stores one field, whose key must be lowercase. Adds a server to `statements` if its name is new.
+    fn set(&mut self, key: &str, value: &JsonValue<'a>, statements: &mut Statements) -> Result<(), FieldError> {
+        let name = || value.as_name().ok_or(FieldError::WrongType);
+        let number = || value.as_u64().ok_or(FieldError::WrongType);
+        let message = &mut self.message;
+        match key {
+            "type" => message.kind = message_kind(name()?),
+            "to" => message.to = statements.server(name()?),
+            "from" => message.from = statements.server(name()?),
+            "id" => self.id = Some(name()?.to_string()),
+            "term" => message.term = Some(number()?),
+            "index" => message.index = Some(number()?),
+            "index_term" => message.index_term = Some(number()?),
+            "commit" => message.commit = Some(number()?),
+            "ok" => message.accepts = Some(value.as_bool().ok_or(FieldError::WrongType)?),
+            "entries" => match *value {
+                JsonValue::List(text) => self.entries_text = Some(text),
+                _ => message.entries = number()? as u32,
+            },
+            _ => return Err(FieldError::UnknownKey),
+        }
+        Ok(())
+    }
 }
 
 /// Accepts the paper's RPC names in any spelling, and any of the usual suffixes for replies.

@@ -1,8 +1,11 @@
 package mit
 
-// This file describes a student's RPCs in the terms of the Raft paper, for the trace. The kind of a message comes from
-// the name of its method, and its fields are recognized by their types and names. Indexes are included only if the
-// survey, an early run, has shown that they mean what the paper says.
+// This file translates a student's RPCs into the terms of the Raft paper, for the trace. Students define their own
+// structs, so a message's kind is guessed from its method's name, and its fields from their types and names.
+//
+// A field that looks like prevLogIndex can still mean something else. An early run, the survey, therefore compares each
+// request with its sender's log (see agreesWith). The trace includes indexes only if they all agree, which the guesser
+// records in HasIndexes. The trace counts entries from 1, so indexShift adds 1 for a solution that counts from 0.
 
 import (
 	"reflect"
@@ -12,13 +15,21 @@ import (
 	"rafttrace/lab/host"
 )
 
-// messageLayout says where a request or a reply has the fields that the paper gives it.
-type messageLayout struct{ term, ok, index, indexTerm, commit, entries, isPreVote *path }
+// messageLayout locates the paper's fields in a student's request or reply. A path is nil if no field matches.
+type messageLayout struct {
+	term      *path
+	ok        *path // voteGranted or success
+	index     *path // prevLogIndex, lastLogIndex or lastIncludedIndex
+	indexTerm *path // the term of the entry at index
+	commit    *path // leaderCommit
+	entries   *path
+	isPreVote *path // a flag that turns a RequestVote into a PreVote
+}
 
-// sentRequest is the part of a request that the survey compares with the log.
+// sentRequest is a request that a server has sent since its state was last read.
 type sentRequest struct {
 	described *host.Message
-	// These are the solution's numbers plus sentShift.
+	// Only the survey sets the remaining fields. index and commit are the solution's own numbers plus sentShift.
 	index, commit *int
 	entries       []host.Entry
 }
@@ -43,6 +54,7 @@ var (
 
 var messageLayouts = map[reflect.Type]messageLayout{}
 
+// messageLayoutOf guesses the layout of a request or reply type, and caches it.
 func messageLayoutOf(t reflect.Type) messageLayout {
 	if _, isKnown := messageLayouts[t]; !isKnown {
 		fields := fieldsOf(t)
@@ -69,6 +81,7 @@ func (p *path) optionalInt(message reflect.Value, shift int) *int {
 	return &value
 }
 
+// kindOf returns the usual name for an RPC method, or the method's own name if it is not recognized.
 func kindOf(method string, isPreVote bool) string {
 	switch name := strings.ToLower(method); {
 	case strings.Contains(name, "vote") && (isPreVote || strings.Contains(name, "pre")):
@@ -84,7 +97,7 @@ func kindOf(method string, isPreVote bool) string {
 	}
 }
 
-// describeRequest translates a request for the trace, and remembers it for the server's next observation.
+// describeRequest translates a request for the trace, and adds it to n.sent.
 func (n *node) describeRequest(method string, args any) *host.Message {
 	value := reflect.ValueOf(args)
 	layout := messageLayoutOf(reflect.TypeOf(args))
@@ -133,13 +146,14 @@ func (n *node) describeReply(c *call, reply reflect.Value) *host.Message {
 		return described
 	}
 
-	// Some solutions answer with the term that they had before the request.
+	// Some solutions answer with the term that they had before the request. Accepting it implies the request's term.
 	described.Term = request.Term
 	switch request.Type {
 	case "RequestVote":
 		n.recordVote(vote{*request.Term, c.caller.server.Index})
 	case "AppendEntries":
 		n.followedIn = *request.Term
+		// The paper's reply has no index, but the trace shows the last one that the reply acknowledges.
 		if request.Index != nil && request.Entries != nil {
 			last := *request.Index + *request.Entries
 			described.Index = &last
@@ -148,17 +162,21 @@ func (n *node) describeReply(c *call, reply reflect.Value) *host.Message {
 	return described
 }
 
-// agreesWith reports whether the request's indexes mean what the paper says, given where the sender's log may end.
+// agreesWith reports whether the request's index means what the paper says. lastIndexes has the sender's last log index
+// according to each guess about its log, and shift is the guesser's indexShift.
 func (r sentRequest) agreesWith(lastIndexes []int, shift int) bool {
 	if r.index == nil {
 		return true
 	}
 	index := *r.index - sentShift + shift
+
+	// The entries must follow the index directly. host.Promises has the index that Start returned for each command.
 	for i, entry := range r.entries {
 		if promise, isKnown := host.Promises[entry.Command()]; isKnown && promise.Index != index+1+i {
 			return false
 		}
 	}
+
 	// A vote request must carry the sender's last index.
 	return r.described.Type != "RequestVote" || slices.Contains(lastIndexes, index)
 }

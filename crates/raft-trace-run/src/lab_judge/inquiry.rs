@@ -1,9 +1,13 @@
-//! Joins a run's trace with its journal: which line is behind an event, and which message led to it.
+//! Queries for diagnosing a failed run: which line of the student's code caused an event, and which message led to it.
 //!
 //! A run of a student's solution leaves two records. The trace (`History`) is a list of events, each on one server, and
 //! of messages (`Flight`s). An event is identified by its position in that list, and a flight has the events in which
 //! it was `sent` and in which it `ended`. The journal lists every `Write` to a field of the solution, with its call
 //! stack. A write does not know its event, so the two are matched by server and virtual time.
+//!
+//! A `Step` is an event that the checker cites as evidence, such as a vote. A `Harm` is a failure that ended the run,
+//! such as a panic, and the *failing line* is the top of its call stack. A solution is written for one of two courses:
+//! MIT's 6.5840 or TinyKV.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -40,6 +44,7 @@ impl<'a> Inquiry<'a> {
         self.history.events()[event as usize].server
     }
 
+    /// The event's server as an index, which is how the journal identifies servers.
     pub(super) fn server(self, event: u32) -> usize {
         self.server_id(event).0.into()
     }
@@ -65,7 +70,7 @@ impl<'a> Inquiry<'a> {
             .clone()
     }
 
-    /// A server's last reported state. A step that ends in a panic reports none.
+    /// A server's last reported state. It lacks any changes that the server made just before a panic.
     pub(super) fn final_state(self, server: usize) -> Option<Server> {
         let end = self.history.state(self.history.events().len());
         end.servers().get(server).cloned()
@@ -120,14 +125,14 @@ impl<'a> Inquiry<'a> {
         self.run.journal.last(self.server(event), self.at_us(event), kind)
     }
 
-    /// The write behind the event's change to the log. If the server has truncated its log and appended to it in one
-    /// step, this is the truncation.
+    /// The write that caused the event's change to the log. If the server has truncated its log and appended to it at
+    /// the same instant, this is the first truncation.
     pub(super) fn log_write(self, event: u32) -> Option<&'a Write> {
         let writes = self.run.journal.before(self.server(event), self.at_us(event));
         let mut newest_first = writes.filter(|write| write.kind == Field::Log).peekable();
         let last = *newest_first.peek()?;
-        let same_step = newest_first.take_while(|write| write.us == last.us);
-        let first_truncation = same_step.filter(|write| write.removes_entries()).last();
+        let simultaneous = newest_first.take_while(|write| write.us == last.us);
+        let first_truncation = simultaneous.filter(|write| write.removes_entries()).last();
         first_truncation.or(Some(last))
     }
 
@@ -135,12 +140,23 @@ impl<'a> Inquiry<'a> {
     pub(super) fn requested_log_write(self, event: u32) -> Option<&'a Write> {
         let write = self.log_write(event)?;
         let request = self.last_request(event)?;
+
+        // A write that comes after the reply is no longer part of handling the request.
         let reply_kinds = [MessageKind::AppendEntriesReply, MessageKind::InstallSnapshotReply];
-        let was_answered = (request.ended..event)
-            .filter(|&earlier| self.server_id(earlier) == self.server_id(event) && self.at_us(earlier) < write.us)
-            .filter_map(|earlier| self.message_sent(earlier))
-            .any(|reply| reply_kinds.contains(&reply.message.kind));
-        (!was_answered && !self.takes_own_snapshot(event)).then_some(write)
+        for earlier in request.ended..event {
+            let precedes_write = self.server_id(earlier) == self.server_id(event) && self.at_us(earlier) < write.us;
+            if precedes_write
+                && let Some(sent) = self.message_sent(earlier)
+                && reply_kinds.contains(&sent.message.kind)
+            {
+                return None;
+            }
+        }
+
+        if self.takes_own_snapshot(event) {
+            return None;
+        }
+        Some(write)
     }
 
     /// The server's first and last events at this event's time. The journal cannot tell such events apart.
@@ -152,8 +168,8 @@ impl<'a> Inquiry<'a> {
         first..=simultaneous.next_back().unwrap_or(first)
     }
 
-    /// Whether the server takes a snapshot of its own at this event's time. If it also handles a request then, the
-    /// trace does not show which of the two has left the log as it is.
+    /// Whether the server's snapshot advances at this event's time, although no leader has sent it that snapshot. A
+    /// change to the log at that time may come from the compaction rather than from a request.
     pub(super) fn takes_own_snapshot(self, event: u32) -> bool {
         let (first, last) = self.simultaneous_events(event).into_inner();
         let snapshot = self.state_after(last).snapshot;
@@ -173,13 +189,15 @@ impl<'a> Inquiry<'a> {
 
     /// The last write to each field on which the failing line depends, newest first.
     pub(super) fn failing_line_inputs(self, harm: &Harm) -> Vec<&'a Write> {
-        let mut fields = BTreeSet::new();
-        let writes = self.run.journal.latest(harm.server);
-        // The writes come newest first, and `insert` is true only for the first write to each field.
-        let latest = writes.filter(|write| fields.insert(&write.field));
-        latest
-            .filter(|write| self.is_input_of_failing_line(harm, write))
-            .collect()
+        let mut seen_fields = BTreeSet::new();
+        let mut inputs = Vec::new();
+        for write in self.run.journal.latest(harm.server) {
+            let is_newest_for_field = seen_fields.insert(&write.field);
+            if is_newest_for_field && self.is_input_of_failing_line(harm, write) {
+                inputs.push(write);
+            }
+        }
+        inputs
     }
 
     // Messages.
@@ -207,7 +225,8 @@ impl<'a> Inquiry<'a> {
         (self.at_us(last.ended) == self.end_us).then_some(last)
     }
 
-    /// The last entries or snapshot that the server received. A delayed handler can act several events later.
+    /// The last AppendEntries or InstallSnapshot that the event's server has received up to the event. It can be
+    /// several events old, because a handler can be delayed.
     pub(super) fn last_request(self, event: u32) -> Option<&'a Flight> {
         let kinds = [MessageKind::AppendEntries, MessageKind::InstallSnapshot];
         let requests = self
@@ -240,7 +259,8 @@ impl<'a> Inquiry<'a> {
         })
     }
 
-    /// The term in which a TinyKV server has really cast a vote, if its reply names an earlier one.
+    /// The term in which a TinyKV server has really cast a vote, if its reply names an earlier one. For example, a
+    /// server that adopts term 5 from a request but puts its old term 4 in the reply only seems to vote in term 4.
     pub(super) fn true_term(self, vote: &Step) -> Option<u64> {
         if !self.run.is_tinykv {
             return None;
@@ -259,11 +279,8 @@ impl<'a> Inquiry<'a> {
 
     /// The message's fields under the solution's own names. Empty for a request of 6.5840.
     pub(super) fn message_fields(self, flight: &Flight) -> &'a [MessageField] {
-        let slot = self
-            .history
-            .messages()
-            .iter()
-            .position(|other| other.sent == flight.sent);
+        let mut flights = self.history.messages().iter();
+        let slot = flights.position(|other| other.sent == flight.sent);
         slot.map_or(&[], |slot| self.run.journal.message(slot))
     }
 
@@ -273,7 +290,7 @@ impl<'a> Inquiry<'a> {
         (!fields.is_empty()).then(|| fields.join(" "))
     }
 
-    /// Where a request was sent, or a reply was decided.
+    /// The code that sent a request or decided on a reply, with a caption for the report.
     pub(super) fn place_of_message(self, flight: &Flight) -> Place {
         let sender = flight.message.from.map_or("?", |id| self.history.name(id));
         let kind = flight.message.kind;

@@ -3,6 +3,9 @@
 //! At the end of a run, the Go program that runs a student's solution lists the goroutines that have waited for a long
 //! time. A wait for a lock links to the wait of the lock's holder. Following those links gives a chain, whose last
 //! goroutine holds up all the others.
+//!
+//! For example, a goroutine sends on `applyCh` while it holds the Raft's mutex. The service that should receive from
+//! that channel is busy calling `Snapshot`, which needs the mutex. The chain is `Snapshot`, followed by the sender.
 
 use std::cmp::Reverse;
 use std::iter::successors;
@@ -21,7 +24,7 @@ const API: [&str; 5] = ["Make", "Start", "GetState", "Snapshot", "CondInstallSna
 /// can be harmless leftovers.
 const HANDLERS_MIN: usize = 10;
 
-/// Mirrors `Wait` in `lab/sim/waits.go`.
+/// A goroutine that is blocked, or that holds a lock for which another one waits. Mirrors `Wait` in `lab/sim/waits.go`.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(crate) struct Wait {
@@ -39,6 +42,7 @@ pub(crate) struct Wait {
     pub(crate) is_self: bool,
 }
 
+/// What a goroutine is blocked on.
 #[derive(Clone, Copy, Default, PartialEq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Activity {
@@ -46,10 +50,14 @@ pub(crate) enum Activity {
     Send,
     Receive,
     Select,
+    /// A `sync.Cond`.
     Condition,
+    /// A `sync.WaitGroup`.
     Group,
     Sleep,
+    /// The reply to an RPC.
     Call,
+    /// The goroutine has returned without releasing its lock.
     #[default]
     Ended,
 }
@@ -57,6 +65,7 @@ pub(crate) enum Activity {
 pub(crate) struct Deadlock<'a> {
     /// Each goroutine waits for a lock that the next one holds. There is at least one.
     chain: Vec<&'a Wait>,
+    /// The long waits on all servers.
     all: &'a [Wait],
 }
 
@@ -84,7 +93,7 @@ impl<'a> Deadlock<'a> {
         self.chain[0].server
     }
 
-    /// `None` if no lock is involved.
+    /// Who holds the last lock in the chain. `None` if no lock is involved.
     pub(crate) fn hold(&self) -> Option<Hold<'a>> {
         let holder = self.last();
         // Where a lock was taken is recorded with the goroutine that waits for it, normally the second to last.
@@ -99,27 +108,27 @@ impl<'a> Deadlock<'a> {
         })
     }
 
+    /// The code to show in the report: where the chain's last goroutine is blocked.
     pub(crate) fn place(&self) -> Place {
         Place::new(texts::endless_wait(), self.last().stack())
     }
 
-    /// The chain, as newline-terminated lines.
+    /// Describes the chain with one newline-terminated line for each goroutine, and lists what else is blocked.
     pub(crate) fn describe(&self, outline: &Outline) -> String {
-        let first = self.chain[0];
-        let last = self.last();
         let mut lines = Vec::new();
-        let mut subject = match first.name.as_str() {
+
+        // Each goroutine after the first is introduced as the holder of the lock that the previous one waits for.
+        let mut subject = match self.chain[0].name.as_str() {
             "" => texts::a_goroutine().to_owned(),
             function => plain(function) + texts::parentheses(),
         };
         for wait in &self.chain {
             lines.push(texts::step(&subject, wait.activity(outline)));
-            let locked_at = outline.describe(&wait.locked_at);
-            subject = match wait.holder.as_ref().map(|holder| holder.name.as_str()) {
-                None | Some("") => texts::taken_by_goroutine(&locked_at),
-                Some(function) => texts::taken_by_function(&locked_at, plain(function)),
-            };
+            subject = wait.describe_holder(outline);
         }
+
+        // If the last goroutine waits for a lock too, the chain is a cycle: that lock's holder is already listed.
+        let last = self.last();
         if last.what == Activity::Lock {
             let locked_at = outline.describe(&last.locked_at);
             lines.push(if last.is_self {
@@ -155,7 +164,8 @@ impl<'a> Deadlock<'a> {
     }
 }
 
-/// Finds where the goroutine that ran `stack` has been waiting since. The place is empty if it is not waiting.
+/// Finds where the goroutine that once ran `stack` is now waiting. It is taken to be the server's first `idle`
+/// goroutine that has a function in common with `stack`. The place is empty if there is none.
 pub(crate) fn idle_place(idle: &[Wait], server: usize, stack: &[String], outline: &Outline) -> Place {
     let mut stacks = idle.iter().filter(|wait| wait.server == server).map(Wait::stack);
     let found = stacks.find(|waiting| outline.share_function(waiting, stack));
@@ -167,14 +177,21 @@ impl Wait {
         self.at.as_deref().unwrap_or_default()
     }
 
-    /// How well a chain that starts here explains a deadlock. A wait for a lock is best, especially in the service's
-    /// call to `Snapshot`, because a send on applyCh waits for the service.
+    /// How well a chain that starts here explains a deadlock. Higher is better, and the criteria are compared in order.
+    /// `Snapshot` is preferred because it can be the reason why the lock's holder is stuck, as in the module's example.
     fn priority(&self) -> impl Ord + use<> {
-        (
-            self.what == Activity::Lock,
-            self.name.ends_with("Snapshot"),
-            self.is_self,
-        )
+        let waits_for_lock = self.what == Activity::Lock;
+        let is_snapshot_call = self.name.ends_with("Snapshot");
+        (waits_for_lock, is_snapshot_call, self.is_self)
+    }
+
+    /// Says who took the lock that this goroutine waits for, and where.
+    fn describe_holder(&self, outline: &Outline) -> String {
+        let locked_at = outline.describe(&self.locked_at);
+        match self.holder.as_ref().map(|holder| holder.name.as_str()) {
+            None | Some("") => texts::taken_by_goroutine(&locked_at),
+            Some(function) => texts::taken_by_function(&locked_at, plain(function)),
+        }
     }
 
     fn activity(&self, outline: &Outline) -> String {

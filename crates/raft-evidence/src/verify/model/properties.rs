@@ -1,5 +1,11 @@
-//! The properties that must hold in every state (figure 3), and examples that some state must show, so that the bound
-//! is not too narrow.
+//! The properties that the model checker, `stateright`, evaluates in each state of the cluster.
+//!
+//! - `ALWAYS` lists the safety properties, which must hold in every state. Section numbers refer to the Raft paper.
+//! - `SOMETIMES` lists situations that at least one state must show. A run explores only what its `Bound` allows, such
+//!   as two timeouts and one crash. Under a bound so tight that nothing happens, safety would hold trivially.
+//!
+//! Facts about the past come from two places. `state.history` covers the path to this state, such as its leaders and
+//! committed entries. `cluster.seen` has flags for what has happened anywhere in the search.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -11,8 +17,8 @@ use crate::verify::bound::{Bound, LeaderRequest};
 use crate::verify::server::SharedServer;
 use crate::verify::state::ClusterState;
 
-/// The properties that have been discovered so far. The checker evaluates them in every state and stores the last
-/// discovery, which is expensive, so only the first one is reported to it.
+/// For each check, whether a state has been found that violates it (`always`) or shows it (`sometimes`). `stateright`
+/// stores every such discovery that it is told about, which is expensive, so it is told only about the first.
 #[derive(Debug, Default)]
 pub(super) struct Discoveries {
     always: [AtomicBool; ALWAYS.len()],
@@ -68,7 +74,7 @@ const ALWAYS: [Check; 7] = [
     },
 ];
 
-/// Examples that a run must see.
+/// The situations that a run must reach, if its bound allows them.
 const SOMETIMES: [Check; 16] = [
     Check {
         name: "a server leads",
@@ -124,10 +130,7 @@ const SOMETIMES: [Check; 16] = [
     Check {
         name: "a membership change is completed",
         applies: changes_members,
-        holds: |_, state| {
-            let mut committed = state.history.committed.iter();
-            committed.any(|known| configuration_in(&known.entry).is_some_and(|members| !members.is_joint()))
-        },
+        holds: membership_change_completed,
     },
     Check {
         name: "a snapshot changes a server's members",
@@ -240,10 +243,13 @@ fn election_safety(_: &ClusterModel, state: &ClusterState) -> bool {
 /// "If two logs contain an entry with the same index and term, then the logs are identical in all entries up through
 /// the given index" (§5.3).
 fn log_matching(_: &ClusterModel, state: &ClusterState) -> bool {
-    let logs = || state.servers.iter().map(|server| server.node.log());
-    logs()
-        .enumerate()
-        .all(|(position, log)| logs().skip(position + 1).all(|other| logs_match(log, other)))
+    for (position, server) in state.servers.iter().enumerate() {
+        let mut others = state.servers.iter().skip(position + 1);
+        if !others.all(|other| logs_match(server.node.log(), other.node.log())) {
+            return false;
+        }
+    }
+    true
 }
 
 fn logs_match(one: &Log<u64>, other: &Log<u64>) -> bool {
@@ -260,9 +266,9 @@ fn leader_completeness(_: &ClusterModel, state: &ClusterState) -> bool {
     let nodes = state.servers.iter().map(|server| &server.node);
     for leader in nodes.filter(|node| node.leader_state().is_some()) {
         let log = leader.log();
-        for (index, known) in (1..).map(Index).zip(&state.history.committed) {
-            let has_entry = index <= log.base().index || log.term_at(index) == Some(known.entry.term);
-            if known.in_term < leader.current_term() && !has_entry {
+        for (index, commit) in (1..).map(Index).zip(&state.history.committed) {
+            let has_entry = index <= log.base().index || log.term_at(index) == Some(commit.entry.term);
+            if commit.in_term < leader.current_term() && !has_entry {
                 return false;
             }
         }
@@ -285,11 +291,12 @@ fn members_match_log(cluster: &ClusterModel, state: &ClusterState) -> bool {
         .all(|server| snapshot_has_committed_members(server, &cluster.bound, state) && uses_latest_members(server))
 }
 
-/// A snapshot names the committed configuration at its index (§7). Only a new server's empty snapshot names nobody.
+/// A snapshot must hold the last configuration that was committed up to its index, or else the initial one (§7). An
+/// empty snapshot is exempt, because a new server does not know the members yet.
 fn snapshot_has_committed_members(server: &SharedServer, bound: &Bound, state: &ClusterState) -> bool {
     let snapshot = server.node.snapshot();
     let covered = (1..=snapshot.last.index.0).zip(&state.history.committed);
-    match covered.filter_map(|(_, known)| configuration_in(&known.entry)).last() {
+    match covered.filter_map(|(_, commit)| configuration_in(&commit.entry)).last() {
         Some(committed) => snapshot.configuration == *committed,
         None => snapshot.last.index == Index(0) || snapshot.configuration == bound.initial_members(),
     }
@@ -310,6 +317,14 @@ fn configuration_in(entry: &Entry<u64>) -> Option<&Configuration> {
     }
 }
 
+/// A change is complete when its final configuration, which is not joint, is committed.
+fn membership_change_completed(_: &ClusterModel, state: &ClusterState) -> bool {
+    let committed = state.history.committed.iter();
+    let mut configurations = committed.filter_map(|commit| configuration_in(&commit.entry));
+    configurations.any(|configuration| !configuration.is_joint())
+}
+
+/// Whether the first candidate has a rival in the same term.
 fn two_candidates_at_once(_: &ClusterModel, state: &ClusterState) -> bool {
     let is_candidate = |server: &&SharedServer| matches!(server.node.role(), Role::Candidate(_));
     let mut terms = state
