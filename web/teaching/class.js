@@ -10,12 +10,18 @@ import { wordsOf } from "../element/words.js";
 import { html } from "../experiments/dom.js";
 import css from "./class.css";
 import { proposedColumns } from "./class/columns.js";
-import { encodingMenu, homeworkMenu, identifyingBoxes, separatorMenu } from "./class/fields.js";
 import { linksIn } from "./class/links.js";
 import { readList } from "./class/list.js";
 import { buildReport, summarize } from "./class/report.js";
-import { createExportBar, createTable } from "./class/results-view.js";
 import { resultsOf } from "./class/results.js";
+import {
+  createExportBar,
+  createTable,
+  encodingMenu,
+  homeworkMenu,
+  identifyingBoxes,
+  separatorMenu,
+} from "./class/view.js";
 import { adoptSheet } from "./sheet.js";
 
 /** @typedef {import("../element/web.js").Grader} Grader */

@@ -154,6 +154,23 @@ export const IDENTITIES = {
     lines: ["2026-12-24 20:15:03 小王(10001)", "{link}", "", "2026-12-24 20:16:03 王伟(10001)", "{link}"],
     rowsPerStudent: [2],
   },
+  "only an ID in a sign-up chain": {
+    lines: ["#接龙", "1. 王伟 2023001 {link}", "2. 王伟 2023002 {link}", "3. 2023001 {link}"],
+    rowsPerStudent: [2, 1],
+  },
+  "IDs on their own lines in a sign-up chain": {
+    lines: ["#接龙", "1. 王伟", "2023001", "{link}", "2. 2023002", "3. 王伟", "2023003", "{link}"],
+    rowsPerStudent: [1, 1, 1],
+  },
+  "a class’s number beside names": {
+    lines: [
+      "2023211班 王伟 {link}",
+      "2023211班 李芳 {link}",
+      "2023211 张娜 2023003 {link}",
+      "2023211 刘敏 2023004 {link}",
+    ],
+    rowsPerStudent: [1, 1, 1, 1],
+  },
   "damaged names": {
     lines: ["李芳 {link}", "李芳 {link}", "李? {link}", "李? {link}", "李\ufffd {link}", "李\ufffd {link}"],
     rowsPerStudent: [2, 1, 1, 1, 1],

@@ -1,17 +1,12 @@
-// Reads a list that is not a table, such as a chat log or a series of emails.
-//
-// The lines are first split into messages, and each link belongs to its message's sender. The lines above the first
-// message have no sender, and are read as a plain list of names and links. Every row has two cells: a name and a URL.
-// An `address` in this file is a URL, not an email address.
+// Decides whose each link is in a list that is not a table. In a chat log or a series of emails, a link belongs to its
+// message's sender. In a plain list, which has no senders, it belongs to the name beside or above it.
 
 import { EMAIL, kindOfHeading } from "./columns.js";
-import { hasMoves } from "./links.js";
-import { SIGN_UP_CHAIN, readPlainList, rowOf } from "./plain-list.js";
-import { splitMessages } from "./senders.js";
+import { LINK_MARK, hasMoves, linksIn } from "./links.js";
+import { isTitle, mayBeName, trimSeparators } from "./names.js";
 
-/** @typedef {import("./list.js").Row} Row */
-/** @typedef {import("./senders.js").Message} Message */
-/** @typedef {import("./lines.js").Line} Line */
+/** @import { Line, Message } from "./messages.js" */
+/** @typedef {{ name: string, url?: string, isQuoted?: boolean, isGuess?: boolean, isRemark?: boolean }} Entry */
 
 /** What WhatsApp and QQ write as if it were somebody's message. */
 const SYSTEM_NOTICE = /end-to-end encrypted|^系统消息/;
@@ -19,88 +14,121 @@ const SYSTEM_NOTICE = /end-to-end encrypted|^系统消息/;
 const FIELD = /([\p{L} -]{2,20})[:：] ?([\w.@+-]*\w)/gu;
 /** A student number at the start of a line, or after "I am" in Chinese. */
 const LEADING_ID = /(?<=^|我是)[a-z]{0,3}\d{7,}\b/i;
+/** A number that does not begin a date or a time. */
+const BARE_ID = /\b\d{3,}\b(?![:/.-]\d)/g;
+/** In WeChat's sign-up chain, one message has instructions, and then a numbered line for each student. */
+const SIGN_UP_CHAIN = /^#(接龙|Group Note)/;
+const LIST_NUMBER = /^(?:\d{1,3}[.、)）]|[-*•] )\s*/;
+const ENDS_IN_SMALL_NUMBER = / \d\d?$/;
+const COLON_OUTSIDE_TIME = /[:：](?!\d\d)/;
 
 /**
- * @param {Line[]} lines
- * @returns {Row[]} Rows whose two cells are a name and a link.
+ * @param {Message[]} messages
+ * @returns {import("./list.js").Row[]} Rows whose two cells are a name and a URL.
  */
-export function readChat(lines) {
-  const [preamble, ...messages] = splitMessages(lines);
+export function readChat([preamble, ...messages]) {
   // Above a chat, a line without a link is a date or the group's name.
-  const isChat = messages.some(({ sender }) => sender);
-  const rows = readPlainList(preamble.lines).filter((row) => !isChat || hasLink(row));
-  return dropRepeats([...rows, ...markTeacher(messages.flatMap(rowsOfMessage))]);
-}
+  const hasSenders = messages.some(({ sender }) => sender);
+  const listed = readPlainList(preamble.lines).filter(({ url }) => url || !hasSenders);
+  const sent = messages.flatMap(readMessage);
 
-/**
- * Marks the teacher's rows as remarks. The teacher is whoever posts the first link, and never a solution.
- * @param {Row[]} sent
- */
-function markTeacher(sent) {
-  const firstSender = sent.filter(hasLink).map(nameIn)[0] ?? "";
-  const solvers = sent.filter((row) => hasMoves(addressIn(row))).map(nameIn);
+  // The teacher is whoever posts the first link, and never a solution.
+  const firstSender = sent.find(({ url }) => url)?.name ?? "";
+  const solvers = sent.filter(({ url }) => url && hasMoves(url)).map(({ name }) => name);
   const teacher = solvers.length > 0 && !solvers.includes(firstSender) ? firstSender : undefined;
-  return sent.map((row) => ({ ...row, isRemark: row.isRemark || nameIn(row) === teacher }));
+  for (const entry of sent) entry.isRemark ||= entry.name === teacher;
+
+  const entries = dropRepeats([...listed, ...sent]);
+  return entries.map(({ name, url = "", ...flags }) => ({ cells: [name, url], links: linksIn(url), ...flags }));
 }
 
 /**
- * Drops the rows that add nothing: a message without a link whose sender already has a row, and a quotation whose
- * author and link are both listed already.
- * @param {Row[]} rows
+ * Drops each quotation or message without a link, unless it adds a name or a link.
+ * @param {Entry[]} entries
  */
-function dropRepeats(rows) {
-  const isSubmission = (/** @type {Row} */ row) => hasLink(row) && !row.isQuoted;
-  // Holds both names and URLs.
-  const listed = new Set(rows.filter(isSubmission).flatMap(({ cells }) => cells));
-
-  const kept = [];
-  for (const row of rows) {
-    const [name, address] = row.cells;
-    const isNewSender = !listed.has(name || address);
-    const quotesNewLink = row.isQuoted && !listed.has(address);
-    if (isSubmission(row) || isNewSender || quotesNewLink) kept.push(row);
-    listed.add(name).add(address);
-  }
-  return kept;
+function dropRepeats(entries) {
+  const submissions = new Set(entries.filter(({ url, isQuoted }) => url && !isQuoted));
+  const seen = new Set([...submissions].flatMap(({ name, url }) => [name, url]));
+  return entries.filter((entry) => {
+    const isNew = [entry.name, entry.url].some((text) => text && !seen.has(text));
+    seen.add(entry.name).add(entry.url);
+    return isNew || submissions.has(entry);
+  });
 }
 
-/** @param {Message} message */
-function rowsOfMessage({ sender, lines, isQuoted }) {
+/** @type {(message: Message) => Entry[]} */
+function readMessage({ sender, lines, isQuoted }) {
   if (lines.some(({ text }) => SIGN_UP_CHAIN.test(text))) return readPlainList(lines);
 
-  const addresses = [...new Set(lines.flatMap((line) => line.addresses))];
-  if (isQuoted) return addresses.filter(hasMoves).map((address) => ({ ...rowOf(sender, address), isQuoted }));
-  if (addresses.length === 0) return SYSTEM_NOTICE.test(`${sender} ${lines[0]?.text}`) ? [] : [rowOf(sender, "")];
+  const urls = [...new Set(lines.flatMap((line) => line.urls))];
+  if (isQuoted) return urls.filter(hasMoves).map((url) => ({ name: sender, url, isQuoted }));
+  if (urls.length === 0) return SYSTEM_NOTICE.test(`${sender} ${lines[0]?.text}`) ? [] : [{ name: sender }];
 
-  const name = nameWithIds(sender, lines);
-  return addresses.map((address) => rowOf(name, address));
+  // The IDs and email addresses in a message tell namesakes apart, as in "Ann (2023001) <ann@example.org>".
+  const ids = new Set(lines.flatMap(({ text }) => idsIn(text.replace(sender, "").trim())));
+  const suffixes = [...ids].filter((id) => !sender.includes(id)).map((id) => (EMAIL.test(id) ? `<${id}>` : `(${id})`));
+  return urls.map((url) => ({ name: [sender, ...suffixes].join(" "), url }));
 }
 
-/**
- * Adds the IDs and email addresses in a message to its sender's name, as in "Ann (2023001) <ann@example.org>".
- * @type {(sender: string, lines: Line[]) => string}
- */
-function nameWithIds(sender, lines) {
-  const given = lines.flatMap(({ text }) => idsIn(text.replace(sender, "").trim()));
-  const ids = new Set(given.filter((id) => !sender.includes(id)));
-  const bracketed = [...ids].map((id) => (EMAIL.test(id) ? `<${id}>` : `(${id})`));
-  return [sender, ...bracketed].join(" ");
-}
-
-/**
- * The IDs and email addresses that senders give for themselves, which tell namesakes apart.
- * @param {string} text
- */
+/** @param {string} text */
 function idsIn(text) {
   const fields = [...text.matchAll(FIELD)].filter(([, label]) => ["id", "email"].includes(kindOfHeading(label) ?? ""));
   return [...fields.map(([, , value]) => value), ...(text.match(LEADING_ID) ?? [])];
 }
 
-/** @param {Row} row */
-const hasLink = (row) => row.links.length > 0;
+/**
+ * Returns an entry for each link, and for each name without a link.
+ * @type {(allLines: Line[]) => Entry[]}
+ */
+function readPlainList(allLines) {
+  const isChain = allLines.some(({ text }) => SIGN_UP_CHAIN.test(text));
+  const lines = allLines.filter(({ text, urls }) => (isChain ? LIST_NUMBER.test(text) || urls.some(hasMoves) : text));
+  // If bare links and names alternate, with a link first and a name last, each name is below its link.
+  const alternates = lines.every(({ text, urls }, nth) => (nth % 2 === 0 ? text === LINK_MARK : urls.length === 0));
+  if (alternates && lines.at(-1)?.urls.length === 0) return readPlainList(lines.toReversed()).toReversed();
 
-/** @param {Row} row */
-const nameIn = (row) => row.cells[0];
+  /** @type {Entry[]} */
+  const entries = [];
+  /** @type {Entry[]} The names since the last link. */
+  let above = [];
+  // After "Ann: …", the lines that name nobody are Ann's too.
+  let speaker = "";
+  for (const { text, urls } of lines) {
+    const label = labelOf(text);
+    if (urls.length === 0) {
+      // In a chain, this line is the next student's, so the one above has handed in nothing.
+      if (isChain) entries.push(...above.splice(0));
+      if (mayBeName(label) && !isTitle(label)) above.push({ name: label });
+      continue;
+    }
 
-/** @param {Row} row */
-const addressIn = (row) => row.cells[1];
+    // The first line can also announce the assignment as "Dr. Wu: Here is the homework: …" or "Übung 3: …".
+    const isOpening = entries.length === 0 && (isTitle(text) || ENDS_IN_SMALL_NUMBER.test(label));
+    const isRemark = !urls.some(hasMoves) && (isTitle(label) || isOpening);
+
+    // Below several names, a link could be anybody's.
+    let name = above.length > 1 ? "" : (above[0]?.name ?? speaker);
+    if (isRemark || (mayBeName(label) && kindOfHeading(label) !== "link")) {
+      // This line has its own name, so the students above it have handed in nothing.
+      entries.push(...above);
+      const ids = (text.match(BARE_ID) ?? []).filter((id) => !label.includes(id));
+      name = [label, ...ids].join(" ");
+    }
+    for (const url of new Set(urls)) entries.push({ name, url, isGuess: true, isRemark });
+
+    const isSpeaking = !isRemark && text.replace("：", ":").startsWith(`${name}:`);
+    if (name !== speaker) speaker = isSpeaking ? name : "";
+    above = [];
+  }
+  return [...entries, ...above];
+}
+
+/**
+ * The first words before, between or after a line's links, up to a colon and without a list number.
+ * @param {string} text
+ */
+function labelOf(text) {
+  const parts = text.replace(LIST_NUMBER, "").replace(/ +/g, " ").split(LINK_MARK);
+  const labels = parts.map((part) => trimSeparators(part.split(COLON_OUTSIDE_TIME)[0]));
+  return labels.find((label) => /[\p{L}\d]/u.test(label)) ?? "";
+}

@@ -1,7 +1,7 @@
 // Tells what a table's columns hold, and proposes which of them identify a student. The teacher sees the proposal and
 // can change it.
 
-import { linksIn } from "./links.js";
+import { ADDRESS, hasLink } from "./links.js";
 import { mayBeName } from "./names.js";
 
 /**
@@ -26,17 +26,11 @@ const HEADINGS = [
   ["name", /(submitted|handed in) by|submitter|(your|full) name|姓名|提交[者人]|填写[者人]/],
   ["group", /\b(class|section|group|team|school|cohort|slot|birth)|班|小组|组[名号别]|学校|学院|院系|专业|上课|出生/],
   ["time", /\b(time|timestamp|date|datum|duration)\b|时间|時間|日期|时长/],
-  [
-    "other",
-    /assignment|homework|exercise|task|course|module|\blab\b|quiz|project|puzzle|file|作业|课程|任务|题目|文件/,
-  ],
-  ["other", /submission|respon[sd]|attempt|question|序号|编号/],
+  ["other", /assignment|homework|exercise|task|course|module|\blab\b|quiz|project|puzzle|file/],
+  ["other", /submission|respon[sd]|attempt|question|作业|课程|任务|题目|文件|序号|编号/],
   ["id", /^id( number)?$|\b(your|andrew) id\b|sis ?(id|no|nr|number)\b|student ?#|^identifier$/],
   ["id", /\b([su]id|roll)\b|user ?name|login|matri[ck]|工号|考号|账号/],
-  [
-    "name",
-    /\b((first|last|full|nick|student)?name|surname|vorname|nachname)\d?\b|名字|昵称|用户名|氏名|^(学生|姓|名)$/,
-  ],
+  ["name", /\b((first|last|full|nick|student|sur|vor|nach)?name)\d?\b|名字|昵称|用户名|氏名|^(学生|姓|名)$/],
   ["name", /^(student|learner|participant|author|who|nom|prénom|nombre|apellidos?|nome|naam|namn|navn)$/],
   ["link", /\b(link|url)\b|链接/],
 ];
@@ -58,10 +52,19 @@ export function classifyColumns(rows, headings) {
     rows.map((cells) => cells[column].trim()).filter((text) => !isBlank(text)),
   );
   const kinds = columns.map((texts, column) => classifyColumn(texts, headings?.[column] ?? ""));
-  if (startsWithCounter(headings, kinds, columns[0], rows.length)) kinds[0] = "other";
+  // Microsoft Forms numbers its rows under the heading "ID", and puts their start times in the next column.
+  const isCounter = new Set(columns[0]).size === rows.length && !columns[0].some((text) => ID.test(text));
+  if (isCounter && /^id$/i.test(headings?.[0].trim() ?? "") && kinds[1] === "time") kinds[0] = "other";
 
-  const table = { knownKinds: kinds, hasHeadings: Boolean(headings), rowCount: rows.length };
-  return columns.map((texts, column) => kinds[column] ?? guessKindFromValues(texts, table));
+  return columns.map((texts, column) => {
+    if (kinds[column]) return kinds[column];
+    // Email addresses and IDs are guessed only if no heading announces them.
+    if (!kinds.includes("email") && texts.every((text) => EMAIL.exec(text)?.[0] === text)) return "email";
+    const isVaried = new Set(texts).size > texts.length / 2;
+    if (!kinds.includes("id") && isVaried && texts.every((text) => ID.test(text))) return "id";
+    const names = texts.filter((text) => mayBeName(text) && /^\p{L}/u.test(text));
+    return !headings && names.length > rows.length / 2 ? "name" : "other";
+  });
 }
 
 /**
@@ -76,7 +79,7 @@ function classifyColumn(texts, heading) {
 
   // One student may have pasted a link in place of a name or an ID.
   const strayLinksMax = kind && ["id", "email", "name", "group"].includes(kind) ? texts.length / 2 : 0;
-  if (texts.filter((text) => linksIn(text).length > 0).length > strayLinksMax) return "link";
+  if (texts.filter(hasLink).length > strayLinksMax) return "link";
   if (texts.every(isTimestamp)) return "time";
   if (kind === "link" || (kind === "email" && !texts.some((text) => EMAIL.test(text)))) return "other";
 
@@ -84,38 +87,6 @@ function classifyColumn(texts, heading) {
   const fullNames = texts.filter((text) => /\p{L} \p{L}/u.test(text));
   if (kind === "id" && /name/i.test(heading) && fullNames.length > texts.length / 2) return "name";
   return kind;
-}
-
-/**
- * Whether the first column only numbers the rows. Microsoft Forms does that under the heading "ID", and puts the
- * responses' start times in the next column.
- * @param {string[] | undefined} headings
- * @param {(Kind | undefined)[]} kinds
- * @param {string[]} firstColumn
- * @param {number} rowCount
- */
-function startsWithCounter(headings, kinds, firstColumn, rowCount) {
-  if (!/^id$/i.test(headings?.[0].trim() ?? "") || kinds[1] !== "time") return false;
-  return !firstColumn.some((text) => ID.test(text)) && new Set(firstColumn).size === rowCount;
-}
-
-/**
- * Guesses the kind of a column with an unknown heading. It is not taken for email addresses or IDs if another column
- * is already known to hold them.
- * @param {string[]} texts
- * @param {{ knownKinds: (Kind | undefined)[], hasHeadings: boolean, rowCount: number }} table
- * @returns {Kind}
- */
-function guessKindFromValues(texts, { knownKinds, hasHeadings, rowCount }) {
-  const areEmails = texts.every((text) => EMAIL.exec(text)?.[0] === text);
-  if (areEmails && !knownKinds.includes("email")) return "email";
-
-  const isVaried = new Set(texts).size > texts.length / 2;
-  const areIds = isVaried && texts.every((text) => ID.test(text));
-  if (areIds && !knownKinds.includes("id")) return "id";
-
-  const names = texts.filter((text) => mayBeName(text) && /^\p{L}/u.test(text));
-  return !hasHeadings && names.length > rowCount / 2 ? "name" : "other";
 }
 
 /**
@@ -142,7 +113,8 @@ export function kindOfHeading(heading) {
 }
 
 /** @param {string} text */
-export const isKnownHeading = (text) => ["id", "email", "name", "link"].includes(kindOfHeading(text) ?? "");
+export const isHeading = (text) =>
+  !text.includes("@") && ["id", "email", "name", "link"].includes(kindOfHeading(text.replace(ADDRESS, "")) ?? "");
 
 /** @param {string} text */
 export const isBlank = (text) => BLANK.test(text.trim());

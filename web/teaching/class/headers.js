@@ -53,6 +53,8 @@ const ZOOM = [
 
 /** Lines that only a program writes. */
 export const HEADERS = [MAIL, GMAIL, ...ZOOM, MOODLE, IRC, WHATSAPP, TELEGRAM, DISCORD, SLACK, WECHAT, QQ];
+/** Headers that can have a comma or a tab, which makes a chat look like a table. */
+export const HEADERS_WITH_SEPARATORS = [WHATSAPP, TELEGRAM, IRC, ...ZOOM];
 /** Lines that a student could also have typed, such as "done 7:30". */
 export const LOOSE_HEADERS = [
   wholeLine(raw`${NAME}[ ,:：(-]+${TIME}\)? *(?:${MESSAGE})?`),
@@ -73,12 +75,6 @@ export const ATTRIBUTIONS = [
   raw`On .*\d, (?<name>.+?) wrote:`,
   raw`(?<name>.+?) ?于 ?\d{4}.*写道[:：]`,
 ].map(wholeLine);
-
-/**
- * Whether a line is a header that can have a comma or a tab, which makes a chat look like a table.
- * @param {{ text: string }} line
- */
-export const isHeaderWithSeparator = ({ text }) => Boolean(parseHeader(text, [WHATSAPP, TELEGRAM, IRC, ...ZOOM]));
 
 /**
  * Parses a line with the first pattern that finds a name in it.

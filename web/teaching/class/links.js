@@ -30,6 +30,9 @@ export function linksIn(text) {
   });
 }
 
+/** @param {string} text */
+export const hasLink = (text) => linksIn(text).length > 0;
+
 /**
  * Whether a text has a link with a student's moves, which are encoded as a recording (`v1.…`). A puzzle's link without
  * moves is just the assignment.
@@ -45,46 +48,35 @@ export const hasMoves = (text) => linksIn(text).some((link) => /(^|&)v\d+\./.tes
  * @param {() => Promise<void>} checkpoint Yields so that the page stays responsive.
  */
 export async function joinBrokenLinks(text, isWhole, checkpoint) {
-  let joined = "";
-  let copiedUpTo = 0;
-  for (const { 0: address, index } of text.matchAll(ADDRESS)) {
-    if (index < copiedUpTo) continue;
-    await checkpoint();
-    const { whole, end } = joinPieces(text, address, index + address.length, isWhole);
-    joined += text.slice(copiedUpTo, index) + whole;
-    copiedUpTo = end;
-  }
-  return joined + text.slice(copiedUpTo);
-}
-
-/**
- * Returns a URL joined with its continuation pieces, and the position where the last piece ends.
- * @param {string} text
- * @param {string} address
- * @param {number} end
- * @param {IsWhole} isWhole
- */
-function joinPieces(text, address, end, isWhole) {
-  const countDecodedFields = (/** @type {string} */ candidate) => {
-    const [link] = linksIn(candidate);
+  const countDecodedFields = (/** @type {string} */ url) => {
+    const [link] = linksIn(url);
     return link && isWhole(link) ? link.split("&").length : 0;
   };
 
-  // Append one piece after another, and remember the candidate that decodes to the most fields.
-  let best = { whole: address, end, fields: countDecodedFields(address) };
-  let candidate = address;
-  PIECE.lastIndex = end;
-  for (let count = 0; count < PIECES_MAX; count++) {
-    const piece = PIECE.exec(text)?.[1];
-    if (!piece || NEW_URL.test(piece)) break;
-    // A link that is already complete can only be continued by another field.
-    const isComplete = best.fields > 0 && candidate === best.whole;
-    const beginsField = ENDS_IN_FIELD_NAME.test(candidate) || piece.startsWith("&");
-    if (isComplete && !beginsField) break;
+  let joined = "";
+  let copiedUpTo = 0;
+  for (const { 0: url, index } of text.matchAll(ADDRESS)) {
+    if (index < copiedUpTo) continue;
+    await checkpoint();
 
-    candidate += piece;
-    const fields = countDecodedFields(candidate);
-    if (fields > best.fields) best = { whole: candidate, end: PIECE.lastIndex, fields };
+    // Append one piece after another, and remember the candidate that decodes to the most fields.
+    let best = { url, end: index + url.length, fields: countDecodedFields(url) };
+    let candidate = url;
+    PIECE.lastIndex = best.end;
+    for (let count = 0; count < PIECES_MAX; count++) {
+      const piece = PIECE.exec(text)?.[1];
+      if (!piece || NEW_URL.test(piece)) break;
+      // A link that is already complete can only be continued by another field.
+      const isComplete = best.fields > 0 && candidate === best.url;
+      const beginsField = ENDS_IN_FIELD_NAME.test(candidate) || piece.startsWith("&");
+      if (isComplete && !beginsField) break;
+
+      candidate += piece;
+      const fields = countDecodedFields(candidate);
+      if (fields > best.fields) best = { url: candidate, end: PIECE.lastIndex, fields };
+    }
+    joined += text.slice(copiedUpTo, index) + best.url;
+    copiedUpTo = best.end;
   }
-  return best;
+  return joined + text.slice(copiedUpTo);
 }

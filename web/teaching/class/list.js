@@ -1,18 +1,16 @@
 // Parses the text that a teacher pastes into rows, one for each student or link.
 
 import { readChat } from "./chat.js";
-import { isKnownHeading } from "./columns.js";
-import { isHeaderWithSeparator } from "./headers.js";
-import { parseLines } from "./lines.js";
+import { isHeading } from "./columns.js";
+import { HEADERS_WITH_SEPARATORS, parseHeader } from "./headers.js";
 import { joinBrokenLinks } from "./links.js";
-import { splitMessages } from "./senders.js";
+import { parseLines, splitMessages } from "./messages.js";
 import { readTable } from "./table.js";
 
 /**
  * @typedef {object} Row
  * @property {string[]} cells The cells as they were pasted.
  * @property {string[]} links The fragment of each link.
- * @property {boolean} [isQuoted] Whether the link comes from a message that somebody else has quoted.
  * @property {boolean} [isGuess] Whether the student's name was only guessed from the text next to the link.
  * @property {boolean} [isRemark] Whether the row belongs to no student, like a grade book's row of points.
  *
@@ -38,15 +36,14 @@ export async function readList(pasted, isWhole, checkpoint = async () => {}) {
   await checkpoint();
 
   const lines = parseLines(text.trim());
-  const table = lines.some(isHeaderWithSeparator) ? undefined : readTable(text);
-  if (table?.headings?.some(isKnownHeading)) return table;
+  const table = lines.some((line) => parseHeader(line.text, HEADERS_WITH_SEPARATORS)) ? undefined : readTable(text);
+  if (table?.headings?.some(isHeading)) return table;
 
   // A message such as "Sorry, <link>" also looks like a CSV row. The text is a chat if several messages have links
   // and each of those has a sender.
-  const withLinks = splitMessages(lines).filter((message) =>
-    message.lines.some(({ addresses }) => addresses.length > 0),
-  );
+  const messages = splitMessages(lines);
+  const withLinks = messages.filter((message) => message.lines.some(({ urls }) => urls.length > 0));
   const isChat = withLinks.length > 1 && withLinks.every(({ sender }) => sender);
   if (table && !isChat) return table;
-  return { headings: undefined, isChat: true, kinds: ["name", "link"], rows: readChat(lines), titleRows: 0 };
+  return { headings: undefined, isChat: true, kinds: ["name", "link"], rows: readChat(messages), titleRows: 0 };
 }

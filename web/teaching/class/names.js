@@ -70,14 +70,11 @@ export function namesDiffer(one, other) {
   const [shorter, longer] = [one, other].map(partsOf).sort((first, second) => first.length - second.length);
   // "Xiao Ming" and "Xiaoming" differ only in their spaces.
   if (shorter.join("") === longer.join("")) return false;
-  return !shorter.every((part) => longer.some((candidate) => partsMatch(part, candidate)));
+  return !shorter.every((part) => longer.some((candidate) => standsFor(part, candidate) || standsFor(candidate, part)));
 }
 
-/** @type {(one: string, other: string) => boolean} */
-const partsMatch = (one, other) => one === other || isInitialOf(one, other) || isInitialOf(other, one);
-
-/** @type {(initial: string, part: string) => boolean} */
-const isInitialOf = (initial, part) => /^[a-z]$/.test(initial) && part.startsWith(initial);
+/** @type {(short: string, part: string) => boolean} */
+const standsFor = (short, part) => short === part || (/^[a-z]$/.test(short) && part.startsWith(short));
 
 /** @param {string} name */
 function partsOf(name) {

@@ -21,30 +21,9 @@ const NAMES_MAX = 3;
  */
 export function summarize({ titleRows }, results, hasHomework, words) {
   const counted = results.filter(({ status }) => status === "counted");
-  const puzzles = hasHomework ? [] : puzzlesIn(counted);
-  const sentences = describeSpecialCases(results, counted, titleRows, words);
-
-  if (puzzles.length <= 1)
-    return [words("total_solved", countSolved(counted), counted.length), ...sentences].join(" · ");
-  const total = words("total_of_puzzles", countSolved(counted), counted.length, puzzles.length);
-  const groups = puzzles.map((puzzleResults) =>
-    words("total_of_puzzle", puzzleResults[0].grade?.puzzle ?? "", countSolved(puzzleResults), puzzleResults.length),
-  );
-  return [[total, ...sentences].join(" · "), ...groups].join("\n");
-}
-
-/** @param {Result[]} results */
-const countSolved = (results) =>
-  results.filter(({ grade }) => grade?.verdict === "solved" || grade?.verdict === "unconfirmed").length;
-
-/**
- * One phrase for each kind of row that the teacher should know about, with the number of such rows.
- * @type {(results: Result[], counted: Result[], titleRows: number, words: Words) => string[]}
- */
-function describeSpecialCases(results, counted, titleRows, words) {
   const withVerdict = (/** @type {string} */ verdict) => counted.filter(({ grade }) => grade?.verdict === verdict);
 
-  /** @type {[textName: string, rows: Result[]][]} */
+  /** @type {[textName: string, rows: Result[]][]} The kinds of rows that the teacher should know about. */
   const specialCases = [
     ["total_unconfirmed", withVerdict("unconfirmed")],
     ["total_other_puzzle", withVerdict("different")],
@@ -62,7 +41,18 @@ function describeSpecialCases(results, counted, titleRows, words) {
 
   const skipped = titleRows + results.filter(({ status }) => status === "remark").length;
   if (skipped > 0) sentences.push(words("total_remarks", skipped));
-  return sentences;
+
+  const puzzles = hasHomework ? [] : puzzlesIn(counted);
+  if (puzzles.length <= 1) return [words("total_solved", ...scoreOf(counted)), ...sentences].join(" · ");
+  const total = words("total_of_puzzles", ...scoreOf(counted), puzzles.length);
+  const lines = puzzles.map((group) => words("total_of_puzzle", group[0].grade?.puzzle ?? "", ...scoreOf(group)));
+  return [[total, ...sentences].join(" · "), ...lines].join("\n");
+}
+
+/** @type {(results: Result[]) => [solved: number, total: number]} */
+function scoreOf(results) {
+  const solved = results.filter(({ grade }) => grade?.verdict === "solved" || grade?.verdict === "unconfirmed");
+  return [solved.length, results.length];
 }
 
 /**
@@ -70,7 +60,7 @@ function describeSpecialCases(results, counted, titleRows, words) {
  * @param {import("./list.js").List} list
  * @param {Result[]} results
  * @param {Words} words
- * @returns {{ headings: string[], rows: string[][], pastedColumns: number }}
+ * @returns {import("./export.js").Table}
  */
 export function buildReport(list, results, words) {
   const pasted = list.headings ?? columnNames(list, words);
@@ -87,7 +77,6 @@ export function buildReport(list, results, words) {
   return {
     headings: [...pasted, ...added.map(([name]) => words(name))],
     rows: results.map((result) => [...result.row.cells, ...added.map(([, cell]) => cell(result) ?? "")]),
-    pastedColumns: pasted.length,
   };
 }
 

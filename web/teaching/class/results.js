@@ -7,15 +7,17 @@ import { columnsOf, isBlank } from "./columns.js";
 import { namesDiffer, normalizeName } from "./names.js";
 import { groupByStudent, identityOf } from "./students.js";
 
-/** @typedef {import("../../element/web.js").Grade} Grade */
-/** @typedef {import("./list.js").List} List */
-/** @typedef {import("./list.js").Row} Row */
+/** @import { Grade } from "../../element/web.js" */
+/** @import { List, Row } from "./list.js" */
 /**
  * @typedef {object} Result
  * @property {Row} row
  * @property {Grade | undefined} grade The grade of the row's best link.
  * @property {string} [link] The row's best link.
  * @property {string} name The row's student, or else the name in the link.
+ * @property {string} bareName The name in the row, without IDs and email addresses.
+ * @property {import("./students.js").Identity} identity
+ * @property {number} [student] The same number for all of a student's rows.
  * @property {"counted" | "repeat" | "unclear" | "remark"} status Only a student's best row is counted.
  * @property {number} submissions The number of rows from this student.
  * @property {boolean} hasOtherName Whether the name in the link differs from the row's.
@@ -35,24 +37,25 @@ const VERDICTS = [undefined, "invalid", "different", "unsolved", "ungraded", "un
  * @returns {Result[]}
  */
 export function resultsOf(list, identifying, grades, hasHomework) {
-  const results = list.rows.map((row) => resultOf(row, list, grades));
-  if (list.isChat) useSignatures(results);
+  const rows = list.isChat ? useSignatures(list.rows, grades) : list.rows;
+  const results = rows.map((row) => resultOf(row, list, identifying, grades));
+  const students = groupByStudent(results.filter(({ status }) => status === "counted"));
 
-  // At this point, every student's row still has the status "repeat".
-  const entries = results
-    .filter(({ status }) => status === "repeat")
-    .map((result) => ({ result, identity: identityOf(result.row.cells, list.kinds, identifying) }));
-  const students = groupByStudent(entries).map((studentResults) => studentResults.map(({ result }) => result));
-
-  const hasSeveralPuzzles = !hasHomework && puzzlesIn(results).length > 1;
-  for (const studentResults of students) {
-    const submissions = hasSeveralPuzzles ? groupBy(studentResults, ({ grade }) => grade?.puzzle) : [studentResults];
-    submissions.forEach(countBest);
+  const countsEachPuzzle = !hasHomework && puzzlesIn(results).length > 1;
+  for (const [student, own] of students.entries()) {
+    const names = [...new Set(own.map(({ bareName }) => bareName).filter(Boolean))];
+    const hasConflict = names.some((one) => names.some((other) => namesDiffer(one, other)));
+    const bestFirst = own.toSorted((one, other) => compareGrades(one.grade, other.grade));
+    for (const attempts of countsEachPuzzle ? groupBy(bestFirst, ({ grade }) => grade?.puzzle) : [bestFirst]) {
+      for (const result of attempts) {
+        result.student = student;
+        result.submissions = attempts.length;
+        if (result !== attempts[0]) result.status = "repeat";
+        if (hasConflict) result.names = names;
+      }
+    }
   }
-
-  noteDifferingNames(students, list.kinds);
-  noteNamesakes(students, list.kinds);
-  noteTwins(students);
+  noteNamesakesAndTwins(students.flat());
   return results;
 }
 
@@ -64,103 +67,54 @@ export const puzzlesIn = (results) =>
   groupBy(results, ({ grade }) => grade?.puzzle).filter(([first]) => first.grade?.puzzle);
 
 /**
- * @param {Row} row
- * @param {List} list
- * @param {Map<string, Grade>} grades
- * @returns {Result}
+ * Credits a link without a sender to its signature. The signature also replaces a guessed name, which may be only a
+ * greeting, unless the same signature appears under several names, which suggests a copied link.
+ * @type {(rows: Row[], grades: Map<string, Grade>) => Row[]}
  */
-function resultOf(row, { kinds, isChat }, grades) {
-  const [link] = row.isRemark
-    ? []
-    : row.links.toSorted((one, other) => compareGrades(grades.get(one), grades.get(other)));
-  const grade = link ? grades.get(link) : undefined;
+function useSignatures(rows, grades) {
+  const signatures = rows.map((row) => (row.isRemark ? undefined : grades.get(row.links[0])?.name));
+  const names = rows.map(({ cells }, nth) => (isBlank(cells[0]) ? signatures[nth] : cells[0]));
+  return rows.map((row, nth) => {
+    const [name, url] = row.cells;
+    const signature = signatures[nth];
+    if (!signature) return row;
+    const mayBeCopy = () => names.some((other, at) => signatures[at] === signature && other !== name);
+    const isWrongGuess = row.isGuess && namesDiffer(name, signature) && !mayBeCopy();
+    return !name || isWrongGuess ? { ...row, cells: [signature, url] } : row;
+  });
+}
+
+/** @type {(row: Row, list: List, identifying: number[], grades: Map<string, Grade>) => Result} */
+function resultOf(row, { kinds, isChat }, identifying, grades) {
+  const links = row.isRemark ? [] : row.links;
+  const [link] = links.toSorted((one, other) => compareGrades(grades.get(one), grades.get(other)));
+  const grade = grades.get(link);
   const signature = grade?.name ?? "";
 
   const known = columnsOf(kinds, "id", "email", "name");
   const columns = known.length > 0 ? known : columnsOf(kinds, "group", "other");
   const texts = columns.map((column) => row.cells[column].trim()).filter((text) => !isBlank(text));
   const name = texts.join(" ") || signature;
+  const bareName = identityOf(row.cells, kinds, columnsOf(kinds, "name")).name;
+  const identity = identityOf(row.cells, kinds, identifying);
+  const hasOtherName = namesDiffer(name, signature);
 
-  // A student's row is a repeat until `countBest` picks it.
-  /** @type {Result["status"]} */
-  let status = "repeat";
-  if (row.isRemark) status = "remark";
-  else if (isChat && !name) status = "unclear";
-  return { row, grade, link, name, status, submissions: 1, hasOtherName: namesDiffer(name, signature), twins: [] };
+  const studentStatus = isChat && !name ? "unclear" : "counted";
+  const status = row.isRemark ? "remark" : studentStatus;
+  return { row, grade, link, name, bareName, identity, status, submissions: 1, hasOtherName, twins: [] };
 }
 
-/**
- * Credits a link without a sender to its signature. The signature also replaces a guessed name, which may be only a
- * greeting, unless the same signature appears under several names, which suggests a copied link.
- * @param {Result[]} results
- */
-function useSignatures(results) {
-  for (const sameSignature of groupBy(results, ({ grade }) => grade?.name)) {
-    const signature = sameSignature[0].grade?.name;
-    const mayBeCopy = sameSignature.some(({ name }) => name !== sameSignature[0].name);
-    for (const result of sameSignature) {
-      const { row, hasOtherName } = result;
-      const isWrongGuess = row.isGuess && hasOtherName && !mayBeCopy;
-      const [sender, ...otherCells] = row.cells;
-      if (signature && (!sender || isWrongGuess)) {
-        result.name = signature;
-        result.hasOtherName = false;
-        result.row = { ...row, cells: [signature, ...otherCells] };
-      }
-    }
+/** @param {Result[]} results */
+function noteNamesakesAndTwins(results) {
+  // A result without a name or a run is in a group of its own.
+  for (const sameName of groupBy(results, (result) => normalizeName(result.bareName) || result)) {
+    for (const result of sameName) result.hasNamesake = sameName.some(({ student }) => student !== result.student);
   }
-}
-
-/** @param {Result[]} studentResults One student's results. */
-function countBest(studentResults) {
-  const [best] = studentResults.toSorted((one, other) => compareGrades(one.grade, other.grade));
-  best.status = "counted";
-  for (const result of studentResults) result.submissions = studentResults.length;
-}
-
-/** @type {(students: Result[][], kinds: List["kinds"]) => void} */
-function noteDifferingNames(students, kinds) {
-  for (const studentResults of students) {
-    const names = [...new Set(studentResults.map((result) => bareName(result, kinds)).filter(Boolean))];
-    const hasConflict = names.some((one) => names.some((other) => namesDiffer(one, other)));
-    if (!hasConflict) continue;
-    for (const result of studentResults) result.names = names;
-  }
-}
-
-/** @type {(students: Result[][], kinds: List["kinds"]) => void} */
-function noteNamesakes(students, kinds) {
-  for (const sameName of groupAcrossStudents(students, (result) => normalizeName(bareName(result, kinds)))) {
-    const isShared = new Set(sameName.map(({ student }) => student)).size > 1;
-    for (const { result } of sameName) result.hasNamesake = isShared;
-  }
-}
-
-/** @param {Result[][]} students */
-function noteTwins(students) {
-  for (const sameRun of groupAcrossStudents(students, ({ grade }) => grade?.run)) {
+  for (const sameRun of groupBy(results, (result) => result.grade?.run || result)) {
     const onePerStudent = groupBy(sameRun, ({ student }) => student).map(([first]) => first);
-    for (const { result, student } of sameRun) {
-      result.twins = onePerStudent.filter((twin) => twin.student !== student).map((twin) => twin.result);
-    }
+    for (const result of sameRun) result.twins = onePerStudent.filter(({ student }) => student !== result.student);
   }
 }
-
-/**
- * Groups all results by a key, each with its student's index. A result without a key is in a group of its own.
- * @param {Result[][]} students Each student's results.
- * @param {(result: Result) => unknown} keyOf
- */
-function groupAcrossStudents(students, keyOf) {
-  const entries = students.flatMap((studentResults, student) => studentResults.map((result) => ({ result, student })));
-  return groupBy(entries, ({ result }) => keyOf(result) || result);
-}
-
-/**
- * The name in a row, without IDs and email addresses.
- * @type {(result: Result, kinds: List["kinds"]) => string}
- */
-const bareName = ({ row }, kinds) => identityOf(row.cells, kinds, columnsOf(kinds, "name")).name;
 
 /**
  * Sorts the better grade first: by verdict, and then by fewest moves.

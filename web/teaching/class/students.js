@@ -15,7 +15,9 @@ import { isDamaged, namesDiffer, normalizeName } from "./names.js";
  */
 
 /** A sender's name can include an ID, as in QQ's "王伟(10001)". */
-const ID_IN_NAME = /\(([a-z]{0,3}\d{5,})\)/i;
+const BRACKETED_ID = /\(([a-z]{0,3}\d{5,})\)/i;
+/** Without brackets, as in "王伟 2023001", an ID is longer, and is neither a phone number nor a class (班). */
+const BARE_ID = /(?<!\+[\d -]*)\b[a-z]{0,3}\d{7,}\b(?! ?班)/gi;
 
 /**
  * @param {string[]} cells
@@ -31,9 +33,14 @@ export function identityOf(cells, kinds, checked) {
   const comparable = (text = "") => (isDamaged(text) ? "" : normalizeName(text));
 
   const label = textsOf("name").join(" ");
-  const ids = [...textsOf("id"), ID_IN_NAME.exec(label)?.[1]].map(comparable);
+  const bareLabel = label.replace(EMAIL, "").replace("<>", "");
+  const idInName = BRACKETED_ID.exec(bareLabel)?.[1] ?? bareLabel.match(BARE_ID)?.join();
+  const ids = [...textsOf("id"), idInName].map(comparable);
   const emails = [...textsOf("email"), label].map((text) => comparable(EMAIL.exec(text)?.[0]));
-  const name = label.replace(ID_IN_NAME, "").replace(EMAIL, "").replace("<>", "").trim();
+  const name = bareLabel
+    .replace(BRACKETED_ID, "")
+    .replace(idInName ?? "", "")
+    .trim();
   const others = textsOf("group", "time", "other").map(normalizeName).join("\t").trimEnd();
 
   // IDs from different columns never match.
@@ -60,7 +67,15 @@ export function groupByStudent(rows) {
   // The rows with the most keys go first, since they tell which IDs, email addresses and names belong together.
   for (const row of rows.toSorted((one, other) => other.identity.keys.length - one.identity.keys.length)) {
     const { keys, nameKey } = row.identity;
-    const student = findStudent(row.identity, studentsByKey) ?? [];
+    const wanted = keys.length > 0 ? keys : [nameKey];
+    let candidates = wanted.flatMap((key) => [...(studentsByKey.get(key) ?? [])]);
+    // A name that several students share does not say whose row this is, so it matches only rows without keys.
+    if (keys.length === 0 && candidates.length > 1) {
+      candidates = candidates.filter(([first]) => first.identity.keys.length === 0);
+    }
+
+    const student =
+      candidates.find((known) => !known.some(({ identity }) => areTwoPeople(identity, row.identity))) ?? [];
     student.push(row);
     students.add(student);
     for (const key of [...keys, nameKey].filter(Boolean)) {
@@ -68,24 +83,6 @@ export function groupByStudent(rows) {
     }
   }
   return [...students];
-}
-
-/**
- * The rows so far of the student with this identity, if there are any.
- * @template {{ identity: Identity }} Row
- * @param {Identity} identity
- * @param {Map<string, Set<Row[]>>} studentsByKey
- */
-function findStudent(identity, studentsByKey) {
-  const hasOnlyName = identity.keys.length === 0;
-  const keys = hasOnlyName ? [identity.nameKey] : identity.keys;
-  let candidates = keys.flatMap((key) => [...(studentsByKey.get(key) ?? [])]);
-
-  // A name that several students share does not say whose row this is, so it matches only rows without keys.
-  if (hasOnlyName && candidates.length > 1) {
-    candidates = candidates.filter(([firstRow]) => firstRow.identity.keys.length === 0);
-  }
-  return candidates.find((rows) => !rows.some((row) => areTwoPeople(row.identity, identity)));
 }
 
 /**

@@ -1,20 +1,30 @@
 // Reads a list that comes from a spreadsheet, a CSV file or a Markdown table.
 //
-// Once the text has been split into cells, each row below the header is one of three things: a submission, which has a
-// student's link; a student who has handed in nothing; or a remark, such as a title, a row of units or a total.
+// The submissions are the lines with a student's link. The separator is the character that splits them into columns,
+// and the header is the line above them with the most headings. Any other line is either a student who has handed in
+// nothing, or a remark, such as a title, a row of units or a total.
 
-import { hasLabel, isHeading, submissionsIn, textsIn } from "./cells.js";
-import { classifyColumns, columnsOf, isBlank } from "./columns.js";
-import { hasMoves, linksIn } from "./links.js";
-import { mayBeName } from "./names.js";
-import { splitTable } from "./split.js";
+import Papa from "papaparse";
+
+import { classifyColumns, columnsOf, isBlank, isHeading, isTimestamp } from "./columns.js";
+import { ADDRESS, hasLink, hasMoves, linksIn } from "./links.js";
+import { isTitle, mayBeName } from "./names.js";
+
+const SEPARATORS = ["\t", ",", ";", "|", "，"];
+const ID_OR_EMAIL = /^[a-z]{0,3}\d{3,}$|^\S+@\S+\.\S+$/i;
+const YEAR = /\d{4}/;
+/** The line of dashes below a Markdown table's header, and the bars at both ends of each row. */
+const MARKDOWN_FRAME = /^[ |:-]+$|^[ \t]*\||\|[ \t]*$/gm;
+/** What teachers write where a link is missing. */
+const MISSING = /^(na|missing|absent|sick|late|no (link|submission)|not submitted|[未没]提?交|缺交?|请假)$/i;
 
 /**
  * @param {string} text
  * @returns {import("./list.js").List | undefined} Undefined if the text is not a table.
  */
 export function readTable(text) {
-  const split = splitTable(text);
+  const splits = SEPARATORS.flatMap((separator) => splitAt(text, separator) ?? []);
+  const split = splits.find(({ hasLinkColumn }) => hasLinkColumn) ?? splits[0];
   if (!split) return undefined;
   const { separator, lines, header } = split;
 
@@ -46,6 +56,71 @@ export function readTable(text) {
 }
 
 /**
+ * Splits a text at a separator. Returns undefined if that does not make a table.
+ * @param {string} text
+ * @param {string} separator
+ */
+function splitAt(text, separator) {
+  const lines = parseCells(text, separator);
+  const submissions = submissionsIn(lines);
+  if (!holdsForMost(submissions, (cells) => cells.length > 1)) return undefined;
+  const header = findHeader(lines, submissions[0]);
+  const hasKnownHeader = header >= 0 && textsIn(lines[header]).some(isHeading);
+
+  // Titles can outnumber the students, so counting begins at a known header, or else at the first of several links.
+  const start = submissions.length > 1 ? lines.indexOf(submissions[0]) : 0;
+  const body = lines.slice(hasKnownHeader ? header : start, lines.indexOf(submissions[submissions.length - 1]) + 1);
+  const rows = body.filter((cells) => cells.length > 1 || !isTitle(cells[0]));
+  if (!holdsForMost(rows, (cells) => cells.length > 1)) return undefined;
+
+  // Sentences have commas too. In a table, the links have a cell of their own, or there are tabs or known headings.
+  const hasLinkColumn = holdsForMost(submissions, (cells) => cells.some(isOnlyLink));
+  const isTable = hasLinkColumn || hasKnownHeader || separator === "\t";
+  return isTable ? { separator, lines, header, hasLinkColumn } : undefined;
+}
+
+/** @type {(text: string, delimiter: string) => string[][]} */
+function parseCells(text, delimiter) {
+  const csv = delimiter === "|" ? text.replace(MARKDOWN_FRAME, "") : text;
+  const transform = (/** @type {string} */ cell) => (delimiter === "|" ? cell.trim() : cell);
+  const options = /** @type {const} */ ({ delimiter, transform, newline: "\n", skipEmptyLines: "greedy" });
+  const { data, errors } = Papa.parse(csv, options);
+  // A stray quotation mark would swallow all the rows below it, so parse again without quoting.
+  return errors.some(({ type }) => type === "Quotes") ? Papa.parse(csv, { ...options, quoteChar: "\0" }).data : data;
+}
+
+/**
+ * The index of the line with the most headings above the first submission, or -1.
+ * @type {(lines: string[][], first: string[]) => number}
+ */
+function findHeader(lines, first) {
+  const counts = lines.slice(0, lines.indexOf(first)).map((cells) => countHeadings(cells, first.findIndex(hasLink)));
+  const highest = counts.reduce((one, other) => Math.max(one, other), 0);
+  if (highest > 0) return counts.indexOf(highest);
+
+  // The link in the title of an open-ended task looks like a student's, so the header can also follow the first link.
+  return lines.findIndex((cells) => !cells.some(hasLink) && textsIn(cells).filter(isHeading).length > 1);
+}
+
+/**
+ * Counts a line's known headings. Any text above the links counts as one more, so a header can be in any language.
+ * @param {string[]} cells
+ * @param {number} linkColumn
+ */
+function countHeadings(cells, linkColumn) {
+  const texts = textsIn(cells);
+  const known = texts.filter(isHeading).length;
+
+  // With few known headings, the line may be a student's row or a title instead.
+  const hasStudentData = texts.some((text) => ID_OR_EMAIL.test(text) || isTimestamp(text));
+  if (texts.length < 2 || (known < 2 && hasStudentData)) return 0;
+  if (known === 0 && (hasLabel(cells) || cells.some(hasLink) || YEAR.test(cells[linkColumn]))) return 0;
+
+  const hasTextAboveLinks = texts.includes(cells[linkColumn]?.trim());
+  return hasTextAboveLinks ? known + 1 : known;
+}
+
+/**
  * A row is a student's if it is a submission, or if it is not a title and has an ID, an email address or a name.
  * @param {string[]} cells
  * @param {string[][]} submissions
@@ -56,7 +131,7 @@ function isStudent(cells, submissions, identifying) {
 
   const texts = textsIn(cells);
   const isSentence = texts.length === 1 && texts[0].split(" ").length > 2 && !mayBeName(texts[0]);
-  if (isSentence || cells.filter(isHeading).length > 1) return false;
+  if (isSentence || texts.filter(isHeading).length > 1) return false;
   if (hasLabel(cells) && !submissions.some(hasLabel)) return false;
   if (identifying.length === 0) return texts.length > 0;
 
@@ -67,3 +142,30 @@ function isStudent(cells, submissions, identifying) {
     return !isBlank(cells[column]) && (!hasOnlyWords(cells) || submissions.some(hasOnlyWords));
   });
 }
+
+/**
+ * The lines (or columns) that have a link with moves, or, if none has, those that have any link.
+ * @param {string[][]} lines
+ */
+function submissionsIn(lines) {
+  const withWork = lines.filter((cells) => cells.some(hasMoves));
+  return withWork.length > 0 ? withWork : lines.filter((cells) => cells.some(hasLink));
+}
+
+/**
+ * Whether a line begins with a title, or with a label such as "Teacher: Dr. Wu".
+ * @param {string[]} cells
+ */
+function hasLabel(cells) {
+  const [first = ""] = textsIn(cells);
+  return isTitle(first) || /\D[:：]/.test(first.replace(ADDRESS, ""));
+}
+
+/** @param {string[]} cells */
+const textsIn = (cells) => cells.map((cell) => cell.trim()).filter((text) => !isBlank(text) && !MISSING.test(text));
+
+/** @param {string} cell */
+const isOnlyLink = (cell) => hasLink(cell) && !/[\p{L}\d,;\t|]/u.test(cell.trim().replace(ADDRESS, ""));
+
+/** @type {(lines: string[][], test: (cells: string[]) => boolean) => boolean} */
+const holdsForMost = (lines, test) => lines.filter(test).length > lines.length / 2;

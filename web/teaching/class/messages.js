@@ -5,11 +5,16 @@
 // student might type ("done 7:30"), so they count only where they fit the rest of the chat.
 
 import { ATTRIBUTIONS, COLON_HEADERS, FORM, HEADERS, LOOSE_HEADERS, ONLY_TIME, parseHeader } from "./headers.js";
-import { LINK_MARK } from "./links.js";
+import { ADDRESS, LINK_MARK, hasLink } from "./links.js";
 import { isTitle, mayBeName } from "./names.js";
 
-/** @typedef {import("./lines.js").Line} Line */
 /**
+ * @typedef {object} Line
+ * @property {string} text The line without quote markers, and with `LINK_MARK` in place of each link.
+ * @property {number} depth The line's quote level.
+ * @property {boolean} isIndented
+ * @property {string[]} urls The URL of each link.
+ *
  * @typedef {object} Message
  * @property {string} sender
  * @property {Line[]} lines
@@ -17,8 +22,50 @@ import { isTitle, mayBeName } from "./names.js";
  * @property {boolean} [isQuoted] Whether it is quoted in somebody's reply.
  */
 
+/** Mail programs can wrap "On <date>, Ann wrote:" over two lines. */
+const WRAPPED_ATTRIBUTION = /^([> ]*On .*\d.*(?<!wrote: *))\n[> ]*((?!On ).*wrote: *)$/gm;
+/** Discord can break "Ann — Today at 8:15 PM" at the dash. */
+const WRAPPED_DASH = /(\nOP)?\n — \n?/g;
+/** WeChat quotes a message as 「name：message」. */
+const WECHAT_QUOTE = /^「[^」]*[:：][^」]*」$/gm;
+/** LINE's export puts tabs between the time, the sender and the message. */
+const LINE_APP_HEADER = /^(.{0,3}\d:\d\d.{0,3})\t([^\t\n]+)\t/gm;
+/** A form can ask for an ID or an email address before the name. */
+const FIELD_ABOVE_NAME = /^(.+[:：] *[\w.@+-]+ *)\n((?:name|姓名) *[:：].*)/gim;
+/** In a numbered list, a student's ID can be on the line below the name. */
+const ID_BELOW_NAME = /^(\d+[.、][^\d\n]+)\n(?=[a-z]{0,3}\d{7,} *(?:$|http))/gim;
+const BRACKETED_LINK = new RegExp(`[<("“]${LINK_MARK}[>)"”]`, "g");
 /** Slack puts such a time between two messages from one sender. Other programs put it below every sender's name. */
 const BARE_TIME = /^\d+:\d\d$/;
+
+/**
+ * Splits a text into lines, and rewrites them so that each message begins with a header of one line.
+ * @param {string} text
+ * @returns {Line[]}
+ */
+export function parseLines(text) {
+  let rewritten = text.replace(WRAPPED_ATTRIBUTION, "$1 $2").replace(WRAPPED_DASH, " — ").replace(WECHAT_QUOTE, ">");
+  if (text.startsWith("[LINE]")) rewritten = rewritten.replace(LINE_APP_HEADER, "[$1] <$2> ");
+  // The name must begin each message, so if the form puts another field first, swap the two lines.
+  const beginsWithField = text.search(FIELD_ABOVE_NAME) < text.search(/^(name|姓名)/im);
+  if (beginsWithField) rewritten = rewritten.replace(FIELD_ABOVE_NAME, "$2\n$1");
+
+  return rewritten.replace(ID_BELOW_NAME, "$1 ").split("\n").map(parseLine);
+}
+
+/** @type {(rawLine: string) => Line} */
+function parseLine(rawLine) {
+  const urls = (rawLine.match(ADDRESS) ?? []).filter(hasLink);
+  const [margin] = /^[>\s]*/.exec(rawLine) ?? [""];
+  const words = rawLine
+    .slice(margin.length)
+    .replace(ADDRESS, (url) => (urls.includes(url) ? LINK_MARK : ""))
+    .replace(BRACKETED_LINK, LINK_MARK)
+    .replace(/\s/g, " ")
+    // Two spaces are kept, because Slack puts them between the sender and the time.
+    .replace(/ {3,}/g, "  ");
+  return { text: words.trim(), depth: margin.split(">").length - 1, isIndented: margin !== "", urls };
+}
 
 /**
  * @param {Line[]} lines
@@ -56,15 +103,13 @@ export function splitMessages(lines) {
 
 /**
  * The header on a line, unless the line continues the current message.
- * @param {Line[]} lines
- * @param {number} nth
- * @param {Message} current
+ * @type {(lines: Line[], nth: number, current: Message) => ReturnType<typeof parseHeader>}
  */
 function headerAt(lines, nth, current) {
   const { text, depth } = lines[nth];
-  if (!text || ONLY_TIME.test(text)) return undefined;
+  const next = lines[nth + 1];
   // Telegram's "> Ann:" looks quoted, but the message below it does not. No other quoted line is a header.
-  if (depth > 0 && lines[nth + 1]?.depth !== 0) return undefined;
+  if (!text || ONLY_TIME.test(text) || (depth > 0 && next?.depth !== 0)) return undefined;
 
   // Inside a chat or an email, "Name: Ann" is part of the message.
   const isFirst = !current.header;
@@ -73,34 +118,17 @@ function headerAt(lines, nth, current) {
   // A message has at least one line.
   if (!isFirst && current.lines.length === 0) return undefined;
 
-  const nameLine = nameAboveTime(lines, nth, current);
-  if (nameLine) return nameLine;
+  // A header can have two lines: the sender's name, and the time below it.
+  const isAfterGap = !lines[nth - 1]?.text;
+  if (next && ONLY_TIME.test(next.text) && !text.includes(LINK_MARK) && depth === 0) {
+    const pattern = BARE_TIME.test(next.text) && !next.isIndented ? BARE_TIME : ONLY_TIME;
+    const isFollowUp = pattern === BARE_TIME && current.header !== BARE_TIME;
+    if (isFirst || isAfterGap || (mayBeName(text) && !isFollowUp)) return { name: text, message: "", pattern };
+  }
 
   const loose =
     depth > 0 ? parseHeader(`> ${text}`, COLON_HEADERS) : parseHeader(text, [...LOOSE_HEADERS, ...COLON_HEADERS]);
   return loose && fitsChat(loose, lines, nth, current) ? loose : undefined;
-}
-
-/**
- * Recognizes a header of two lines: the sender's name, and the time below it.
- * @param {Line[]} lines
- * @param {number} nth
- * @param {Message} current
- */
-function nameAboveTime(lines, nth, current) {
-  const { text, depth } = lines[nth];
-  const next = lines[nth + 1];
-  if (!next || !ONLY_TIME.test(next.text) || depth > 0 || text.includes(LINK_MARK)) return undefined;
-
-  const pattern = BARE_TIME.test(next.text) && !next.isIndented ? BARE_TIME : ONLY_TIME;
-  const header = { name: text, message: "", pattern };
-  const isFirst = !current.header;
-  const isAfterGap = !lines[nth - 1]?.text;
-  if (isFirst || isAfterGap) return header;
-
-  // Unless this chat's headers have bare times, such a time only separates two messages from the same sender.
-  const isFollowUp = pattern === BARE_TIME && current.header !== BARE_TIME;
-  return mayBeName(text) && !isFollowUp ? header : undefined;
 }
 
 /**
@@ -116,19 +144,14 @@ function fitsChat({ name, pattern }, lines, nth, current) {
   if (pattern === current.header && isAfterGap) return true;
 
   if (!mayBeName(name) || isTitle(name)) return false;
-  if (!current.header) return hasTime || !isListOfNames(lines);
+  if (!current.header) {
+    // Where more lines have text before a link than end in a colon, a line that ends in a colon is a title.
+    const labeledLinks = lines.filter(({ text }) => text.indexOf(LINK_MARK) > 0);
+    return hasTime || labeledLinks.length <= lines.filter(({ text }) => parseHeader(text, COLON_HEADERS)).length;
+  }
 
   // Without times, a chat has an empty line either before every header or before none.
   if (pattern === current.header) return hasTime || lines.every((line) => line.text);
   // A header in another style needs a time, or a ":" after Chinese, where a student would have typed "：".
   return isAfterGap && (hasTime || /\p{sc=Han}:$/u.test(lines[nth].text));
 }
-
-/**
- * Whether more lines have text before a link than end in a colon. In such a list, a line that ends in a colon is a
- * title rather than a sender.
- * @param {Line[]} lines
- */
-const isListOfNames = (lines) =>
-  lines.filter(({ text }) => text.indexOf(LINK_MARK) > 0).length >
-  lines.filter(({ text }) => parseHeader(text, COLON_HEADERS)).length;
