@@ -64,6 +64,7 @@ crate::texts! {
     set_separately = "change links and disks in an instruction of their own, like \"set latency: 20 ms\"",
         "链路和磁盘要用单独的指令修改，如“set latency: 20 ms”";
     more_servers(count) = "write \"servers: {count}\"", "请写成“servers: {count}”";
+    remove_vote(server) = "remove {server:name}'s vote", "请删去 {server:name} 的投票";
     set_heartbeat(time: &str) = "write \"heartbeat: {time}\"", "请写“heartbeat: {time}”";
     add_check_quorum = "add it to the options, as in \"options: check-quorum\"", "请把它加入选项，如“options: check-quorum”";
     use_two_stages = "remove the timeout, or write \"election: two-stage\"", "请删去心跳超时，或改成“election: two-stage”";

@@ -9,6 +9,7 @@
 
 mod action;
 mod continuation;
+mod impossible_log;
 mod layout;
 mod prose;
 mod repeated;

@@ -157,6 +157,35 @@ fn unreachable_disks_are_refused_at_their_line() {
 }
 
 #[test]
+fn an_impossible_log_is_shortened_until_it_fits() {
+    for (above, refused, suggested) in [
+        ("", "log of S1: 0", "log of S1: empty"),
+        ("", "log of S1, S2: [1:x=3, 2, 1]", "log of S1, S2: 1:x=3 2"),
+        ("", "log of S1: 1 100", "log of S1: 1"),
+        ("log of S1: 1 2", "log of S2: 1 1 2 # a comment", "log of S2: 1 1"),
+        ("term of S2, S3: 1", "log of S1: 1 2", "log of S1: 1"),
+    ] {
+        let parse = |line| Scenario::parse(&scenario_text(&format!("{above}\n{line}"), "at 1 ms"));
+        assert_eq!(parse(refused).expect_err(refused).nearest(), [suggested]);
+        parse(suggested).expect(suggested);
+    }
+}
+
+#[test]
+fn an_impossible_term_gets_one_that_fits() {
+    for (above, refused, suggested) in [
+        ("log of S1: 1 2", "term of S1: 1", "term of S1: 2"),
+        ("", "term of S1: 100", "term of S1: 99"),
+        ("vote of S1: S2", "term of S1: 0", "term of S1: 1"),
+    ] {
+        let parse = |line| Scenario::parse(&scenario_text(&format!("{above}\n{line}"), "at 1 ms"));
+        let error = parse(refused).expect_err(refused);
+        assert!(error.to_string().contains(suggested), "{error}");
+        parse(suggested).expect(suggested);
+    }
+}
+
+#[test]
 fn a_caption_can_highlight_a_range_of_entries() {
     let parse = |range| {
         Scenario::parse(&scenario_text(

@@ -1,9 +1,10 @@
 //! Improves a parse error. The lines above it are parsed again, so that replacements can be tried in its place.
 
 use playground_text::ServerNames;
+use raft_sim::ConfigError;
 
-use super::{Parser, lines, repeated};
-use crate::error::{ParseError, ParseErrorKind};
+use super::{Parser, impossible_log, lines, repeated};
+use crate::error::{NearestLines, ParseError, ParseErrorKind};
 use crate::nearest::{Grammar, with_nearest};
 
 /// Adds to an error what the author could write instead.
@@ -15,6 +16,9 @@ pub(super) fn with_suggestions(mut error: ParseError, text: &str, names: ServerN
     if matches!(error.kind, ParseErrorKind::Repeated(_)) {
         let names = Parser::new(text).names.or(names);
         error.hint = repeated::hint(&above.collect::<Vec<_>>(), written, names).or(error.hint);
+    } else if matches!(error.kind, ParseErrorKind::Config(ConfigError::InitialDisk(_))) && error.hint.is_none() {
+        let line = impossible_log::shortened(text, error.line, names);
+        error.nearest = line.map(|line| Box::new(NearestLines::Example(line)));
     } else if error.is_about_wording()
         && let Ok(parser) = Parser::parse_lines(text, names, above)
     {
