@@ -41,7 +41,7 @@ crate::texts! {
     arrived(server, from) = "{server:name} received a message from {from:name}", "{server:name} 收到 {from:name} 的消息";
     lost(from, to) = "A message from {from:name} to {to:name} was lost", "{from:name} 发给 {to:name} 的消息丢失";
     undeliverable(from, to) = "{to:name} was down when a message from {from:name} arrived", "{from:name} 的消息到达时，{to:name} 已宕机";
-    duplicated = "A message was duplicated", "一条消息被重复投递";
+    duplicated = "A message was duplicated", "一条消息在网络中多出一份";
     started(server, term) = "{server:name} started in term {term}", "{server:name} 启动，任期 {term}";
     timer_ran_out(server) = "A timer on {server:name} expired", "{server:name} 的定时器到期";
     heartbeat_timer_ran_out(server) = "{server:name}’s heartbeat timer expired", "{server:name} 的心跳定时器到期";

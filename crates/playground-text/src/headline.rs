@@ -52,7 +52,7 @@ crate::texts! {
     majority_without(servers: Vec<crate::Text>, leader, reached, voters) =
         "{servers} {servers|is|are} down, but {leader:name} has a majority: {reached} of {voters}.",
         "{servers} 已宕机，但 {leader:name} 一方仍然过半：{voters} 个中有 {reached} 个。";
-    majority_left(leader, reached, voters) = "{leader:name} has lost touch with some voters, but has a majority: {reached} of {voters}.",
+    majority_left(leader, reached, voters) = "{leader:name} is not in touch with all voters, but has a majority: {reached} of {voters}.",
         "{leader:name} 联系不上部分节点，但仍然过半：{voters} 个中有 {reached} 个。";
     disks_stalled(leader) = "{leader:name} cannot commit new writes while a disk that it needs is stalled.",
         "磁盘卡住，新的写入无法过半落盘，{leader:name} 也就无法提交。";

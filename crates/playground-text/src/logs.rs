@@ -73,6 +73,8 @@ crate::texts! {
     compacted = "included in the snapshot", "已包含在快照中";
     stored_on_majority(servers, voters) = "Committed: stored on {servers} of {voters} {voters|voter|voters}.",
         "已提交：{voters} 个投票成员中，已有 {servers} 个落盘。";
+    stored_on_old_and_new = "Committed: stored on a majority of the old voters and a majority of the new ones.",
+        "已提交：在新旧配置中都已过半落盘。";
     /// Adds a sentence about a duplicate entry to its verdict.
     copy_of(verdict: Text, first) =
         "{verdict} It duplicates entry {first} because the same request arrived again; the write takes effect at most once \
@@ -83,8 +85,8 @@ crate::texts! {
         "被当作已提交，但当前 {voters} 个投票成员中只有 {servers} 个落盘。";
     committed_before_change = "Treated as committed. The membership has changed since it was appended.",
         "被当作已提交。追加这个条目之后，集群成员有过变更。";
-    committed_before = "Committed: a majority stored it, and every later leader has it.",
-        "已提交：它曾在过半节点上落盘，之后的每任 Leader 都有它。";
+    committed_before = "Committed earlier, when a majority had it on disk.",
+        "此前已提交：当时它已在过半节点上落盘。";
     /// Describes an entry from the initial logs that no server has applied yet.
     committed_at_start =
         "Committed from the start: a majority has it, and no server without it can be elected. The servers find out when a leader commits an entry from its own term (§5.4.2).",

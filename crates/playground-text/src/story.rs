@@ -106,7 +106,7 @@ crate::texts! {
     transfer_leadership(to) = "transfer leadership to {to:name}", "向 {to:name} 移交领导权";
     /// An administrator's request when there is no leader to receive it.
     no_leader = "Request failed: there is no leader", "请求失败：没有 Leader";
-    leader_is_paused(leader) = "Request failed: the leader, {leader:name}, is paused", "请求失败：Leader {leader:name} 已暂停";
+    leader_is_paused(leader) = "Request failed: it was meant for {leader:name}, which is paused", "请求失败：接收请求的 {leader:name} 已暂停";
 
     // Clients.
 
@@ -180,7 +180,7 @@ crate::texts! {
     reordering(ppm) = "{ppm:%}% of messages are delayed and arrive out of order", "{ppm:%}% 的消息因延迟而乱序";
     time_between(us_min, us_max) = "{us_min:ms} to {us_max:ms} ms", "{us_min:ms}–{us_max:ms} ms";
     dropped_message(from: Text, to: Text) = "{from} to {to}: a message was dropped", "{from} 发给{to}的一条消息被丢弃";
-    duplicated_message(from: Text, to: Text) = "{from} to {to}: a message was duplicated", "{from} 发给{to}的一条消息被重复投递";
+    duplicated_message(from: Text, to: Text) = "{from} to {to}: a message was duplicated", "{from} 发给{to}的一条消息在网络中多出一份";
     delayed_message(from: Text, to: Text, us) = "{from} to {to}: a message was delayed by {us:ms} ms",
         "{from} 发给{to}的一条消息延迟 {us:ms} ms";
 

@@ -122,6 +122,9 @@ pub enum EventKind {
     Crashed {
         /// The last entry in memory that was also durable.
         kept: Index,
+        /// Like `kept`, but without the writes that finished while the server was paused. The hashes in links cover
+        /// this index.
+        reported_durable: Index,
         /// The last entry in memory.
         had: Index,
         /// The last entry on disk. Any entries after `kept` are old ones that reappear because their replacements were

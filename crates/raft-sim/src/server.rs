@@ -98,6 +98,8 @@ pub struct Crash {
     pub at: Instant,
     /// The last entry in memory that was also durable.
     pub kept: Index,
+    /// Like `kept`, but without the writes that finished while the server was paused.
+    pub reported_durable: Index,
     /// The last entry in memory.
     pub had: Index,
     /// The last entry on disk. Any entries after `kept` are old ones that reappear because their replacements were not
@@ -154,6 +156,16 @@ impl Server {
         });
     }
 
+    /// The last entry of the server's log that is on its disk, whether or not its node has been told.
+    #[must_use]
+    pub fn stored_index(&self) -> Index {
+        match self.node() {
+            Some(node) if self.is_paused() => last_stored(node, &self.disk, node.durable_index()),
+            Some(node) => node.durable_index(),
+            None => self.log().last_index(),
+        }
+    }
+
     /// Crashes the server and returns what it has lost.
     pub(crate) fn stop(&mut self, at: Instant, write: InterruptedWrite) -> Crash {
         let running = self.running.take().expect("only a running server can crash");
@@ -164,9 +176,11 @@ impl Server {
         self.disk.crash();
 
         let (lost_term, lost_vote) = volatile_state(&running.node, &self.disk);
+        let reported_durable = running.node.durable_index().max(last_torn_entry.unwrap_or_default());
         let crash = Crash {
             at,
-            kept: running.node.durable_index().max(last_torn_entry.unwrap_or_default()),
+            kept: last_stored(&running.node, &self.disk, reported_durable),
+            reported_durable,
             had: running.node.log().last_index(),
             on_disk: self.disk.stable().log.last_index(),
             lost_term,
@@ -314,4 +328,14 @@ fn volatile_state(node: &Node<kv::Command>, disk: &Disk) -> (Option<Term>, Optio
     } else {
         (None, None)
     }
+}
+
+/// The last entry that is both in the node's log and on the disk, which is at least `reported`. A paused node's disk
+/// keeps writing, so it can have more entries than it has reported.
+fn last_stored(node: &Node<kv::Command>, disk: &Disk, reported: Index) -> Index {
+    let stored = &disk.stable().log;
+    (reported.0 + 1..=node.log().last_index().0)
+        .map(Index)
+        .rfind(|&index| stored.term_at(index).is_some() && stored.term_at(index) == node.log().term_at(index))
+        .unwrap_or(reported)
 }

@@ -89,6 +89,10 @@ fn news_headline(scene: &Scene, layers: Layers) -> Headline {
             main: words::violated(property.name.clone()),
             detail: latest,
         },
+        None if scene.situation.shortage == Some(Shortage::AllDown) => Headline {
+            main: words::all_down(),
+            detail: None,
+        },
         None => Headline {
             main: latest.unwrap_or_else(words::nobody_leads),
             detail: None,

@@ -241,6 +241,15 @@ fn a_joint_commit_names_both_majorities() {
 }
 
 #[test]
+fn a_write_that_finishes_during_a_pause_survives_a_crash() {
+    check(
+        "at 200 ms: write x=1\nwhen S1 logged x=1: pause S1\n+20 ms: crash S1",
+        &reasons::deletion_lost(1, 1),
+        &reasons::log_kept(2),
+    );
+}
+
+#[test]
 fn an_uncommitted_removal_that_a_server_lacks_does_not_change_its_title() {
     let removal = "at 200 ms: isolate S1; remove S4 at S1";
     check(removal, &ring::not_a_member(), &Role::Follower.word());

@@ -144,8 +144,7 @@ fn describe_entry(server: &Server, index: Index, subject: Vec<Text>) -> Text {
         Some(term) => situations::entry(subject, index.0, term.0),
         None => situations::entry_in_snapshot(subject, index.0),
     };
-    let is_on_disk = server.node().is_none_or(|node| node.durable_index() >= index);
-    if is_on_disk {
+    if server.stored_index() >= index {
         entry
     } else {
         situations::not_on_disk(entry)

@@ -130,6 +130,7 @@ impl World {
         let crash = self.servers[pos].stop(self.now, write);
         let kind = EventKind::Crashed {
             kept: crash.kept,
+            reported_durable: crash.reported_durable,
             had: crash.had,
             on_disk: crash.on_disk,
             lost_term: crash.lost_term,

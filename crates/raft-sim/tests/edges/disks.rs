@@ -94,12 +94,13 @@ fn disk_errors_break_no_property() {
             watched.wait(random.between(1, 200_000));
             let server = NodeId(random.between(1, 5));
             let is_writing = watched.server(server).disk().pending() > 0;
-            torn += u64::from(is_writing);
-            watched.command(&match random.between(0, 2) {
+            let command = match random.between(0, 2) {
                 0 => Command::FailWrite { server },
                 _ if is_writing => Command::CrashWhileWriting { server },
                 _ => Command::Restart { server },
-            });
+            };
+            torn += u64::from(matches!(command, Command::CrashWhileWriting { .. }));
+            watched.command(&command);
         }
         for server in (1..=5).map(NodeId) {
             watched.command(&Command::Restart { server });

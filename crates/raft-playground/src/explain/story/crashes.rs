@@ -62,6 +62,7 @@ fn with_crash_losses(event: &Event, story: Story) -> Story {
         on_disk: Index(on_disk),
         lost_term,
         lost_vote,
+        ..
     } = event.kind
     else {
         return story;

@@ -13,13 +13,13 @@ const WRITES_MAX: usize = 4;
 pub(super) fn on_disk(world: &World, server: &raft_sim::Server) -> FieldList {
     let mut section = FieldList::default();
     let disk = server.disk();
-    if let Some(node) = server.node() {
+    if server.node().is_some() {
         let durable = disk.stable().hard_state;
         section.values(
             words::durable_term_and_vote(),
             [words::number(durable.current_term.0), servers(durable.voted_for)],
         );
-        section.number(words::durable_log(), node.durable_index().0);
+        section.number(words::durable_log(), server.stored_index().0);
         section.values(words::pending_writes(), pending_writes(server));
         section.count(words::held_messages(), world.held(server.id()).count());
     }
@@ -75,7 +75,7 @@ pub(super) fn crashes(section: &mut FieldList, timeline: &Timeline, server: &raf
         let (term, voted_for) = server.volatile_state();
         let mut losses = lost(
             server.id(),
-            node.durable_index().0,
+            server.stored_index().0,
             node.log().last_index().0,
             term,
             voted_for,

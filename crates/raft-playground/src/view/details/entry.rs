@@ -105,7 +105,7 @@ fn replica(world: &World, server: &Server, at: Index, term: Term) -> Replica {
         Some(entry) if entry.term != term => Replica::Other(entry.term),
         Some(_) => match server.node() {
             None => Replica::DurableAndDown,
-            Some(node) if at <= node.durable_index() => Replica::Durable,
+            Some(_) if at <= server.stored_index() => Replica::Durable,
             Some(_) => Replica::Volatile,
         },
         None if at <= log.base().index => compacted_replica(world, server, at, term),
@@ -159,6 +159,8 @@ fn commit_verdict(world: &World, at: Index, term: Term) -> Text {
     let is_on_majority = members.is_quorum(Rules::ALL, stores);
     if is_on_majority && !is_known_committed && world.is_sound() {
         logs::committed_at_start()
+    } else if is_on_majority && members.is_joint() {
+        logs::stored_on_old_and_new()
     } else if is_on_majority {
         logs::stored_on_majority(stored, voter_count)
     } else if world.is_sound() {

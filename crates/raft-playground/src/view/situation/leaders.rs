@@ -95,11 +95,10 @@ fn standing(world: &World, leader: &Node<kv::Command>) -> Standing {
 /// What a leader is busy with besides writes. If there are several things, the first one below is shown.
 fn duty(world: &World, node: &Node<kv::Command>) -> Option<Duty> {
     let leader = node.leader_state()?;
-    // An earlier leader may have committed the entries from earlier terms.
-    let mut pending = node
-        .log()
-        .iter_from(node.commit_index().next())
-        .filter(|(_, entry)| entry.term == node.current_term());
+    // An earlier leader may have committed entries that this one does not know to be committed yet.
+    let committed_by_anyone = world.properties().map(|checked| checked.committed().last_index());
+    let committed = node.commit_index().max(committed_by_anyone.unwrap_or_default());
+    let mut pending = node.log().iter_from(committed.next());
     if node.configuration().is_joint() {
         Some(Duty::JointConsensus)
     } else if let Some(transfer) = leader.transfer {

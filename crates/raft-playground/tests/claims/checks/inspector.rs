@@ -3,7 +3,7 @@
 //! Each row names a text in `playground_text` and lists the conditions that must all hold when the page shows it.
 //! `oracle.now` is the real cluster. `claim` has the text's arguments and the server that it is about.
 
-use raft_core::Position;
+use raft_core::{NodeId, Position};
 
 use super::{Claim, Oracle, Table};
 
@@ -126,6 +126,18 @@ pub(super) const ENTRY: Table = &[
             oracle.now.is_entry_committed(entry),
             oracle.now.count_voters_where(reference, stores_entry) == claim.number("servers"),
             oracle.now.voter_count(reference) == claim.number("voters"),
+        ]
+    }),
+    ("stored_on_old_and_new", |oracle, claim| {
+        let entry = claim.subject.entry;
+        let members = oracle.now.members(oracle.now.reference_server());
+        let is_on_majority_of = |voters: &[NodeId]| {
+            let copies = voters.iter().filter(|&&id| oracle.now.stores(id, entry)).count();
+            2 * copies > voters.len()
+        };
+        vec![
+            oracle.now.is_entry_committed(entry),
+            is_on_majority_of(members.outgoing()) && is_on_majority_of(members.voters()),
         ]
     }),
     ("committed_before", |oracle, claim| {

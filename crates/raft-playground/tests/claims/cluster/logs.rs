@@ -55,7 +55,7 @@ impl Cluster {
         self.log(id).is_some_and(|log| index < log.first_index())
     }
 
-    /// Whether a server has an entry and knows it to be durable, or has a snapshot of it.
+    /// Whether a server has an entry on its disk, or has a snapshot of it.
     pub(crate) fn stores(&self, id: NodeId, entry: Position) -> bool {
         if self.has_compacted(id, entry.index) {
             let disk = self.world.server(id).map(|server| server.disk().stable());
@@ -65,7 +65,11 @@ impl Cluster {
             // A snapshot keeps no terms of single entries, but holds only committed ones.
             is_saved && self.committed().term_at(entry.index) == Some(entry.term)
         } else {
-            self.has_entry(id, entry) && self.node(id).is_none_or(|node| entry.index <= node.durable_index())
+            let is_written = match self.node(id) {
+                Some(node) if !self.world.is_paused(id) => entry.index <= node.durable_index(),
+                _ => self.world.has_on_disk(id, entry.index, entry.term),
+            };
+            self.has_entry(id, entry) && is_written
         }
     }
 

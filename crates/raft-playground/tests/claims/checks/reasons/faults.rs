@@ -14,10 +14,11 @@ pub(super) const CHECKS: Table = &[
     ("deletion_lost", |oracle, claim| {
         let server = claim.server();
         let last = oracle.now.last_position(server);
-        let durable = oracle.before.match_index(server, server);
+        let kept = claim.index("kept");
         vec![
             !oracle.before.has_entry(server, last),
-            durable == Some(claim.index("kept")) && last.index.0 == claim.number("kept") + claim.number("back"),
+            oracle.before.term_at(server, kept.next()) != oracle.now.term_at(server, kept.next()),
+            last.index.0 == claim.number("kept") + claim.number("back"),
         ]
     }),
     ("term_and_vote_lost", |oracle, claim| {
