@@ -1,7 +1,10 @@
-// Tells the program about lessons in links, and about page exits and reloads. `visits.rs` is the other end.
+// Watches the URL, the element's attributes and the page's life cycle on behalf of the WebAssembly program
+// (`visits.rs`), in order to:
 //
-// A lesson is a teacher's list of moments, which travels in a link. A "visit" is what the full page shows. It is stored
-// when the reader leaves, and restored after a reload, Back or Forward.
+// - Open lessons. A lesson is a teacher's list of examples, puzzles and recordings, encoded in a link. The full page
+//   finds that link in its URL, and an embedded playground in its attributes.
+// - Save the full page's state (a "visit") when the reader leaves, and restore it after a reload, Back or Forward.
+// - Follow a link to one of an article's embedded playgrounds (`&figure=2`).
 
 import { isLinkedFigure } from "./address.js";
 import { entryName, storedVisit } from "./history.js";
@@ -9,25 +12,29 @@ import { instances } from "./sheets.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
-// The storage key for the name of the history entry that the reader left last. The saved visit is only restored in that
-// entry. A URL cannot identify the entry, because a playing example can change the URL after a reload has begun.
-// Releases up to `f6458532` did store the URL, so `wasLeftLast` accepts both.
+// The storage key for the name of the browser history entry that the reader left last. The program's latest saved visit
+// belongs to that entry. The URL is only a fallback for the name, because a playing example can change the URL after a
+// reload has begun.
 const LEFT_AT_KEY = "raft-playground-left-at";
+// The attributes that can hold a link.
 const LINK_ATTRIBUTES = ["state", "example", "puzzle"];
+// A link's fields for a lesson, and for a student's name and answer.
+const LESSON_FIELDS = /lesson=|by=/;
 
 /**
- * The URL that the page was loaded with. Empty once it has been used.
+ * The URL that the page was loaded with. Undefined until `noteArrival`, and empty after `handleArrival`.
  * @type {string | undefined}
  */
 let arrivalUrl;
 /** @type {WeakSet<Lifecycle>} */
-const listening = new WeakSet();
+const instancesWithListeners = new WeakSet();
 
-/** Call this before opening an example, which shortens the URL. */
+/** Remembers the original URL. Call this before opening an example, which rewrites the URL. */
 export function noteArrival() {
   arrivalUrl ??= location.href;
 }
 
+// Follows links to figures within an article. Outside a browser, there is no `addEventListener`.
 globalThis.addEventListener?.("hashchange", () => {
   for (const { element, opener } of instances) {
     if (isLinkedFigure(element)) {
@@ -41,21 +48,22 @@ globalThis.addEventListener?.("hashchange", () => {
 });
 
 /**
- * Called when the element becomes ready.
+ * Opens what the URL or the attributes link to, and watches them for changes. Called when the element becomes ready.
  * @param {Lifecycle} instance
  */
 export function attachLessonListeners(instance) {
   const { element, opener } = instance;
   if (instance.isPage) handleArrival(instance);
   else openLessonIfAny(instance, linkInAttributes(element));
+  // A reattached element resumes from its saved state instead of following the URL again.
   if (!instance.detachedState && isLinkedFigure(element)) openFigure(element, opener);
 
   // A reattached element becomes ready again, but still has its listeners.
-  if (listening.has(instance)) return;
-  listening.add(instance);
+  if (instancesWithListeners.has(instance)) return;
+  instancesWithListeners.add(instance);
   const observer = new MutationObserver(() => opener.openLesson(linkInAttributes(element)));
   observer.observe(element, { attributeFilter: LINK_ATTRIBUTES });
-  if (instance.isPage) followPage(instance);
+  if (instance.isPage) watchFullPage(instance);
 }
 
 /**
@@ -63,16 +71,22 @@ export function attachLessonListeners(instance) {
  * @param {Lifecycle} instance
  */
 function handleArrival(instance) {
-  const hasReturned = Boolean(arrivalUrl) && isReturn();
-  if (hasReturned && wasLeftLast()) instance.playground?.restoreVisit();
-  else if (hasReturned && storedVisit()) instance.playground?.restoreVisit(storedVisit());
-  else openLessonIfAny(instance, arrivalUrl ?? "");
+  const hasReturned = Boolean(arrivalUrl) && isReloadOrBackForward();
+  if (hasReturned && isLastLeftEntry()) {
+    // Without an argument, the program restores the visit that it saved last.
+    instance.playground?.restoreVisit();
+  } else if (hasReturned && storedVisit()) {
+    // This is an older history entry, whose visit `history.js` has kept.
+    instance.playground?.restoreVisit(storedVisit());
+  } else {
+    openLessonIfAny(instance, arrivalUrl ?? "");
+  }
   arrivalUrl = "";
 }
 
 /** @type {(instance: Lifecycle, link: string) => void} */
 function openLessonIfAny({ opener }, link) {
-  if (/lesson=|by=/.test(link)) opener.openLesson(link);
+  if (LESSON_FIELDS.test(link)) opener.openLesson(link);
 }
 
 /** @param {HTMLElement} element */
@@ -82,12 +96,12 @@ const linkInAttributes = (element) => LINK_ATTRIBUTES.map((name) => element.getA
  * Opens the lesson in each new URL, and stores the visit when the reader leaves.
  * @param {Lifecycle} instance
  */
-function followPage(instance) {
+function watchFullPage(instance) {
   const { element } = instance;
   addEventListener("hashchange", ({ newURL }) => {
     if (element.isConnected) instance.opener.openLesson(newURL);
   });
-  const leave = () => {
+  const saveVisit = () => {
     if (element.isConnected) instance.playground?.storeVisit();
     try {
       sessionStorage.setItem(LEFT_AT_KEY, entryName() ?? location.href);
@@ -95,23 +109,23 @@ function followPage(instance) {
       // A sandboxed page has no storage, so nothing is saved.
     }
   };
-  addEventListener("pagehide", leave);
+  addEventListener("pagehide", saveVisit);
   // A browser can discard a hidden tab without firing `pagehide`.
   document.addEventListener("visibilitychange", () => {
-    if (document.hidden) leave();
+    if (document.hidden) saveVisit();
   });
 }
 
-/** Whether the page was loaded by a reload, Back or Forward. */
-function isReturn() {
+function isReloadOrBackForward() {
   const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
   return navigation?.type !== "navigate";
 }
 
 /** Whether this is the history entry at which the tab last left a playground. */
-function wasLeftLast() {
+function isLastLeftEntry() {
   try {
     const leftAt = sessionStorage.getItem(LEFT_AT_KEY);
+    // Older releases always stored the URL.
     return leftAt === entryName() || leftAt === arrivalUrl;
   } catch {
     return false;

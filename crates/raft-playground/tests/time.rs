@@ -1,7 +1,10 @@
-//! Branches and lanes, from the outside: actions in, scenes out.
+//! Tests the timeline through the session's public interface: each test sends actions and inspects the scene.
 //!
-//! Acting in the past keeps the old future as a branch. A branch keeps its number for good, while actions refer to it
-//! by its current index among the other branches. A lane shows one server's roles along the timeline.
+//! If the user rewinds and then acts, the old future is kept as a *branch*. A branch has a permanent `number`, which
+//! the user sees, and an `index` in the list of the other branches, which actions use and which can change.
+//!
+//! The timeline has a *lane* for each server. A lane consists of *stretches*, during which the server's role and term
+//! stay the same, and has *marks* for events such as crashes.
 
 use std::rc::Rc;
 
@@ -13,7 +16,8 @@ use raft_playground::session::{Action, Command, NodeId, Session};
 
 use crate::controls::Controls;
 
-/// A cluster with two branches: the leader crashes in one, and receives a write in the other.
+/// A cluster whose history forks at about 1 s. In branch 1, the leader crashes, and time runs to 2 s. In branch 2,
+/// which is current, the leader receives a write instead, and time runs to 1.5 s.
 fn forked() -> Session {
     let mut session = Session::new(7);
     session.seek_to_us(1_000_000);
@@ -29,6 +33,14 @@ fn forked() -> Session {
 
 fn branches(session: &mut Session) -> Rc<Branches> {
     session.scene().branch_list.clone().expect("the list is open")
+}
+
+#[track_caller]
+fn assert_branch_numbers(session: &mut Session, current: u64, others: &[u64]) {
+    let list = branches(session);
+    let other_numbers: Vec<u64> = list.others.iter().map(|branch| branch.number).collect();
+    assert_eq!(list.number, current);
+    assert_eq!(other_numbers, others);
 }
 
 #[test]
@@ -47,11 +59,14 @@ fn a_branch_shows_its_divergence_and_end() {
         branch.diverges_us
     );
     assert_eq!(branch.end_us, 2_000_000);
+
+    // `done` is that branch's first action after the fork, and `instead` is the current branch's.
     let (at_us, done) = branch.done.as_ref().expect("a server was crashed");
     assert!(*at_us >= branch.diverges_us, "{at_us}");
     let description = done.text(Lang::En);
     assert!(description.contains("crashed"), "{description}");
-    let instead = branch.instead.as_ref().expect("there was a write").1.text(Lang::Zh);
+    let (_, instead) = branch.instead.as_ref().expect("there was a write");
+    let instead = instead.text(Lang::Zh);
     assert!(instead.contains("x=1"), "{instead}");
     assert!(branch.leader.is_some(), "another leader was elected");
 
@@ -82,6 +97,7 @@ fn switching_branches_keeps_the_old_one() {
 #[test]
 fn a_branch_looks_the_same_as_its_link() {
     for seed in 1..=50 {
+        // Both branches end with messages in flight: from an election in one, and from a write in the other.
         let mut session = Session::new(seed);
         session.seek_to_us(1_000_000);
         let server = NodeId(3);
@@ -91,6 +107,8 @@ fn a_branch_looks_the_same_as_its_link() {
         session.seek_to_us(999_999);
         session.update(Action::WriteNext);
         session.seek_to_us(1_008_000);
+
+        // Select the same event ID in each branch in turn.
         for _ in 0..2 {
             session.update(Action::Select(Selection::Event(event)));
             let shown = session.scene();
@@ -110,33 +128,24 @@ fn a_branch_keeps_its_number_whichever_is_shown() {
     let mut session = forked();
     session.update(Action::TogglePanel(TimePanel::Branches));
 
-    // The number of the current branch, and those of the others.
-    let list = |session: &mut Session| {
-        let branches = branches(session);
-        (
-            branches.number,
-            branches.others.iter().map(|branch| branch.number).collect::<Vec<_>>(),
-        )
-    };
-    assert_eq!(list(&mut session), (2, vec![1]));
+    assert_branch_numbers(&mut session, 2, &[1]);
 
     session.update(Action::SwitchBranch(0));
-    assert_eq!(list(&mut session), (1, vec![2]));
+    assert_branch_numbers(&mut session, 1, &[2]);
 
+    // A new branch gets the next number.
     session.seek_to_us(1_200_000);
     session.update(Action::WriteNext);
-    assert_eq!(list(&mut session), (3, vec![1, 2]));
-    let index = branches(&mut session)
-        .others
-        .iter()
-        .find(|branch| branch.number == 2)
-        .unwrap()
-        .index;
+    assert_branch_numbers(&mut session, 3, &[1, 2]);
+
+    // Comparing with branch 2 and switching to it renumber nothing.
+    let list = branches(&mut session);
+    let index = list.others.iter().find(|branch| branch.number == 2).unwrap().index;
     session.update(Action::Compare(Some(index)));
     assert_eq!(branches(&mut session).comparison.as_ref().unwrap().numbers, [3, 2]);
 
     session.update(Action::SwitchBranch(index));
-    assert_eq!(list(&mut session), (2, vec![3, 1]));
+    assert_branch_numbers(&mut session, 2, &[3, 1]);
 }
 
 #[test]
@@ -148,21 +157,24 @@ fn a_comparison_shows_the_differences() {
     assert!(!session.is_playing(), "comparing pauses playback");
     let comparison = branches(&mut session).comparison.clone().expect("a comparison");
     assert_eq!(comparison.at_us, 1_500_000);
+    // Each branch has a first event that the other lacks.
     let [one, other] = &comparison.first;
     assert!(one.is_some() && other.is_some());
     assert!(!comparison.servers.is_empty(), "the leader crashed in one branch");
 
+    // A server is listed only if its fields, its log or its stored keys differ.
     for server in &*comparison.servers {
         let rows_differ = server.rows.iter().any(|(_, [one, other])| one != other);
         assert!(rows_differ || server.log_from.is_some() || !server.keys.is_empty());
     }
 
-    // If the other branch is simulated further for the comparison, its original end is shown.
-    let left_us = branches(&mut session).others[0].end_us;
-    for (us, expected) in [(left_us, None), (left_us + 1, Some(left_us))] {
+    // If the other branch is simulated further for the comparison, `left_us` reports its original end.
+    let end_us = branches(&mut session).others[0].end_us;
+    for (us, expected) in [(end_us, None), (end_us + 1, Some(end_us))] {
         session.seek_to_us(us);
         assert_eq!(branches(&mut session).comparison.as_ref().unwrap().left_us, expected);
     }
+
     session.seek_to_us(500_000);
     let before = branches(&mut session)
         .comparison
@@ -175,7 +187,12 @@ fn a_comparison_shows_the_differences() {
 }
 
 #[test]
-fn a_long_history_is_drawn_as_fast_as_a_short_one() {
+fn a_long_history_has_a_bounded_number_of_stretches_and_marks() {
+    // One more than `STRETCHES_MAX` in `view/lanes.rs`.
+    const STRETCHES_LIMIT: usize = 601;
+    const MARKS_LIMIT: usize = 1_000;
+
+    // Steady writes, and after each of three minutes a burst of 40 crashes and restarts.
     let mut session = Session::new(7);
     session.update(Action::SetWritesPerSecond { writes: 50 });
     for minute in 1..=3 {
@@ -188,15 +205,16 @@ fn a_long_history_is_drawn_as_fast_as_a_short_one() {
             session.seek_to_us(us + half_seconds * 500_000);
         }
     }
+
     let scene = session.scene();
     for lane in &*scene.lanes {
-        assert!(lane.stretches.len() <= 601, "{}", lane.stretches.len());
+        assert!(lane.stretches.len() <= STRETCHES_LIMIT, "{}", lane.stretches.len());
         let last = lane.stretches.last().expect("the lane is not empty");
         let server = &scene.servers[lane.server as usize - 1];
         assert_eq!(last.role, server.role, "the lane ends in the current role");
         assert_eq!(last.term, server.term, "the lane ends in the current term");
         let marks = scene.marks.iter().filter(|mark| mark.server == lane.server);
-        assert!(marks.count() <= 1_000);
+        assert!(marks.count() <= MARKS_LIMIT);
     }
 }
 

@@ -1,7 +1,8 @@
-//! Handles lesson intents, including the keys of a presenter's remote.
+//! Handles the user's requests about lessons ([`LessonIntent`]), including the keys of a presenter's remote.
 //!
-//! A lesson is a list of moments. The [`Classroom`] holds the lesson that the user is preparing (`own_lesson`) and the
-//! position in the lesson that is being shown (`progress`).
+//! A lesson is a teacher's list of *moments*, like slides: each links to a recording, an example or a puzzle. The
+//! [`Classroom`] holds the lesson that the user is preparing (`own_lesson`) and the position in the lesson that is
+//! being taught (`progress`). Throughout, `open` is the example on screen, if there is one.
 //!
 //! An intent is handled in two steps. It first edits a copy of the classroom, and may return a [`Navigation`]. The copy
 //! then replaces the original, and only after that is the navigation carried out, so that it sees the new classroom.
@@ -11,7 +12,7 @@ use std::rc::Rc;
 use playground_text::lesson as words;
 use raft_playground::lesson::{Edit, Lesson, LessonProgress, LinkTarget, Moment, Navigation, Remote};
 use raft_playground::model::Selection;
-use raft_playground::model::example::ExampleOrigin;
+use raft_playground::model::example::{ExampleOrigin, OpenExample};
 use raft_playground::session::{Action, example_text};
 use yew::prelude::*;
 
@@ -26,14 +27,10 @@ use crate::ui::{Intent, Tab};
 impl App {
     pub(super) fn on_lesson_intent(&mut self, ctx: &Context<App>, intent: LessonIntent) {
         let mut classroom = self.panels.classroom.as_deref().cloned().unwrap_or_default();
-        let position_in = |classroom: &Classroom| {
-            let progress = classroom.progress.as_ref()?;
-            Some((progress.nth(), progress.is_over()))
-        };
-        let before = position_in(&classroom);
+        let position_before = lesson_position(&classroom);
         self.panels.share_status = ShareStatus::Nothing;
         let navigation = self.apply_lesson_intent(ctx, &mut classroom, intent);
-        if self.appearance.is_full_page && position_in(&classroom) != before {
+        if self.appearance.is_full_page && lesson_position(&classroom) != position_before {
             classroom.store_progress();
         }
         self.panels.classroom = Some(Rc::new(classroom));
@@ -57,21 +54,8 @@ impl App {
         let lang = self.ui.locale.lang;
         let scene = self.player().scene();
         let open = scene.example.as_ref();
-        let share = |kind: &str, lesson: &Lesson| {
-            if let Some(link) = lesson.link() {
-                ctx.props().script.notify("share", &[kind, link.as_str()]);
-            }
-        };
         match intent {
-            LessonIntent::Forward => return self.follow_remote(classroom, Direction::Forward),
-            LessonIntent::Backward => return self.follow_remote(classroom, Direction::Backward),
-            LessonIntent::TogglePointer => classroom.is_pointing = !classroom.is_pointing,
-            LessonIntent::LinkOpened(link) => self.open_lesson_in(ctx, classroom, &link),
-            LessonIntent::Returned(text) => {
-                let visit = self.begin_restoring(text)?;
-                return self.return_to(ctx, classroom, visit);
-            }
-            LessonIntent::PageReloaded(text) => return self.restore_visit(ctx, classroom, text),
+            // Preparing the user's own lesson.
             LessonIntent::OpenMenu => {
                 classroom.problem = None;
                 classroom.read_stored();
@@ -82,52 +66,76 @@ impl App {
                 let target = LinkTarget::of(self.session.get_mut(), open);
                 classroom.edit(Edit::Add(vec![Moment::at(target)]), lang);
             }
+            LessonIntent::AddToMine(source) => {
+                let moments = self.find_lesson(classroom, source)?.lesson().moments.clone();
+                classroom.edit(Edit::Add(moments), lang);
+            }
             LessonIntent::Edit(edit) => classroom.edit(edit, lang),
             LessonIntent::Undo => classroom.undo(),
             LessonIntent::ShowMoment(nth) => {
-                return Some(Navigation::to(
-                    classroom.own_lesson.moments.get(nth)?.target.clone(),
-                    open,
-                ));
+                let moment = classroom.own_lesson.moments.get(nth)?;
+                return Some(Navigation::to(moment.target.clone(), open));
             }
-            LessonIntent::CopyLink => share("lesson", &classroom.own_lesson),
+
+            // Sharing it.
+            LessonIntent::CopyLink => share_lesson(ctx, "lesson", &classroom.own_lesson),
             LessonIntent::CopyHomework(nth) => {
                 let library = self.examples.library(lang).map(|library| &**library);
-                share("lesson", &classroom.own_lesson.homework(nth, library)?);
+                share_lesson(ctx, "lesson", &classroom.own_lesson.homework(nth, library)?);
             }
-            LessonIntent::Save => share("lesson-file", &classroom.own_lesson),
+            LessonIntent::Save => share_lesson(ctx, "lesson-file", &classroom.own_lesson),
+
+            // Teaching or following a lesson.
+            LessonIntent::LinkOpened(link) => self.open_lesson_in(ctx, classroom, &link),
             LessonIntent::Teach(source) => {
                 let mut progress = self.find_lesson(classroom, source)?;
                 let target = progress.go_to(progress.nth())?;
                 self.start_lesson(ctx, classroom, progress);
                 return Some(Navigation::to(target, open));
             }
-            LessonIntent::AddToMine(source) => {
-                let moments = self.find_lesson(classroom, source)?.lesson().moments.clone();
-                classroom.edit(Edit::Add(moments), lang);
+            LessonIntent::Forward => return self.follow_remote(classroom, Direction::Forward),
+            LessonIntent::Backward => return self.follow_remote(classroom, Direction::Backward),
+            LessonIntent::GoTo(nth) => {
+                let target = classroom.progress.as_mut()?.go_to(nth)?;
+                return Some(Navigation::to(target, open));
             }
-            LessonIntent::GoTo(nth) => return Some(Navigation::to(classroom.progress.as_mut()?.go_to(nth)?, open)),
-            LessonIntent::GoBack => return Some(Navigation::to(classroom.progress.as_mut()?.go_back(), open)),
+            LessonIntent::GoBack => {
+                let target = classroom.progress.as_mut()?.go_back();
+                return Some(Navigation::to(target, open));
+            }
+            LessonIntent::TogglePointer => classroom.is_pointing = !classroom.is_pointing,
+            LessonIntent::Close => classroom.progress = None,
+
+            // Filling in homework.
             LessonIntent::EditName(name) => classroom.hand_in_for(open)?.name = name,
             LessonIntent::EditAnswer(answer) => classroom.hand_in_for(open)?.answer = answer,
-            LessonIntent::Close => classroom.progress = None,
+
+            // Restoring the page's saved state (a "visit") after a reload or the browser's Back or Forward.
+            LessonIntent::Returned(text) => {
+                let visit = self.begin_restoring(text)?;
+                return self.return_to(ctx, classroom, visit);
+            }
+            LessonIntent::PageReloaded(text) => return self.restore_visit(ctx, classroom, text),
             LessonIntent::AdoptAttempt => {
                 classroom.awaits_own_attempt = false;
                 self.session.get_mut().adopt_attempt();
                 ctx.link().send_message(Msg::Refresh);
             }
-            LessonIntent::ResumeExperiment => {
-                // An experiment is a history that the user has branched off from an example.
-                let experiment = classroom.experiment.take()?;
-                // If the experiment's example failed to load, the open one is another example that the user chose.
-                if open?.example.id != experiment.example_id {
-                    return None;
-                }
-                self.session.get_mut().leave_example_for(&experiment.code);
-                return experiment.is_playing.then_some(Navigation::Act(Action::Play));
-            }
+            LessonIntent::ResumeExperiment => return self.resume_experiment(classroom, open),
         }
         None
+    }
+
+    /// Restores the changes that the user had made to an example before a reload (their "experiment"), now that the
+    /// example has been reopened.
+    fn resume_experiment(&mut self, classroom: &mut Classroom, open: Option<&OpenExample>) -> Option<Navigation> {
+        let experiment = classroom.experiment.take()?;
+        // If the experiment's example failed to load, the open one is another example that the user chose.
+        if open?.example.id != experiment.example_id {
+            return None;
+        }
+        self.session.get_mut().leave_example_for(&experiment.code);
+        experiment.is_playing.then_some(Navigation::Act(Action::Play))
     }
 
     fn find_lesson(&self, classroom: &Classroom, source: LessonSource) -> Option<LessonProgress> {
@@ -159,7 +167,7 @@ impl App {
     fn follow_remote(&mut self, classroom: &mut Classroom, direction: Direction) -> Option<Navigation> {
         let root = self.root.element()?;
         let is_lecture = self.appearance.is_lecture;
-        // Browsers only enter full screen in response to user input, such as this key press.
+        // A reload exits full screen, and browsers only re-enter it in response to user input, such as this key press.
         let lacked_full_screen = std::mem::take(&mut classroom.lacks_full_screen);
         if lacked_full_screen && is_lecture {
             frame::set_full_screen(&root, true);
@@ -169,7 +177,7 @@ impl App {
         let open = scene.example.as_ref();
         let progress = classroom.progress.as_ref();
         let has_audience = is_lecture || progress.is_some_and(|progress| !progress.lesson().is_homework());
-        let has_left = progress.is_some_and(LessonProgress::has_left);
+        let has_left_lesson = progress.is_some_and(LessonProgress::has_left);
 
         if has_audience && (open.is_some() || progress.is_some()) {
             // Menus and details opened for an audience question would cover the next step.
@@ -180,7 +188,7 @@ impl App {
             if open.is_some() {
                 self.panels.tab = Tab::Example;
             }
-            let is_reading_caption = !has_left && !open.is_some_and(|open| open.is_running);
+            let is_reading_caption = !has_left_lesson && !open.is_some_and(|open| open.is_running);
             if is_lecture && is_reading_caption {
                 let has_scrolled = remote::scroll_page(&root, direction);
                 if has_scrolled {
@@ -206,6 +214,7 @@ impl App {
     fn open_target(&mut self, ctx: &Context<App>, target: LinkTarget) {
         let (id, position) = match target {
             LinkTarget::Recording(code) => {
+                // Add an entry to the browser's history before the cluster is replaced.
                 self.announce_leaving(&ctx.props().script);
                 ctx.props().script.report_setting("state", "");
                 return self.open_recording(ctx, &code);
@@ -221,6 +230,7 @@ impl App {
         let msg = match ExampleOrigin::of(&id) {
             ExampleOrigin::BuiltIn => examples::Msg::Open(id.to_string(), position),
             ExampleOrigin::Custom => {
+                // A custom example's ID encodes its whole scenario.
                 let text = example_text(&id).map(Rc::from);
                 examples::Msg::Play(text.map(|text| examples::UserScenario { text, id }), position)
             }
@@ -228,8 +238,9 @@ impl App {
         self.update_examples(ctx, msg);
     }
 
-    /// Opens the recording with this code. If it is the user's own cluster, which was set aside, the session returns to
-    /// it. Otherwise the recording is replayed, and the previous cluster is kept for Undo.
+    /// Opens an encoded recording. If it describes the cluster that the user had before opening an example, the
+    /// session returns to that cluster, with its branches and undo history. Otherwise the recording is replayed, and
+    /// the current cluster is kept for Undo.
     pub(super) fn open_recording(&mut self, ctx: &Context<App>, code: &str) {
         self.abandon_opening(&ctx.props().script);
         self.reset_playback();
@@ -248,6 +259,8 @@ impl App {
     }
 
     /// Updates the lesson's progress from the new scene. Returns whether a render is needed.
+    ///
+    /// After a reload, this also notices that the example has reopened, and sends the intents that restore the rest.
     pub(super) fn update_lesson_progress(&mut self) -> bool {
         let Some(classroom) = self.panels.classroom.as_deref() else {
             return false;
@@ -259,11 +272,13 @@ impl App {
             return false;
         }
 
+        // A reload restores puzzle moves through a link, so they look like someone else's until they are adopted.
         let practice = self.drawing.scene.practice.as_ref();
         let attempt = practice.and_then(|practice| practice.attempt.as_ref());
         if classroom.awaits_own_attempt && attempt.is_some_and(|attempt| attempt.is_from_link) {
             self.ui.send(LessonIntent::AdoptAttempt);
         }
+
         let progress = classroom.progress.as_ref();
         let Some(progress) = progress.and_then(|progress| progress.after_seeing(&self.session.borrow(), open)) else {
             return false;
@@ -272,5 +287,18 @@ impl App {
         classroom.progress = Some(progress);
         self.panels.classroom = Some(Rc::new(classroom));
         true
+    }
+}
+
+/// The index of the current moment and whether the lesson is over. `None` if no lesson is open.
+fn lesson_position(classroom: &Classroom) -> Option<(usize, bool)> {
+    let progress = classroom.progress.as_ref()?;
+    Some((progress.nth(), progress.is_over()))
+}
+
+/// Asks the element's JavaScript to copy the lesson's link (command `lesson`) or to save it (`lesson-file`).
+fn share_lesson(ctx: &Context<App>, command: &str, lesson: &Lesson) {
+    if let Some(link) = lesson.link() {
+        ctx.props().script.notify("share", &[command, link.as_str()]);
     }
 }

@@ -1,9 +1,13 @@
-//! Examples: loads, plays and translates them.
+//! Handles the messages that load, open and translate examples. `examples.rs` holds the state.
 //!
-//! A built-in example comes ready-made from the current language's library, which the element's script fetches on
-//! request. A user's scenario is played as a job, which ends with a `Played` message. Either way, [`open_example`] then
-//! opens it through ordinary actions. Almost every message ends with the same steps: request the library if it is
-//! wanted, and open the example that was waiting for it.
+//! An example is a recorded history with captions. It has one of two sources:
+//!
+//! - A built-in example comes from the *library*, a file with all examples in one language. The element's JavaScript
+//!   (`script`) fetches that file on request and answers with `Arrived`. Until then, the example is *pending*.
+//! - A user's scenario is a text that must first be *played*, that is, simulated in the background. This ends with
+//!   `Played`.
+//!
+//! Either way, [`open_example`] then opens the example through ordinary session actions.
 
 use std::rc::Rc;
 
@@ -21,12 +25,16 @@ use super::{App, Msg, practice, scenarios};
 use crate::ui::Intent;
 
 impl App {
+    /// Handles a message, then fetches the library if it is needed and opens the pending example if it can.
     pub(super) fn update_examples(&mut self, ctx: &Context<App>, msg: examples::Msg) {
         let script = &ctx.props().script;
-        let needs_library = matches!(msg, examples::Msg::Load | examples::Msg::Open(..));
-        // If the language has changed while a library was loading, another library is needed.
-        let has_arrived = matches!(msg, examples::Msg::Arrived(_, Some(_)));
+        // An arrival counts too: if the language changed during the download, another library is needed.
+        let needs_library = matches!(
+            msg,
+            examples::Msg::Load | examples::Msg::Open(..) | examples::Msg::Arrived(_, Some(_))
+        );
         match msg {
+            // The library is requested below.
             examples::Msg::Load => {}
             examples::Msg::FileNote(note) => {
                 self.examples.file_note = note;
@@ -57,13 +65,10 @@ impl App {
             }
         }
 
-        // The full playground needs the library to suggest other examples. A figure with its own scenario does not.
+        // The full playground needs the library to suggest other examples. An embed with its own scenario does not.
         let suggests_others = self.appearance.show == PartSet::ALL && self.examples.state != Loading::Failed;
-        if needs_library || has_arrived || suggests_others {
-            let should_request = self.examples.begin_loading(self.ui.locale.lang);
-            if should_request {
-                script.ask_for_examples(self.ui.locale.lang);
-            }
+        if needs_library || suggests_others {
+            self.request_library(ctx);
         }
         match self.examples.take_pending(self.ui.locale.lang) {
             Some(Ok((example, position))) => open_example(ctx, example, position),
@@ -73,19 +78,30 @@ impl App {
         self.refresh(ctx, Pace::Whole);
     }
 
+    /// Requests the current language's library, unless it has loaded or a download is under way.
+    fn request_library(&mut self, ctx: &Context<App>) {
+        let lang = self.ui.locale.lang;
+        let should_request = self.examples.begin_loading(lang);
+        if should_request {
+            ctx.props().script.ask_for_examples(lang);
+        }
+    }
+
     /// Reports a played scenario's problems and opens it. Without a position, it only translates the open example.
     fn on_scenario_played(&mut self, ctx: &Context<App>, played: PlayedExample, position: Option<Position>) {
         let example = Rc::new(played.example);
         let note = self.examples.file_note.take();
         let problems: Rc<[_]> = played.failure.into_iter().chain(note).collect();
-        // A message about a wrong attribute stays while an embed's own scenario opens.
-        let keeps_message = !self.appearance.is_full_page && self.alerts.problems == ctx.props().options.problems;
-        if !problems.is_empty() || !keeps_message {
+        // Reporting an empty list clears the alerts. That must not hide an embed's alert about its invalid attributes.
+        let shows_attribute_problems =
+            !self.appearance.is_full_page && self.alerts.problems == ctx.props().options.problems;
+        if !problems.is_empty() || !shows_attribute_problems {
             self.report_problems(ctx, problems);
         }
 
         match position {
             Some(position) => {
+                // Hand the simulated history to the session, so that opening the example needs no replay.
                 self.session.get_mut().take_history(played.timeline);
                 open_example(ctx, example, position);
             }
@@ -93,6 +109,7 @@ impl App {
         }
     }
 
+    /// Starts simulating a scenario in the background. `position` comes back in the `Played` message.
     fn play_scenario(&self, ctx: &Context<App>, scenario: UserScenario, position: Option<Position>) {
         let runner = self.job.begin(ctx.link());
         let locale = Locale {
@@ -102,7 +119,8 @@ impl App {
         spawn_local(scenarios::play(scenario, locale, position, runner));
     }
 
-    /// Translates the open example once the current language's library has loaded.
+    /// Switches the open example to the current language. A user's scenario is played again. A built-in example is
+    /// looked up in that language's library, if the library has loaded.
     pub(super) fn translate_example(&mut self, ctx: &Context<App>) {
         let Some(open) = &self.drawing.scene.example else {
             return;
@@ -115,18 +133,23 @@ impl App {
         let Some(library) = self.examples.library(lang) else {
             return;
         };
-        // An example can have a variant with its rule switched on. The recording's code tells which one is open.
+        // An example that disables one of Raft's rules can have a second version with the rule enabled. The encoded
+        // recording (`code`) is the same in every language, so it identifies the open version.
         let found = practice::find(library, &open.example.id);
         let variant = found.as_ref().and_then(|example| example.with_rule.as_ref());
         let mut versions = found.iter().chain(variant);
         let translated = versions.find(|example| example.code == open.example.code);
-        if let Some(example) = translated.filter(|example| **example != open.example) {
+        if let Some(example) = translated
+            && *example != open.example
+        {
             let action = Action::TranslateExample(Rc::clone(example));
             self.session.get_mut().update(action);
         }
     }
 }
 
+/// Queues the actions that open an example and go to `position`: a caption, and optionally an exact time, a puzzle
+/// attempt (`proof`) or the answer to a question.
 fn open_example(ctx: &Context<App>, example: Rc<Example>, position: Position) {
     let stop = position.stop;
     let mut actions = vec![Action::OpenExample { example, stop }];

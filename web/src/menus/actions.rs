@@ -12,7 +12,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::menus::controls::{ALL, Button, Control, Effect, FOLLOW_WRITE, NEXT_MESSAGE, READ, RowState, UNDO};
-use crate::ui::{Intent, Part, dom, popover};
+use crate::ui::{Intent, Part, Ui, dom, popover};
 
 const UNDO_ICON: &str = "M6.2 3L2.8 6.4L6.2 9.8V7.4H10A2.6 2.6 0 0 1 10 12.6H6V14H10A4 4 0 0 0 10 6H6.2Z";
 
@@ -27,9 +27,10 @@ pub(crate) struct Props {
 
 pub(crate) fn view(Props { state, presets, more }: &Props) -> Html {
     let ui = &state.ui;
+    // Controls without a button in this row are skipped.
     let buttons = ALL
         .iter()
-        .filter_map(|control| Some(button(control, control.button?, state, presets)));
+        .filter_map(|control| Some(control_button(control, control.button?, state, presets)));
     // The leaders are listed newest first, so the second one has been replaced.
     let to_old_leader = state.leaders.get(1).map(|&server| old_leader_button(server, state));
     let undo_hint = state.undo.clone().map_or_else(words::nothing_to_undo, words::undo);
@@ -41,7 +42,7 @@ pub(crate) fn view(Props { state, presets, more }: &Props) -> Html {
             // This button comes last, so that the others don't shift when it appears.
             { to_old_leader }
             <div class="rest">
-                if state.practice.as_ref().is_some_and(|practice| practice.asks_questions) {
+                if is_quiz_on(state) {
                     <button
                         class="asking"
                         aria-pressed="true"
@@ -67,14 +68,15 @@ fn old_leader_button(server: u64, state: &RowState) -> Html {
     html! { <button {class} title={hint} onclick={on_click}>{ words::write_to(server).text(ui.locale) }</button> }
 }
 
-fn button(control: &Control, button: Button, state: &RowState, presets: &Part) -> Html {
-    let why_not = state.why_not(button.kind);
-    let hint = why_not.cloned().unwrap_or_else(|| (button.hint)(state));
+/// Renders a control's button. If the open puzzle forbids it, the reason replaces the usual tooltip.
+fn control_button(control: &Control, button: Button, state: &RowState, presets: &Part) -> Html {
+    let refusal = state.why_not(button.kind);
+    let hint = refusal.cloned().unwrap_or_else(|| (button.hint)(state));
     let name = (button.name)(state).text(state.ui.locale);
     let hint = hint.text(state.ui.locale);
-    // This is the only control in the row that opens a menu.
+    // Only the Partition button opens a menu, so the contents are always `presets`.
     if let Effect::Open(id) = control.effect {
-        let class = why_not.map(|_| "off");
+        let class = refusal.map(|_| "off");
         return popover::with_class(id, class, name.into(), Some(hint), control.shortcut(), presets.html());
     }
     html! {
@@ -82,7 +84,7 @@ fn button(control: &Control, button: Button, state: &RowState, presets: &Part) -
             class={button.class}
             title={hint}
             aria-keyshortcuts={control.shortcut()}
-            aria-disabled={(why_not.is_some() || (button.is_disabled)(state)).then_some("true")}
+            aria-disabled={(refusal.is_some() || (button.is_disabled)(state)).then_some("true")}
             onclick={control.on_click(&state.ui)}
         >
             { name }
@@ -93,37 +95,23 @@ fn button(control: &Control, button: Button, state: &RowState, presets: &Part) -
 /// The menu of less common actions.
 pub(crate) fn more_menu(state: &RowState) -> Html {
     let ui = &state.ui;
-    let item = |class: Option<&'static str>, name: Text, about: Text, on_click: Option<Callback<MouseEvent>>| {
-        html! {
-            <li {class}>
-                <button
-                    popovertarget="more"
-                    popovertargetaction="hide"
-                    aria-disabled={on_click.is_none().then_some("true")}
-                    onclick={on_click}
-                >
-                    { name.text(ui.locale) }<small>{ about.text(ui.locale) }</small>
-                </button>
-            </li>
-        }
-    };
-
     let (read_hint, on_read) = match state.why_not(RowButton::Read) {
-        Some(why_not) => (why_not.clone(), None),
+        Some(refusal) => (refusal.clone(), None),
         None => (state.read_hint(), READ.on_click(ui)),
     };
-    let ask = if state.practice.as_ref().is_some_and(|practice| practice.asks_questions) {
+    let quiz_label = if is_quiz_on(state) {
         practice::stop_asking()
     } else {
         practice::ask_me()
     };
-    let countdowns = if state.shows_countdowns {
+    let countdowns_label = if state.shows_countdowns {
         words::hide_countdowns()
     } else {
         words::show_countdowns()
     };
-    let on_ask = ui.click(Action::Reply(ExerciseInput::ToggleQuestions));
+    let on_quiz = ui.click(Action::Reply(ExerciseInput::ToggleQuestions));
     let on_countdowns = ui.click(Intent::ShowCountdowns(!state.shows_countdowns));
+    let on_new_cluster = ui.click(Intent::NewCluster);
     let on_legend = ui.on(|event: MouseEvent| {
         close_menu(&event);
         Intent::OpenLegend
@@ -132,15 +120,42 @@ pub(crate) fn more_menu(state: &RowState) -> Html {
     html! {
         <ul>
             // The style sheets show this item only if they hide the row's Read button.
-            { item(Some("to-read"), words::read(&state.next_read), read_hint, on_read) }
-            { item(None, words::follow_write(), words::follow_write_hint(), FOLLOW_WRITE.on_click(ui)) }
-            { item(None, details::messages(), details::messages_hint(), NEXT_MESSAGE.on_click(ui)) }
-            { item(None, ask, practice::ask_me_hint(), Some(on_ask)) }
-            { item(None, countdowns, words::countdowns_hint(), Some(on_countdowns)) }
-            { item(None, words::new_cluster(), words::new_cluster_hint(), Some(ui.click(Intent::NewCluster))) }
+            { item(Some("to-read"), &words::read(&state.next_read), &read_hint, on_read, ui) }
+            { item(None, &words::follow_write(), &words::follow_write_hint(), FOLLOW_WRITE.on_click(ui), ui) }
+            { item(None, &details::messages(), &details::messages_hint(), NEXT_MESSAGE.on_click(ui), ui) }
+            { item(None, &quiz_label, &practice::ask_me_hint(), Some(on_quiz), ui) }
+            { item(None, &countdowns_label, &words::countdowns_hint(), Some(on_countdowns), ui) }
+            { item(None, &words::new_cluster(), &words::new_cluster_hint(), Some(on_new_cluster), ui) }
             <li><button popovertarget="signs" onclick={on_legend}>{ words::signs().text(ui.locale) }</button></li>
         </ul>
     }
+}
+
+/// An item of the "More" menu, which closes the menu when clicked. Without `on_click`, it is marked as disabled.
+fn item(
+    class: Option<&'static str>,
+    name: &Text,
+    hint: &Text,
+    on_click: Option<Callback<MouseEvent>>,
+    ui: &Ui,
+) -> Html {
+    html! {
+        <li {class}>
+            <button
+                popovertarget="more"
+                popovertargetaction="hide"
+                aria-disabled={on_click.is_none().then_some("true")}
+                onclick={on_click}
+            >
+                { name.text(ui.locale) }<small>{ hint.text(ui.locale) }</small>
+            </button>
+        </li>
+    }
+}
+
+/// Whether the user has asked the playground to quiz them.
+fn is_quiz_on(state: &RowState) -> bool {
+    state.practice.as_ref().is_some_and(|practice| practice.asks_questions)
 }
 
 /// Closes the menu that holds the clicked item. If the item opens a popover, that popover then replaces the menu

@@ -1,6 +1,8 @@
-//! Layers select which marks the ring and the logs draw, so that an author can introduce them one at a time.
+//! A layer is one kind of detail that can be shown or hidden, such as timers or heartbeats. A scenario's author lists
+//! layers (`layers: roles terms`) to introduce Raft's concepts one at a time.
 //!
-//! Layers affect only the view. The session's scene stays complete, as do snapshots and events.
+//! Layers apply to the ring (the circle of servers), the log table and the sequence diagram. They affect only what is
+//! drawn: the simulation, and the state and events that scripts can read, stay complete.
 //!
 //! A layer that needs other layers includes their bits. `ROLES`, for example, includes `LEADER`, so switching it on
 //! switches both on, and [`Layers::has`] requires both.
@@ -21,7 +23,9 @@ impl Layers {
     pub const LEADER: Layers = Layers(1 << 1);
     /// The shapes and titles of all roles.
     pub const ROLES: Layers = Layers(1 << 2 | Layers::LEADER.0);
+    /// Each server's election timer.
     pub const TIMERS: Layers = Layers(1 << 3);
+    /// The time left on each timer, as a number.
     pub const COUNTDOWNS: Layers = Layers(1 << 4 | Layers::TIMERS.0);
     pub const TERMS: Layers = Layers(1 << 5);
     /// The votes of an election that is under way.
@@ -29,8 +33,11 @@ impl Layers {
     /// Followers keep showing their votes after the leader is known.
     pub(crate) const PAST_VOTES: Layers = Layers(1 << 19 | Layers::VOTES.0);
     pub const HEARTBEATS: Layers = Layers(1 << 7);
+    /// Messages that carry log entries or a snapshot.
     pub const ENTRIES: Layers = Layers(1 << 8);
+    /// Replies to AppendEntries and to snapshots.
     pub const REPLIES: Layers = Layers(1 << 9);
+    /// Vote requests, their replies and TimeoutNow.
     pub const ELECTIONS: Layers = Layers(1 << 10);
     /// Requests travel between a client and a server, so this layer includes the clients.
     pub const REQUESTS: Layers = Layers(1 << 11 | Layers::CLIENTS.0);
@@ -46,25 +53,25 @@ impl Layers {
     pub const TIMELINE: Layers = Layers(1 << 18);
     /// The end of each server's log, in the ring.
     pub const LOGS: Layers = Layers(1 << 20);
-    /// The leader's tally of copies.
+    /// The leader's count of the servers that have replicated an entry.
     pub const COPIES: Layers = Layers(1 << 21 | Layers::LEADER.0 | Layers::COMMITS.0);
     /// The warning that no majority is left.
     pub const QUORUM: Layers = Layers(1 << 22);
     /// Brief notes on important moments.
     pub const EFFECTS: Layers = Layers(1 << 23);
-    /// The line below the ring that explains its marks.
+    /// The one-line legend below the ring.
     pub const KEY: Layers = Layers(1 << 24);
     /// The number of voters and the majority, in a cluster whose members change.
     pub const CHANGING_MEMBERS: Layers = Layers(1 << 25);
     /// The number of voters and the majority, in any cluster.
     pub const MEMBERS: Layers = Layers(1 << 26 | Layers::CHANGING_MEMBERS.0);
-    /// The timeline, even below a figure.
+    /// The timeline, even in a figure (a playground that is embedded in an article).
     pub const FIGURE_TIMELINE: Layers = Layers(1 << 27 | Layers::TIMELINE.0);
     /// The paper's fields, on the arrows of a sequence diagram.
     pub const FIELDS: Layers = Layers(1 << 28);
     /// The time that passes between the rows of a sequence diagram.
     pub const WAITS: Layers = Layers(1 << 29);
-    /// What each lifeline holds, above and below the events of a sequence diagram.
+    /// Each participant's state, above and below the events of a sequence diagram.
     pub const STATES: Layers = Layers(1 << 30);
     /// The moment at which a write reaches a disk, in a sequence diagram.
     pub const DISKS: Layers = Layers(1 << 31);
@@ -79,7 +86,8 @@ impl Layers {
     /// Everything but the values, the countdowns, the votes of past elections, members that never change, a figure's
     /// timeline, and a sequence diagram's fields, states and disks.
     pub const DEFAULT: Layers = Layers(Layers::ALL.0 & !Layers::OFF_BY_DEFAULT);
-    /// Each `A & !B` is layer A's own bit, so that the layer B that it includes stays on.
+    /// A layer that includes another contributes only its own bit. For example, `COUNTDOWNS & !TIMERS` switches the
+    /// countdowns off but leaves the timers on.
     const OFF_BY_DEFAULT: u32 = (Layers::COUNTDOWNS.0 & !Layers::TIMERS.0)
         | (Layers::PAST_VOTES.0 & !Layers::VOTES.0)
         | (Layers::MEMBERS.0 & !Layers::CHANGING_MEMBERS.0)
@@ -103,6 +111,7 @@ impl Layers {
     const MESSAGES: Layers =
         Layers(Layers::HEARTBEATS.0 | Layers::ENTRIES.0 | Layers::REPLIES.0 | Layers::ELECTIONS.0 | Layers::REQUESTS.0);
 
+    /// The names that authors use. Naming `votes` or `timeline` selects the fuller variant, which is off by default.
     const NAMES: [(&str, Layers); 32] = [
         ("values", Layers::VALUES),
         ("leader", Layers::LEADER),
@@ -148,39 +157,47 @@ impl Layers {
     /// Like [`Layers::parse`], with these layers as the default.
     pub fn changed_by(self, text: &str) -> Result<Layers, Text> {
         let words = text.split(|letter: char| letter == ',' || letter.is_whitespace());
-        let mut layers = None;
+        // `None` until the first word has decided whether to start from `self` or from nothing.
+        let mut bits = None;
         for word in words.filter(|word| !word.is_empty()) {
-            let unsigned = word.strip_prefix(['-', '+']).unwrap_or(word);
-            let known = Layers::NAMES.iter().find(|(name, _)| *name == unsigned);
-            let unknown = || problems::bad_layer(word, &Layers::NAMES.map(|(name, _)| name).join(", "));
-            let (_, layer) = known.ok_or_else(unknown)?;
-            layers = Some(match word.chars().next() {
-                Some('-') => layers.unwrap_or(self.0) & !layer.own_bits(),
-                Some('+') => layers.unwrap_or(self.0) | layer.0,
-                _ => layers.unwrap_or(0) | layer.0,
+            let name = word.strip_prefix(['-', '+']).unwrap_or(word);
+            let Some(layer) = Layers::by_name(name) else {
+                let known_names = Layers::NAMES.map(|(name, _)| name).join(", ");
+                return Err(problems::bad_layer(word, &known_names));
+            };
+            bits = Some(match word.chars().next() {
+                Some('-') => bits.unwrap_or(self.0) & !layer.bits_to_clear(),
+                Some('+') => bits.unwrap_or(self.0) | layer.0,
+                _ => bits.unwrap_or(0) | layer.0,
             });
         }
-        Ok(layers.map_or(self, Layers))
+        Ok(bits.map_or(self, Layers))
     }
 
-    /// A layer's bits, without those of the layers that it merely needs.
-    fn own_bits(self) -> u32 {
-        match self.0 & !(Layers::LEADER.0 | Layers::TIMERS.0 | Layers::CLIENTS.0 | Layers::COMMITS.0) {
-            // Nothing is left if the layer is one of those four itself.
-            0 => self.0,
-            own => own,
-        }
+    fn by_name(name: &str) -> Option<Layers> {
+        let (_, layer) = Layers::NAMES.iter().find(|(known, _)| *known == name)?;
+        Some(*layer)
+    }
+
+    /// The bits that `-name` switches off. Prerequisites that are useful on their own stay on: `-roles` keeps the
+    /// leader, which only `-leader` hides.
+    fn bits_to_clear(self) -> u32 {
+        const PREREQUISITES: u32 = Layers::LEADER.0 | Layers::TIMERS.0 | Layers::CLIENTS.0 | Layers::COMMITS.0;
+        let own_bits = self.0 & !PREREQUISITES;
+        let is_prerequisite = own_bits == 0;
+        if is_prerequisite { self.0 } else { own_bits }
     }
 
     pub fn has(self, layer: Layers) -> bool {
         self.0 & layer.0 == layer.0
     }
 
-    /// Removes one of the layers that no other mark depends on. Returns `None` for any other name.
+    /// Removes the layer with this name. Returns `None` unless the name is in [`Layers::OPTIONAL`].
     pub fn without(self, name: &str) -> Option<Layers> {
-        let (_, layer) = Layers::NAMES
-            .iter()
-            .find(|(known, _)| *known == name && Layers::OPTIONAL.contains(known))?;
+        if !Layers::OPTIONAL.contains(&name) {
+            return None;
+        }
+        let layer = Layers::by_name(name)?;
         Some(Layers(self.0 & !layer.0))
     }
 
@@ -205,7 +222,7 @@ impl Layers {
         }
     }
 
-    /// Whether the picture has the subject of a story's line.
+    /// Whether an actor is drawn and its events are narrated. Only clients can be hidden.
     pub fn shows_actor(self, actor: Actor) -> bool {
         self.has(Layers::CLIENTS) || !matches!(actor, Actor::Client(_))
     }
@@ -230,9 +247,11 @@ impl Layers {
         self.has(Layers::DETAILS) || self.has(Layers::VALUES)
     }
 
-    /// Without the "commits" layer, an entry looks neither committed nor uncommitted.
+    /// The state in which to draw a log entry. Without `COMMITS`, an entry looks neither committed nor uncommitted.
+    /// Without `DETAILS`, an entry that is only in memory looks as if it were on disk.
     pub(crate) fn shown_state(self, state: EntryState) -> EntryState {
         match state {
+            // A crashed server's entries look the same with any layers.
             EntryState::Kept => state,
             _ if !self.has(Layers::COMMITS) => EntryState::Unknown,
             EntryState::NotDurable if !self.has(Layers::DETAILS) => EntryState::Uncommitted,

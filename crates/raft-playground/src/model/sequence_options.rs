@@ -1,9 +1,17 @@
-//! What a scenario's author has chosen for its sequence diagram: where it begins, its lifelines, its names and its
-//! notes.
+//! The options that a scenario's author can set for its sequence diagram, and their parsers.
 //!
-//! A *label* renames a lifeline or a kind of message, as in `AppendEntries = MsgApp`. The arrow still adds details such
-//! as the entries, unless the label is *exact*: in quotes, or with fields such as `{term}`, which are filled in from
-//! the message.
+//! The diagram has a *lifeline* (a column) for each server, each client and the operator, and an arrow for each
+//! message. A *step* is a position in the simulation, and a *stop* is a point at which playback shows a caption.
+//!
+//! A *label* renames a lifeline or a kind of message. It has three forms:
+//!
+//! | label                                 | the arrow says                                      |
+//! |---------------------------------------|-----------------------------------------------------|
+//! | `AppendEntries = MsgApp`              | `MsgApp` and the usual details, such as the entries |
+//! | `AppendEntries = "MsgApp"`            | only `MsgApp`                                       |
+//! | `AppendEntries = MsgApp(term={term})` | only the label, with the message's term filled in   |
+//!
+//! The last two forms are called *exact*, because nothing is added to them.
 
 use std::rc::Rc;
 
@@ -15,12 +23,15 @@ use super::{Actor, Layers, MessageKind};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SequenceOptions {
+    /// The simulated time at which the diagram begins.
     pub from_us: u64,
+    /// Several steps can happen at `from_us`. This is the last one that the diagram leaves out.
     pub from_step: Option<u64>,
-    /// See [`Plot::breaks`](super::sequence::Plot::breaks).
+    /// The points after which the diagram begins anew, in order, as `(step, microseconds)`.
     pub breaks: Vec<(u64, u64)>,
-    /// From left to right. Empty for all.
+    /// The lifelines to draw, from left to right. If empty, all are drawn.
     pub lifelines: Vec<Actor>,
+    /// The servers and messages that the author hides.
     pub omissions: Omissions,
     /// Whether the operator acts in the story, and so has a lifeline from the start.
     pub has_operator: bool,
@@ -28,14 +39,14 @@ pub struct SequenceOptions {
     pub labels: Vec<Label>,
     /// The notes that belong to no caption, in order.
     pub notes: Vec<Note>,
-    /// One for each caption.
+    /// Each caption's overrides, in the order of the captions.
     pub looks: Vec<StopLook>,
 }
 
 /// One caption's overrides of the options in the scenario's header. They also apply while playing up to the caption.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StopLook {
-    /// The other fields describe this picture.
+    /// The picture to show at this caption. The overrides below apply to that picture.
     pub picture: StopPicture,
     pub layers: Option<Layers>,
     pub lifelines: Option<Vec<Actor>>,
@@ -51,6 +62,7 @@ pub enum StopPicture {
     Logs,
 }
 
+/// An author's remark on one lifeline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Note {
     pub step: u64,
@@ -62,7 +74,7 @@ pub struct Note {
 /// What is renamed, in lower case, and its new name.
 pub type Label = (Rc<str>, Rc<str>);
 
-/// The kinds of messages, as a script names them, and the operator.
+/// What a label can rename, apart from clients: the kinds of messages, and the operator's lifeline.
 const KINDS: [&str; 17] = [
     "RequestVote",
     "vote",
@@ -81,19 +93,6 @@ const KINDS: [&str; 17] = [
     "answer",
     "command",
     "operator",
-];
-/// The fields of each kind of message, beside the `term` and the `currentTerm` that all messages between servers have.
-const FIELDS: [(&[&str], &[&str]); 7] = [
-    (&["requestvote", "requestprevote"], &["lastLogIndex", "lastLogTerm"]),
-    (&["vote", "denial", "prevote"], &["voteGranted"]),
-    (
-        &["appendentries", "entries", "heartbeat"],
-        &["prevLogIndex", "prevLogTerm", "entries", "lastIndex", "leaderCommit"],
-    ),
-    (&["acknowledgement"], &["success", "matchIndex"]),
-    (&["rejection"], &["success"]),
-    (&["snapshot"], &["lastIncludedIndex", "lastIncludedTerm"]),
-    (&["snapshot acknowledgement", "timeoutnow"], &[]),
 ];
 const QUOTES: [char; 3] = ['"', '“', '”'];
 const LABEL_LETTERS_MAX: usize = 80;
@@ -138,29 +137,31 @@ impl SequenceOptions {
         Some(unquoted(label))
     }
 
-    /// The author's label for a message. A refusal without one borrows the label of the positive reply, unless the two
-    /// could then not be told apart.
+    /// The author's label for a message, if any.
+    ///
+    /// A refusal without its own label falls back to the label of the positive reply, provided that the arrow still
+    /// shows the outcome. So `vote = Reply({voteGranted})` also applies to denials, but `vote = "yes"` does not.
     pub fn message_label(&self, from: Actor, kind: MessageKind) -> Option<&str> {
         use MessageKind as M;
-        let borrow_label = |word| self.label(word).filter(|label| tells_outcome(label));
+        let fallback = |word| self.label(word).filter(|label| shows_outcome(label));
         match kind {
             M::VoteRequest => self.label("requestvote"),
             M::VoteGranted => self.label("vote"),
-            M::VoteDenied => self.label("denial").or(borrow_label("vote")),
+            M::VoteDenied => self.label("denial").or(fallback("vote")),
             M::PreVoteRequest => self.label("requestprevote"),
             M::PreVoteGranted => self.label("prevote"),
-            M::PreVoteDenied => borrow_label("prevote"),
+            M::PreVoteDenied => fallback("prevote"),
             M::Entries(_) => self.label("appendentries").or(self.label("entries")),
             M::Heartbeat => self.label("heartbeat"),
             M::Accepted => self.label("acknowledgement"),
-            M::Rejected => self.label("rejection").or(borrow_label("acknowledgement")),
+            M::Rejected => self.label("rejection").or(fallback("acknowledgement")),
             M::Snapshot => self.label("snapshot"),
             M::SnapshotReceived => self.label("snapshot acknowledgement"),
             M::TimeoutNow => self.label("timeoutnow"),
             M::Request if from == Actor::Operator => self.label("command"),
             M::Request => self.label("request"),
             M::Answer => self.label("answer"),
-            M::RequestRejected => borrow_label("answer"),
+            M::RequestRejected => fallback("answer"),
         }
     }
 
@@ -195,7 +196,7 @@ fn parse_label(pair: &str) -> Result<Label, Text> {
     Ok((renamed.into(), label.into()))
 }
 
-/// The client or the operator that a word in lower case names.
+/// Parses `operator`, or a client such as `c1`. The word must be in lower case.
 fn client_or_operator(word: &str) -> Option<Actor> {
     if word == "operator" {
         return Some(Actor::Operator);
@@ -206,13 +207,13 @@ fn client_or_operator(word: &str) -> Option<Actor> {
         .then_some(Actor::Client(number))
 }
 
-/// Whether a label is all that its arrow says, because it is in quotes or names fields.
+/// Whether the arrow shows only this label, without the usual details. True if the label is quoted or has fields.
 pub fn is_exact(label: &str) -> bool {
     unquoted(label) != label || fields_in(label).next().is_some()
 }
 
 /// Whether an arrow with this label still shows if the reply is a success or a refusal.
-fn tells_outcome(label: &str) -> bool {
+fn shows_outcome(label: &str) -> bool {
     !is_exact(label) || fields_in(label).any(|name| ["success", "voteGranted", "content"].contains(&name))
 }
 
@@ -221,7 +222,7 @@ pub fn unquoted(label: &str) -> &str {
     inside.unwrap_or(label)
 }
 
-/// The names that a label has in braces.
+/// The field names in a label: `term` and `success` for `Reply({term}, {success})`.
 pub fn fields_in(label: &str) -> impl Iterator<Item = &str> {
     let names = label
         .split('{')
@@ -231,14 +232,33 @@ pub fn fields_in(label: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Fails if a label names a field that its kind of message does not have.
-fn check_fields(kind: &str, label: &str) -> Result<(), Text> {
-    let known = match FIELDS.iter().find(|(kinds, _)| kinds.contains(&kind)) {
-        Some((_, own)) => [&["term", "currentTerm"], *own].concat(),
-        None if client_or_operator(kind).is_some() => return Ok(()),
-        None => vec!["content"],
-    };
+fn check_fields(renamed: &str, label: &str) -> Result<(), Text> {
+    // A lifeline has no fields, so braces in its label are plain text.
+    if client_or_operator(renamed).is_some() {
+        return Ok(());
+    }
+    let known = message_fields(renamed);
     match fields_in(label).find(|name| !known.contains(name)) {
         Some(name) => Err(problems::bad_field(name, &known.join(", "))),
         None => Ok(()),
     }
+}
+
+/// The fields that a label can use for a kind of message, given in lower case.
+fn message_fields(kind: &str) -> Vec<&'static str> {
+    const COMMON: &[&str] = &["term", "currentTerm"];
+    let specific: &[&'static str] = match kind {
+        "requestvote" | "requestprevote" => &["lastLogIndex", "lastLogTerm"],
+        "vote" | "denial" | "prevote" => &["voteGranted"],
+        "appendentries" | "entries" | "heartbeat" => {
+            &["prevLogIndex", "prevLogTerm", "entries", "lastIndex", "leaderCommit"]
+        }
+        "acknowledgement" => &["success", "matchIndex"],
+        "rejection" => &["success"],
+        "snapshot" => &["lastIncludedIndex", "lastIncludedTerm"],
+        "snapshot acknowledgement" | "timeoutnow" => &[],
+        // Requests, answers and commands are not Raft messages, so they have no term.
+        _ => return vec!["content"],
+    };
+    [COMMON, specific].concat()
 }

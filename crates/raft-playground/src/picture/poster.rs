@@ -1,7 +1,17 @@
-//! One step of a figure as an image: the picture, its caption, and the title where the live figure has its buttons.
+//! Draws a *poster*: the static SVG image that an article shows until the interactive ("live") figure replaces it.
 //!
-//! A poster has one height at every width, and the live figure keeps that height, so that nothing moves when it starts.
-//! The height therefore has room for the live figure both in an article's column and on a phone.
+//! ```text
+//! +--------------------------------------------------+
+//! | picture: the ring of servers, the logs, or both  |  takes the remaining height
+//! | caption of one step                              |  as high as the longest caption
+//! | title (the live figure has its buttons here)     |  ROW_HEIGHT
+//! +--------------------------------------------------+
+//! ```
+//!
+//! The live figure takes over the poster's height, so that the page does not shift. That height is the same at every
+//! width and every step, so it must be enough for the worst case, both in an article's column and on a phone.
+//!
+//! Lengths are in pixels.
 
 use std::rc::Rc;
 
@@ -18,25 +28,32 @@ use crate::palette::{EDGE, INK, MUTED, PANEL};
 
 /// The width of an article's column.
 pub const WIDTH: f64 = 680.0;
-/// The columns of a large and a small phone.
+/// The text width on a large and on a small phone.
 const PHONE_WIDTH_MAX: f64 = 400.0;
 const PHONE_WIDTH_MIN: f64 = 320.0;
 const FONT: Font = Font::regular(15.0);
 const SMALL_FONT: Font = Font::regular(13.0);
-/// The space around the ring, and beside the text.
+/// The space around the picture.
 pub const INSET: f64 = 5.0;
+/// The space to the left and right of the caption and the title.
 const MARGIN: f64 = 15.0;
-/// The room for two lines of a caption, and for the buttons.
+/// The minimum height of the caption area, which fits two lines.
 pub const CAPTION_HEIGHT: f64 = 48.0;
+/// The height of the bottom row, which holds the title or the buttons.
 pub const ROW_HEIGHT: f64 = 46.0;
-/// On a phone, each of a question's choices can need a line of its own.
+/// A caption can be a multiple-choice question. On a phone, each choice can need a line of this height.
 const CHOICE_HEIGHT: f64 = 32.0;
+/// The space above and below a caption's text.
+const CAPTION_PADDING: f64 = 3.0;
+const BORDER_WIDTH: f64 = 1.0;
+const CORNER_RADIUS: f64 = 12.0;
 
 /// The height of a figure's ring in pixels. The build passes these to `web/element/height.css`.
 #[derive(Clone, Copy, Debug)]
 pub struct RingHeights {
-    /// In an article's column, and on a phone.
+    /// The preferred height in an article's column.
     pub wide: f64,
+    /// The preferred height on a phone.
     pub narrow: f64,
     /// Long captions take room from the ring, down to these heights, before the poster grows.
     pub wide_min: f64,
@@ -46,8 +63,9 @@ pub struct RingHeights {
 }
 
 impl RingHeights {
-    pub fn of(seats: usize) -> RingHeights {
-        let [wide, narrow, wide_min, narrow_min] = match seats {
+    /// The heights for a ring with this many servers, including those that join later.
+    pub fn of(servers: usize) -> RingHeights {
+        let [wide, narrow, wide_min, narrow_min] = match servers {
             ..=2 => [190.0, 190.0, 160.0, 150.0],
             3 => [270.0, 292.0, 240.0, 248.0],
             4 => [290.0, 302.0, 260.0, 268.0],
@@ -74,6 +92,7 @@ pub struct Poster {
     pub choice_counts: Vec<usize>,
     /// The index of the caption to show.
     pub step: usize,
+    /// How to draw the picture: its arrangement, colors, layers and language.
     pub still: Still,
     pub scene: Rc<Scene>,
     pub now_us: u64,
@@ -86,15 +105,18 @@ impl Poster {
         self.root(height).containing(self.draw_content(WIDTH, height))
     }
 
-    /// The image with a second layout, which browsers show if a page narrows the image to a phone's column but keeps
-    /// its height. Other programs ignore the rule for that, and so does a page that inlines the image.
+    /// Draws an image that contains both a wide and a narrow layout.
+    ///
+    /// On a phone, the page narrows the image but keeps its height. A media query on the aspect ratio then switches to
+    /// the narrow layout. Programs other than browsers, and pages that inline the SVG, always show the wide layout.
     pub fn draw_responsive(&self) -> Element {
         let height = self.height();
         let swap = "svg:root>.wide{display:none}svg:root>.narrow{display:inline}";
         let rule = format!("@media(max-aspect-ratio:{PHONE_WIDTH_MAX}/{height}){{{swap}}}");
-        // The browser shrinks the view box to the column's width. This layout fills the room above and below it too.
+
+        // The browser scales the view box down to the phone's width and centers it vertically. The narrow layout undoes
+        // that: it is scaled up by the same factor, and overflows the view box equally at the top and the bottom.
         let scale = WIDTH / PHONE_WIDTH_MAX;
-        // Its height is scale * height, and it is centered on the view box.
         let top = (1.0 - scale) * height / 2.0;
         let narrow = Element::new("g")
             .with("class", "narrow")
@@ -146,12 +168,14 @@ impl Poster {
             .iter()
             .map(|caption| Paragraph::live_height(caption, FONT, text_width))
             .collect();
-        let question_heights = caption_heights
-            .iter()
-            .zip(&self.choice_counts)
-            .map(|(height, &count)| height + count as f64 * CHOICE_HEIGHT);
-        let with_longest_caption = self.picture_height(ring.narrow_min) + caption_room(caption_heights.iter().copied());
-        let with_choices = self.picture_height(ring.squeezed) + question_heights.fold(0.0, f64::max);
+        let mut tallest_question: f64 = 0.0;
+        for (caption_height, &choices) in caption_heights.iter().zip(&self.choice_counts) {
+            tallest_question = tallest_question.max(caption_height + choices as f64 * CHOICE_HEIGHT);
+        }
+
+        let with_longest_caption =
+            self.picture_height(ring.narrow_min) + caption_area_height(caption_heights.iter().copied());
+        let with_choices = self.picture_height(ring.squeezed) + tallest_question;
         with_longest_caption.max(with_choices)
     }
 
@@ -169,7 +193,7 @@ impl Poster {
     }
 
     fn caption_height(&self, width: f64) -> f64 {
-        caption_room(
+        caption_area_height(
             self.captions
                 .iter()
                 .map(|caption| wrap_caption(caption, width).height()),
@@ -180,21 +204,24 @@ impl Poster {
     fn draw_content(&self, width: f64, height: f64) -> Vec<Element> {
         let colors = self.still.colors;
         let whole = Rect::new(0.0, 0.0, width, height);
-        let room = whole.height - ROW_HEIGHT - self.caption_height(width);
+        let above_caption = whole.height - ROW_HEIGHT - self.caption_height(width);
         let height_without_ring = self.picture_height(0.0);
-        let ring_height = room - height_without_ring;
+        let ring_height = above_caption - height_without_ring;
         let caption_top = self.picture_height(ring_height);
+        let smallest_ring_height = RingHeights::of(1).narrow_min;
         let still = Still {
-            size: (width - 2.0 * INSET, ring_height.max(RingHeights::of(1).narrow_min)),
+            size: (width - 2.0 * INSET, ring_height.max(smallest_ring_height)),
             ..self.still.clone()
         };
 
-        let frame = Shape::path(
-            shape::rounded(whole.grown(-0.5), 12.0),
-            Some(PANEL),
-            Some(Pen::new(EDGE, 1.0)),
+        let (picture, _) = place_still(
+            &still,
+            &self.scene,
+            self.now_us,
+            Point::new(INSET, INSET),
+            above_caption - INSET,
         );
-        let (picture, _) = place_still(&still, &self.scene, self.now_us, Point::new(INSET, INSET), room - INSET);
+        // The legend below the log table. It is empty if there is a ring, which has its own.
         let key_row = Rect::new(
             INSET,
             table::height(self.scene.table_rows()),
@@ -202,10 +229,14 @@ impl Poster {
             key_height(still.arrangement, still.layers),
         );
 
-        let mut content = vec![Element::of(&frame, colors), picture];
+        let mut content = vec![Element::of(&background(whole), colors), picture];
         content.extend(table_key_elements(&still, &[&self.scene], key_row));
         if let Some(caption) = self.captions.get(self.step) {
-            content.extend(wrap_caption(caption, width).elements(Point::new(MARGIN, caption_top + 3.0), INK, colors));
+            content.extend(wrap_caption(caption, width).elements(
+                Point::new(MARGIN, caption_top + CAPTION_PADDING),
+                INK,
+                colors,
+            ));
         }
         content.push(self.draw_title(width, whole.height - ROW_HEIGHT / 2.0));
         content
@@ -219,13 +250,19 @@ impl Poster {
     }
 }
 
+/// A rounded panel whose border lies just inside `bounds`.
+fn background(bounds: Rect) -> Shape {
+    let outline = shape::rounded(bounds.grown(-BORDER_WIDTH / 2.0), CORNER_RADIUS);
+    Shape::path(outline, Some(PANEL), Some(Pen::new(EDGE, BORDER_WIDTH)))
+}
+
 fn wrap_caption(caption: &[Span], poster_width: f64) -> Paragraph {
     Paragraph::new(caption, FONT, poster_width - 2.0 * MARGIN)
 }
 
-/// The room that every one of these captions fits into.
-fn caption_room(heights: impl Iterator<Item = f64>) -> f64 {
+/// The height of a caption area that fits the tallest of these texts, with padding.
+fn caption_area_height(heights: impl Iterator<Item = f64>) -> f64 {
     heights
-        .map(|height| (height + 6.0).max(CAPTION_HEIGHT))
+        .map(|height| (height + 2.0 * CAPTION_PADDING).max(CAPTION_HEIGHT))
         .fold(0.0, f64::max)
 }

@@ -1,5 +1,13 @@
-//! Builds the busy parts of a trace's ring: the end of each log, each leader's tally of copies, and the *effects*,
-//! which are brief marks for moments such as an election.
+//! Builds the [`Activity`] for a trace, which is an event log recorded by a Raft implementation.
+//!
+//! The activity is the part of the cluster's picture that changes with every write:
+//!
+//! - the *tail* of each log, which is its last few entries;
+//! - each leader's *copies*: which voters have the entry that it is trying to commit;
+//! - the *electorate*: the voters that count toward a majority;
+//! - *effects*: brief animations for events such as an election or a commit.
+//!
+//! Throughout, `run` is the whole trace, and `state` is the cluster at the moment being shown.
 
 use raft_trace_check::{EntryId, Role as TracedRole, Server, ServerId, State};
 
@@ -16,12 +24,13 @@ use crate::model::{Activity, Copies, Effect, EffectKind, EntryState, EntryView, 
 const EFFECTS_PER_RUN: u64 = 133;
 /// Effects are at most this long, so that they do not pile up in a long run that is played slowly.
 const EFFECT_US_MAX: u64 = 100_000;
-/// In a busy run, only this many of the latest notes are considered.
+/// Effects come from the run's list of notable events (`Note`). Only this many of the latest are considered.
 const NOTES_MAX: usize = 100;
 
 pub(super) fn activity(run: &PreparedRun, state: &State) -> Activity {
     let leaders = leaders(state);
     let leader = leaders.first().map(|&id| server_by_number(state, id));
+    // Servers can disagree about the voters. Trust the newest leader, or else the server with the longest log.
     let best_informed = leader.or_else(|| state.servers().iter().max_by_key(|server| server.log.last_index()));
     Activity {
         tails: log_tails(run, state, leader),
@@ -29,25 +38,27 @@ pub(super) fn activity(run: &PreparedRun, state: &State) -> Activity {
         electorate: best_informed
             .map(|server| electorate(run, state, server))
             .unwrap_or_default(),
+        // With rival leaders, say whose view of the voters this is.
         electorate_of: (leaders.len() > 1).then(|| leaders[0]),
         effects: recent_effects(run, state),
         ..Activity::default()
     }
 }
 
-/// How close the cluster comes to a majority. Returns `Some` only if the reported crashes and cuts leave none.
+/// If crashes and cut links leave no server in reach of a majority, returns how close the best-connected one comes.
+/// Returns `None` while a majority exists.
 pub(super) fn quorum(run: &PreparedRun, state: &State) -> Option<Quorum> {
     let is_up = |&id: &u64| server_by_number(state, id).role != TracedRole::Down;
-    let mut askers: Vec<u64> = (1..=state.servers().len() as u64).filter(is_up).collect();
+    let mut viewpoints: Vec<u64> = (1..=state.servers().len() as u64).filter(is_up).collect();
     // If every server is down, S1's voters still give the size of the missing majority.
-    if askers.is_empty() && !state.servers().is_empty() {
-        askers.push(1);
+    if viewpoints.is_empty() && !state.servers().is_empty() {
+        viewpoints.push(1);
     }
-    let reaches: Vec<_> = askers
+    let tallies: Vec<_> = viewpoints
         .into_iter()
-        .map(|asker| reachable_voters(run, state, asker))
+        .map(|from| reachable_voters(run, state, from))
         .collect();
-    Quorum::best_of(&reaches).filter(|quorum| !quorum.is_met())
+    Quorum::best_of(&tallies).filter(|quorum| !quorum.is_met())
 }
 
 pub(super) fn entry_view(run: &PreparedRun, id: EntryId, state: EntryState) -> EntryView {
@@ -71,8 +82,8 @@ pub(super) fn entry_state(index: u64, commit: Option<u64>) -> EntryState {
 }
 
 /// The voters that a server can reach.
-fn reachable_voters(run: &PreparedRun, state: &State, asker: u64) -> Tally {
-    electorate(run, state, server_by_number(state, asker)).count(|voter| can_answer(run, state, asker, voter))
+fn reachable_voters(run: &PreparedRun, state: &State, from: u64) -> Tally {
+    electorate(run, state, server_by_number(state, from)).count(|voter| can_answer(run, state, from, voter))
 }
 
 /// The page numbers servers from 1, and the trace from 0.
@@ -90,11 +101,14 @@ fn log_tails(run: &PreparedRun, state: &State, leader: Option<&Server>) -> Vec<L
         .collect()
 }
 
+/// A server's last entries, with those marked that conflict with the leader's. `longest` is the highest last index of
+/// any log.
 fn log_tail(run: &PreparedRun, server: &Server, leader: Option<&Server>, longest: u64) -> LogTail {
     LogTail::new(server.log.base(), server.log.last_index(), longest, |index| {
         let entry = server.log.get(index)?;
         let leaders_entry = leader.and_then(|leader| leader.log.get(index));
         let state = match server.role {
+            // A crashed server keeps its entries on disk, but has no commit index.
             TracedRole::Down => EntryState::Kept,
             _ => entry_state(index, server.commit),
         };
@@ -112,6 +126,8 @@ fn count_copies(run: &PreparedRun, state: &State, id: u64) -> Option<Copies> {
     let commit = leader.commit?;
     let index = commit.saturating_add(1).min(leader.log.last_index());
     let entry = leader.log.get(index)?;
+
+    // Copies are tallied like votes: a voter has the entry, can still get it, or is unreachable.
     let state_of = |voter: u64| {
         if has_copy(run, server_by_number(state, voter), index, entry) {
             VoteState::Granted
@@ -123,14 +139,16 @@ fn count_copies(run: &PreparedRun, state: &State, id: u64) -> Option<Copies> {
     };
     let tally = electorate(run, state, leader).tally(state_of);
     if tally.groups.is_empty() {
+        // The leader knows of no voters.
         return None;
     }
 
     let terms = run.history.entry(entry).term.zip(leader.term);
-    let is_old = terms.is_some_and(|(entry_term, current_term)| entry_term < current_term);
+    let is_from_earlier_term = terms.is_some_and(|(entry_term, current_term)| entry_term < current_term);
     let outlook = if index <= commit {
         Outlook::Committed
-    } else if is_old && tally.is_met() {
+    } else if is_from_earlier_term && tally.is_met() {
+        // A majority alone does not commit an earlier term's entry (Raft paper, §5.4.2).
         Outlook::OldTerm
     } else {
         Outlook::Waiting
@@ -152,6 +170,7 @@ fn has_copy(run: &PreparedRun, server: &Server, index: u64, entry: EntryId) -> b
     index <= log.base() || log.get(index).is_some_and(|other| run.history.are_same(entry, other))
 }
 
+/// The effects of the latest events up to `state`, oldest first.
 fn recent_effects(run: &PreparedRun, state: &State) -> Vec<Effect> {
     let lasts_us = (run.end_us() / EFFECTS_PER_RUN).clamp(1, EFFECT_US_MAX);
     let notes = &run.overview.notes;
@@ -161,8 +180,11 @@ fn recent_effects(run: &PreparedRun, state: &State) -> Vec<Effect> {
         .filter_map(|note| effect_of(run, note, lasts_us))
         .collect();
     let latest_us = recent.last().map_or(0, |effect| effect.at_us);
-    // Keep only the effects shortly before the latest one.
-    recent.retain(|effect| latest_us.saturating_sub(effect.at_us) < (ROUTINE_EFFECTS + 1) * lasts_us);
+
+    // `calmed` drops repetitive effects, for which it looks back `ROUTINE_EFFECTS` durations from each one. Keep the
+    // effects that may still be visible (one duration), and that much history before them.
+    let window_us = (ROUTINE_EFFECTS + 1) * lasts_us;
+    recent.retain(|effect| latest_us.saturating_sub(effect.at_us) < window_us);
     calmed(&recent)
 }
 

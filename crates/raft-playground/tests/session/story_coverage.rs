@@ -1,4 +1,8 @@
-//! Random faults make the story (the list of narrated events) use every text that it is expected to have.
+//! Checks that the *story*, the list of narrated events, uses every text that it should.
+//!
+//! A story line says what happened and often why, each with a named text from the message catalog. These tests run
+//! clusters under random faults, collect the names of the texts that appear, and compare them with a list. In the
+//! lists, the name of a reason is prefixed with "because".
 
 use std::collections::BTreeSet;
 
@@ -8,10 +12,25 @@ use raft_sim::{Config, DiskConfig, NetworkConfig, Workload};
 
 use crate::controls::Controls;
 
-/// The names of all lines and reasons in the stories of 90 clusters with all kinds of losses and crashes. A reason's
-/// name begins with "because". Stops early once every name in `awaited` has appeared, unless that list is empty.
-fn story_texts_under_faults(raft: Settings, awaited: &[&str]) -> BTreeSet<String> {
-    let config = Config {
+/// Runs up to 90 clusters and returns the names of the texts in their stories. If `stop_after` is given, stops as soon
+/// as all of those names have appeared.
+fn story_texts_under_faults(raft: Settings, stop_after: Option<&[&str]>) -> BTreeSet<String> {
+    let config = unreliable_cluster(raft);
+    let mut used_texts: BTreeSet<String> = BTreeSet::new();
+    for seed in 0..90 {
+        if let Some(names) = stop_after
+            && names.iter().all(|name| used_texts.contains(*name))
+        {
+            break;
+        }
+        run_with_faults(config.clone(), seed, &mut used_texts);
+    }
+    used_texts
+}
+
+/// A busy cluster with a slow network that loses 6% of its messages, and with slow disks.
+fn unreliable_cluster(raft: Settings) -> Config {
+    Config {
         raft,
         network: NetworkConfig {
             latency_us_min: 5_000,
@@ -26,44 +45,48 @@ fn story_texts_under_faults(raft: Settings, awaited: &[&str]) -> BTreeSet<String
         },
         workload: Some(Workload::puts(60_000)),
         ..Config::default()
-    };
-    let mut used_texts: BTreeSet<String> = BTreeSet::new();
-    for seed in 0..90 {
-        if !awaited.is_empty() && awaited.iter().all(|name| used_texts.contains(*name)) {
-            break;
-        }
-        let mut session = Session::with_config(config.clone(), seed);
-        let mut random = raft_core::Random::new(seed);
-        for step in 1..150 {
-            session.advance_us(random.between(20_000, 300_000));
-            let server = match session.scene().leader {
-                Some(leader) if random.between(0, 2) == 0 => leader,
-                _ => random.between(1, 5),
-            };
-            match step % 4 {
-                0 => session.update(Action::WriteTo {
-                    server,
-                    key: "w".into(),
-                    value: step.to_string().into(),
-                }),
-                _ => session.update(Action::Toggle { server }),
-            }
-            for line in session.scene().story.iter() {
-                used_texts.insert(line.what.name().to_owned());
-                // Some lines have no reason.
-                used_texts.extend(line.why.iter().map(|why| format!("because {}", why.name())));
-            }
-        }
-        assert!(
-            session
-                .scene()
-                .properties
-                .iter()
-                .all(|property| property.violation.is_none()),
-            "seed {seed}"
-        );
     }
-    used_texts
+}
+
+/// Crashes, restarts and writes to random servers, and adds the story's texts to `used_texts`. Also asserts that no
+/// property is violated.
+fn run_with_faults(config: Config, seed: u64, used_texts: &mut BTreeSet<String>) {
+    let mut session = Session::with_config(config, seed);
+    let mut random = raft_core::Random::new(seed);
+    for step in 1..150 {
+        session.advance_us(random.between(20_000, 300_000));
+        // Favor the leader, so that there are many elections.
+        let server = match session.scene().leader {
+            Some(leader) if random.between(0, 2) == 0 => leader,
+            _ => random.between(1, 5),
+        };
+        // Every fourth action is a write. The others crash the server, or restart it if it is down.
+        match step % 4 {
+            0 => session.update(Action::WriteTo {
+                server,
+                key: "w".into(),
+                value: step.to_string().into(),
+            }),
+            _ => session.update(Action::Toggle { server }),
+        }
+
+        // The story keeps only its latest lines, so collect them after every action.
+        for line in session.scene().story.iter() {
+            used_texts.insert(line.what.name().to_owned());
+            if let Some(why) = &line.why {
+                used_texts.insert(format!("because {}", why.name()));
+            }
+        }
+    }
+
+    let scene = session.scene();
+    let all_hold = scene.properties.iter().all(|property| property.violation.is_none());
+    assert!(all_hold, "seed {seed}");
+}
+
+fn assert_all_used(expected: &[&str], used_texts: &BTreeSet<String>) {
+    let missing: Vec<&&str> = expected.iter().filter(|name| !used_texts.contains(**name)).collect();
+    assert!(missing.is_empty(), "missing from the story: {missing:?}");
 }
 
 /// The names of the texts that the story uses without any options.
@@ -155,13 +178,9 @@ fn the_story_covers_every_notable_event() {
         batch_bytes_max: 1,
         ..Settings::default()
     };
-    let used_texts = story_texts_under_faults(settings, &[]);
+    let used_texts = story_texts_under_faults(settings, None);
 
-    let missing: Vec<&&str> = STANDARD_TEXTS
-        .iter()
-        .filter(|name| !used_texts.contains(**name))
-        .collect();
-    assert!(missing.is_empty(), "missing from the story: {missing:?}");
+    assert_all_used(STANDARD_TEXTS, &used_texts);
     let unexpected: Vec<&String> = used_texts
         .iter()
         .filter(|name| !STANDARD_TEXTS.contains(&name.as_str()))
@@ -170,17 +189,13 @@ fn the_story_covers_every_notable_event() {
 }
 
 #[test]
-fn the_story_covers_the_options() {
-    let options = Settings {
+fn the_story_covers_pre_vote_and_check_quorum() {
+    let settings = Settings {
         pre_vote: true,
         check_quorum: true,
         ..Settings::default()
     };
-    let two_stages = Settings {
-        election_style: ElectionStyle::TWO_STAGE,
-        ..Settings::default()
-    };
-    let expected_of_options = [
+    let expected = [
         "started_pre_vote",
         "grants_pre_vote",
         "denies_pre_vote",
@@ -193,7 +208,17 @@ fn the_story_covers_the_options() {
         "because heard_leader",
         "because quorum_lost",
     ];
-    let expected_of_two_stages = [
+    let used_texts = story_texts_under_faults(settings, Some(expected.as_slice()));
+    assert_all_used(&expected, &used_texts);
+}
+
+#[test]
+fn the_story_covers_two_stage_elections() {
+    let settings = Settings {
+        election_style: ElectionStyle::TWO_STAGE,
+        ..Settings::default()
+    };
+    let expected = [
         "waits_to_campaign",
         "started_election_without_own_vote",
         "stepped_down",
@@ -202,12 +227,6 @@ fn the_story_covers_the_options() {
         "because wait_ended",
         "because wait_ended_after_vote",
     ];
-    for (settings, expected) in [
-        (options, &expected_of_options[..]),
-        (two_stages, &expected_of_two_stages),
-    ] {
-        let used_texts = story_texts_under_faults(settings, expected);
-        let missing: Vec<&&str> = expected.iter().filter(|name| !used_texts.contains(**name)).collect();
-        assert!(missing.is_empty(), "missing from the story: {missing:?}");
-    }
+    let used_texts = story_texts_under_faults(settings, Some(expected.as_slice()));
+    assert_all_used(&expected, &used_texts);
 }

@@ -1,7 +1,10 @@
-//! Which write the details show, and how a log entry leads to its write.
+//! Tests which write the details panel shows, and how a log entry links to its write.
+//!
+//! The panel follows a client's write through its stages, from the request to the answer. A write is identified by its
+//! client and that client's serial number.
 
 use raft_playground::model::Selection;
-use raft_playground::model::details::{Details, WriteOutcome};
+use raft_playground::model::details::{Details, EntryDetails, WriteDetails, WriteOutcome};
 use raft_playground::session::{Action, Session};
 
 use super::{SECOND_US, STAGE_COUNT, select_latest_write, session_with_leader};
@@ -16,42 +19,25 @@ fn write_details_are_empty_before_the_first_write() {
 
 #[test]
 fn an_entry_links_to_its_write() {
-    let mut session = session_with_leader(7);
-    session.update(Action::WriteNext);
-    session.seek_to_us(2 * SECOND_US);
-    session.update(Action::WriteNext);
-    session.seek_to_us(2 * SECOND_US + 200_000);
-    let entry = |index| Selection::Entry {
-        server: 1,
-        index,
-        term: 1,
-    };
-    let mut followed = Vec::new();
+    let mut session = session_with_two_writes();
     for index in [2, 3] {
-        session.update(Action::Select(entry(index)));
-        let Some(Details::Entry(details)) = session.scene().details.as_deref().cloned() else {
-            panic!("expected the details of entry {index}");
-        };
-        let (client, serial) = details.write.unwrap();
+        let entry = select_entry(&mut session, index);
+        let (client, serial) = entry.write.unwrap();
         session.update(Action::Select(Selection::Write { client, serial }));
-        let Some(Details::Write(write)) = session.scene().details.as_deref().cloned() else {
-            panic!("expected write details");
-        };
-        assert_eq!(write.request, Some((details.label, client)));
-        followed.push((write.stages.len(), write.outcome));
+
+        let write = shown_write(&mut session);
+        assert_eq!(write.request, Some((entry.label, client)));
+        assert_eq!(write.stages.len(), STAGE_COUNT);
+        assert_eq!(write.outcome, WriteOutcome::Safe);
     }
 
     // The leader's no-op does not belong to a write.
-    session.update(Action::Select(entry(1)));
-    assert!(matches!(session.scene().details.as_deref(), Some(Details::Entry(details)) if details.write.is_none()));
-    assert_eq!(followed, [(STAGE_COUNT, WriteOutcome::Safe); 2]);
+    assert!(select_entry(&mut session, 1).write.is_none());
 
-    // If the cursor is before the request, the details say so.
+    // After rewinding to before the request, the write is unknown.
     session.seek_to_us(SECOND_US / 2);
     session.update(Action::Select(Selection::Write { client: 1, serial: 2 }));
-    let Some(Details::Write(write)) = session.scene().details.as_deref().cloned() else {
-        panic!("expected write details");
-    };
+    let write = shown_write(&mut session);
     assert_eq!(write.request, None);
     assert_eq!(write.outcome, WriteOutcome::NotRecorded);
 }
@@ -62,22 +48,18 @@ fn the_followed_write_does_not_change_under_a_workload() {
     session.update(Action::SetWritesPerSecond { writes: 100 });
     session.seek_to_us(SECOND_US);
     session.update(Action::Select(Selection::LatestWrite));
-    let followed = |session: &mut Session| match session.scene().details.as_deref() {
-        Some(Details::Write(details)) => details.request.clone(),
-        other => panic!("{other:?}"),
-    };
     session.update(Action::NextStage);
-    let first = followed(&mut session);
+    let first = shown_write(&mut session).request;
     assert!(first.is_some());
 
     for _ in 0..8 {
         session.update(Action::NextStage);
-        assert_eq!(followed(&mut session), first);
+        assert_eq!(shown_write(&mut session).request, first);
     }
 
     // Once the reader writes, that write is followed instead.
     session.update(Action::WriteNext);
-    assert_ne!(followed(&mut session), first);
+    assert_ne!(shown_write(&mut session).request, first);
 }
 
 #[test]
@@ -104,27 +86,51 @@ fn an_old_entry_has_details() {
     let mut session = session_with_leader(7);
     session.update(Action::SetWritesPerSecond { writes: 10 });
     session.seek_to_us(60 * SECOND_US);
-    session.update(Action::Select(Selection::Entry {
-        server: 1,
-        index: 3,
-        term: 1,
-    }));
-    let Some(Details::Entry(details)) = session.scene().details.as_deref().cloned() else {
-        panic!("expected entry details");
-    };
-    let (client, serial) = details.write.unwrap();
+    let entry = select_entry(&mut session, 3);
+    let (client, serial) = entry.write.unwrap();
     session.update(Action::Select(Selection::Write { client, serial }));
-    let Some(Details::Write(write)) = session.scene().details.as_deref().cloned() else {
-        panic!("expected write details")
-    };
+    let write = shown_write(&mut session);
     assert_eq!(write.outcome, WriteOutcome::Safe);
     assert!(!write.can_progress);
 
+    // Return to the entry and follow its link to the commit. The entry stays selected.
     session.update(Action::Back);
-    let event = details.origin.expect("the entry is committed").event;
+    let event = entry.origin.expect("the entry is committed").event;
     session.update(Action::GoToEvent { event });
-    let Some(Details::Entry(details)) = session.scene().details.as_deref().cloned() else {
-        panic!("expected the entry to stay selected");
-    };
-    assert!(details.write.is_some(), "the write is available at the commit");
+    let entry = shown_entry(&mut session);
+    assert!(entry.write.is_some(), "the write is available at the commit");
+}
+
+/// A cluster whose logs hold the leader's no-op at index 1, and committed writes at indexes 2 and 3.
+fn session_with_two_writes() -> Session {
+    let mut session = session_with_leader(7);
+    session.update(Action::WriteNext);
+    session.seek_to_us(2 * SECOND_US);
+    session.update(Action::WriteNext);
+    session.seek_to_us(2 * SECOND_US + 200_000);
+    session
+}
+
+/// Selects an entry from term 1 in S1's log, and returns its details.
+fn select_entry(session: &mut Session, index: u64) -> EntryDetails {
+    session.update(Action::Select(Selection::Entry {
+        server: 1,
+        index,
+        term: 1,
+    }));
+    shown_entry(session)
+}
+
+fn shown_entry(session: &mut Session) -> EntryDetails {
+    match session.scene().details.as_deref() {
+        Some(Details::Entry(details)) => details.clone(),
+        other => panic!("expected entry details, got {other:?}"),
+    }
+}
+
+fn shown_write(session: &mut Session) -> WriteDetails {
+    match session.scene().details.as_deref() {
+        Some(Details::Write(details)) => details.clone(),
+        other => panic!("expected write details, got {other:?}"),
+    }
 }

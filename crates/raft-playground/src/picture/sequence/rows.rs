@@ -1,12 +1,29 @@
-//! Orders a sequence into rows, so that on each lifeline everything keeps the order in which it happened.
+//! Arranges the items of a sequence diagram into rows, so that each lifeline shows its events in their true order.
 //!
-//! A level arrow puts a message's sending and its arrival into one row, so the rows must satisfy both lifelines at
-//! once. Each lifeline is a queue, and the oldest thing goes next, as soon as it is at the front of all its queues. If
-//! it never is, messages have crossed, and one of them becomes *late*: it gets one row for leaving and another for
-//! arriving. So does a message that is in flight across a band or a wait, because those go through all lifelines.
+//! A *lifeline* is a server's or client's column. The items are messages, *changes* (events on one lifeline) and
+//! *bands* (events of the whole cluster, drawn across all lifelines). A *wait* is a row that marks a long pause. A
+//! [`Stamp`] is a position in the history.
 //!
-//! A *lifeline* is a server's or client's column, a *band* is an event of the whole cluster, and a *wait* is a long
-//! pause. A [`Stamp`] is a position in the history.
+//! Where possible, a message is *level*: a horizontal arrow that leaves and arrives in one row. Otherwise it is *late*,
+//! and leaves in one row but ends in a later one. For example, if S1 sends `a` while S2 sends `b`, each server sends
+//! before it receives, so the two arrows cannot both be level:
+//!
+//! ```text
+//! S1          S2
+//! |      +--b--|    b leaves (late)
+//! |--a---|---->|    a leaves and arrives (level)
+//! |<-----+     |    b arrives
+//! ```
+//!
+//! The algorithm is a topological sort:
+//!
+//! 1. Split each message into its sending and its end, and sort all these *occurrences* by time.
+//! 2. Cut the list into *stretches* at each row that crosses all lifelines, such as a band or a wait. A message that is
+//!    slow or outlasts its stretch is late.
+//! 3. Within a stretch, put each lifeline's occurrences into a queue, and try to give the oldest one a row. A level
+//!    message must be at the front of both its sender's and its receiver's queue, so the other queue may have to
+//!    advance first.
+//! 4. If queues wait for each other in a cycle, make one of the cycle's messages late and continue.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -15,7 +32,7 @@ use crate::model::sequence::{Band, BandKind, Change, Fate, Item, Message, Stamp}
 
 /// A pause is shown if it is at least this long and no message is in flight at the usual speed.
 const WAIT_US_MIN: u64 = 80_000;
-/// A message is slow if it takes longer than this, and this many times the usual time.
+/// A message is slow if it takes longer than both `SLOW_US_MIN` and `SLOW_FACTOR` times the median flight time.
 const SLOW_US_MIN: u64 = 40_000;
 const SLOW_FACTOR: u64 = 3;
 
@@ -23,7 +40,7 @@ const SLOW_FACTOR: u64 = 3;
 pub(super) enum Row<'a> {
     Change(&'a Change),
     Band(&'a Band),
-    /// Nothing that is shown happened between these two.
+    /// The start and the end of a pause in which nothing visible happens.
     Wait(Stamp, Stamp),
     /// Messages that leave one sender together. The `level` ones also end in this row.
     Sent {
@@ -47,7 +64,7 @@ enum Occurrence<'a> {
 }
 
 impl Occurrence<'_> {
-    /// If this is a band that stands for many items, when those end.
+    /// If this is a *fold*, a band that summarizes many omitted items, returns when the last of them ends.
     fn fold_end(self) -> Option<Stamp> {
         let Occurrence::Band(band) = self else { return None };
         let BandKind::Folded(fold) = &band.kind else {
@@ -57,15 +74,20 @@ impl Occurrence<'_> {
     }
 }
 
-/// `items` must be in order. A wait at the end lasts until `last_routine`.
+/// Returns the rows from top to bottom. `items` must be sorted by time.
+///
+/// `last_routine` is the latest round of routine messages, such as heartbeats. If it is long after the last item, the
+/// rows end with a wait.
 pub(super) fn order_into_rows(items: &[Item], last_routine: Stamp, shows_waits: bool) -> Vec<Row<'_>> {
     let mut occurrences: Vec<(Stamp, Occurrence)> = items.iter().flat_map(occurrences_of).collect();
     occurrences.sort_by_key(|(at, _)| *at);
     let slow_us = slow_threshold_us(items);
     let faults = fault_stamps(items);
-    occurrences.retain(
-        |(_, occurrence)| !matches!(occurrence, Occurrence::End(message) if is_lost_at_once(message, &faults, slow_us)),
-    );
+    // A loss that is drawn in its sender's row needs no occurrence of its own.
+    occurrences.retain(|(_, occurrence)| match occurrence {
+        Occurrence::End(message) => !is_lost_at_once(message, &faults, slow_us),
+        _ => true,
+    });
 
     let mut orderer = Orderer {
         slow_us,
@@ -123,13 +145,18 @@ impl WaitFinder {
         let end = occurrence.fold_end().unwrap_or(at);
         self.idle_since = self.idle_since.max(Some(end));
         if let Occurrence::Sent(messages) = occurrence {
-            let usual = messages.iter().filter(|message| !is_slow(message, slow_us));
-            let ends = usual.filter_map(|message| Some(message.end?.0));
-            self.busy_until = ends.fold(self.busy_until, Stamp::max);
+            for message in messages {
+                if let Some((message_end, _)) = message.end
+                    && !is_slow(message, slow_us)
+                {
+                    self.busy_until = self.busy_until.max(message_end);
+                }
+            }
         }
     }
 }
 
+/// Whether a change is a note that another lifeline also has in the same step.
 fn is_note_on_several_lifelines(note: &Change, items: &[Item]) -> bool {
     let is_copy = |item: &Item| match item {
         Item::Change(other) => other.actor != note.actor && other.badge == note.badge && other.at.step == note.at.step,
@@ -225,6 +252,7 @@ impl<'a> Orderer<'a> {
                     messages[0].from
                 }
                 Occurrence::End(message) if self.is_late(message) || reaches_receiver(message) => message.to,
+                // A level message that is lost never touches its receiver, and bands lie between stretches.
                 Occurrence::End(_) | Occurrence::Band(_) => continue,
             };
             self.queues.entry(lifeline).or_default().push_back((at, occurrence));
@@ -285,6 +313,7 @@ impl<'a> Orderer<'a> {
     /// The message that holds up the front of a lifeline's queue, and the lifeline that must advance first.
     fn blocking_message(&self, lifeline: Actor) -> Option<(&'a Message, Actor)> {
         match self.front(lifeline)? {
+            // A level message cannot leave until its arrival is next on the receiver's lifeline.
             Occurrence::Sent(messages) => {
                 let blocked = messages
                     .iter()
@@ -292,6 +321,7 @@ impl<'a> Orderer<'a> {
                     .find(|message| !self.is_next_at_receiver(message))?;
                 Some((blocked, blocked.to))
             }
+            // A message cannot end before it has left.
             Occurrence::End(message) => self.departure_row(message).is_none().then_some((message, message.from)),
             Occurrence::Change(_) | Occurrence::Band(_) => None,
         }
@@ -309,15 +339,7 @@ impl<'a> Orderer<'a> {
                 messages: self.pop_rest_of_broadcast(message),
                 is_slow: is_slow(message, self.slow_us),
             },
-            Some(Occurrence::Sent(messages)) => {
-                let (late, level): (Vec<_>, Vec<_>) = messages.iter().partition(|message| self.is_late(message));
-                let row = Some(self.rows.len());
-                self.late.extend(late.iter().map(|message| (message.sent, row)));
-                for message in level.iter().filter(|message| reaches_receiver(message)) {
-                    self.pop(message.to);
-                }
-                Row::Sent { level, late }
-            }
+            Some(Occurrence::Sent(messages)) => self.depart(messages),
             Some(Occurrence::Band(_)) | None => return,
         };
 
@@ -329,6 +351,20 @@ impl<'a> Orderer<'a> {
         for message in arrived {
             self.add_effects(message);
         }
+    }
+
+    /// Builds the row in which these messages leave, which must be added next. Records it as the late messages'
+    /// departure row, and takes the level messages' arrivals off their receivers' queues.
+    fn depart(&mut self, messages: &'a [Message]) -> Row<'a> {
+        let (late, level): (Vec<_>, Vec<_>) = messages.iter().partition(|message| self.is_late(message));
+        let row_index = self.rows.len();
+        for message in &late {
+            self.late.insert(message.sent, Some(row_index));
+        }
+        for message in level.iter().filter(|message| reaches_receiver(message)) {
+            self.pop(message.to);
+        }
+        Row::Sent { level, late }
     }
 
     /// Adds the changes that a message causes right below its arrow, so that a broadcast's effects can share a row.
@@ -360,15 +396,15 @@ impl<'a> Orderer<'a> {
         Some(self.queues.get_mut(&lifeline)?.pop_front()?.1)
     }
 
-    /// Makes one message of a cycle late: preferably no part of a broadcast, and else the one that ends last. A cycle
-    /// always has a message that is waiting to leave, because nothing arrives before it is sent.
+    /// Breaks a cycle by making one of its unsent messages late. There always is one, because nothing arrives before
+    /// it is sent. Prefers a message that is not part of a broadcast, and then the one that ends last.
     fn break_cycle(&mut self, cycle: &[(Actor, &Message)]) {
         let mut best = None;
         for &(lifeline, message) in cycle {
             if let Some(Occurrence::Sent(messages)) = self.front(lifeline) {
                 let is_alone = messages.len() == 1;
                 let end = message.end.map(|(end, _)| end);
-                // Any candidate beats the initial `None`.
+                // The tuple lists the preferences in order, and `sent` identifies the message.
                 best = best.max(Some((is_alone, end, message.sent)));
             }
         }
