@@ -1,8 +1,12 @@
 // Draws the ring's moving parts, either on the main thread or in `canvas-worker.js`.
 //
-// The program sends four kinds of messages. It first hands over the canvas, and then sends the canvas's size and a list
-// of colors, to which later messages refer by index. It describes each "sprite", a small picture that is drawn once and
-// then copied; sprites are numbered in the order of their arrival. Finally, each frame is a flat array of "marks":
+// The Rust side sends four kinds of messages, which are told apart by their types:
+//
+// 1. An `OffscreenCanvas` to draw on.
+// 2. A `Style`: the canvas's size and a list of colors, to which later messages refer by index.
+// 3. A `Drawing` for each "sprite", a small picture that is drawn once and then copied. Sprites are numbered in the
+//    order of their arrival.
+// 4. A `Float32Array` for each frame. It is a flat list of "marks", each of which has one of these forms:
 //
 //     sprite's index, opacity, x, y
 //     TRIANGLE,       opacity, color, three corners (x, y)
@@ -20,22 +24,31 @@ const ARC_START_ANGLE = -Math.PI / 2;
 
 /**
  * How to draw a sprite; see `web/src/ring/sprites.rs`.
- * @typedef {{ half: [number, number], scale: number, steps: Step[] }} Drawing
- *
+ * @typedef {object} Drawing
+ * @property {[number, number]} half Half the sprite's width and height in pixels. Its center is the steps' origin.
+ * @property {number} scale Pixels per unit of the steps' coordinates.
+ * @property {Step[]} steps
+ */
+
+/**
+ * One text or path of a sprite.
  * @typedef {object} Step
  * @property {string} content A text if there is a font, and otherwise an SVG path.
  * @property {string} [font]
- * @property {[x: number, y: number, widthMax: number]} place
- * @property {number} [fill]
- * @property {Pen} [pen]
+ * @property {[x: number, y: number, widthMax: number]} place Where a text goes. A path ignores this.
+ * @property {number} [fill] The fill color's index.
+ * @property {Pen} [pen] The outline.
  * @property {number} opacity
- *
+ */
+
+/**
+ * A line's style. The line is solid if `gap` is 0.
  * @typedef {[color: number, width: number, dash: number, gap: number]} Pen
  */
 
 /**
- * A canvas, a size with colors (which discards all sprites), the next sprite, or the marks to draw.
- * @typedef {OffscreenCanvas | [width: number, height: number, ...colors: string[]] | Drawing | Float32Array} Message
+ * @typedef {[width: number, height: number, ...colors: string[]]} Style
+ * @typedef {OffscreenCanvas | Style | Drawing | Float32Array} Message
  */
 
 export class CanvasRenderer {
@@ -50,7 +63,10 @@ export class CanvasRenderer {
    * @type {ImageBitmap[]}
    */
   #sprites = [];
-  /** @type {Float32Array} */
+  /**
+   * The latest frame, which `#recover` draws again.
+   * @type {Float32Array}
+   */
   #marks = new Float32Array();
   // All sprites are drawn here, because creating a canvas takes longer than drawing on it.
   #scratch = new OffscreenCanvas(1, 1);
@@ -68,12 +84,22 @@ export class CanvasRenderer {
     } else if (message instanceof OffscreenCanvas) {
       this.#context = message.getContext("2d");
       message.addEventListener("contextrestored", () => this.#recover());
-    } else if (this.#context) {
-      const { canvas } = this.#context;
-      [canvas.width, canvas.height, ...this.#colors] = message;
-      this.#drawings = [];
-      this.#discardSprites();
+    } else {
+      this.#setStyle(message);
     }
+  }
+
+  /**
+   * Resizes the canvas and forgets all sprites, which were made for the old size and colors.
+   * @param {Style} style
+   */
+  #setStyle([width, height, ...colors]) {
+    if (!this.#context) return;
+    this.#context.canvas.width = width;
+    this.#context.canvas.height = height;
+    this.#colors = colors;
+    this.#drawings = [];
+    this.#discardSprites();
   }
 
   /**
@@ -155,8 +181,13 @@ export class CanvasRenderer {
       }
 
       this.#setPen(context, [next(), next(), next(), next()]);
-      if (kind === ARC) context.arc(next(), next(), next(), ARC_START_ANGLE, ARC_START_ANGLE + next() * 2 * Math.PI);
-      if (kind === CURVE) {
+      if (kind === ARC) {
+        const x = next();
+        const y = next();
+        const radius = next();
+        const shareOfTurn = next();
+        context.arc(x, y, radius, ARC_START_ANGLE, ARC_START_ANGLE + shareOfTurn * 2 * Math.PI);
+      } else if (kind === CURVE) {
         context.moveTo(next(), next());
         context.bezierCurveTo(next(), next(), next(), next(), next(), next());
       }

@@ -1,7 +1,13 @@
 // Builds the link to an element's current state, and the HTML that embeds that state in another page.
 //
 // Throughout this file, `example` is the open example with its step (`split-vote&step=2`) or the open puzzle. If it is
-// empty, the link carries the cluster's whole recording instead.
+// empty, the link carries the cluster's whole recording instead. A link therefore looks like one of these:
+//
+//     PAGE#example=split-vote&step=2    a step of an example
+//     PAGE?names=east#v1.…              a recording, optionally with the servers' names
+//     PAGE?trace=URL, PAGE#trace=…      a trace, which is another Raft implementation's event log
+//
+// The "failure table" shows which outages a cluster survives. A link opens it with the flag `failure-table`.
 
 import { figureNumber, folderFromMeta, queryOptions } from "./address.js";
 import { originOf, targetKind } from "./link-parser.js";
@@ -12,7 +18,7 @@ import { folder } from "./loader.js";
 // `cargo xtask package --page` replaces this with a URL, and `cargo xtask site` with the single-file build's path.
 const CONFIGURED_PAGE = "<page>";
 
-/** In the single-file build, the page doubles as the frame, and there is no script to link to. */
+/** In the single-file build, iframes load the page itself, because there is no `embed.html` or separate script. */
 const isOneFile = CONFIGURED_PAGE.startsWith("/");
 
 /** The URL of the full playground, which links point to. A site that bundles our scripts itself may have none. */
@@ -21,7 +27,7 @@ export function pageAddress() {
   return folderFromMeta() ?? (isPlaceholder ? folder : new URL(CONFIGURED_PAGE, location.href).href);
 }
 
-const thisPage = () => location.href.split("#")[0];
+const hostPageAddress = () => location.href.split("#")[0];
 
 /**
  * The link to whatever an element shows: its trace, or else its cluster.
@@ -29,21 +35,22 @@ const thisPage = () => location.href.split("#")[0];
  * @param {string} example
  */
 export function currentLink({ element, opener, detachedState }, example) {
+  // An element that has been removed from the document keeps its trace in `detachedState`.
   return opener.hasTrace || detachedState?.trace ? traceLink(opener) : clusterLink(element, example);
 }
 
 /**
- * The link to an example's step if the element shows exactly that step, or else to this moment. If there is no page to
- * link to, it points to the element itself.
+ * The link to the example, or else to the cluster's current moment. If the site has no full playground, the link
+ * points to this element on the host page.
  * @param {Element} element
  * @param {string} example
  */
 export function clusterLink(element, example) {
   const page = pageAddress();
-  if (!page) return `${thisPage()}${fragmentOf(element, example)}&figure=${figureNumber(element)}`;
+  if (!page) return `${hostPageAddress()}${fragmentOf(element, example)}&figure=${figureNumber(element)}`;
 
   const names = namesOption("?", serverNames(element, example));
-  const table = !example && showsTable(element) ? "&failure-table" : "";
+  const table = !example && showsFailureTable(element) ? "&failure-table" : "";
   return page + names + fragmentOf(element, example) + table;
 }
 
@@ -54,7 +61,7 @@ export function clusterLink(element, example) {
  */
 export function traceLink(opener) {
   const page = pageAddress();
-  if (!page) return thisPage();
+  if (!page) return hostPageAddress();
   const url = opener.traceUrl && new URL(opener.traceUrl, document.baseURI);
   return url && url.origin === originOf(page)
     ? `${page}?trace=${encodeURIComponent(url.href)}`
@@ -68,6 +75,7 @@ export function traceLink(opener) {
 export const embeddedTraceLink = ({ traceCode }) => (traceCode ? fragmentLink(`trace=${traceCode}`) : "");
 
 /**
+ * The part of a link from `#` on: the example, the puzzle or the encoded recording, followed by any homework task.
  * @param {Element} element
  * @param {string} example
  */
@@ -83,7 +91,7 @@ function fragmentOf(element, example) {
 const taskSuffix = (element) => element.snapshot().task ?? "";
 
 /** @param {string} fragment what the page should open, such as a lesson and its first moment */
-export const fragmentLink = (fragment) => `${pageAddress() ?? thisPage()}#${fragment}`;
+export const fragmentLink = (fragment) => `${pageAddress() ?? hostPageAddress()}#${fragment}`;
 
 /**
  * The link to the failure table. It spells out the cluster, so that people can read and edit it.
@@ -100,15 +108,21 @@ function tableLink(element, options) {
  * @param {string} example
  */
 function serverNames(element, example) {
-  const given = (element.hasAttribute("full-page") && queryOptions().get("names")) || element.getAttribute("names");
-  return given || (example ? "" : element.snapshot().names.join(", "));
+  const namesInUrl = element.hasAttribute("full-page") && queryOptions().get("names");
+  const explicitNames = namesInUrl || element.getAttribute("names");
+  if (explicitNames) return explicitNames;
+  return example ? "" : element.snapshot().names.join(", ");
 }
 
-/** @type {(separator: string, names: string) => string} */
-const namesOption = (separator, names) => names && `${separator}names=${encodeURIComponent(names)}`;
+/**
+ * The `names` option of a query string, or an empty string if there are no names.
+ * @param {"?" | "&"} separator
+ * @param {string} names
+ */
+const namesOption = (separator, names) => (names ? `${separator}names=${encodeURIComponent(names)}` : "");
 
 /** @param {Element} element */
-const showsTable = (element) => Boolean(element.shadowRoot?.querySelector(".failures"));
+const showsFailureTable = (element) => Boolean(element.shadowRoot?.querySelector(".failures"));
 
 /** @param {string} text */
 const escapeAmpersands = (text) => text.replaceAll("&", "&amp;");
@@ -129,7 +143,7 @@ function frameHeight(element, layout) {
  * @param {string} example
  */
 function iframeHtml(element, example) {
-  const table = showsTable(element) ? "&failure-table" : "";
+  const table = showsFailureTable(element) ? "&failure-table" : "";
   const height = frameHeight(element, table ? "failure-table" : targetKind(example));
   const names = namesOption("&", serverNames(element, example));
   const options = `?lang=${element.snapshot().lang}${names}${table}`;
@@ -146,14 +160,16 @@ function iframeHtml(element, example) {
  */
 export function describeEmbedding(element, example) {
   /** @type {Record<string, string>} */
-  const content = example
+  const attributes = example
     ? { [targetKind(example)]: example + taskSuffix(element) }
     : { state: element.getState() + taskSuffix(element) };
   const names = serverNames(element, example);
+  if (names) attributes.names = names;
+  if (showsFailureTable(element)) attributes["failure-table"] = "";
+
   return {
     scriptAddress: new URL("raft-playground.js", pageAddress()).href,
-    /** @type {Record<string, string>} */
-    attributes: { ...content, ...(names && { names }), ...(showsTable(element) && { "failure-table": "" }) },
+    attributes,
     hasTask: Boolean(taskSuffix(element)),
     link: clusterLink(element, example),
     frame: isOneFile ? iframeHtml(element, example) : undefined,
@@ -161,8 +177,9 @@ export function describeEmbedding(element, example) {
 }
 
 /**
- * The texts that the Share menu copies.
- * @type {Record<string, (element: Element, example: string) => string>}
+ * Builds the text that each item of the Share menu copies. `detail` is the example for `link` and `frame`, the
+ * cluster's options for `table`, and the lesson's fragment for `lesson`.
+ * @type {Record<string, (element: Element, detail: string) => string>}
  */
 export const SHARED_TEXTS = {
   link: clusterLink,

@@ -2,6 +2,8 @@
 //
 // The fallback is the element's own content. If it has an image of the figure, that image is the "poster", and decides
 // the element's height. `shadow.css` has a map of the boxes.
+//
+// The fallback is shown first. `prepare` adds the playground behind it, and `reveal` then shows the playground.
 
 import { COLUMN_WIDTH } from "./built.js";
 import { holdChangeUntilRelease } from "./held-change.js";
@@ -20,6 +22,7 @@ const SIZING_CLASSES = [
   "has-steps",
   "has-table-key",
 ];
+// A narrower image is an icon rather than a poster.
 const POSTER_WIDTH_MIN = 320;
 
 /** @param {string} className */
@@ -28,7 +31,7 @@ export const createBox = (className) => Object.assign(document.createElement("di
 export class Shadow {
   #root;
   #slot = document.createElement("slot");
-  #width = createBox("width");
+  #outerBox = createBox("width");
   #sizedBox = createBox("sized-box");
   #layoutObserver = new MutationObserver(() => this.#copyLayout());
 
@@ -37,13 +40,16 @@ export class Shadow {
     this.#root = element.attachShadow({ mode: "open" });
     holdChangeUntilRelease(this.#root);
     this.adoptStyles();
-    this.#width.append(this.#sizedBox);
+    this.#outerBox.append(this.#sizedBox);
     this.showFallback();
-    this.#slot.addEventListener("slotchange", () => this.#measurePoster());
-    for (const event of ["load", "error"]) element.addEventListener(event, () => this.#measurePoster(), true);
+    this.#slot.addEventListener("slotchange", () => this.#reservePosterHeight());
+    // An image's events don't bubble, so they have to be captured.
+    for (const event of ["load", "error"]) {
+      element.addEventListener(event, () => this.#reservePosterHeight(), { capture: true });
+    }
   }
 
-  /** The image that stands in for the figure. An icon in a fallback text is too small to be one. */
+  /** The image that stands in for the figure. */
   get poster() {
     const { host } = this.#root;
     if (host.hasAttribute("full-page")) return undefined;
@@ -52,11 +58,12 @@ export class Shadow {
   }
 
   /** Reserves the height that the poster has in an article's column, even if the page scales it down. */
-  #measurePoster() {
+  #reservePosterHeight() {
     const { poster } = this;
     // An unknown length is `NaN`, which fails the comparison below and reserves a height of 0.
     const { width, height } = poster ? sizeOf(poster) : { width: NaN, height: NaN };
-    this.#sizedBox.classList.toggle("with-poster", poster?.complete === false || height > 0);
+    const isLoading = poster?.complete === false;
+    this.#sizedBox.classList.toggle("with-poster", isLoading || height > 0);
     const heightInColumn = height * Math.min(1, COLUMN_WIDTH / width);
     this.#sizedBox.style.setProperty("--poster", `${heightInColumn || 0}px`);
   }
@@ -66,18 +73,25 @@ export class Shadow {
     this.#sizedBox.classList.toggle("unopened", hasFailed && Boolean(this.poster));
   }
 
-  /** @param {Element} sheet The picture that replaces the element in print. */
+  /**
+   * Adds the picture that replaces the element in print. A figure that failed to open keeps its poster instead.
+   * @param {Element} sheet
+   */
   addSheet(sheet) {
     if (!this.#sizedBox.classList.contains("unopened")) this.#sizedBox.before(sheet);
   }
 
   /**
-   * Calls `onChange` when the page's text color changes, whatever causes that; see `shadow.css`.
+   * Calls `onChange` when the page's text color changes. No event reports that, so `shadow.css` gives the color a
+   * brief transition, and this listens for its end.
    * @param {() => void} onChange
    * @param {AbortSignal} signal Stops the watching.
    */
   watchTextColor(onChange, signal) {
-    this.#width.addEventListener("transitionend", ({ target }) => target === this.#width && onChange(), { signal });
+    const onTransitionEnd = (/** @type {Event} */ event) => {
+      if (event.target === this.#outerBox) onChange();
+    };
+    this.#outerBox.addEventListener("transitionend", onTransitionEnd, { signal });
   }
 
   adoptStyles() {
@@ -89,12 +103,12 @@ export class Shadow {
     delete this.#sizedBox.dataset.layout;
     this.#sizedBox.classList.remove("live", "unopened");
     this.#sizedBox.replaceChildren(this.#slot);
-    this.#root.replaceChildren(this.#width);
+    this.#root.replaceChildren(this.#outerBox);
   }
 
   /**
    * Gives the playground its size. It stays hidden behind the fallback until `reveal` is called.
-   * @param {HTMLElement} mount
+   * @param {HTMLElement} mount The box into which the playground is rendered.
    */
   prepare(mount) {
     this.#sizedBox.append(mount);
@@ -102,6 +116,7 @@ export class Shadow {
     this.#copyLayout();
   }
 
+  /** Copies the playground's `SIZING_CLASSES` to `data-layout`, and watches them for changes. */
   #copyLayout() {
     const playground = this.#sizedBox.querySelector(".mount > .playground");
     if (!playground) return;
@@ -117,14 +132,14 @@ export class Shadow {
   /**
    * Shows an error panel above the fallback.
    * @param {string[]} lines
-   * @param {string} button
+   * @param {string} buttonLabel
    * @param {() => void} onclick
    */
-  showFailure(lines, button, onclick) {
+  showFailure(lines, buttonLabel, onclick) {
     const panel = createBox("failure");
     panel.setAttribute("role", "alert");
     panel.append(...lines.map((textContent) => Object.assign(document.createElement("p"), { textContent })));
-    panel.append(Object.assign(document.createElement("button"), { textContent: button, onclick }));
+    panel.append(Object.assign(document.createElement("button"), { textContent: buttonLabel, onclick }));
     this.#root.replaceChildren(panel, this.#slot);
   }
 }

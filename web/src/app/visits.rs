@@ -5,8 +5,8 @@
 //! browser's history for Back and Forward. Its `target` is the open recording, example or puzzle. Its `home` is the
 //! user's own cluster, if that was set aside, and its `experiment` holds the user's changes to the example.
 //!
-//! An example may have to load first, so restoring can finish later. The methods here leave what must wait in the
-//! [`Classroom`], and return a [`Navigation`] for the caller to carry out.
+//! An example may have to load first, so the methods here don't open it. They return a [`Navigation`] for the caller to
+//! carry out. Whatever must be applied afterward waits in the [`Classroom`], the state of lessons and homework.
 
 use std::rc::Rc;
 
@@ -26,7 +26,8 @@ use crate::ui::storage::StorageItem;
 const VISIT: StorageItem = StorageItem::session("raft-playground-visit");
 
 impl App {
-    /// Reads the lesson and the student's name and answer from a link. The script opens the link's moment itself.
+    /// Starts the lesson in a link, and reads the link's *hand-in*: a student's name and answer. The JavaScript side
+    /// opens the cluster that the link points to.
     pub(super) fn open_lesson_in(&mut self, ctx: &Context<App>, classroom: &mut Classroom, link: &str) {
         let hand_in = HandIn::in_link(link);
         if let Some(Err(_)) = hand_in {
@@ -70,7 +71,7 @@ impl App {
         visit.write()
     }
 
-    /// Lets the script add an entry to the browser's history before the cluster is replaced; see `history.js`.
+    /// Lets JavaScript add an entry to the browser's history before the cluster is replaced; see `history.js`.
     pub(super) fn announce_leaving(&self, script: &ElementScript) {
         if self.appearance.is_full_page {
             script.notify("leaving", &self.visit());
@@ -92,7 +93,8 @@ impl App {
         Some(visit)
     }
 
-    /// Restores the page after a reload: the settings, the lesson and the cluster.
+    /// Restores the page after a reload: the settings, the lesson and the cluster. `text` is the serialized visit,
+    /// which defaults to the one in session storage.
     pub(super) fn restore_visit(
         &mut self,
         ctx: &Context<App>,
@@ -112,6 +114,7 @@ impl App {
 
         classroom.is_pointing = visit.is_pointing;
         self.appearance.is_lecture = visit.is_lecture;
+        // A reload exits full screen, and the browser re-enters it only on a key press.
         classroom.lacks_full_screen = visit.is_lecture;
         ctx.link().send_message(Msg::Resized);
         if let Some(progress) = visit.progress.clone() {
@@ -127,22 +130,28 @@ impl App {
         classroom: &mut Classroom,
         visit: Visit,
     ) -> Option<Navigation> {
+        // Keep the user's own work until its example or puzzle has opened.
         classroom.hand_in = visit.hand_in;
         classroom.awaits_own_attempt = visit.is_own_attempt;
         let example = visit.target.as_ref().and_then(LinkTarget::example);
-        classroom.experiment = example.zip(visit.experiment).map(|((id, _), code)| Experiment {
-            example_id: id.clone(),
-            code,
-            is_playing: visit.is_playing,
-        });
+        classroom.experiment = match (example, visit.experiment) {
+            (Some((id, _step)), Some(code)) => Some(Experiment {
+                example_id: id.clone(),
+                code,
+                is_playing: visit.is_playing,
+            }),
+            _ => None,
+        };
 
         let scene = self.player().scene();
-        // The address may already have opened the experiment's example.
+        // The page's URL may already have opened the experiment's example.
         let is_example_open = match (&classroom.experiment, &scene.example) {
             (Some(experiment), Some(open)) => experiment.example_id == open.example.id,
             _ => false,
         };
-        let home = match visit.home {
+
+        // Take the user's own cluster out of the session while the target is opened, and put it back below.
+        let own_cluster = match visit.home {
             Some((code, shows_failures)) => self.session.get_mut().find_home(&code, shows_failures),
             None => None,
         };
@@ -150,6 +159,7 @@ impl App {
         let navigation = match visit.target {
             Some(LinkTarget::Recording(code)) => {
                 self.open_recording(ctx, &code);
+                // The recording's seed and options replace those in the URL.
                 self.address.is_overridden.set(true);
                 let session = self.session.get_mut();
                 session.restore_first_steps(visit.first_steps, visit.is_paced);
@@ -159,11 +169,12 @@ impl App {
                 visit.is_playing.then_some(Navigation::Act(Action::Play))
             }
             Some(target) if !is_example_open => Some(Navigation::to(target, scene.example.as_ref())),
+            // The example is open already, or the visit showed a trace, which has no target.
             _ => None,
         };
 
-        if let Some(home) = home {
-            self.session.get_mut().keep_home(home);
+        if let Some(own_cluster) = own_cluster {
+            self.session.get_mut().keep_home(own_cluster);
         }
         if visit.shows_first_steps {
             self.panels.tab = Tab::Start;

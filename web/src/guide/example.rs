@@ -5,6 +5,10 @@
 //! way to the next stop, the example `is_running`. Once the reader takes over the cluster, `has_left` is set, and the
 //! guide offers a way back instead of a caption.
 //!
+//! There are two kinds of questions. A stop can quiz the reader, with or without choices to guess from. The example's
+//! own `questions` are like a FAQ: the search finds them, and each comes with its answer. If one of them led the reader
+//! here, `open.answer` is its index, and it appears above the caption.
+//!
 //! From top to bottom, the panel has a progress bar, the scrolling text, the current task if there is one, and the
 //! buttons.
 
@@ -34,7 +38,7 @@ pub(crate) struct Props {
     pub(crate) guess: Option<usize>,
     /// All examples, if they are loaded.
     pub(crate) library: Option<Rc<Library>>,
-    /// The logs, if they are not visible beside the caption.
+    /// The logs for an excerpt below the caption. `None` if the log table is visible, so that no excerpt is needed.
     pub(crate) logs: Option<Rc<[LogRow]>>,
     /// Whether a lesson continues after this example.
     pub(crate) lesson_has_next: bool,
@@ -47,12 +51,13 @@ pub(crate) struct Props {
 pub(crate) fn view(props: &Props) -> Html {
     let Props { open, ui, .. } = props;
     let example = &open.example;
-    let has_questions = example.stops.iter().any(|stop| stop.choices().is_some());
+    let has_choices = example.stops.iter().any(|stop| stop.choices().is_some());
+    // `example.css` styles the panel by these classes.
     let class = classes!(
         "example",
         open.has_left.then_some("left"),
         open.is_tour().then_some("tour"),
-        has_questions.then_some("asks")
+        has_choices.then_some("asks")
     );
     let has_text = open.stop().is_some() || open.answer.is_some();
     let text_class = classes!(
@@ -60,7 +65,7 @@ pub(crate) fn view(props: &Props) -> Html {
         has_text.then_some("told"),
         shows_outcomes(open).then_some("compared")
     );
-    let question = open.answer.and_then(|index| example.questions.get(index));
+    let searched_question = open.answer.and_then(|index| example.questions.get(index));
     html! {
         <section {class} role="tabpanel" aria-label={words::example().text(ui.locale)}>
             { progress_bar(props) }
@@ -74,7 +79,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 if open.has_left {
                     <p>{ words::has_left().text(ui.locale) }</p>
                 } else {
-                    if let Some(question) = question {
+                    if let Some(question) = searched_question {
                         { question_and_answer(question, ui.locale) }
                     }
                     <div aria-live="polite">{ caption(props) }</div>
@@ -119,7 +124,8 @@ pub(super) fn button(class: Option<&'static str>, label: &Text, intent: impl Int
     html! { <button {class} onclick={ui.click(intent)}>{ label.text(ui.locale) }</button> }
 }
 
-/// Whether the outcomes with and without a rule are shown. That table includes the logs and needs the space.
+/// Whether the table of outcomes is shown. An example about one of Raft's rules ends with this table, which compares
+/// the same history with the rule off and on.
 fn shows_outcomes(open: &OpenExample) -> bool {
     open.reached == open.example.stops.len() && !open.example.outcomes.is_empty()
 }
@@ -130,12 +136,7 @@ fn caption(props: &Props) -> Html {
     let is_last = open.reached == open.example.stops.len();
     let shows_outcomes = shows_outcomes(open);
     let Some(stop) = open.stop() else {
-        return match open.example.questions.first() {
-            Some((question, _)) if open.answer.is_none() => html! {
-                <p class="question">{ prose(question, ui.locale) }</p>
-            },
-            _ => Html::default(),
-        };
+        return opening_question(open, ui.locale);
     };
 
     // What the caption points at. The table of outcomes includes the logs, so it replaces the entries.
@@ -147,11 +148,11 @@ fn caption(props: &Props) -> Html {
         describe_targets(stop, entries, is_log_table_visible)
     };
     let is_about_entries = open.is_tour() || !entries.is_empty();
-    let shown_logs = if is_about_entries { logs.as_ref() } else { None };
+    let excerpt_logs = if is_about_entries { logs.as_ref() } else { None };
 
-    // A stop can ask the reader a question. The example's own questions are separate, and come with answers.
+    // The reader's guess stays marked while playback moves on to the stop that reveals the answer.
     let pending_guess = if open.is_running { props.guess } else { None };
-    let is_open_question = stop.is_question && stop.choices().is_none() && !open.is_running;
+    let asks_without_choices = stop.is_question && stop.choices().is_none() && !open.is_running;
     let questions = open.example.questions.iter().enumerate();
     let other_questions = questions.filter(|(index, _)| open.answer != Some(*index));
 
@@ -171,10 +172,10 @@ fn caption(props: &Props) -> Html {
             if let Some(look_at) = look_at {
                 <p class="look">{ look_at.text(ui.locale) }</p>
             }
-            if let Some(logs) = shown_logs {
+            if let Some(logs) = excerpt_logs {
                 { few_entries::view(logs, entries, ui.locale) }
             }
-            if is_open_question {
+            if asks_without_choices {
                 <p class="think">{ words::think_first().text(ui.locale) }</p>
             }
             if is_last {
@@ -185,6 +186,16 @@ fn caption(props: &Props) -> Html {
                 { course_summary(props) }
             }
         </>
+    }
+}
+
+/// Before the first stop, the example's first question stands in for the caption, unless a question is shown already.
+fn opening_question(open: &OpenExample, locale: Locale) -> Html {
+    match open.example.questions.first() {
+        Some((question, _)) if open.answer.is_none() => html! {
+            <p class="question">{ prose(question, locale) }</p>
+        },
+        _ => Html::default(),
     }
 }
 
@@ -233,6 +244,7 @@ fn outcomes_table(example: &Example, locale: Locale) -> Html {
     if example.outcomes.is_empty() {
         return Html::default();
     }
+    // The heading of the variant that is on screen is highlighted.
     let head = |is_shown: bool, name: Text| {
         html! {
             <th scope="col" class={is_shown.then_some("shown")}>{ name.text(locale) }</th>

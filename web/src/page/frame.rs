@@ -30,26 +30,37 @@ const DEFAULT_FONT_PX: f64 = 16.0;
 const UPRIGHT_MIN_PX: (f64, f64) = (320.0, 568.0);
 const SIDEWAYS_MIN_PX: (f64, f64) = (600.0, 320.0);
 
-/// Chooses the layout for the playground's current size.
+/// Chooses the layout for the playground's current size, and updates the style sheets' custom properties.
 pub(crate) fn measure(root: &Element, scene: &Scene, is_lecture: bool) -> Frame {
-    follow_text_size(root);
+    // This changes the size in CSS pixels, so it must come before measuring.
+    apply_browser_font_size(root);
     let (width, height) = dom::layout_size(root);
     let servers = scene.servers.len();
-    // Lecture mode's zoom. At a height of 1080px, the smallest text must grow from 13px to 19.4px: a zoom of 1.5.
-    let zoom = (height * LECTURE_FONT_SHARE_MIN / SMALLEST_FONT_PX)
-        .min(width / LECTURE_WIDTH_PX)
-        .max(1.0);
+    let zoom = lecture_zoom(width, height);
     set_css_number(root, "--zoom", zoom);
+    // The timeline has a lane for each server.
     set_css_number(root, "--lanes", servers as f64);
-    // The element makes room for the ring and the logs; see `height.css`.
-    if let Some(container) = sized_box(root) {
-        set_css_number(&container, "--rows", scene.table_rows() as f64);
-        let _ = container.set_attribute("data-seats", &scene.seats().to_string());
-    }
+    reserve_height(root, scene);
+
     if is_lecture {
         Frame::for_audience(width, height, servers, zoom)
     } else {
         Frame::of(width, height, servers)
+    }
+}
+
+/// The zoom in lecture mode. At a height of 1080px, the smallest text must grow from 13px to 19.4px: a zoom of 1.5.
+fn lecture_zoom(width: f64, height: f64) -> f64 {
+    let wanted = height * LECTURE_FONT_SHARE_MIN / SMALLEST_FONT_PX;
+    let largest = width / LECTURE_WIDTH_PX;
+    wanted.min(largest).max(1.0)
+}
+
+/// Tells `height.css` how many rows the log table has, and how many servers the ring must have room for.
+fn reserve_height(root: &Element, scene: &Scene) {
+    if let Some(container) = sized_box(root) {
+        set_css_number(&container, "--rows", scene.table_rows() as f64);
+        let _ = container.set_attribute("data-seats", &scene.seats().to_string());
     }
 }
 
@@ -72,9 +83,11 @@ fn sized_box(root: &Element) -> Option<HtmlElement> {
     Some(found.unchecked_into())
 }
 
-/// Scales everything by the reader's browser text size, as long as a small phone's worth of space remains. `rem` would
-/// follow the host page instead and leave the buttons too small.
-fn follow_text_size(root: &Element) -> Option<()> {
+/// Sets `--text` from the reader's browser font size: 24px instead of 16px gives a zoom of 1.5. The zoom is limited so
+/// that the layout keeps a small phone's worth of space. Returns `None` if the styles cannot be read.
+///
+/// Sizes in `rem` would not work, because they follow the host page's font size and can leave the buttons too small.
+fn apply_browser_font_size(root: &Element) -> Option<()> {
     let mount = root.parent_element()?;
     let style = web_sys::window()?.get_computed_style(&mount).ok()??;
     let number = |name| style.get_property_value(name).map(|value| js_sys::parse_float(&value));
@@ -82,8 +95,9 @@ fn follow_text_size(root: &Element) -> Option<()> {
     let current = number("--text").ok()?;
     let (width, height) = dom::layout_size(root);
     // The measured size is in zoomed pixels, so multiplying it by the current zoom gives the real size.
-    let zoom_max =
-        |(width_min, height_min): (f64, f64)| f64::min(width * current / width_min, height * current / height_min);
+    let real_width = width * current;
+    let real_height = height * current;
+    let zoom_max = |(width_min, height_min): (f64, f64)| f64::min(real_width / width_min, real_height / height_min);
     let largest_zoom = zoom_max(UPRIGHT_MIN_PX).max(zoom_max(SIDEWAYS_MIN_PX));
     // Not `clamp`, because `largest_zoom` can be less than 1.
     set_css_number(&mount, "--text", wanted.min(largest_zoom).max(1.0));
@@ -139,7 +153,8 @@ fn is_full_screen(root: &Element) -> bool {
     root.matches(":fullscreen").unwrap_or(false)
 }
 
-/// Whether the playground has exited full screen since the last call.
+/// Whether the playground has exited full screen since the last call. Stores the current state in an attribute of
+/// `root` for the next call.
 pub(crate) fn has_left_full_screen(root: &Element) -> bool {
     const WAS_FULL: &str = "data-full-screen";
     let is_full = is_full_screen(root);

@@ -7,7 +7,8 @@
 //!
 //! *Parts* are the areas of the page, such as the ring and the logs, and `PartSet::ALL` means the whole page's layout.
 //! *Layers* are kinds of marks within them, such as terms and votes. A *stop* is the moment at which one of an
-//! example's captions appears, and its *look* is that caption's own choice of picture and layers.
+//! example's captions appears, and its *look* is that caption's own choice of picture and layers. A *figure*
+//! is a playground that is embedded in an article and shows only some parts. The *guide* is the panel with the tabs.
 
 use playground_text::Lang;
 use raft_playground::layout::Frame;
@@ -37,12 +38,14 @@ pub(crate) struct Appearance {
     /// The parts and layers in effect, derived from `requested`, `has_countdowns` and the open example.
     pub(crate) show: PartSet,
     pub(crate) layers: Layers,
+    /// What the author has left out of the log table.
     pub(crate) omissions: Omissions,
     /// What the current caption shows in the place of a figure's sequence diagram.
     pub(crate) stop_picture: StopPicture,
     pub(crate) is_full_page: bool,
     pub(crate) is_readonly: bool,
     pub(crate) is_lecture: bool,
+    /// The layout that fits the playground's size.
     pub(crate) frame: Frame,
     /// The ring's area, in pixels.
     pub(crate) ring_size: (f64, f64),
@@ -76,7 +79,7 @@ impl Appearance {
         }
     }
 
-    /// Whether the element chooses the parts, rather than its example.
+    /// Whether the element's attributes choose the parts, which overrides the example's choice.
     pub(crate) fn has_own_parts(&self) -> bool {
         self.requested.show.is_some()
     }
@@ -101,9 +104,9 @@ impl Appearance {
     pub(crate) fn derive_for_scene(&mut self, scene: &Scene) -> bool {
         let before = *self;
         // On the whole page, a reader who leaves an example gets every mark back. A figure keeps the example's layers.
-        let has_left =
+        let ignores_example =
             self.requested.show == Some(PartSet::ALL) && scene.example.as_ref().is_some_and(|open| open.has_left);
-        let wanted = if has_left {
+        let wanted = if ignores_example {
             self.requested
         } else {
             self.requested.or(scene.presentation())
@@ -166,7 +169,7 @@ impl Appearance {
 
     pub(crate) fn shows_sequence(&self, tab: Tab, scene: &Scene) -> bool {
         let is_on_page = tab == Tab::Sequence || self.second_picture(tab, scene) == Some(SecondPicture::Sequence);
-        self.show.has(PartSet::SEQUENCE) || self.show == PartSet::ALL && is_on_page
+        self.show.has(PartSet::SEQUENCE) || (self.show == PartSet::ALL && is_on_page)
     }
 
     /// Whether the logs can be seen while this tab is shown.
@@ -178,25 +181,44 @@ impl Appearance {
         }
     }
 
-    /// What the whole page shows below a tab of the guide. An example can choose. In a tall window, its choice takes
-    /// the ring's place for as long as the reader follows its captions.
+    /// Which picture the whole page shows with this tab of the guide, if any. The open example has the first choice.
+    /// Otherwise, the logs appear below the guide if they fit.
     pub(super) fn second_picture(&self, tab: Tab, scene: &Scene) -> Option<SecondPicture> {
-        let frame = self.frame;
-        let chosen = scene.presentation().show.unwrap_or(PartSet::RING);
-        let is_followed = scene.example.as_ref().is_some_and(OpenExample::is_followed);
-        let has_room = if frame.is_wide {
-            !frame.is_low
-        } else {
-            is_followed && !chosen.has(PartSet::RING) && caption_picture(scene) != StopPicture::Ring
-        };
+        if self.show != PartSet::ALL {
+            return None;
+        }
+        if tab == Tab::Example
+            && let Some(picture) = self.picture_chosen_by_example(scene)
+        {
+            return Some(picture);
+        }
         match tab {
-            _ if self.show != PartSet::ALL => None,
-            Tab::Example if has_room && caption_picture(scene) != StopPicture::Sequence => Some(SecondPicture::Logs),
-            Tab::Example if has_room && chosen.has(PartSet::SEQUENCE) => Some(SecondPicture::Sequence),
-            Tab::Example if has_room && chosen.has(PartSet::LOGS) => Some(SecondPicture::Logs),
-            Tab::Start | Tab::Story if frame.fits_logs => Some(SecondPicture::Logs),
+            // These tabs are short, so the logs can fit below them even if they don't fit below the others.
+            Tab::Start | Tab::Story if self.frame.fits_logs => Some(SecondPicture::Logs),
+            // These tabs are pictures themselves.
             Tab::Sequence | Tab::Logs => None,
-            _ => frame.has_logs.then_some(SecondPicture::Logs),
+            _ => self.frame.has_logs.then_some(SecondPicture::Logs),
+        }
+    }
+
+    /// The second picture that the open example asks for, if there is room for it.
+    fn picture_chosen_by_example(&self, scene: &Scene) -> Option<SecondPicture> {
+        let example_parts = scene.presentation().show.unwrap_or(PartSet::RING);
+        let has_room = if self.frame.is_wide {
+            !self.frame.is_low
+        } else {
+            // In a tall window, the picture takes the ring's place, so neither reader nor example may need the ring.
+            let is_only_watching = scene.example.as_ref().is_some_and(OpenExample::is_followed);
+            is_only_watching && !example_parts.has(PartSet::RING) && caption_picture(scene) != StopPicture::Ring
+        };
+        if !has_room {
+            return None;
+        }
+        match caption_picture(scene) {
+            // The caption replaces the sequence diagram. The ring has its own place, so the logs go here either way.
+            StopPicture::Ring | StopPicture::Logs => Some(SecondPicture::Logs),
+            StopPicture::Sequence if example_parts.has(PartSet::SEQUENCE) => Some(SecondPicture::Sequence),
+            StopPicture::Sequence => example_parts.has(PartSet::LOGS).then_some(SecondPicture::Logs),
         }
     }
 
@@ -204,6 +226,7 @@ impl Appearance {
     pub(crate) fn shown_tab(&self, panels: &Panels, scene: &Scene) -> Tab {
         let is_editing = panels.is_editing && self.can_edit();
         match panels.tab {
+            // The editor is closed, or has its own column instead of a tab.
             Tab::Script if !is_editing || self.frame.has_editor_column => match scene.example {
                 Some(_) => Tab::Example,
                 None => Tab::Story,
@@ -215,7 +238,8 @@ impl Appearance {
     }
 }
 
-/// What the current caption shows in the place of its example's sequence diagram.
+/// What the current caption shows in the place of its example's sequence diagram. [`StopPicture::Sequence`] means
+/// that nothing is replaced, and is also the result if there is no caption or no diagram.
 pub(super) fn caption_picture(scene: &Scene) -> StopPicture {
     let look = scene.example.as_ref().and_then(OpenExample::look);
     look.map(|look| look.picture).unwrap_or_default()

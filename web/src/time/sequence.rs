@@ -37,12 +37,13 @@ pub(crate) struct Props {
     pub(crate) size: (f64, f64),
     /// The servers that are down. `None` if the reader cannot crash any.
     pub(crate) down: Option<Vec<u64>>,
-    /// Whether a click on a row opens its details and shows it in the ring. A figure only adds the message's fields.
+    /// Whether a click on a row opens its details and shows it in the ring. Otherwise, as in an embedded figure,
+    /// a click on a message only shows or hides that message's fields.
     pub(crate) has_details: bool,
     pub(crate) ui: Ui,
 }
 
-/// The scroller has its size even without a diagram, because the diagram is laid out for that size.
+/// The scrolling section is rendered even without a diagram, because its measured size is needed to lay one out.
 pub(crate) fn view(props: &Props) -> Html {
     html! {
         <section class="sequence" aria-label={words::name().text(props.ui.locale)}>
@@ -67,41 +68,44 @@ fn content(sequence: &Sequence, props: &Props) -> Html {
     let (width, height) = props.size;
     let drawing = draw(&subject, width, height);
 
-    let is_selected = |part: &&Part| match part.target {
-        Some(Target::Message(event) | Target::Event(event)) => sequence.selected == Some(event),
-        _ => false,
-    };
-    let row_parts = drawing.parts.iter().filter(|part| !part.text.is_empty());
-    let tab_stop = row_parts.clone().find(is_selected).or(row_parts.clone().next_back());
-    let rows = row_parts.enumerate().map(|(nth, part)| {
-        let is_tab_stop = tab_stop.is_some_and(|stop| std::ptr::eq(stop, part));
-        row(nth, part, is_tab_stop, is_selected(&part), props)
-    });
-
     let decorations = drawing
         .parts
         .iter()
         .filter(|part| part.text.is_empty())
         .flat_map(|part| &part.shapes);
-    let size = |length: f64| tenths(length).to_string();
     html! {
         <div onkeydown={|event: KeyboardEvent| on_key(&event)}>
-            <svg class="heads" width={size(drawing.width)} height={size(HEADS_HEIGHT)}>
+            <svg class="heads" width={svg_length(drawing.width)} height={svg_length(HEADS_HEIGHT)}>
                 { for drawing.heads.iter().map(|head| self::head(head, props)) }
             </svg>
             <svg
                 class="rows"
-                width={size(drawing.width)}
-                height={size(drawing.height)}
+                width={svg_length(drawing.width)}
+                height={svg_length(drawing.height)}
                 role="group"
                 aria-label={words::keys().text(props.ui.locale)}
             >
                 <g aria-hidden="true">{ shapes::group("lifelines", drawing.behind.iter().chain(decorations)) }</g>
-                <g>{ for rows }</g>
+                { rows(&drawing.parts, sequence.selected, props) }
                 <g aria-hidden="true">{ shapes::group("numbers", &drawing.numbers) }</g>
             </svg>
         </div>
     }
+}
+
+/// A group with a row for each part that has a text.
+fn rows(parts: &[Part], selected_event: Option<u64>, props: &Props) -> Html {
+    let is_selected = |part: &Part| match part.target {
+        Some(Target::Message(event) | Target::Event(event)) => selected_event == Some(event),
+        _ => false,
+    };
+    let row_parts = || parts.iter().filter(|part| !part.text.is_empty());
+    let last_row = row_parts().count().saturating_sub(1);
+    let tab_stop = row_parts().position(is_selected).unwrap_or(last_row);
+    let items = row_parts()
+        .enumerate()
+        .map(|(nth, part)| row(nth, part, nth == tab_stop, is_selected(part), props));
+    html! { <g>{ for items }</g> }
 }
 
 /// A lifeline's head. If the reader can crash servers, a server's head is a button that crashes or restarts it.
@@ -133,6 +137,7 @@ fn head(head: &Head, Props { down, ui, .. }: &Props) -> Html {
 }
 
 fn row(nth: usize, part: &Part, is_tab_stop: bool, is_selected: bool, props: &Props) -> Html {
+    // Such a row stands for earlier events that the diagram leaves out.
     let is_earlier = matches!(part.target, Some(Target::Earlier(_)));
     let class = classes!(
         "row",
@@ -171,6 +176,7 @@ fn on_row_click(part: &Part, is_selected: bool, props: &Props) -> Option<Callbac
         Target::Event(_) => return None,
         Target::Earlier(event) => Action::GoToEvent { event },
     };
+    // A broadcast is one row with several messages. A click near a receiver selects that receiver's message.
     Some(props.ui.on(move |click: MouseEvent| match clicked_message(&click) {
         Some(event) if has_details => Action::SelectArrow { event, has_details },
         _ => action.clone(),
@@ -185,16 +191,21 @@ fn clicked_message(click: &MouseEvent) -> Option<u64> {
         .ok()
 }
 
+/// The clickable area near one receiver of a broadcast. [`clicked_message`] reads the sending `event` back from it.
 fn receiver_hit_area(area: Rect, event: u64) -> Html {
-    let [x, y, width, height] = [area.left, area.top, area.width, area.height].map(|length| tenths(length).to_string());
+    let [x, y, width, height] = [area.left, area.top, area.width, area.height].map(svg_length);
     html! { <rect data-sent={event.to_string()} {x} {y} {width} {height} /> }
 }
 
 /// The rectangle that receives pointer events and shows the focus ring.
 fn outline(area: Rect, rounding: f64) -> Html {
-    let [x, y, width, height, rx] =
-        [area.left, area.top, area.width, area.height, rounding].map(|length| tenths(length).to_string());
+    let [x, y, width, height, rx] = [area.left, area.top, area.width, area.height, rounding].map(svg_length);
     html! { <rect class="outline" {x} {y} {width} {height} {rx} /> }
+}
+
+/// Formats a length for an SVG attribute, rounded to a tenth of a pixel.
+fn svg_length(length: f64) -> String {
+    tenths(length).to_string()
 }
 
 /// The arrow keys, Home and End move among the rows or the heads. Enter and Space click, because SVG has no real
@@ -213,11 +224,7 @@ fn on_key(event: &KeyboardEvent) {
         "Home" => parent.and_then(|parent| parent.first_element_child()),
         "End" => parent.and_then(|parent| parent.last_element_child()),
         "Enter" | " " => {
-            let init = web_sys::MouseEventInit::new();
-            init.set_bubbles(true);
-            if let Ok(click) = MouseEvent::new_with_mouse_event_init_dict("click", &init) {
-                let _ = target.dispatch_event(click.unchecked_ref());
-            }
+            dispatch_click(&target);
             None
         }
         _ => return,
@@ -225,5 +232,13 @@ fn on_key(event: &KeyboardEvent) {
     dom::consume(event);
     if let Some(next) = next {
         dom::focus(&next);
+    }
+}
+
+fn dispatch_click(target: &web_sys::Element) {
+    let init = web_sys::MouseEventInit::new();
+    init.set_bubbles(true);
+    if let Ok(click) = MouseEvent::new_with_mouse_event_init_dict("click", &init) {
+        let _ = target.dispatch_event(click.unchecked_ref());
     }
 }

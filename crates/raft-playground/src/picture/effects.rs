@@ -1,7 +1,10 @@
-//! Brief marks for important moments. Each is a function of its age in cluster time, and is already visible at age
-//! zero, where examples and single steps pause.
+//! Draws *effects*: short-lived marks for something that has just happened, such as a commit or a lost message.
 //!
-//! Most of them are drawn at a server's *tray*, the box beside it that shows the end of its log.
+//! An effect's look depends on its *progress*, which runs from 0 to 1 in simulated time. It is fully visible at 0,
+//! because examples and single steps pause at exactly that moment, and it fades out at the end.
+//!
+//! Most effects are drawn at a server's *tray*, the box beside the server that shows the end of its log. A tray has a
+//! *slot* for each log index in [`Columns`]. The words that go with an effect are in `notes`.
 
 use super::columns::Columns;
 use super::message_glyphs::lost_message;
@@ -28,6 +31,7 @@ impl Picture {
         clock: Clock,
     ) -> impl Iterator<Item = (&'a Effect, f64)> {
         let layers = self.layers;
+        // Whether received entries are animated. `clock.is_calm` means that the reader prefers reduced motion.
         let entries_slide =
             scene.playing && !clock.is_calm && layers.has(Layers::ENTRIES) && !has_heavy_workload(scene);
         let is_shown = move |(effect, _): &(&Effect, f64)| is_visible(effect, scene, layers, entries_slide);
@@ -35,8 +39,7 @@ impl Picture {
         effects.map(move |(effect, progress)| (effect, if clock.is_calm { FROZEN_PROGRESS } else { progress }))
     }
 
-    /// Draws what effects add besides their notes: a frame around a committed entry, overwritten entries and lost
-    /// messages.
+    /// Draws a frame around a newly committed entry, the entries that were overwritten, and a cross for a lost message.
     pub(super) fn draw_effects(&self, scene: &Scene, columns: &Columns, clock: Clock, marks: &mut Vec<Mark>) {
         // The places that overwritten entries have been moved to.
         let mut taken = Vec::new();
@@ -49,13 +52,13 @@ impl Picture {
                 }
                 EffectKind::Overwritten { first, count, ref old } => {
                     // `old` holds only the last few of the overwritten entries.
-                    let first_kept = first + count - old.len() as u64;
-                    let shown = (first_kept..).zip(old);
-                    self.draw_overwritten(effect.server, shown, columns, &mut taken, &mut drawn);
-                    // A trace does not say what the old entries were, so mark their places instead.
+                    let first_known = first + count - old.len() as u64;
+                    let indexed_entries = (first_known..).zip(old);
+                    self.draw_overwritten(effect.server, indexed_entries, columns, &mut taken, &mut drawn);
+                    // A trace does not say what the old entries were, so frame their slots instead.
                     if old.is_empty() {
-                        let places = first.max(columns.first)..=columns.last().min(first + count - 1);
-                        drawn.extend(places.filter_map(|index| self.entry_frame(effect.server, columns, index, BAD)));
+                        let indexes = first.max(columns.first)..=columns.last().min(first + count - 1);
+                        drawn.extend(indexes.filter_map(|index| self.entry_frame(effect.server, columns, index, BAD)));
                     }
                 }
                 EffectKind::Lost { from } => drawn.push(Mark::stamp(lost_message(), self.halfway(from, effect.server))),
@@ -73,7 +76,8 @@ impl Picture {
         Some(Mark::plate(slot.grown(1.2), slot.height / 4.0, None, Some(pen)))
     }
 
-    /// Draws the overwritten entries in red frames, pushed out of the tray to a place that is not `taken` yet.
+    /// Draws the overwritten entries in red frames, next to the tray, as if the new entries had pushed them out.
+    /// `old` has each entry with its log index. Adds the area used to `taken`, or draws nothing if there is no room.
     fn draw_overwritten<'a>(
         &self,
         server: u64,
@@ -86,17 +90,18 @@ impl Picture {
             return;
         };
         let mut old = old.skip_while(|(index, _)| *index < columns.first).peekable();
-        let Some(first) = old.peek().and_then(|(index, _)| columns.slot(tray, *index)) else {
+        let Some(first_slot) = old.peek().and_then(|(index, _)| columns.slot(tray, *index)) else {
             return;
         };
 
-        let slots = self.former_slots(old, tray, first, columns);
+        let slots = self.former_slots(old, tray, first_slot, columns);
+        let last_slot = slots.last().map_or(first_slot, |(slot, _)| *slot);
         let block = Rect {
-            width: slots.last().map_or(first, |(last, _)| *last).right() - first.left,
-            ..first
+            width: last_slot.right() - first_slot.left,
+            ..first_slot
         };
 
-        // Move them as one block to a free spot near the tray.
+        // Move the entries as one block to a free spot near the tray.
         let Some(spot) = self.spot_near_tray(block, card, taken) else {
             return;
         };
@@ -148,7 +153,7 @@ impl Picture {
     }
 }
 
-/// Whether the layers show an effect and it still fits the scene.
+/// Whether an effect should be drawn: its layer must be on, and later events must not have made it misleading.
 fn is_visible(effect: &Effect, scene: &Scene, layers: Layers, entries_slide: bool) -> bool {
     let server = &scene.servers[effect.server as usize - 1];
     let role = server.role;
@@ -156,9 +161,10 @@ fn is_visible(effect: &Effect, scene: &Scene, layers: Layers, entries_slide: boo
         return false;
     }
     match effect.kind {
-        // The server's role may have changed since it timed out.
+        // A timeout is outdated once the server has won, crashed or voted as a follower.
         EffectKind::TimedOut => !matches!(role, Role::Leader | Role::Crashed) && server.follower_vote().is_none(),
         EffectKind::Elected => role == Role::Leader,
+        // Only the leader's highest committed entry gets a frame.
         EffectKind::Committed { index } => {
             let next = scene.activity.tails[effect.server as usize - 1].get(index.saturating_add(1));
             let is_latest = next.is_none_or(|entry| entry.state != EntryState::Committed);
@@ -169,9 +175,9 @@ fn is_visible(effect: &Effect, scene: &Scene, layers: Layers, entries_slide: boo
         EffectKind::Received { .. } => entries_slide,
         // Hide a lost message's cross while another message is on the link, or it would seem to mark that one.
         EffectKind::Lost { from } => {
-            let follows =
+            let is_on_same_link =
                 |message: &MessageView| (message.from, message.to) == (from, effect.server) && !message.is_routine();
-            layers.shows_losses() && !scene.messages.iter().any(follows)
+            layers.shows_losses() && !scene.messages.iter().any(is_on_same_link)
         }
     }
 }

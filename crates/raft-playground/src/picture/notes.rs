@@ -1,5 +1,13 @@
-//! The one-line note on a server's card: what has just happened to it, what its tally counts, what is unusual about it,
-//! or its countdown.
+//! Chooses the one-line note on a server's *card*, the area beside the server that shows its role and its log.
+//!
+//! A card has room for only one note, so the first of these that applies wins:
+//!
+//! 1. The latest thing that has just happened to the server, such as a timeout.
+//! 2. A count in progress. A [`Counter`] counts a candidate's votes or the copies of a leader's entry.
+//! 3. Trouble, such as a violated guarantee or entries lost in a crash.
+//! 4. Routine information, such as the countdown of the server's timer.
+//!
+//! A [`Note`] has several wordings, from the longest to the shortest, so that it fits cards of different widths.
 
 use playground_text::{Text, picture as words, ring};
 
@@ -26,14 +34,14 @@ impl Picture {
         })
     }
 
+    /// The note in the longest wording that fits into `width_max`.
     pub(super) fn note_glyph(&self, note: &Note, width_max: f64) -> Glyph {
         let font = self.ring.metrics().note;
         let text = font.fitting(note.wordings.iter().map(|wording| self.localize(wording)), width_max);
         Glyph::text(text, font, note.color)
     }
 
-    /// The most important thing to say about a server. A card has room for only one note, so the first that applies
-    /// wins.
+    /// Chooses a server's note, in the order of priority given at the top of this file.
     pub(super) fn choose_note(
         &self,
         scene: &Scene,
@@ -42,25 +50,38 @@ impl Picture {
         clock: Clock,
     ) -> Option<Note> {
         let counter = if server.paused { None } else { counter };
-        let effects = self
-            .visible_effects(scene, clock)
-            .filter(|(effect, _)| effect.server == server.id);
-        let event = effects
-            .filter_map(|(effect, _)| self.event_note(&effect.kind, server, counter.as_ref()))
-            .last();
-        event.or_else(|| match counter {
-            Some(counter) if !counter.is_settled => Some(counter.note),
-            settled => {
-                let tally_note = settled.map(|counter| counter.note);
-                trouble_note(server).or_else(|| self.idle_note(scene, server, tally_note, clock))
+
+        let mut latest_event_note = None;
+        for (effect, _progress) in self.visible_effects(scene, clock) {
+            if effect.server == server.id
+                && let Some(note) = self.event_note(&effect.kind, server, counter.as_ref())
+            {
+                latest_event_note = Some(note);
             }
-        })
+        }
+        if latest_event_note.is_some() {
+            return latest_event_note;
+        }
+
+        let final_count = match counter {
+            Some(counter) if !counter.is_settled => return Some(counter.note),
+            Some(counter) => Some(counter.note),
+            None => None,
+        };
+        trouble_note(server).or_else(|| self.routine_note(scene, server, final_count, clock))
     }
 
-    /// The note for a server with no news and no trouble. `tally_note` describes a count that has ended.
-    fn idle_note(&self, scene: &Scene, server: &ServerView, tally_note: Option<Note>, clock: Clock) -> Option<Note> {
+    /// The note for a server with no news and no trouble. `final_count` is the result of a count that ended a while
+    /// ago. It hides the server's status, but gives way to the other routine notes.
+    fn routine_note(
+        &self,
+        scene: &Scene,
+        server: &ServerView,
+        final_count: Option<Note>,
+        clock: Clock,
+    ) -> Option<Note> {
         if let Some(status) = &server.status
-            && tally_note.is_none()
+            && final_count.is_none()
         {
             return Some(Note::new(MUTED, [status.clone()]));
         }
@@ -68,13 +89,15 @@ impl Picture {
             return Some(Note::new(MUTED, [words::does_not_vote()]));
         }
         let countdown = self.shown_countdown(scene, server, clock);
-        countdown.map(|text| Note::new(MUTED, [text])).or(tally_note)
+        countdown.map(|text| Note::new(MUTED, [text])).or(final_count)
     }
 
-    /// The words for what has just happened to a server, unless its counter has newer things to say.
+    /// Describes an event that has just happened to a server. Returns `None` if the event needs no words, or if the
+    /// counter's note should appear instead, as after an election.
     fn event_note(&self, event: &EffectKind, server: &ServerView, counter: Option<&Counter>) -> Option<Note> {
         Some(match event {
             EffectKind::Overwritten { first, count, old } => {
+                // A single entry is named if there is room. The shorter wordings give only the number of entries.
                 let only = if *count == 1 { old.first() } else { None };
                 let named = only.map(|entry| words::overwritten_entry(&self.entry_name(Some(entry), *first)));
                 let counted = [words::overwritten(*count), words::overwritten_in_short(*count)];
@@ -92,11 +115,13 @@ impl Picture {
         })
     }
 
+    /// A server's countdown, if countdowns are shown.
     fn shown_countdown(&self, scene: &Scene, server: &ServerView, clock: Clock) -> Option<Text> {
+        // Some puzzles and questions cannot be solved without the exact times.
         let is_needed = scene.needs_countdowns() && self.layers.has(Layers::DEFAULT);
-        // The countdowns would give away the answer to a question about who times out first, so hide them unless the
-        // timers look the same.
-        if !is_needed && (!self.layers.has(Layers::COUNTDOWNS) || scene.awaits_guess()) {
+        // During any other question, the countdowns could give away the answer, such as who times out first.
+        let is_shown = is_needed || (self.layers.has(Layers::COUNTDOWNS) && !scene.awaits_guess());
+        if !is_shown {
             return None;
         }
         let step_ms = if scene.playing { COUNTDOWN_STEP_MS } else { 1 };
@@ -111,9 +136,11 @@ fn timeout_note(server: &ServerView, counter: Option<&Counter>) -> Option<Note> 
     if server.votes.iter().any(is_reply) {
         return None;
     }
+
+    // The longer wordings also give the number of votes.
     let counts = counter.iter().flat_map(|counter| &counter.note.wordings);
-    let both = counts.map(|count| words::both(words::timed_out(), count.clone()));
-    Some(Note::new(INK, Vec::from_iter(both.chain([words::timed_out()]))))
+    let with_count = counts.map(|count| words::both(words::timed_out(), count.clone()));
+    Some(Note::new(INK, Vec::from_iter(with_count.chain([words::timed_out()]))))
 }
 
 /// Mentions a violation, the entries that a crash has lost, or an unusual condition of the server.
@@ -127,7 +154,7 @@ fn trouble_note(server: &ServerView) -> Option<Note> {
         let wordings = [ring::kept(log.kept, log.had), ring::kept_in_short(log.kept, log.had)];
         return Some(Note::new(MUTED, wordings));
     }
-    // The title usually says "not a member", but now it says "crashed".
+    // A running server has "not a member" in its card's title. A crashed server's title says "crashed" instead.
     if server.role == Role::Crashed && server.membership == Membership::NotAMember {
         return Some(Note::new(MUTED, [ring::not_a_member()]));
     }
@@ -141,7 +168,8 @@ fn trouble_note(server: &ServerView) -> Option<Note> {
     }
 }
 
-/// Whether a server is a learner that does not count toward majorities. With a rule switched off, learners do count.
+/// Whether a server is a learner that does not count toward majorities. Learners count only if the user has
+/// switched off the rule that excludes them.
 fn is_uncounted_learner(scene: &Scene, server: &ServerView) -> bool {
     let mut groups = scene.activity.electorate.groups.iter();
     server.membership == Membership::Learner

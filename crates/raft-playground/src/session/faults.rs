@@ -14,7 +14,8 @@ use crate::view::links::slowest_disk;
 use crate::view::queries::{disabled_rules, has_cuts, is_down};
 use crate::view::zones::{outer_links, zones};
 
-/// Whether a command is worth recording. The simulator would ignore the others, but they would still begin a branch.
+/// Whether a command applies to the world as it is. A server that is down cannot crash, for example. The simulator
+/// would ignore such a command, but recording it in the past would still begin a new branch of the history.
 pub(crate) fn is_possible(world: &World, command: &Command) -> bool {
     match command {
         Command::Crash { server } | Command::Pause { server } | Command::TimeOut { server } => {
@@ -30,6 +31,7 @@ pub(crate) fn is_possible(world: &World, command: &Command) -> bool {
     }
 }
 
+/// Crashes a running server, or restarts one that is down. Only a running server has a node.
 pub(crate) fn toggle_server(world: &World, server: NodeId) -> Command {
     match world.node_of(server) {
         Some(_) => Command::Crash { server },
@@ -64,8 +66,8 @@ pub(crate) fn partition(world: &World, preset: Preset) -> Vec<Command> {
     plan.map(|plan| plan.commands).unwrap_or_default()
 }
 
-/// Partitions the servers along a line. Links that are already cut on either side of it stay cut. Returns nothing if
-/// all links across the line are cut already.
+/// Partitions the servers along a line drawn through the picture. Links that are already cut on either side stay cut.
+/// Returns nothing if all links across the line are cut already.
 ///
 /// `sides` says which side of the line each server is on, starting with S1.
 pub(crate) fn partition_along_line(world: &World, sides: &[bool]) -> Vec<Command> {
@@ -118,7 +120,7 @@ fn connected_group(world: &World, server: NodeId, is_linked: impl Fn(NodeId, Nod
     ids().filter(|id| found.contains(id)).collect()
 }
 
-/// Causes a fault in a whole zone, or ends it.
+/// Causes a fault in a whole zone (a group of servers, such as a data center), or ends that fault.
 pub(crate) fn toggle_zone(timeline: &Timeline, zone: usize, fault: ZoneFault) -> Vec<Command> {
     let world = timeline.world();
     let Some(view) = zones(world).into_iter().nth(zone) else {
@@ -150,17 +152,19 @@ fn cut_off_zone(world: &World, zone: &ZoneView) -> Vec<Command> {
     commands
 }
 
-/// Connects a zone to the zones that are not cut off. If the user has cut off all zones but one, that last zone is
-/// isolated too, but it is still the one to join.
+/// Connects a zone to the zones that are not cut off.
+///
+/// The network alone does not always say which those are. If the user cuts off A and B out of three zones, C is just as
+/// isolated as they are, yet reconnecting A should join it to C only. In that case, the user's earlier commands decide.
 fn reconnect_zone(timeline: &Timeline, zone: usize) -> Vec<Command> {
     let world = timeline.world();
     let views = zones(world);
-    let chosen = servers_cut_off_by_user(timeline);
+    let cut_off_by_user = servers_cut_off_by_user(timeline);
 
     let are_all_cut_off = views.iter().all(|view| view.is_cut_off);
-    let stays_away = |id: NodeId| {
+    let stays_cut_off = |id: NodeId| {
         if are_all_cut_off {
-            return chosen.contains(&id);
+            return cut_off_by_user.contains(&id);
         }
         let zone = world.config().zones.zone_of(id);
         zone.is_some_and(|zone| views[zone].is_cut_off)
@@ -168,7 +172,7 @@ fn reconnect_zone(timeline: &Timeline, zone: usize) -> Vec<Command> {
 
     let mut commands = Vec::new();
     for (inside, outside) in outer_links(world, zone) {
-        if !stays_away(outside) {
+        if !stays_cut_off(outside) {
             let directions = [(inside, outside), (outside, inside)];
             commands.extend(directions.map(|(from, to)| Command::Heal { from, to }));
         }
@@ -182,23 +186,24 @@ fn reconnect_zone(timeline: &Timeline, zone: usize) -> Vec<Command> {
 
 /// The servers in the first group of each partition since the last `HealAll`; see [`cut_off_zone`].
 fn servers_cut_off_by_user(timeline: &Timeline) -> Vec<NodeId> {
-    let mut chosen = Vec::new();
+    let mut cut_off_by_user = Vec::new();
     for command in commands_before_cursor(timeline) {
         match command {
-            Command::Partition { groups } => chosen.extend(groups.first().into_iter().flatten()),
-            Command::HealAll => chosen.clear(),
+            Command::Partition { groups } => cut_off_by_user.extend(groups.first().into_iter().flatten()),
+            Command::HealAll => cut_off_by_user.clear(),
             _ => {}
         }
     }
-    chosen
+    cut_off_by_user
 }
 
 impl Dial {
-    /// The commands that move the slider to a position, for one link in both directions or for all links and disks.
-    pub(crate) fn set(self, world: &World, on: Option<(u64, u64)>, stop: usize) -> Vec<Command> {
-        let value = self.value(stop);
+    /// The commands that move this slider to its nth `position`. They apply to both directions of the `link` between
+    /// two servers, or to all links and disks if `link` is `None`.
+    pub(crate) fn set(self, world: &World, link: Option<(u64, u64)>, position: usize) -> Vec<Command> {
+        let value = self.value(position);
         let network = world.network();
-        let Some((a, b)) = on else {
+        let Some((a, b)) = link else {
             return vec![self.command_for(value, Links::All, network.all(), world)];
         };
         let directions = [(NodeId(a), NodeId(b)), (NodeId(b), NodeId(a))];

@@ -1,7 +1,14 @@
-//! A trace's sequence diagram. Only the events shortly before its end are read.
+//! Builds the sequence diagram of a trace, an event log from any Raft implementation.
 //!
-//! Each diagram is built from scratch: a window of events is replayed into a `Recorder`, as the simulator's events are.
-//! A small window is tried first, and a large one only if the small one does not fill the diagram.
+//! A trace can be very long, so each diagram is built from a *window* of its most recent events. A small window is
+//! tried first, and a large one only if the small one does not fill the diagram.
+//!
+//! The window is replayed into a [`Recorder`], which collects the messages, each server's *standing* (its role and
+//! term), and the *badges*, boxes on a server's lifeline that say "crashes", for example. The recorder leaves out
+//! *routine* messages, such as repeated heartbeats, unless it is told that they matter.
+//!
+//! Two lists have been prepared for the whole run: `run.overview.notes` has the notable events, such as elections and
+//! commits, in order, and `run.broken` has the violated guarantees, each with the `steps` that led to it.
 
 use std::ops::Range;
 
@@ -21,10 +28,11 @@ const EVENTS_MAX: usize = 10_000;
 const QUIET_EVENTS_MAX: usize = EVENTS_MAX / 2;
 /// In a busy trace, this many are enough to fill the diagram.
 const SMALL_WINDOW_EVENTS: usize = 1_000;
-/// The reading starts this many events earlier, to learn which messages merely repeat others.
+/// The replay starts this many events before the window, so that the recorder can recognize repeated messages.
 const WARM_UP_EVENTS: usize = 100;
 
-/// The diagram of the first `position` events, from a time on.
+/// The diagram after the trace's first `position` events. It leaves out everything before `from_us` and highlights the
+/// `selected` event.
 pub(super) fn sequence(run: &PreparedRun, from_us: u64, position: usize, selected: Option<u64>) -> Sequence {
     let mut sequence = read_window(run, from_us, position, SMALL_WINDOW_EVENTS);
     if sequence.has_earlier && sequence.items.len() < ITEMS_MAX {
@@ -63,23 +71,22 @@ fn read_window(run: &PreparedRun, from_us: u64, position: usize, events_max: usi
     }
 }
 
-/// The events to read. They go back at most `events_max` events, and at most [`MILESTONES_MAX`] lines of the story.
+/// The events to read. They go back at most `events_max` events, and at most [`MILESTONES_MAX`] notable ones.
 fn choose_window(run: &PreparedRun, position: usize, events_max: usize) -> Range<usize> {
-    // Each note is a line of the story.
     let notes = &run.overview.notes;
-    let passed = &notes[..notes.partition_point(|note| (note.event as usize) < position)];
+    let past_notes = &notes[..notes.partition_point(|note| (note.event as usize) < position)];
 
     // After a long quiet time, the diagram stays with the last thing that happened.
-    let end = match passed.last() {
+    let end = match past_notes.last() {
         Some(latest) => position.min(latest.event as usize + QUIET_EVENTS_MAX),
         None => position,
     };
-    let oldest = passed.iter().nth_back(MILESTONES_MAX - 1);
+    let oldest = past_notes.iter().nth_back(MILESTONES_MAX - 1);
     let start = oldest.map_or(0, |note| note.event as usize);
     start.max(end.saturating_sub(events_max))..end
 }
 
-/// Records the event that has led to a state: what arrived, then what changed, and then what was sent.
+/// Records the last event applied to `state`: what arrived, then what changed, and then what was sent.
 fn record_event(run: &PreparedRun, state: &State, causes: &[u64], recorder: &mut Recorder) {
     let history = &run.history;
     let event_index = state.position() - 1;
@@ -92,11 +99,14 @@ fn record_event(run: &PreparedRun, state: &State, causes: &[u64], recorder: &mut
     recorder.begin_event(state.position() as u64, id, event.at_us);
     record_message_ends(run, changes, recorder);
 
+    // If the event had an effect, show the message that triggered it, even a routine one.
     let is_notable = |change: &Change| matches!(change, Change::Commit(_) | Change::Log(_) | Change::Vote(Some(_)));
     if is_cause || changes.iter().any(is_notable) {
         recorder.arrival_matters(server);
     }
     record_server(run, state, recorder);
+
+    // Every cause of a violation must be visible, so give it a badge unless it already has one.
     let mut steps = run.broken.iter().flat_map(|broken| broken.steps.iter());
     if let Some(cause) = steps.find(|cause| cause.event == id)
         && !recorder.has_new_badge()
@@ -106,6 +116,7 @@ fn record_event(run: &PreparedRun, state: &State, causes: &[u64], recorder: &mut
 
     record_sent_messages(run, changes, is_cause, recorder);
 
+    // Mark each guarantee that this very event violated.
     for (broken, &failing) in run.broken.iter().zip(&run.failing_events) {
         if failing as usize == event_index {
             recorder.change(server, None, Badge::Violation(words::violated(broken.name.clone())));
@@ -118,6 +129,7 @@ fn record_message_ends(run: &PreparedRun, changes: &[Change], recorder: &mut Rec
     let flight = |message: MessageId| &run.history.messages()[message.0 as usize];
     for change in changes {
         match *change {
+            // A message has an arrow only if the trace also reports its sending.
             Change::Received(message) if flight(message).sent.is_some() => {
                 recorder.end(message.0.into(), Fate::Arrived);
             }
@@ -153,10 +165,15 @@ fn record_server(run: &PreparedRun, state: &State, recorder: &mut Recorder) {
     let id = history.events()[event_index].server;
     let server = server_number(id);
     let standing = standing_of(state.server(id));
-    let notes = &notes[notes.partition_point(|note| (note.event as usize) < event_index)..];
+    let first_note = notes.partition_point(|note| (note.event as usize) < event_index);
 
+    // A crash or restart is drawn above any other change of role or term. The remaining badges go below that change,
+    // so they are collected here and recorded last.
     let mut badges = Vec::new();
-    for note in notes.iter().take_while(|note| note.event as usize == event_index) {
+    for note in notes[first_note..]
+        .iter()
+        .take_while(|note| note.event as usize == event_index)
+    {
         match note.what {
             NoteKind::Stopped => recorder.change(server, Some(standing), Badge::Fault(words::crashes())),
             NoteKind::Restarted(_) => {
@@ -178,7 +195,7 @@ fn record_server(run: &PreparedRun, state: &State, recorder: &mut Recorder) {
 
     recorder.set_standing(server, standing, None);
     for change in history.changes(event_index) {
-        // Without messages, nothing else would show a vote.
+        // A vote normally appears as a reply. In a trace that has no messages, it needs a badge.
         if let Change::Vote(Some(candidate)) = *change
             && candidate != id
             && history.messages().is_empty()
@@ -191,9 +208,11 @@ fn record_server(run: &PreparedRun, state: &State, recorder: &mut Recorder) {
     }
 }
 
+/// What a message's arrow says.
 fn message_content(flight: &Flight) -> Content {
     let message = &flight.message;
     let kind = message_kind(flight);
+    // In AppendEntries, `index` is prevLogIndex, so the entries begin right after it.
     let subject = match (kind, message.index) {
         (MessageKind::Entries(1), Some(previous)) => Some(words::entry(previous.saturating_add(1))),
         (MessageKind::Entries(count), Some(previous)) => Some(playground_text::messages::entries(

@@ -1,4 +1,7 @@
-//! What the editor makes of a script: the moment of each line, remarks about mistakes, and the captions.
+//! Tests what the editor makes of a scenario's script.
+//!
+//! `played` simulates a script, and `open` shows the result in a session. The result links each line to the moment at
+//! which it ran. It also has a *stop* for each caption, where playback pauses, and *remarks*, the editor's diagnostics.
 
 use playground_text::Lang;
 use raft_playground::model::Role;
@@ -27,10 +30,15 @@ fn a_line_leads_to_its_moment_and_back() {
 
     // Each case has the line that is clicked, the line that is then marked, S1's role and the captions reached.
     for (line, marked, role, captions) in [
+        // An instruction leads to the moment at which it ran.
         (7, 7, Role::Crashed, 1),
+        // A comment counts as the instruction above it.
         (6, 5, Role::Leader, 1),
+        // The last caption.
         (9, 9, Role::Crashed, 2),
+        // The header leads to the first caption.
         (1, 5, Role::Leader, 1),
+        // An instruction before any caption.
         (3, 3, Role::Follower, 0),
     ] {
         session.update(played.lines.action_for(line));
@@ -49,17 +57,21 @@ fn a_line_leads_to_its_moment_and_back() {
 }
 
 #[test]
-fn remarks_name_their_line_in_the_readers_language() {
+fn a_syntax_error_is_reported_in_the_readers_language() {
     let mistake = ScenarioRun::of_draft(&EXAMPLE.replace("crash S1", "crsh S1"), Lang::Zh)
         .err()
         .unwrap();
     assert_eq!((mistake.line, mistake.column), (7, 9));
+    // The message suggests the right keyword, without the English wording around it.
     assert!(
         mistake.message.contains("“crash”") && !mistake.message.contains("expected"),
         "{mistake:?}"
     );
+}
 
-    // A script that parses but fails an expectation gets a remark too. “不成立” means “does not hold”.
+#[test]
+fn a_failed_expectation_is_reported_in_the_readers_language() {
+    // “不成立” means “does not hold”.
     let failing = format!("{EXAMPLE}    expect S1 leads");
     let remarks = ScenarioRun::of_draft(&failing, Lang::Zh)
         .unwrap()
@@ -91,18 +103,23 @@ fn given_logs_open_without_any_step() {
 }
 
 #[test]
-fn captions_say_what_did_not_happen_and_which_terms_were_chosen() {
-    let captions = |text: &str| played(text).example.stops.into_iter().map(|stop| stop.text);
-    let missed: Vec<_> = captions(&EXAMPLE.replace("S1 has all matched", "S2 leads")).collect();
+fn a_caption_reports_a_condition_that_was_never_met() {
+    // S1 wins the first election, so line 4 waits in vain. The rest of the script still runs.
+    let played = played(&EXAMPLE.replace("S1 has all matched", "S2 leads"));
+    let captions: Vec<_> = played.example.stops.into_iter().map(|stop| stop.text).collect();
     assert!(
-        missed[0].starts_with("What line 4 waits for did not happen"),
-        "{missed:?}"
+        captions[0].starts_with("What line 4 waits for did not happen"),
+        "{captions:?}"
     );
-    assert_eq!(&*missed[1], "Replaced.");
+    assert_eq!(&*captions[1], "Replaced.");
+}
 
+#[test]
+fn the_first_caption_names_the_terms_inferred_from_given_logs() {
+    // A log is given as the terms of its entries.
     // The leader of term 5 needed a second vote, so S1 must start in a later term than its log shows.
-    let exam = played("title: t\nservers: 3\nlog of S1: 3\nlog of S2: 3 3 4\nlog of S3: 3 3 5\n+1 s");
-    let first = &exam.example.stops[0];
+    let played = played("title: t\nservers: 3\nlog of S1: 3\nlog of S2: 3 3 4\nlog of S3: 3 3 5\n+1 s");
+    let first = &played.example.stops[0];
     assert!(
         first.us == 0 && first.text.contains("S1 in term 5, S2 in term 4"),
         "{first:?}"
@@ -116,6 +133,7 @@ fn a_figure_begins_after_the_election_of_its_given_leader() {
     assert_eq!(played.example.sequence.from_us, played.example.stops[0].us);
 }
 
+/// An empty seat is the place in the picture for a server that has not joined, such as `c` here.
 #[test]
 fn a_note_is_drawn_on_an_empty_seat() {
     let played = played("title: t\nservers: 2\nnames: a, b, c\nthen: say: Look.\n  note on c: on order");
@@ -124,6 +142,7 @@ fn a_note_is_drawn_on_an_empty_seat() {
     assert!(picture.empty_seats().iter().any(is_note));
 }
 
+/// A newcomer is a server that was added to the running cluster.
 #[test]
 fn a_newcomer_goes_down_with_its_zone() {
     let played = played("title: t\nzones: 1 + 2\nleader: S2\nthen: add voter S4 in zone A\n+1 s: say: Look.");

@@ -1,5 +1,6 @@
 //! The table that shows which outages a cluster survives. Each row is the result of simulating one outage, such as the
-//! loss of a zone, and then trying to write.
+//! loss of a zone, and then trying to write. A *zone* is a group of servers that can fail together, such as a data
+//! center.
 
 use playground_text::{Text, trace, zones as words};
 use raft_core::Settings;
@@ -64,12 +65,46 @@ pub struct ShortTimeout {
 }
 
 impl FailureTable {
-    /// Says whether the cluster survives the loss of a zone (or else how many servers it can lose), and how many voters
-    /// it needs.
+    /// Two sentences: what the cluster survives, and how many voters it needs.
     pub fn summary(&self) -> [Text; 2] {
-        let zones = &self.config.zones;
-        // The names of the zones whose loss is enough to stop all writes.
-        let mut fatal = Vec::new();
+        let voters = self.healthy_voters();
+        let majority = voters / 2 + 1;
+        let spare_voters = voters - majority;
+        [
+            self.verdict(spare_voters),
+            words::quorum(majority, voters, spare_voters),
+        ]
+    }
+
+    /// Says which zones the cluster cannot afford to lose. With a single zone, says how many servers it can lose.
+    fn verdict(&self, spare_voters: u64) -> Text {
+        let zone_count = self.config.zones.list.len();
+        if zone_count == 1 {
+            return if spare_voters == 0 {
+                words::stopped_by_any_server()
+            } else {
+                words::survives_servers(spare_voters)
+            };
+        }
+
+        let critical_zones = self.critical_zones();
+        if critical_zones.is_empty() {
+            let is_unstable = self.rows.iter().any(|row| row.writes == Writes::NoStableLeader);
+            if is_unstable {
+                words::unstable()
+            } else {
+                words::survives_any()
+            }
+        } else if critical_zones.len() == zone_count {
+            words::stopped_by_any()
+        } else {
+            words::stopped_by(critical_zones)
+        }
+    }
+
+    /// The names of the zones whose loss alone stops all writes.
+    fn critical_zones(&self) -> Vec<Text> {
+        let mut names = Vec::new();
         for row in self.rows.iter().filter(|row| row.writes == Writes::No) {
             if let Some(Outage::Zone {
                 zone,
@@ -77,41 +112,42 @@ impl FailureTable {
                 server: None,
             }) = row.outage
             {
-                fatal.push(trace::name(&zones.list[zone].name));
+                names.push(trace::name(&self.config.zones.list[zone].name));
             }
         }
-
-        let voters = self.rows[0].voters;
-        let needed = voters / 2 + 1;
-        let verdict = match fatal.len() {
-            _ if zones.list.len() == 1 && voters == needed => words::stopped_by_any_server(),
-            _ if zones.list.len() == 1 => words::survives_servers(voters - needed),
-            0 if self.rows.iter().any(|row| row.writes == Writes::NoStableLeader) => words::unstable(),
-            0 => words::survives_any(),
-            count if count == zones.list.len() => words::stopped_by_any(),
-            _ => words::stopped_by(fatal),
-        };
-        [verdict, words::quorum(needed, voters, voters - needed)]
+        names
     }
 
-    /// Answers to operators' usual follow-up questions: an extra server, learners, a better layout, distant clients and
-    /// the timeout.
+    /// Answers to operators' usual follow-up questions, as far as they apply to this cluster.
     pub fn notes(&self) -> Vec<Text> {
         let zones = &self.config.zones;
-        let has_learners = zones.list.iter().any(|zone| zone.learners > 0);
-        let voters = self.rows[0].voters;
-        // Losing a zone that has at least half of the voters leaves no majority.
-        let is_fragile = zones.list.iter().any(|zone| 2 * zone.voters >= voters);
+        let voters = self.healthy_voters();
+
         // An even count gains nothing: 4 voters survive no more failures than 3, because they need 3 for a majority.
+        // Surviving one more failure takes 5.
         let even = voters.next_multiple_of(2);
-        let notes = [
-            Some(words::even_voters(even, even - 1, even / 2 + 1, even + 1)),
-            has_learners.then(words::learners),
-            is_fragile.then(words::use_three_zones),
-            zones.round_trips_us.iter().max().map(|&us| words::distant_client(us)),
-            (self.config.raft.election_timeout_us_min > Settings::default().election_timeout_us_min)
-                .then(|| words::assumed_timeout(self.config.raft.election_timeout_us_min)),
-        ];
-        notes.into_iter().flatten().collect()
+        let majority_of_even = even / 2 + 1;
+        let mut notes = vec![words::even_voters(even, even - 1, majority_of_even, even + 1)];
+
+        if zones.list.iter().any(|zone| zone.learners > 0) {
+            notes.push(words::learners());
+        }
+        // Losing a zone that has at least half of the voters leaves no majority.
+        if zones.list.iter().any(|zone| 2 * zone.voters >= voters) {
+            notes.push(words::use_three_zones());
+        }
+        if let Some(&longest_round_trip_us) = zones.round_trips_us.iter().max() {
+            notes.push(words::distant_client(longest_round_trip_us));
+        }
+        let timeout_us = self.config.raft.election_timeout_us_min;
+        if timeout_us > Settings::default().election_timeout_us_min {
+            notes.push(words::assumed_timeout(timeout_us));
+        }
+        notes
+    }
+
+    /// The number of voters without any outage.
+    fn healthy_voters(&self) -> u64 {
+        self.rows[0].voters
     }
 }

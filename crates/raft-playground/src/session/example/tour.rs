@@ -15,18 +15,20 @@ use crate::session::playhead::Playhead;
 use crate::session::requests::commands_before_cursor;
 use crate::view::queries::{down_servers, has_cuts};
 
-/// A client that has lost its server only retries after 20 s, which is too long to wait for.
+/// How long after the user's last command the tour waits for a client's answer. A client that has lost its server
+/// retries only after 20 s, so the tour suggests a new write instead.
 const ANSWER_WAIT_US_MAX: u64 = 1_000_000;
 
 /// The steps of the first election and the first write, counted from 1.
 const ELECTION_STEP: usize = 2;
 const WRITE_STEP: usize = 3;
-/// 100 times slower than real time.
+/// The slowdown in those steps, in thousandths: 100 times slower than real time.
 const WATCHING_SLOWDOWN_MILLI: u64 = 100_000;
 
 pub(super) struct TourStep {
     /// What the user has to do before playback can complete the step, if anything.
-    missing: fn(&TourState) -> Option<Hint>,
+    required_action: fn(&TourState) -> Option<Hint>,
+    /// What the guide should draw attention to in this step.
     pub(super) subject: Option<Subject>,
 }
 
@@ -36,17 +38,17 @@ pub const TOUR_STEPS: usize = STEPS.len();
 const STEPS: &[TourStep] = &[
     // A timer runs out.
     TourStep {
-        missing: |state| state.suggest_repair(),
+        required_action: |state| state.suggest_repair(),
         subject: None,
     },
     // A leader is elected.
     TourStep {
-        missing: |state| state.suggest_repair(),
+        required_action: |state| state.suggest_repair(),
         subject: Some(Subject::Candidate),
     },
     // A write reaches every state machine.
     TourStep {
-        missing: |state| {
+        required_action: |state| {
             state
                 .suggest_repair()
                 .or(state.suggest_restart())
@@ -56,27 +58,27 @@ const STEPS: &[TourStep] = &[
     },
     // The leader crashes.
     TourStep {
-        missing: |state| state.suggest_repair().or(state.suggest_crash_leader()),
+        required_action: |state| state.suggest_repair().or(state.suggest_crash_leader()),
         subject: None,
     },
     // The old leader restarts and catches up.
     TourStep {
-        missing: |state| state.suggest_repair().or(state.suggest_restart()),
+        required_action: |state| state.suggest_repair().or(state.suggest_restart()),
         subject: None,
     },
     // A leader in a minority cannot commit.
     TourStep {
-        missing: |state| state.suggest_restart().or(state.suggest_write_to_minority()),
+        required_action: |state| state.suggest_restart().or(state.suggest_write_to_minority()),
         subject: None,
     },
     // The partition heals.
     TourStep {
-        missing: |state| state.suggest_restart().or(state.suggest_write_and_heal()),
+        required_action: |state| state.suggest_restart().or(state.suggest_write_and_heal()),
         subject: None,
     },
     // Too many servers are down, and a write waits.
     TourStep {
-        missing: |state| state.suggest_crash_and_write(),
+        required_action: |state| state.suggest_crash_and_write(),
         subject: None,
     },
 ];
@@ -101,9 +103,9 @@ impl TourStep {
         STEPS.get(step.checked_sub(1)?)
     }
 
-    /// What the user should do next.
+    /// What the user should do next. `wrote_too_early` is whether [`is_too_early_for`] refused their last action.
     pub(super) fn hint(&self, playhead: &Playhead, wrote_too_early: bool) -> Hint {
-        if let Some(hint) = (self.missing)(&TourState::of(playhead.timeline())) {
+        if let Some(hint) = (self.required_action)(&TourState::of(playhead.timeline())) {
             hint
         } else if playhead.is_playing() {
             Hint::Watch
@@ -154,12 +156,14 @@ impl TourState<'_> {
         self.down.first().map(|server| Hint::Restart(server.0))
     }
 
+    /// Suggests a write, unless the leader already has one or a request is on its way.
     fn suggest_write_once(&self) -> Option<Hint> {
         let leader = self.leader?;
-        let has_written = self.has_pending_request(leader) || self.has_write(leader);
+        let has_written = self.has_waiting_client(leader) || self.has_write_in_log(leader);
         (!has_written).then_some(Hint::Write)
     }
 
+    /// Suggests crashing the leader, unless it has already taken over from a crashed server.
     fn suggest_crash_leader(&self) -> Option<Hint> {
         let leader = self.leader?;
         (!self.has_replaced_leader()).then_some(Hint::CrashLeader(leader.0))
@@ -167,37 +171,46 @@ impl TourState<'_> {
 
     /// Suggests cutting the leader off from the majority, and then writing to that leader.
     fn suggest_write_to_minority(&self) -> Option<Hint> {
+        // The majority may already have elected a new leader. The write must still go to the old one.
         if let Some(old) = self.old_leader() {
-            return (!self.has_pending_request(old)).then_some(Hint::WriteTo(old.0));
+            return (!self.has_waiting_client(old)).then_some(Hint::WriteTo(old.0));
         }
         let leader = self.leader?;
         if !self.has_cut_off_leader {
             return Some(Hint::CutLeaderOff);
         }
-        let has_written = self.has_pending_request(leader) || self.has_pending_write(leader);
+        let has_written = self.has_waiting_client(leader) || self.has_uncommitted_write(leader);
         (!has_written).then_some(Hint::Write)
     }
 
+    /// Suggests writing to the new leader, so that each side of the partition has its own write, and then healing.
     fn suggest_write_and_heal(&self) -> Option<Hint> {
-        let has_write = |leader| self.has_pending_request(leader) || self.has_write_in_its_term(leader);
-        let wrote = self.leader.is_none_or(has_write);
-        has_cuts(self.world).then_some(if wrote { Hint::Heal } else { Hint::Write })
+        let needs_write = self
+            .leader
+            .is_some_and(|leader| !self.has_waiting_client(leader) && !self.has_write_in_its_term(leader));
+        let hint = if needs_write { Hint::Write } else { Hint::Heal };
+        has_cuts(self.world).then_some(hint)
     }
 
-    /// Alternates between crashing a server and writing, until a write waits because no majority is up. Gives no hint
-    /// during an election.
+    /// Alternates between crashing a server and writing, until a write waits because no majority is up.
     fn suggest_crash_and_write(&self) -> Option<Hint> {
         if !is_majority_up(self.world) {
-            (!self.is_any_client_waiting()).then_some(Hint::Write)
-        } else if has_cuts(self.world) {
-            Some(Hint::Heal)
-        } else if self.has_pending_request(self.leader?) {
-            None
-        } else if self.has_just_crashed {
-            Some(Hint::Write)
-        } else {
-            Some(Hint::CrashAnother)
+            return (!self.is_any_client_waiting()).then_some(Hint::Write);
         }
+        if has_cuts(self.world) {
+            return Some(Hint::Heal);
+        }
+
+        // Let an election or a write finish before suggesting anything else.
+        let leader = self.leader?;
+        if self.has_waiting_client(leader) {
+            return None;
+        }
+        Some(if self.has_just_crashed {
+            Hint::Write
+        } else {
+            Hint::CrashAnother
+        })
     }
 
     fn is_any_client_waiting(&self) -> bool {
@@ -205,7 +218,7 @@ impl TourState<'_> {
     }
 
     /// Whether a client is waiting for this server's answer, and may get it soon.
-    fn has_pending_request(&self, server: NodeId) -> bool {
+    fn has_waiting_client(&self, server: NodeId) -> bool {
         let mut calls = self.world.clients().iter().filter_map(|client| client.call());
         self.since_command_us < ANSWER_WAIT_US_MAX && calls.any(|call| call.asked == server)
     }
@@ -224,12 +237,12 @@ impl TourState<'_> {
         leaders.map(Node::id).find(|&id| Some(id) != self.leader)
     }
 
-    fn has_write(&self, server: NodeId) -> bool {
+    fn has_write_in_log(&self, server: NodeId) -> bool {
         let server = self.world.server(server);
         server.is_some_and(|server| write_terms(server.log(), Index(1)).next().is_some())
     }
 
-    fn has_pending_write(&self, leader: NodeId) -> bool {
+    fn has_uncommitted_write(&self, leader: NodeId) -> bool {
         let node = self.world.server(leader).and_then(Server::node);
         node.is_some_and(|node| write_terms(node.log(), node.commit_index().next()).next().is_some())
     }
