@@ -1,4 +1,8 @@
-// The npm package's command. `cargo xtask systems` also runs it through npx, in real sites.
+// Tests the npm package's command line. `render` draws scenario scripts (`.raft`) as SVG images, and `copy` installs
+// the playground's files in a site. `cargo xtask systems` also runs the command through npx, in real sites.
+//
+// An image shows one step of its script (a "poster") or all steps (a "strip"). It also embeds the script, which
+// `sourceIn` reads back.
 //
 // Each test works in an empty folder of its own. `script` is the scenario from the manual, which has two steps.
 
@@ -34,7 +38,8 @@ let cwd;
 beforeEach(() => (cwd = mkdtempSync(join(tmpdir(), "raft-playground-"))));
 afterEach(() => rmSync(cwd, { recursive: true }));
 
-const runCli = (...words) => spawnSync(process.execPath, [CLI, ...words], { cwd, encoding: "utf8" });
+const runCli = (...args) => spawnSync(process.execPath, [CLI, ...args], { cwd, encoding: "utf8" });
+const render = (...flags) => runCli("render", "learner.raft", ...flags);
 const read = (name) => readFileSync(join(cwd, name), "utf8");
 const exists = (name) => existsSync(join(cwd, name));
 
@@ -52,6 +57,7 @@ test("a folder gets an image beside each script, and --check finds those that ar
   assert.equal(runCli("render", "docs", "--check").status, 1);
   assert.equal(exists("docs/a.raft.svg"), false);
 
+  // Each image follows its script's own settings, and the broken scripts in ignored folders cause no error.
   assert.equal(runCli("render", "docs").status, 0);
   assert.match(read("docs/a.raft.svg"), /<title>After member add.*prefers-color-scheme/);
   assert.deepEqual(sourceIn(read("docs/a.raft.svg")), { script, step: 2, lang: "en" });
@@ -79,10 +85,11 @@ test("an image carries any script unchanged", () => {
   const odd = `${script}# </metadata> ]]> &amp; $& "  '\t\u0001\uffff 中文 🙂\n`;
   const { stdout } = spawnSync(process.execPath, [CLI, "render", "-"], { input: odd, encoding: "utf8" });
   assert.equal(sourceIn(stdout).script, odd);
+  // The script also survives a tool that collapses the SVG's whitespace.
   assert.equal(sourceIn(stdout.replace(/\s+/g, " ")).script, odd);
 });
 
-test("--watch draws what is saved, and outlasts a mistake", async (context) => {
+test("--watch renders changed and new scripts, and keeps running after an invalid one", async (context) => {
   write("a.raft", script);
   const watcher = spawn(process.execPath, [CLI, "render", ".", "--watch"], { cwd });
   context.after(() => watcher.kill());
@@ -109,18 +116,27 @@ test("--watch draws what is saved, and outlasts a mistake", async (context) => {
   await once(watcher, "exit");
 });
 
-const render = (...flags) => runCli("render", "learner.raft", ...flags);
-
-test("one script becomes a light poster, and a wrong one leaves the old picture alone", () => {
+test("a single script is rendered in the light theme, to a file or to stdout", () => {
   write("learner.raft", script);
   assert.match(render("-o", "a #1.svg").stdout, /^<img src="a%20%231\.svg" style=.* alt="After member add/);
   const svg = read("a #1.svg");
   assert.doesNotMatch(svg, /prefers-color-scheme/);
   assert.equal(render().stdout, svg);
+});
+
+test("flags choose the step, the language and the strip", () => {
+  write("learner.raft", script);
   assert.match(render("--step", "1").stdout, /<title>infra1 leads/);
   assert.match(render("--lang", "zh", "--theme", "dark").stdout, /lang="zh-CN".*>member add --learner</);
   assert.match(render("--strip").stdout, /<title>Add a learner\. infra1 leads.*After member add/);
+});
 
+test("an invalid script is reported with its line number and leaves the old image alone", () => {
+  write("learner.raft", script);
+  render("-o", "a #1.svg");
+  const svg = read("a #1.svg");
+
+  // A syntax error, an expectation that fails, and a step that does not exist.
   for (const [right, wrong, line] of [
     ["time out", "tmie out", 8],
     ["is a learner", "is a voter", 13],
@@ -145,6 +161,7 @@ test("a value that is too large is refused with a short message", () => {
 });
 
 test("a script that needs an older behavior gets a note, and fails if it names the current version", () => {
+  // This script expects a deposed leader not to answer its client, which was only true in older releases.
   const older =
     "title: t\noptions: check-quorum\nat 0 ms: time out S1\nwhen S1 has all matched: isolate S1; write x=1 to S1\n" +
     "when S1 lost its quorum\n+20 ms: expect c1 was never refused by S1";
@@ -154,10 +171,10 @@ test("a script that needs an older behavior gets a note, and fails if it names t
   assert.equal(render().status, 1);
 });
 
-test("a refusal names the file or the option", () => {
+test("an error message names the file or the option", () => {
   write("a.raft", script);
   write("long.raft", `title: t\n${"+1 ms: say: Again.\n".repeat(25)}`);
-  for (const [words, status, message] of [
+  for (const [args, status, message] of [
     ["render a.raft --step 3", 1, /^a\.raft: “--step 3” .* 2 steps/],
     ["render long.raft --strip", 1, /^long\.raft: “--strip” .* 24 steps/],
     ["render b.raft", 1, /^b\.raft .* no such file/],
@@ -168,10 +185,10 @@ test("a refusal names the file or the option", () => {
     ["render - --watch", 2, /^--watch needs a folder/],
     ["copy site --check", 2, /^--check is not an option of copy/],
   ]) {
-    const refused = runCli(...words.split(" "));
+    const refused = runCli(...args.split(" "));
     assert.match(refused.stderr, message);
-    assert.equal(refused.status, status, words);
-    assert.equal(refused.stdout, "", words);
+    assert.equal(refused.status, status, args);
+    assert.equal(refused.stdout, "", args);
   }
 });
 
@@ -187,11 +204,14 @@ test("copy replaces the files of another version, and no others", () => {
   assert.equal(spawnSync(process.execPath, ["older/cli.mjs", "copy", "site"], { cwd }).status, 0);
   assert.ok(exists("site/web-old_bg.wasm"));
 
+  // The current version removes the old WebAssembly file and keeps the user's file.
   assert.equal(runCli("copy", "site").status, 0);
   assert.equal(exists("site/web-old_bg.wasm"), false);
   assert.ok(exists(`site/${program}`));
   assert.equal(read("site/notes.txt"), "Mine.");
   assert.ok(read("site/raft-playground.js").includes(program));
+
+  // Files for bundlers, the tutorial, documentation, types and the command itself are not copied.
   assert.deepEqual(
     readdirSync(join(cwd, "site")).filter((name) => /^(packed|learn)|\.(md|ts|mjs)$/.test(name)),
     [],

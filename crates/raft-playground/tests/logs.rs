@@ -1,10 +1,12 @@
 //! The log table: what differs, what has been compacted, and the details of entries.
 //!
-//! In these tests, entry 1 is the first leader's no-op, and `WriteNext` writes x=1, then y=2, and so on.
+//! In these tests, entry 1 is the first leader's no-op, and `WriteNext` writes x=1, then y=2, and so on. A row of the
+//! table *differs* where it disagrees with the leader's row. An entry's *verdict* is the sentence in its details that
+//! says whether it is committed, or what has happened to it.
 
 use playground_text::{logs, reasons};
 use raft_core::NodeId;
-use raft_playground::model::details::Details;
+use raft_playground::model::details::{Details, EntryDetails};
 use raft_playground::model::{LogRow, Scene, Selection};
 use raft_playground::session::{Action, Command, Config, Session};
 
@@ -22,6 +24,19 @@ fn with_leader() -> (Session, u64) {
 
 fn row(scene: &Scene, server: u64) -> &LogRow {
     &scene.logs[server as usize - 1]
+}
+
+fn selected_entry(session: &mut Session) -> EntryDetails {
+    let scene = session.scene();
+    let Some(Details::Entry(details)) = scene.details.as_deref() else {
+        panic!("{:?}", scene.details)
+    };
+    details.clone()
+}
+
+/// Whether both the log and the state machine agree with the leader's.
+fn agrees_with_leader(row: &LogRow) -> bool {
+    row.differing.is_empty() && row.differing_keys.is_empty()
 }
 
 #[test]
@@ -47,6 +62,8 @@ fn minority_entries_differ_until_overwritten() {
     let scene = session.scene();
     let leader = scene.leader.unwrap();
     assert_ne!(leader, old_leader);
+
+    // Only the old leader's log differs, and only in entries that it has not committed.
     let stale = row(&scene, old_leader);
     assert!(!stale.differing.is_empty(), "{stale:?}");
     assert!(
@@ -55,10 +72,9 @@ fn minority_entries_differ_until_overwritten() {
             .iter()
             .all(|&index| index > stale.commit_index && stale.differs(index))
     );
-    let agree = |row: &&LogRow| row.differing.is_empty() && row.differing_keys.is_empty();
-    assert_eq!(scene.logs.iter().filter(agree).count(), 4);
+    assert_eq!(scene.logs.iter().filter(|row| agrees_with_leader(row)).count(), 4);
 
-    // The old leader's state machine is unchanged.
+    // The old leader misses the next write, so its state machine differs too.
     session.update(Action::Write {
         key: "x".into(),
         value: "new".into(),
@@ -74,9 +90,10 @@ fn minority_entries_differ_until_overwritten() {
     session.seek_to_us(now);
     assert_eq!(session.scene().logs, before);
 
+    // Once the network heals, the new leader overwrites the differing entries.
     session.issue(Command::HealAll);
     session.advance_us(2 * SECOND_US);
-    assert!(session.scene().logs.iter().all(|row| agree(&row)));
+    assert!(session.scene().logs.iter().all(agrees_with_leader));
 }
 
 #[test]
@@ -96,6 +113,8 @@ fn a_compacted_log_says_what_its_snapshot_holds() {
     let compacted = row(&scene, leader);
     assert_eq!((compacted.first_index, compacted.last_index()), (6, 21));
     assert_eq!(compacted.snapshot_index, 21, "includes the kept entries");
+
+    // Another server still has its whole log, including entry 5, the last that the leader has discarded.
     let other = row(&scene, leader % 5 + 1);
     assert_eq!(other.first_index, 1);
     assert_eq!(other.snapshot_index, 0);
@@ -113,10 +132,7 @@ fn a_compacted_log_says_what_its_snapshot_holds() {
         index: 3,
         term: 1,
     }));
-    let details = session.scene().details.clone();
-    let Some(Details::Entry(details)) = details.as_deref() else {
-        panic!("{details:?}")
-    };
+    let details = selected_entry(&mut session);
     assert_eq!(
         details.verdict,
         logs::stored_on_majority(5, 5),
@@ -135,10 +151,7 @@ fn entry_details_list_the_replicas() {
         index: 2,
         term: 1,
     }));
-    let scene = session.scene();
-    let Some(Details::Entry(details)) = scene.details.as_deref() else {
-        panic!("{:?}", scene.details)
-    };
+    let details = selected_entry(&mut session);
     assert_eq!(&*details.label, "x=1");
     assert_eq!(details.verdict, logs::stored_on_majority(5, 5));
     assert!(details.replicas.iter().all(|(_, status)| *status == logs::durable()));
@@ -155,42 +168,46 @@ fn an_overwritten_entry_names_the_leader_that_replaced_it() {
         session.advance_us(50_000);
     }
     session.advance_us(100_000);
-    let entry = |index| Selection::Entry {
+
+    // The second write is still in the isolated leader's log, but it has been superseded.
+    let second_write = Selection::Entry {
         server: old_leader,
-        index,
+        index: 3,
         term: 1,
     };
-    // Returns whether the selected entry is still in the log, and the text about its fate.
-    let verdict = |session: &mut Session| {
-        let details = session.scene().details.clone();
-        let Some(Details::Entry(details)) = details.as_deref() else {
-            panic!("{details:?}")
-        };
+    let second_write_details = |session: &mut Session| {
+        let details = selected_entry(session);
         assert_eq!((details.index, details.term), (3, 1));
         assert_eq!(&*details.label, "y=2");
-        (details.is_there, details.verdict.clone())
+        details
     };
-    session.update(Action::Select(entry(3)));
-    assert_eq!(verdict(&mut session), (true, logs::superseded(2, 2)));
+    session.update(Action::Select(second_write));
+    let details = second_write_details(&mut session);
+    assert!(details.is_there);
+    assert_eq!(details.verdict, logs::superseded(2, 2));
 
     session.advance_us(SECOND_US);
 
-    // Isolating an isolated server reconnects it.
+    // Isolating an isolated server reconnects it. The entry then leaves its log, but stays selected.
     session.update(Action::Isolate { server: old_leader });
     session.advance_us(SECOND_US);
     let scene = session.scene();
     let leader = scene.leader.unwrap();
     let term = scene.servers[leader as usize - 1].term;
-    assert_eq!(scene.selection, entry(3));
+    assert_eq!(scene.selection, second_write);
     let overwritten = [
         logs::overwritten(leader, term, old_leader),
         logs::removed(leader, term, old_leader),
     ];
-    let (is_there, verdict_now) = verdict(&mut session);
-    assert!(!is_there && overwritten.contains(&verdict_now), "{verdict_now:?}");
+    let details = second_write_details(&mut session);
+    assert!(!details.is_there);
+    assert!(overwritten.contains(&details.verdict), "{:?}", details.verdict);
 
     session.advance_us(60 * SECOND_US);
-    assert!(!verdict(&mut session).0, "still gone a minute later");
+    assert!(
+        !second_write_details(&mut session).is_there,
+        "still gone a minute later"
+    );
 }
 
 #[test]
@@ -212,28 +229,27 @@ fn copies_of_a_write_say_that_only_the_first_takes_effect() {
     session.advance_us(SECOND_US);
     let scene = session.scene();
     let entries = &row(&scene, leader).entries;
-    let copies: Vec<(u64, bool)> = (1..)
-        .zip(entries.iter())
-        .map(|(index, entry)| (index, entry.is_copy))
-        .collect();
-    assert_eq!(copies[..3], [(1, false), (2, false), (3, true)], "{copies:?}");
+
+    // The log begins with the no-op, x=1 and a copy of x=1. Only the copy is marked and named as one.
+    let is_copy: Vec<bool> = entries.iter().map(|entry| entry.is_copy).collect();
+    assert_eq!(is_copy[..3], [false, false, true], "{is_copy:?}");
     let names: Vec<String> = (2..4).map(|index| format!("{:?}", entries.name(index))).collect();
     assert!(
         !names[0].contains("duplicate") && names[1].contains("duplicate"),
         "{names:?}"
     );
-    let second = entries.iter().position(|entry| &*entry.label == "y=2").unwrap();
-    assert!(!copies[second].1);
 
+    // The next write's first entry is not a copy.
+    let second = entries.iter().position(|entry| &*entry.label == "y=2").unwrap();
+    assert!(!is_copy[second]);
+
+    // The copy's details refer to the original at index 2.
     session.update(Action::Select(Selection::Entry {
         server: leader,
         index: 3,
         term: 1,
     }));
-    let scene = session.scene();
-    let Some(Details::Entry(details)) = scene.details.as_deref() else {
-        panic!("{:?}", scene.details)
-    };
+    let details = selected_entry(&mut session);
     let committed = logs::stored_on_majority(5, 5);
     assert_eq!(details.verdict, logs::copy_of(committed, 2));
 }

@@ -1,9 +1,13 @@
-//! The usual layout of an embed: the picture at full width, its caption, and one row of controls.
+//! The *figure* layout, which a playground embedded in an article usually has: a picture at full width, its caption,
+//! and one row of controls.
 //!
-//! The picture is the ring, the log table, the sequence diagram or several of them, as `show` says. In a figure with a
-//! sequence diagram, a caption can put the ring or the table in the diagram's place (`stop_picture`). A figure *has
-//! steps* if it shows an example's captions. Its row then has Back and Next, until the reader *leaves* the example by
-//! taking over the cluster.
+//! The element's `show` attribute chooses the picture: the ring of servers, the log table, the sequence diagram, or
+//! several of them. An example can replace the diagram with the ring or the table for one caption (`stop_picture`).
+//!
+//! A figure *has steps* if it shows an example's captions. Its controls are then Back and Next. If the reader changes
+//! the cluster, they have *left* the example, and get the cluster's controls instead.
+//!
+//! A [`Part`] is a view function together with its properties. The default one renders nothing.
 
 use raft_playground::model::example::{ExampleKind, OpenExample};
 use raft_playground::model::sequence_options::StopPicture;
@@ -29,6 +33,7 @@ pub(super) fn is_sufficient_for(page: &Page) -> bool {
     !needs_panel && !show.has(PartSet::RULES) && page.panels.current_lesson().is_none()
 }
 
+/// The CSS classes that tell the style sheets which parts the figure has.
 pub(super) fn classes(page: &Page) -> Classes {
     let show = page.appearance.show;
     classes!(
@@ -45,15 +50,19 @@ pub(super) fn classes(page: &Page) -> Classes {
     )
 }
 
+/// Renders the figure's parts from top to bottom.
 pub(super) fn view(page: &Page) -> Html {
     let show = page.appearance.show;
     let has_timeline =
-        show.has(PartSet::TIME) || show.has(PartSet::CONTROLS) && page.appearance.layers.has(Layers::FIGURE_TIMELINE);
+        show.has(PartSet::TIME) || (show.has(PartSet::CONTROLS) && page.appearance.layers.has(Layers::FIGURE_TIMELINE));
     let picture = page.appearance.stop_picture;
+    let has_ring = show.has(PartSet::RING) || picture == StopPicture::Ring;
+    let table_replaces_diagram = picture == StopPicture::Logs && !show.has(PartSet::LOGS);
     html! {
         <>
-            if show.has(PartSet::RING) || picture == StopPicture::Ring { { page.stage(Html::default()) } }
-            if picture == StopPicture::Logs && !show.has(PartSet::LOGS) {
+            // The stage is the ring. It gets no row of actions, because those are in the control row.
+            if has_ring { { page.stage(Html::default()) } }
+            if table_replaces_diagram {
                 <div class="table-instead">
                     { parts::logs(page).html() }
                     if page.appearance.layers.has(Layers::KEY) { { table_key(page).html() } }
@@ -64,20 +73,21 @@ pub(super) fn view(page: &Page) -> Html {
             if show.has(PartSet::SEQUENCE) { { parts::sequence(page).html() } }
             if show.has(PartSet::GUARANTEES) { <div class="tabs">{ parts::guide::verdict(page).html() }</div> }
             if show.has_captions() { { caption(page).html() } }
-            { row(page).unwrap_or_default().html() }
+            { control_row(page).unwrap_or_default().html() }
             { page.open_panels() }
             { if has_timeline { page.transport().html() } else { Part::default().html() } }
         </>
     }
 }
 
-/// The caption and its buttons, for the whole page's sequence diagram while it follows an example.
+/// Renders only the caption and its buttons. The full-page layout shows them with its sequence diagram, as long as the
+/// reader has not left the example.
 pub(super) fn steps(page: &Page) -> Html {
     let is_followed = page.scene.example.as_ref().is_some_and(OpenExample::is_followed);
     html! {
         if is_followed && has_steps(page) {
             { caption(page).html() }
-            { row(page).unwrap_or_default().html() }
+            { control_row(page).unwrap_or_default().html() }
         }
     }
 }
@@ -117,47 +127,61 @@ fn caption(page: &Page) -> Part {
 }
 
 /// The row below the figure, unless it would be empty.
-fn row(page: &Page) -> Option<Part> {
-    let Page { scene, appearance, .. } = page;
-    let show = appearance.show;
-    let has_left = has_steps(page) && scene.example.as_ref().is_some_and(|open| open.has_left);
-    let controls = match &scene.example {
-        Some(open) if has_steps(page) && !has_left => Controls::Steps {
-            open: open.clone(),
-            guess: guess(page),
-            playing: scene.playing,
-        },
-        _ if show.has(PartSet::CONTROLS) || has_left => Controls::Cluster {
-            actions: page.actions(show.has(PartSet::CONTROLS) && !appearance.is_readonly),
-            playing: scene.playing,
-        },
-        _ => Controls::None,
-    };
-
+fn control_row(page: &Page) -> Option<Part> {
+    let controls = controls(page);
     let prompt = prompt(page);
     if prompt == Prompt::Nothing && controls == Controls::None {
         return None;
     }
 
-    // An example's steps need the room, and its captions say what happens to the network.
+    // Beside Back and Next, there is no room for the button that heals the network. The captions say what happens to
+    // the network anyway.
     let needs_heal = page.needs_heal_button() && !matches!(controls, Controls::Steps { .. });
     let props = figure_row::Props {
         prompt,
         controls,
-        can_start_over: if has_steps(page) { has_left } else { page.has_acted },
+        can_start_over: if has_steps(page) {
+            has_left_steps(page)
+        } else {
+            page.has_acted
+        },
         needs_heal,
         ui: page.ui.clone(),
     };
     Some(Part::new(figure_row::view, props))
 }
 
-/// Invites the reader to click a server, if that is possible. In a figure without captions, the headline replaces the
-/// invitation once the reader has acted.
+/// Back and Next while the reader follows an example. Otherwise the cluster's controls, if the author has asked for
+/// them or the reader has left the example.
+fn controls(page: &Page) -> Controls {
+    let Page { scene, appearance, .. } = page;
+    let shows_controls = appearance.show.has(PartSet::CONTROLS);
+    match &scene.example {
+        Some(open) if has_steps(page) && !open.has_left => Controls::Steps {
+            open: open.clone(),
+            guess: guess(page),
+            playing: scene.playing,
+        },
+        _ if shows_controls || has_left_steps(page) => Controls::Cluster {
+            actions: page.actions(shows_controls && !appearance.is_readonly),
+            playing: scene.playing,
+        },
+        _ => Controls::None,
+    }
+}
+
+fn has_left_steps(page: &Page) -> bool {
+    has_steps(page) && page.scene.example.as_ref().is_some_and(|open| open.has_left)
+}
+
+/// The text in the control row. It invites the reader to click a server, if that is possible. In a figure without
+/// captions, a one-line summary of the cluster (the headline) replaces the invitation once the reader has acted.
 fn prompt(page: &Page) -> Prompt {
     let Page { scene, appearance, .. } = page;
     let show = appearance.show;
+    // Servers can be clicked in the ring and in the sequence diagram, unless the table has replaced the diagram.
     let has_servers =
-        show.has(PartSet::RING) || show.has(PartSet::SEQUENCE) && page.appearance.stop_picture != StopPicture::Logs;
+        show.has(PartSet::RING) || (show.has(PartSet::SEQUENCE) && appearance.stop_picture != StopPicture::Logs);
     if appearance.is_readonly || !has_servers {
         Prompt::Nothing
     } else if page.has_acted && !show.has_captions() {

@@ -1,8 +1,19 @@
-//! The one description of the ring: every position, shape and label, decided without a browser.
+//! Draws the *ring*, the main picture of the cluster, in which the servers sit on a circle. Every position, shape and
+//! label is decided here, without a browser, so the page and exported images look the same.
 //!
 //! A [`Picture`] returns two kinds of things. [`Shape`]s change rarely, and the page puts them into its document:
 //! zones, links, walls and servers. [`Mark`]s change all the time, and the page draws them on a canvas: logs, tallies,
 //! timers, messages and effects. A [`Still`] writes both as one SVG image.
+//!
+//! The inputs are a [`Scene`], which is the cluster at one moment, and the [`Layers`], which say what kinds of detail
+//! to show. The submodules share these terms:
+//!
+//! - A *seat* is a server's place on the ring, and its *card* is the rows of text beside it.
+//! - A *tray* is the row of a card that shows the end of the server's log.
+//! - A *tally* is a row of dots that counts votes or copies toward a majority.
+//! - A *flight* is a message on its way, and a *wall* separates the sides of a partition.
+//! - The *key* is the legend below the ring.
+//! - An example's *cast* lists everything that will appear in it, so that the layout can reserve room from the start.
 
 mod cards;
 mod clients;
@@ -70,7 +81,7 @@ const KEY_PIXELS_MAX: f64 = 14.0;
 const CLIENTS_MAX: usize = 6;
 const HEAVY_WRITES_PER_SECOND: u64 = 50;
 
-/// Draws scenes using one layout. The scenes must have passed through [`Layers::ring_of`].
+/// Draws scenes using one layout. Pass each scene through [`Layers::ring_of`] first, to remove what the layers hide.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
     pub ring: Rc<Ring>,
@@ -78,6 +89,7 @@ pub struct Picture {
     pub locale: Locale,
     /// What the author points at. Captions can add more targets.
     pub highlight: Highlight,
+    /// Whether the scenes come from another program's event log rather than from the simulator.
     is_trace: bool,
     /// The author's notes on servers that have not been added yet.
     seat_notes: Vec<(u64, Rc<str>)>,
@@ -91,6 +103,7 @@ struct DrawnKey {
     marks: Vec<Mark>,
 }
 
+// The marks follow from the source and the ring, and `Picture` compares the ring itself.
 impl PartialEq for DrawnKey {
     fn eq(&self, other: &DrawnKey) -> bool {
         self.source == other.source
@@ -122,8 +135,9 @@ impl Picture {
     pub fn new(scene: &Scene, size: (f64, f64), layers: Layers, locale: impl Into<Locale>) -> Picture {
         let locale = scene.locale(locale);
         let key = Key::new(scene, layers, locale.lang);
-        // The ring makes room for the key, but the key depends on whether the ring's messages have words. So the ring
-        // gets the widths of both forms, and the form is chosen afterward.
+        // The layout and the key depend on each other. The ring reserves room for the key, but if the ring is large
+        // enough to label its messages, the key need not explain their symbols. So the layout gets the widths of both
+        // the full and the short key, and the key is chosen afterward.
         let short_key = key.without_message_signs();
         let key_widths = [key.width(KEY_FONT), short_key.width(KEY_FONT)];
         let ring = Ring::new(ring_spec(scene, size, layers, locale, key_widths));
@@ -144,9 +158,9 @@ impl Picture {
     #[must_use]
     pub fn updated(&self, scene: &Scene, size: (f64, f64), layers: Layers, locale: impl Into<Locale>) -> Picture {
         let locale = scene.locale(locale);
-        let fits = Key::new(scene, layers, locale.lang) == self.key.source
+        let has_same_layout = Key::new(scene, layers, locale.lang) == self.key.source
             && ring_spec(scene, size, layers, locale, self.ring.spec.key_widths) == self.ring.spec;
-        if fits {
+        if has_same_layout {
             Picture {
                 layers,
                 locale,
@@ -220,37 +234,45 @@ fn ring_spec(
         name: zones::title(&zone.name).text(locale),
     };
     let cast = scene.cast();
-    let clients = &scene.activity.clients;
-    let automatic_clients = scene.activity.automatic_clients;
-    let own_clients = clients
-        .len()
-        .max(cast.map_or(0, |cast| cast.clients))
-        .saturating_sub(automatic_clients);
-    let has_clients = layers.has(Layers::CLIENTS) && scene.trace.is_none();
+    let warns_of_lost_majority = layers.has(Layers::QUORUM);
+    let will_lose_majority = cast.is_some_and(|cast| cast.loses_majority);
     RingSpec {
         width,
         height,
         servers: scene.servers.len(),
         newcomers: scene.seats() - scene.servers.len(),
         has_logs: layers.has(Layers::LOGS),
-        has_footer: layers.has(Layers::KEY) || layers.has(Layers::QUORUM),
-        has_status: footer::shows_voters(scene, layers)
-            || layers.has(Layers::QUORUM) && cast.is_some_and(|cast| cast.loses_majority),
+        has_footer: layers.has(Layers::KEY) || warns_of_lost_majority,
+        has_status: footer::shows_voters(scene, layers) || (warns_of_lost_majority && will_lose_majority),
         key_widths,
-        has_warning: layers.has(Layers::QUORUM),
-        name_width: locale
-            .names
-            .given()
-            .iter()
-            .map(|name| NAME_FONT_MIN.width(name))
-            .fold(0.0, f64::max),
+        has_warning: warns_of_lost_majority,
+        name_width: widest_given_name(locale),
         is_busy: has_heavy_workload(scene) || cast.is_some_and(|cast| cast.is_busy),
-        clients: if has_clients {
-            own_clients.clamp(1, CLIENTS_MAX)
-        } else {
-            0
-        },
-        automatic_clients,
+        clients: clients_to_place(scene, layers),
+        automatic_clients: scene.activity.automatic_clients,
         zones: scene.zones.iter().map(zone).collect(),
     }
+}
+
+/// The width of the longest server name that an author or a trace has given, in the smallest font for names.
+fn widest_given_name(locale: Locale) -> f64 {
+    locale
+        .names
+        .given()
+        .iter()
+        .map(|name| NAME_FONT_MIN.width(name))
+        .fold(0.0, f64::max)
+}
+
+/// How many clients need room, not counting those of the automatic workload. If clients are shown at all, there is
+/// room for at least one.
+fn clients_to_place(scene: &Scene, layers: Layers) -> usize {
+    if !layers.has(Layers::CLIENTS) || scene.trace.is_some() {
+        return 0;
+    }
+    let expected = scene.cast().map_or(0, |cast| cast.clients);
+    let total = scene.activity.clients.len().max(expected);
+    total
+        .saturating_sub(scene.activity.automatic_clients)
+        .clamp(1, CLIENTS_MAX)
 }

@@ -1,4 +1,5 @@
-//! Opening a row of the failure table plays its outage, and the page counts the voters that are still connected.
+//! Tests the outages of the failure table, which has a row for each way in which zones or servers can fail. Opening a
+//! row plays that outage, called the row's *run*. The page then shows how many voters are connected (`quorum`).
 //!
 //! A layout such as `2+2+1@2,30,80` gives the voters in each zone, and then the round trip between each pair of zones
 //! in milliseconds. `L` marks learners.
@@ -25,6 +26,8 @@ fn removing_a_dead_member_without_a_majority_is_reported_as_stuck() {
         let change = Change::Remove(NodeId(5));
         session.issue(Command::ChangeMembers { change });
         session.advance_us(50_000);
+
+        // The story is the page's list of events.
         let story: Vec<String> = session
             .scene()
             .story
@@ -45,18 +48,23 @@ fn each_row_opens_a_run_with_its_outcome_that_can_be_shared_and_undone() {
         for row in failure_table(&mut session).rows {
             session.update(Action::OpenOutage(row.outage));
             let scene = session.scene();
-            assert_eq!(scene.clients[0].call.is_some(), row.writes == Writes::No, "{row:?}");
+
+            // The run matches its row: the client is left waiting exactly if writes fail, and the zone has the fault.
+            let is_client_waiting = scene.clients[0].call.is_some();
+            assert_eq!(is_client_waiting, row.writes == Writes::No, "{row:?}");
             if let Some(Outage::Zone { zone, fault, .. }) = row.outage {
                 let zone = &scene.zones[zone];
-                assert!(if fault == ZoneFault::Down {
-                    zone.is_down
-                } else {
-                    zone.is_cut_off
-                });
+                match fault {
+                    ZoneFault::Down => assert!(zone.is_down),
+                    ZoneFault::CutOff => assert!(zone.is_cut_off),
+                }
             }
+
+            // The code that a shared link carries reproduces the run.
             let (mut opened, replay) = Session::with_code(&session.code()).unwrap();
             assert_eq!(replay, Replay::Exact);
             assert_eq!(opened.scene().zones, scene.zones);
+
             session.update(Action::Undo);
             assert_eq!(session.code(), before);
         }
@@ -86,6 +94,10 @@ fn the_run_of_a_row_counts_the_same_voters_as_the_row() {
             assert_eq!(quorum.is_met(), row.writes != Writes::No, "{text}: {row:?}");
         }
     }
+}
+
+#[test]
+fn a_healthy_cluster_without_zones_has_no_count_of_voters() {
     assert_eq!(Session::new(7).scene().situation.quorum, None);
 }
 
@@ -101,17 +113,20 @@ fn the_count_of_voters_warns_if_votes_arrive_after_the_timeout() {
     };
     assert!(is_timeout_short("1+1+1@400"));
     assert!(!is_timeout_short("1+1+1@30"));
+    // Only learners are far away, and they do not vote.
     assert!(!is_timeout_short("3+2L@400"));
 }
 
 #[test]
-fn the_count_of_voters_names_a_stranded_leader_and_never_hides_why_writes_are_stuck() {
+fn the_count_of_voters_names_a_stranded_leader_and_is_omitted_if_it_would_mislead() {
     // A leader is stranded if it is cut off from the majority.
     let mut session = session_with_zones("2+2+1");
-    let zone = 0;
-    let fault = ZoneFault::CutOff;
-    let server = None;
-    session.update(Action::OpenOutage(Some(Outage::Zone { zone, fault, server })));
+    let outage = Outage::Zone {
+        zone: 0,
+        fault: ZoneFault::CutOff,
+        server: None,
+    };
+    session.update(Action::OpenOutage(Some(outage)));
     assert_eq!(session.scene().situation.quorum.unwrap().stranded_leader, Some(1));
 
     // A count of voters cannot express a one-way cut or a stalled disk, so no count is shown.
@@ -123,8 +138,10 @@ fn the_count_of_voters_names_a_stranded_leader_and_never_hides_why_writes_are_st
         session.issue(fault);
         assert_eq!(session.scene().situation.quorum, None);
     }
+}
 
-    // If every message is lost, each voter is alone.
+#[test]
+fn each_voter_is_alone_if_every_message_is_lost() {
     let (config, _) = read_options([("zones", "2+2"), ("loss", "100")]);
     let scene = Session::with_config(config, 1).scene();
     assert_eq!(scene.situation.quorum.unwrap().connected, 1);

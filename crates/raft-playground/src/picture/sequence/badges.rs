@@ -3,6 +3,10 @@
 //!
 //! A change of a server's *standing*, which is its role and term, also begins a new phase of its lifeline. That happens
 //! even if the change's badge is hidden.
+//!
+//! [`Canvas::draw_change`] is the entry point. It chooses the badge's text and colors, breaks the text into lines, and
+//! puts the box at the highest free place. Badges on neighboring lifelines share a row if they fit side by side and
+//! happened at about the same time. Their widths therefore depend on the *pitch*, the distance between two lifelines.
 
 use std::borrow::Cow;
 
@@ -20,7 +24,15 @@ pub(super) const FONT: Font = Font::regular(12.0);
 pub(super) const PADDING: f64 = 6.0;
 const LINES_MAX: usize = 4;
 const CORNER_RADIUS: f64 = 6.0;
+/// A badge grows to keep a long word on one line, but only up to this width.
 const NAME_WIDTH_MAX: f64 = 200.0;
+/// The total space above and below a badge's text, inside the box and outside it.
+const PADDING_Y: f64 = 4.0;
+const MARGIN_Y: f64 = 6.0;
+/// The space that is kept free on each side of the box.
+const MARGIN_X: f64 = 1.0;
+/// The part of the pitch that text cannot use if badges are side by side: the padding on both sides, and a gap.
+const COLUMN_INSET: f64 = 3.0 * PADDING;
 /// Things that are farther apart in time do not share a row.
 pub(super) const SAME_ROW_US: u64 = 20_000;
 
@@ -28,8 +40,9 @@ pub(super) const SAME_ROW_US: u64 = 20_000;
 pub(super) struct Style {
     pub(super) fill: Shade,
     pub(super) outline: Pen,
+    /// The text's color.
     pub(super) ink: Shade,
-    /// Whether the badge tells an event rather than a role. Neighbors often have the same event at once.
+    /// Whether the badge reports an event rather than a role. Neighbors often have the same event at once.
     pub(super) is_fact: bool,
 }
 
@@ -53,6 +66,7 @@ impl Style {
 }
 
 impl Canvas<'_> {
+    /// Draws a change's badge, if it has one. A new standing, a pause or a resumption also starts a new phase.
     pub(super) fn draw_change(&mut self, change: &Change) {
         const UNKNOWN: Standing = Standing {
             role: Role::Follower,
@@ -71,7 +85,8 @@ impl Canvas<'_> {
             None => self.y_of_last_part_on(actor),
         };
 
-        if change.standing.is_some() || matches!(change.badge, Some(Badge::Pauses | Badge::Resumes)) {
+        let starts_phase = change.standing.is_some() || matches!(change.badge, Some(Badge::Pauses | Badge::Resumes));
+        if starts_phase {
             self.phases.push(Phase {
                 actor,
                 top: y,
@@ -107,7 +122,7 @@ impl Canvas<'_> {
         part.map_or(0.0, |part| part.y)
     }
 
-    /// A new role and the reason for it. A leader's reason is its votes, which have a layer of their own.
+    /// A new role with its reason in parentheses. A leader's reason is its votes, so it needs the `PAST_VOTES` layer.
     fn role_label(&self, standing: Standing, why: Option<&Text>) -> Text {
         let label = self.subject.standing_label(standing);
         let shows_reason = standing.role != Role::Leader || self.subject.layers.has(Layers::PAST_VOTES);
@@ -120,7 +135,7 @@ impl Canvas<'_> {
     /// The badge for a new term. Neighbors often enter a term together, so the long wording must fit in one column.
     fn term_label(&self, term: u64) -> Text {
         let long = words::enters_term(term);
-        let fits = FONT.width(&self.subject.localize(&long)) + 3.0 * PADDING <= self.pitch;
+        let fits = FONT.width(&self.subject.localize(&long)) + COLUMN_INSET <= self.pitch;
         if fits { long } else { words::term(term) }
     }
 
@@ -148,48 +163,55 @@ impl Canvas<'_> {
 
     /// Breaks a badge's text into lines. `is_fact` tells whether the neighbors are likely to have the same badge.
     pub(super) fn badge_lines(&self, actor: Actor, text: &Text, is_fact: bool) -> Vec<String> {
-        let words = self.subject.localize(text);
-        let width_max = self.badge_text_width_max(actor, &words);
+        let localized = self.subject.localize(text);
+        let width_max = self.badge_text_width_max(actor, &localized);
 
         // Within its own column, a follower's badge can share a row with its neighbors' badges.
-        let column = self.pitch - 3.0 * PADDING;
+        let column = self.pitch - COLUMN_INSET;
         let is_follower = self
             .standing(actor)
             .is_some_and(|standing| standing.role == Role::Follower);
-        let width = if fits_in_two_lines(&words, column) && is_fact && is_follower {
+        let width = if fits_in_two_lines(&localized, column) && is_fact && is_follower {
             column.min(width_max)
         } else {
             width_max
         };
 
-        break_before_remark(&words, width).unwrap_or_else(|| wrap_lines(&words, FONT, width, LINES_MAX))
+        break_before_remark(&localized, width).unwrap_or_else(|| wrap_lines(&localized, FONT, width, LINES_MAX))
     }
 
     /// The widest that a badge's text can be while staying inside the diagram and clear of the neighboring lifelines.
-    fn badge_text_width_max(&self, actor: Actor, words: &str) -> f64 {
+    fn badge_text_width_max(&self, actor: Actor, text: &str) -> f64 {
         const CLEARANCE: f64 = 8.0;
         let to_neighbor = self.pitch - CLEARANCE;
         let to_edge = (self.lifeline_x(actor) - self.left).min(self.right - self.lifeline_x(actor));
+        // The box can reach almost to the next lifeline on one side. On the other, the diagram's edge may come first.
         let room = (to_neighbor + to_neighbor.min(to_edge)).min(self.right - self.left) - 2.0 * PADDING;
-        // A long name such as `nextIndex[S5]` is not broken, unless it is absurdly long.
-        let names = words.split(' ').filter(|word| word.is_ascii());
-        names
-            .map(|word| FONT.width(word).min(NAME_WIDTH_MAX) + 1.0)
-            .fold(room, f64::max)
+
+        // Exceed that room rather than break an identifier such as `nextIndex[S5]`.
+        let mut width_max = room;
+        for word in text.split(' ').filter(|word| word.is_ascii()) {
+            width_max = width_max.max(FONT.width(word).min(NAME_WIDTH_MAX) + 1.0);
+        }
+        width_max
     }
 
-    /// A box on one lifeline, or across adjacent ones from left to right.
+    /// Lays out a badge without adding it to the canvas. It spans `actors`, which are adjacent, from left to right.
     pub(super) fn badge_part(&self, actors: &[Actor], text: &Text, lines: &[String], style: Style) -> Part {
         let (first, last) = (self.lifeline_x(actors[0]), self.lifeline_x(actors[actors.len() - 1]));
         let width = block_width(lines, FONT).max(last - first + 2.0 * PADDING) + 2.0 * PADDING;
-        let height = lines.len() as f64 * line_height(FONT) + 4.0;
+        let height = lines.len() as f64 * line_height(FONT) + PADDING_Y;
         let center = if actors.len() == 1 {
             self.clear_of_lanes(first, width)
         } else {
             first.midpoint(last)
         };
         let x = self.clamp_center(center, width);
-        let area = self.find_place(x - width / 2.0 - 1.0, x + width / 2.0 + 1.0, height + 6.0);
+        let area = self.find_place(
+            x - width / 2.0 - MARGIN_X,
+            x + width / 2.0 + MARGIN_X,
+            height + MARGIN_Y,
+        );
 
         let plate = Rect::around(area.center(), width, height);
         let mut shapes = vec![Shape::path(
@@ -237,7 +259,8 @@ impl Canvas<'_> {
 
     /// Moves a badge below anything that happened clearly earlier, because things in one row look simultaneous.
     fn keep_apart_from_earlier(&mut self, change: &Change) {
-        // In a story, the order of faults and campaigns is often the point.
+        // In a diagram that shows the servers' states, the order of faults and role changes is often the point, so any
+        // difference in time starts a new row.
         let needs_exact_order =
             matches!(change.badge, Some(Badge::Fault(_) | Badge::Role(_))) && self.subject.layers.has(Layers::STATES);
         let tolerance_us = if needs_exact_order { 0 } else { SAME_ROW_US };

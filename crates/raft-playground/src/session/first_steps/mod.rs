@@ -1,9 +1,16 @@
-//! The first steps: four things that a new user should try once. They are to write, to crash the leader, to cut the
-//! leader off and to change the past.
+//! The *first steps* are a checklist of four things that a new user should try. Each earns a *tick* (a check mark):
 //!
-//! Each step has a stage, which says what comes next, and a tick (a check mark) once it is done. The stage is derived
-//! from the cluster's `Situation`, so it does not matter how the user got there. The tick is stored and belongs to the
-//! current cluster. The first three ticks are earned in `update_ticks_and_list`, so only situations on screen count.
+//! 1. Write a value. This is done when one of the user's writes is committed.
+//! 2. Crash the leader. This is done when a later term has a leader.
+//! 3. Cut the leader off. This is done when both leaders have been sent a write and the new one has committed a write.
+//! 4. Change the past. This is done when the user issues a command while the timeline's cursor is before its end.
+//!
+//! Ticks are stored and belong to the current cluster. The first three are awarded while the list is prepared for
+//! display, so only states that reach the screen count.
+//!
+//! Each step also has a [`Stage`], which says what to do or wait for next. The stage is derived from the [`Situation`],
+//! a summary of the cluster at the cursor, so it does not matter how the user got there. In that summary, a *sound*
+//! leader is one that can commit.
 //!
 //! `plan` turns a stage into the actions of the step's button.
 
@@ -40,7 +47,7 @@ impl FirstSteps {
     /// Call this before a command is recorded, while the timeline still shows what the command will change.
     pub(crate) fn before_command(&mut self, command: &Command, timeline: &Timeline) {
         self.deferred = None;
-        self.done[GO_BACK] |= timeline.moment() < timeline.end();
+        self.done[GO_BACK] |= is_in_past(timeline);
         if let Command::Crash { server } = command
             && let Some(leader) = timeline.world().node_of(*server)
             && leader.leader_state().is_some()
@@ -49,7 +56,7 @@ impl FirstSteps {
         }
     }
 
-    /// The deferred step, as soon as a leader has committed an entry in its term.
+    /// Removes and returns the deferred step, once a sound leader has committed an entry from its own term.
     pub(crate) fn take_deferred(&mut self, timeline: &Timeline) -> Option<usize> {
         let has_committed =
             |leader: &Node<_>| leader.log().term_at(leader.commit_index()) == Some(leader.current_term());
@@ -70,12 +77,8 @@ impl FirstSteps {
         timeline: &Timeline,
     ) -> [FirstStep; STEPS.len()] {
         let stages = STEPS.map(|step| self.stage(step, situation, timeline));
-        let newest_term = situation.leaders.first().map(|leader| Term(leader.term));
-        let is_own = |write: &&Write| write.command >= opening::given_commands(timeline.recording());
-        self.done[WRITE] |= situation.writes.iter().filter(is_own).any(Write::is_committed);
-        self.done[CRASH_LEADER] |= newest_term
-            .zip(self.crashed_leader_term)
-            .is_some_and(|(newest, crashed)| newest > crashed);
+        self.done[WRITE] |= has_committed_user_write(situation, timeline);
+        self.done[CRASH_LEADER] |= self.is_crashed_leader_replaced(situation);
         self.done[CUT_LEADER_OFF] |= stages[CUT_LEADER_OFF] == Stage::Heal;
         STEPS.map(|step| FirstStep {
             is_done: self.done[step],
@@ -83,8 +86,16 @@ impl FirstSteps {
         })
     }
 
+    fn is_crashed_leader_replaced(&self, situation: &Situation) -> bool {
+        match (situation.leaders.first(), self.crashed_leader_term) {
+            (Some(newest), Some(crashed_term)) => Term(newest.term) > crashed_term,
+            _ => false,
+        }
+    }
+
     /// What comes next in a step.
     pub(crate) fn stage(&self, step: usize, situation: &Situation, timeline: &Timeline) -> Stage {
+        // If no majority is left, waiting for a leader is pointless until the user has repaired the cluster.
         let repair = situation.shortage.map(|shortage| match shortage {
             Shortage::Disconnected => Intervention::Heal,
             Shortage::AllDown | Shortage::TooFewRunning => Intervention::Restart,
@@ -92,18 +103,17 @@ impl FirstSteps {
         if repair.is_none() && self.awaits_leader(step, situation) {
             return Stage::AwaitLeader;
         }
-        if step == CUT_LEADER_OFF {
-            if let Some(repair) = repair {
-                return Stage::NoMajority(repair);
+        match step {
+            CUT_LEADER_OFF => match (repair, situation.cut_off_leader()) {
+                (Some(repair), _) => Stage::NoMajority(repair),
+                (None, Some(old)) => stage_of_split(old, situation),
+                (None, None) => Stage::Begin,
+            },
+            GO_BACK if is_in_past(timeline) => {
+                let change = repair.or_else(|| suggested_change(timeline));
+                change.map_or(Stage::Begin, Stage::ChangePast)
             }
-            situation
-                .cut_off_leader()
-                .map_or(Stage::Begin, |old| stage_of_split(old, situation))
-        } else if step == GO_BACK && timeline.moment() < timeline.end() {
-            let change = repair.or_else(|| suggested_change(timeline));
-            change.map_or(Stage::Begin, Stage::ChangePast)
-        } else {
-            Stage::Begin
+            _ => Stage::Begin,
         }
     }
 
@@ -114,17 +124,28 @@ impl FirstSteps {
     }
 }
 
-/// What comes next while the leader `old` is cut off from the majority.
+fn is_in_past(timeline: &Timeline) -> bool {
+    timeline.moment() < timeline.end()
+}
+
+/// Whether a write by the user is committed. The scripted write that the page opens with does not count.
+fn has_committed_user_write(situation: &Situation, timeline: &Timeline) -> bool {
+    let is_by_user = |write: &&Write| write.command >= opening::given_commands(timeline.recording());
+    situation.writes.iter().filter(is_by_user).any(Write::is_committed)
+}
+
+/// What comes next while the leader `old` is cut off from the majority. The user waits for a second leader, writes to
+/// both, sees that only the new one commits, and heals the network.
 fn stage_of_split(old: &Leader, situation: &Situation) -> Stage {
     let Some(new) = situation.sound_leader() else {
         return Stage::AwaitSecondLeader;
     };
-    let fates = || situation.writes.iter().map(|write| write.fate);
-    let is_asked = |leader: &Leader| situation.writes.iter().any(|write| write.asked == Some(leader.server));
+    let mut fates = situation.writes.iter().map(|write| write.fate);
+    let has_waiting_client = |leader: &Leader| situation.writes.iter().any(|write| write.asked == Some(leader.server));
     let new_has_committed =
-        fates().any(|fate| matches!(fate, Fate::Committed { entry: Some((_, term)), .. } if term == new.term));
-    let wrote_to_new = new_has_committed || is_asked(new);
-    let wrote_to_old = old.has_pending_write || is_asked(old);
+        fates.any(|fate| matches!(fate, Fate::Committed { entry: Some((_, term)), .. } if term == new.term));
+    let wrote_to_new = new_has_committed || has_waiting_client(new);
+    let wrote_to_old = old.has_pending_write || has_waiting_client(old);
     match (wrote_to_new, wrote_to_old) {
         (false, false) => Stage::WriteToBoth([new.server, old.server]),
         (true, false) => Stage::WriteTo(old.server),
@@ -139,12 +160,10 @@ fn stage_of_split(old: &Leader, situation: &Situation) -> Stage {
 fn suggested_change(timeline: &Timeline) -> Option<Intervention> {
     let world = timeline.world();
     let upcoming = elections(timeline).filter(|election| election.moment > timeline.moment());
-    let leaders = world
-        .leader()
-        .into_iter()
-        .chain(upcoming.filter_map(|election| election.server));
-    let mut servers = leaders.chain(world.servers().iter().map(Server::id));
-    let server = servers.find(|&server| !is_down(world, server))?;
+    let future_leaders = upcoming.filter_map(|election| election.server);
+    let all_servers = world.servers().iter().map(Server::id);
+    let mut by_preference = world.leader().into_iter().chain(future_leaders).chain(all_servers);
+    let server = by_preference.find(|&server| !is_down(world, server))?;
 
     if !has_majority_without(world, server) {
         if has_cuts(world) {

@@ -1,6 +1,12 @@
-//! The user's *task* in an open example: either the goals of a tour's current step, or an attempt at a puzzle.
+//! The user's *task* in an open example. An example is a recorded history that pauses at a *stop* for each caption. Two
+//! kinds of example give the user *goals*, which are conditions on the cluster:
+//!
+//! - A *tour* has goals at each stop. Meeting them leads to the next stop.
+//! - A *puzzle* has one set of goals. The user's moves toward them are an *attempt*, and an attempt that is shared in a
+//!   link is a *proof*.
 //!
 //! There is at most one task at a time. [`ActiveExample::check_goals`] judges it after every action and every frame.
+//! The [`Workbench`] holds the cluster on screen, with its timeline and the cursor in that timeline.
 
 use std::rc::Rc;
 
@@ -39,6 +45,7 @@ impl ActiveExample {
         self.kind == ExampleKind::Tour && !self.is_running()
     }
 
+    /// Whether the action is a client request that would stall the built-in tour, because no leader is elected yet.
     pub(crate) fn is_too_early_for(&self, action: &Action, world: &World) -> bool {
         self.tour_step().is_some() && tour::is_too_early_for(action, world)
     }
@@ -49,7 +56,7 @@ impl ActiveExample {
         }
     }
 
-    /// Shows the attempt in a link, at the moment at which it solves the puzzle.
+    /// Loads the attempt that `code` encodes, and shows the moment at which it solves the puzzle or else ends.
     pub(crate) fn open_proof(&mut self, code: Rc<str>, bench: &mut Workbench) {
         self.begin_attempt(bench);
         if let Some((recording, end)) = self.attempt_mut().and_then(|attempt| attempt.load_proof(code)) {
@@ -66,7 +73,7 @@ impl ActiveExample {
     /// step.
     pub(crate) fn check_goals(&mut self, bench: &mut Workbench) {
         if self.is_at_tour_step() {
-            self.begin_tour_step(bench.timeline());
+            self.ensure_tour_goals(bench.timeline());
         }
         let Some(task) = &mut self.task else { return };
         let is_just_met = task.update(bench.timeline());
@@ -86,27 +93,29 @@ impl ActiveExample {
         bench.scenes.invalidate_all();
     }
 
-    /// Goes to the start of the puzzle, without any moves.
+    /// Starts a new attempt at the puzzle's first stop. A hint that the user has already revealed stays visible.
     pub(super) fn begin_attempt(&mut self, bench: &mut Workbench) {
         let Some(mut attempt) = PuzzleAttempt::new(&self.example, &self.recording) else {
             return;
         };
         attempt.shows_hint = self.attempt().is_some_and(|attempt| attempt.shows_hint);
         self.suggest_speed(Some(attempt.suggested_slowdown_milli()));
-        bench.show_without_undo(attempt.goals.judge.start().clone(), attempt.goals.begin);
+        let initial_recording = attempt.goals.judge.start().clone();
+        bench.show_without_undo(initial_recording, attempt.goals.begin);
         self.set_reached(1);
         self.task = Some(Task::Puzzle(Box::new(attempt)));
         self.is_unguided = false;
     }
 
-    /// Starts judging the current tour step's goals from the cursor, unless goals that began earlier still apply.
-    fn begin_tour_step(&mut self, timeline: &Timeline) {
+    /// Makes the current tour step's goals the task, judged from the cursor on. If they already are the task, they only
+    /// start over if the user has rewound to before their start or switched to another cluster.
+    fn ensure_tour_goals(&mut self, timeline: &Timeline) {
         if let Some(Task::TourStep(goals)) = &mut self.task
             && goals.apply_to(timeline)
         {
             return;
         }
-        // The last caption is a summary.
+        // The last caption is a summary, so it sets no task.
         let is_last = self.next_stop_moment().is_none();
         let stop = if is_last { None } else { self.shown_stop() };
         let goals = stop.and_then(|stop| Goals::of(stop, timeline.recording(), timeline.moment()));
