@@ -1,5 +1,11 @@
-// The manual's leading recipe in real site generators. Each folder of generators/ is a dark site without the recipe,
-// with placeholders such as THE_SNIPPET where the manual says that a line goes.
+// Follows the manual's instructions for embedding a figure (its "recipe") in real site generators, such as MkDocs, and
+// checks each built site in a browser. The figure starts as a static image, which the live playground then replaces.
+//
+// Each folder of generators/ is a minimal site with a dark theme. The test fills in its placeholders:
+//
+// - THE_IMAGE: the manual's markup for the figure.
+// - THE_SNIPPET: the manual's configuration for this generator.
+// - THE_ORIGIN: the test server's origin.
 
 import assert from "node:assert/strict";
 import { cpSync, mkdirSync, readFileSync } from "node:fs";
@@ -26,57 +32,73 @@ function fillPlaceholder(project, name, placeholder, text) {
   );
 }
 
-/** Opens a page without figures, goes to the figure, crashes a server, and returns to the figure once more. */
-async function visit(project, home, device, storage = {}) {
+/** Browses a built site from its `home` URL. `storage` has the `localStorage` items that select its dark theme. */
+async function checkSite(project, home, device, storage = {}) {
   const page = await project.newPage(device);
   await page.addInitScript((items) => Object.assign(localStorage, items), storage);
-  // A page without figures loads only the entry script.
+  const link = page.getByRole("link", { name: "Go to the figure" }).last();
+  const figure = page.locator("raft-playground");
+  const caption = figure.locator(".caption > .now", { hasText: "infra4 has the log" });
+
+  await checkHomeLoadsOnlyEntryScript(page, home);
+  await checkFigureReplacesImage(page, { link, figure, caption });
+  await checkFigureTakesClicks(page, figure);
+  await checkFigureSurvivesNavigation(page, { link, figure, caption });
+  assert.deepEqual(page.problems, []);
+  await page.close();
+}
+
+/** Opens the home page. It has no figures, so it must not download the WebAssembly program. */
+async function checkHomeLoadsOnlyEntryScript(page, home) {
   const requestedFiles = [];
   page.on("request", (request) => {
     if (request.url().includes("/raft-playground/")) requestedFiles.push(basename(new URL(request.url()).pathname));
   });
   await page.goto(home, { waitUntil: "networkidle" });
   assert.deepEqual(requestedFiles, ["raft-playground.js"]);
+}
 
+/** Follows the link to the figure, and holds back the program's download to observe the page before and after it. */
+async function checkFigureReplacesImage(page, { link, figure, caption }) {
   // The image is shown while the program loads.
   const release = await holdRequests(page, "**/*.wasm");
-  const link = page.getByRole("link", { name: "Go to the figure" }).last();
   await Promise.all([page.waitForRequest("**/*.wasm"), link.click()]);
   await page.evaluate(() => document.fonts.ready);
   const image = page.getByRole("img", { name: "infra4 joins as a learner" });
   const paragraphBoxes = () =>
     Promise.all(["Before", "After"].map((word) => page.locator("p", { hasText: `${word} the figure.` }).boundingBox()));
-  const before = await paragraphBoxes();
+  const initialBoxes = await paragraphBoxes();
+  const [, textBelow] = initialBoxes;
   const { y, height } = await image.boundingBox();
-  assert.ok(height > 100 && y + height < before[1].y, "the image is shown");
+  assert.ok(height > 100 && y + height < textBelow.y, "the image is shown");
 
   // The live figure replaces it without moving the text, and follows the site's theme.
   release();
-  const figure = page.locator("raft-playground");
-  const caption = figure.locator(".caption > .now", { hasText: "infra4 has the log" });
   await caption.waitFor();
   await image.waitFor({ state: "hidden" });
   for (const [nth, place] of (await paragraphBoxes()).entries()) {
-    assert.ok(Math.abs(place.y - before[nth].y) < 1, `text has moved from ${before[nth].y} to ${place.y}`);
+    assert.ok(Math.abs(place.y - initialBoxes[nth].y) < 1, `text has moved from ${initialBoxes[nth].y} to ${place.y}`);
   }
   assert.equal(await figure.locator(".playground").evaluate((box) => getComputedStyle(box).colorScheme), "dark");
+}
 
+async function checkFigureTakesClicks(page, figure) {
   await figure.locator('[data-server="1"]').click();
   await page.waitForFunction(() => document.querySelector("raft-playground").snapshot().servers[0].role === "crashed");
   // Nothing of the site's, such as an enlarged image, covers the figure.
   await figure.locator('[data-server="2"]').click({ trial: true });
+}
 
+async function checkFigureSurvivesNavigation(page, { link, figure, caption }) {
   await page.goBack();
   await figure.waitFor({ state: "detached" });
   await link.click();
   await caption.waitFor();
 
-  // A direct visit is the one that a framework hydrates.
+  // On a direct visit, a framework may hydrate the prerendered HTML. That must leave exactly one figure.
   await page.reload();
   await caption.waitFor();
   assert.equal(await figure.count(), 1);
-  assert.deepEqual(page.problems, []);
-  await page.close();
 }
 
 const chosenGenerators = GENERATORS.filter(({ name }) => isChosen(name));
@@ -91,7 +113,7 @@ for (const { name, heading, page, settings, build, output, storage } of chosenGe
     project.shell(commandsFor(heading));
     project.shell(build);
     cpSync(project.path(output), project.path("served/project"), { recursive: true });
-    for (const device of [LAPTOP, PHONE]) await visit(project, `${origin}/project/`, device, storage);
+    for (const device of [LAPTOP, PHONE]) await checkSite(project, `${origin}/project/`, device, storage);
   });
 }
 
@@ -109,7 +131,8 @@ if (isChosen("rustdoc")) {
     project.shell(`unset CARGO_TARGET_DIR\n${commands}`);
     cpSync(project.path("target/doc"), project.path("served/project"), { recursive: true });
     const origin = await project.serve("served");
-    for (const device of [LAPTOP, PHONE]) await visit(project, `${origin}/project/manual/index.html`, device, storage);
+    for (const device of [LAPTOP, PHONE])
+      await checkSite(project, `${origin}/project/manual/index.html`, device, storage);
 
     // As on docs.rs: the documentation loads the playground and the image from another origin.
     for (const name of ["src/guide.rs", "head.html"]) fillPlaceholder(project, name, "/project/", `${origin}/project/`);
@@ -117,9 +140,9 @@ if (isChosen("rustdoc")) {
     project.write("Cargo.toml", `${readFileSync(project.path("Cargo.toml"), "utf8")}\n${metadata}`);
     project.shell("cargo metadata --format-version 1 --no-deps > metadata.json");
     const [crate] = JSON.parse(readFileSync(project.path("metadata.json"), "utf8")).packages;
-    const words = crate.metadata.docs.rs["rustdoc-args"];
+    const rustdocArgs = crate.metadata.docs.rs["rustdoc-args"];
     mkdirSync(project.path("docs-rs"));
-    project.shell(`cargo rustdoc --target-dir docs-rs -- ${words.join(" ")}`);
-    await visit(project, `${await project.serve("docs-rs/doc")}/manual/index.html`, LAPTOP, storage);
+    project.shell(`cargo rustdoc --target-dir docs-rs -- ${rustdocArgs.join(" ")}`);
+    await checkSite(project, `${await project.serve("docs-rs/doc")}/manual/index.html`, LAPTOP, storage);
   });
 }

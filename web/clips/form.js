@@ -2,23 +2,29 @@
 //
 // Two sliders choose the first and the last moment, from the moments that the program offers. Radio buttons and
 // checkboxes choose how the picture looks. The inputs hold the user's choices, and `options()` reads them.
+//
+// Throughout, `kind` is "clip" for a GIF, and `words(key)` looks up a text in the user's language.
 
 import { html } from "../experiments/dom.js";
 
+/** @typedef {import("../element/web.js").ClipOptions} ClipOptions */
 /** @typedef {import("../element/words.js").Words} Words */
 
+// The image widths on offer, in pixels. A strip's widths suit an article or a slide.
 const CLIP_WIDTHS = ["480", "640", "960", "1280"];
-// For an article, and for slides.
 const STRIP_WIDTHS = ["680", "1100", "1600"];
-// One from each list above.
-const DEFAULT_WIDTHS = ["640", "680"];
+const DEFAULT_CLIP_WIDTH = "640";
+const DEFAULT_STRIP_WIDTH = "680";
+// The parts of the picture that can be left out, in the order of their checkboxes.
 const LAYERS = ["heartbeats", "replies", "timers", "logs", "clients", "links", "key", "progress"];
 
 export class Choices {
   element = html("form", { class: "choices-of-clip" });
   /** The sliders for the range's start and end. Their values are indexes into `#timesUs`. */
   #sliders;
+  /** The simulated times at which the range can start or end. */
   #timesUs;
+  /** Those of `LAYERS` that the user can switch off in this export. */
   #optionalLayers;
 
   /**
@@ -37,7 +43,7 @@ export class Choices {
     this.#sliders = [fromUs, toUs].map((us) =>
       html("input", { type: "range", min: "0", max, value: String(this.#timesUs.indexOf(us)) }),
     );
-    const rows = this.#sliderRows(labels, words);
+    const rows = this.#setUpSliderRows(labels, words);
     this.element.addEventListener("submit", (event) => event.preventDefault());
     this.element.append(...rows, ...this.#appearanceGroups(kind, { show, theme }, words));
   }
@@ -49,16 +55,19 @@ export class Choices {
    * @param {Words} words
    */
   #appearanceGroups(kind, { show, theme }, words) {
-    const view = kind === "clip" && show === "sequence" ? "ring" : show;
-    const widths = (kind === "clip" ? CLIP_WIDTHS : STRIP_WIDTHS).map((width) => [width, width]);
+    const isAnimated = kind === "clip";
+    // A sequence diagram cannot be animated, so a clip falls back to the ring.
+    const defaultView = isAnimated && show === "sequence" ? "ring" : show;
+    const widths = (isAnimated ? CLIP_WIDTHS : STRIP_WIDTHS).map((width) => [width, width]);
+    const defaultWidth = isAnimated ? DEFAULT_CLIP_WIDTH : DEFAULT_STRIP_WIDTH;
     const parts = ["captions", ...this.#optionalLayers];
-    const included = parts.filter((part) => part !== "progress");
+    const defaultParts = parts.filter((part) => part !== "progress");
     const withLabels = (/** @type {string[]} */ names) => names.map((name) => [name, words(name)]);
     return [
-      group(words("show"), "radio", "show", viewsOf(kind, words), [view]),
-      group(words("size"), "radio", "width", widths, DEFAULT_WIDTHS),
+      group(words("show"), "radio", "show", viewsOf(kind, words), [defaultView]),
+      group(words("size"), "radio", "width", widths, [defaultWidth]),
       group(words("theme"), "radio", "theme", withLabels(["light", "dark"]), [theme]),
-      group(words("include"), "checkbox", "include", withLabels(parts), included),
+      group(words("include"), "checkbox", "include", withLabels(parts), defaultParts),
     ];
   }
 
@@ -67,10 +76,10 @@ export class Choices {
    * @param {{ time: string, caption: string }[]} labels One for each moment.
    * @param {Words} words
    */
-  #sliderRows(labels, words) {
+  #setUpSliderRows(labels, words) {
     const [start, end] = this.#sliders;
     const rows = [sliderRow(words("start"), start), sliderRow(words("end"), end)];
-    const describeEnds = () => {
+    const updateLabels = () => {
       for (const [nth, input] of this.#sliders.entries()) {
         const { time, caption } = labels[input.valueAsNumber];
         input.ariaValueText = `${time} ${caption}`;
@@ -81,8 +90,8 @@ export class Choices {
     // Moving one end past the other pushes that one along.
     start.addEventListener("input", () => (end.valueAsNumber = Math.max(start.valueAsNumber, end.valueAsNumber)));
     end.addEventListener("input", () => (start.valueAsNumber = Math.min(start.valueAsNumber, end.valueAsNumber)));
-    this.element.addEventListener("input", describeEnds);
-    describeEnds();
+    this.element.addEventListener("input", updateLabels);
+    updateLabels();
     return rows;
   }
 
@@ -93,7 +102,7 @@ export class Choices {
       .map((input) => input.value);
   }
 
-  /** @returns {import("../element/web.js").ClipOptions} */
+  /** @returns {ClipOptions} */
   options() {
     const [fromUs, toUs] = this.#sliders.map((input) => this.#timesUs[input.valueAsNumber]);
     const [show] = this.#checkedValues("show");
@@ -103,8 +112,8 @@ export class Choices {
     return {
       fromUs,
       toUs,
-      show: /** @type {"ring"} */ (show),
-      theme: /** @type {"light"} */ (theme),
+      show: /** @type {NonNullable<ClipOptions["show"]>} */ (show),
+      theme: /** @type {NonNullable<ClipOptions["theme"]>} */ (theme),
       width: Number(width),
       captions: included.includes("captions"),
       hide: this.#optionalLayers.filter((layer) => !included.includes(layer)).join(" "),

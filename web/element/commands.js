@@ -4,6 +4,12 @@
 // `--until=S1 leads` plays until its goal is reached. A playground runs one chain at a time, so a new chain aborts the
 // previous one.
 //
+// `--skip-to=S1 leads` jumps to its goal instead. The commands before the last skip are "hidden": they only set the
+// scene, so they avoid `await` where they can, to keep the browser from drawing a frame in between.
+//
+// An `instance` is the state of one `<raft-playground>` element: its `playground` is the WebAssembly program, and its
+// `opener` loads examples. `ask` passes an instruction or a condition in the scenario language to the program.
+//
 // `CONTROL_COMMANDS` and `CLUSTER_COMMANDS` map each command's name to its function. `parseCommand` counts the
 // function's parameters: a command needs a value exactly if its function has a second parameter.
 
@@ -38,13 +44,13 @@ const CONTROL_COMMANDS = {
   },
   reset({ element, opener }) {
     element.reset();
-    return hasOpened(opener);
+    return waitUntilOpened(opener);
   },
   example({ element, opener }, example) {
     // These attributes would override the example.
     for (const name of ["at", "step", "puzzle"]) element.removeAttribute(name);
     element.setAttribute("example", example);
-    return hasOpened(opener);
+    return waitUntilOpened(opener);
   },
 };
 
@@ -57,14 +63,14 @@ const chains = new WeakMap();
 /**
  * Runs commands in order. The first failure is shown and aborts the rest; a later call also aborts them.
  * @param {Lifecycle} instance
- * @param {string} words
+ * @param {string} commandLine For example, `--reset --until=S1 leads --crash=1`.
  */
-export async function runCommands(instance, words) {
-  const commands = words.trim().split(/\s*(?=--[a-z])/);
+export async function runCommands(instance, commandLine) {
+  // A value can contain spaces, so split only before the next `--name`.
+  const commands = commandLine.trim().split(/\s*(?=--[a-z])/);
   const signal = startChain(instance);
   // Clear the previous chain's failure.
   instance.playground?.report("", "");
-  // Everything up to the last skip happens at once, so that the reader sees none of it.
   const lastSkip = commands.findLastIndex((command) => command.startsWith("--skip-to="));
 
   for (const [nth, command] of commands.entries()) {
@@ -81,9 +87,13 @@ export async function runCommands(instance, words) {
       const { name, value } = parseCommand(command);
       if (name in CONTROL_COMMANDS) {
         result = CONTROL_COMMANDS[name](instance, value);
-        // A hidden command yields only if it must, so that no frame is drawn before the skip has ended.
-        if (!isHidden || result instanceof Promise) result = await result;
-        if (!isHidden && !IMMEDIATE_COMMANDS.includes(name)) await waitForEvents();
+        if (!isHidden) {
+          result = await result;
+          if (!IMMEDIATE_COMMANDS.includes(name)) await waitForEvents();
+        } else if (result instanceof Promise) {
+          // A hidden command is awaited only if it is really asynchronous.
+          result = await result;
+        }
       } else {
         await CLUSTER_COMMANDS[name](instance.element, value);
         // Let the reader see the effect.
@@ -97,7 +107,10 @@ export async function runCommands(instance, words) {
   }
 }
 
-/** @param {string} command For example, `--heal` or `--crash=2`. */
+/**
+ * Splits a command into its name and value. Throws if the name is unknown, or the value is missing or unexpected.
+ * @param {string} command For example, `--heal` or `--crash=2`.
+ */
 function parseCommand(command) {
   const [, name = "", value] = /^--([a-z-]+)(?:=(.+))?$/.exec(command) ?? [];
   const table = [CONTROL_COMMANDS, CLUSTER_COMMANDS].find((commands) => Object.hasOwn(commands, name));
@@ -115,19 +128,23 @@ function startChain(instance) {
   const controller = new AbortController();
   chains.set(instance, { controller, isWaiting: false });
   previous?.controller.abort();
-  // If a trace has been opened since, there is no goal left to cancel.
+  // Cancel the goal of an unfinished `--until`. If a trace has been opened since, that goal is already gone.
   if (previous?.isWaiting && !instance.opener.hasTrace) ask(instance, "forget", "");
   return controller.signal;
 }
 
-/** @param {Lifecycle["opener"]} opener */
-async function hasOpened(opener) {
+/**
+ * Waits for the requested content, and returns whether it opened. Throws if something else was opened instead.
+ * @param {Lifecycle["opener"]} opener
+ */
+async function waitUntilOpened(opener) {
   const outcome = await opener.resetOutcome;
   if (outcome === "abandoned") throw new DOMException("The cluster was replaced.", "AbortError");
   return outcome === "opened";
 }
 
 /**
+ * Plays until the goal is met. If the wait is aborted, `isWaiting` stays set, so that the next chain cancels the goal.
  * @param {Lifecycle} instance
  * @param {string} goal
  */
@@ -139,7 +156,10 @@ async function waitForGoal(instance, goal) {
   chain.isWaiting = false;
 }
 
-/** @type {(instance: Lifecycle, command: string, reason: unknown) => void} */
+/**
+ * Shows why a command failed. An abort is no failure, and the playground has already shown a `BadPhrase`.
+ * @type {(instance: Lifecycle, command: string, reason: unknown) => void}
+ */
 function showFailure({ playground }, command, reason) {
   const isAborted = reason instanceof DOMException && reason.name === "AbortError";
   if (isAborted || reason instanceof BadPhrase) return;

@@ -1,7 +1,10 @@
 //! Keeps the page's address (its URL) in sync with the cluster's seed and options, or with the open example.
 //!
-//! The element's script writes the address. This module remembers what it has reported to the script, so that it only
-//! needs to report changes.
+//! The seed and the options are in the query string, as in `?seed=7&nodes=3`. The fragment can hold an example, as in
+//! `#example=partition&step=2`, or an encoded recording. Both bring their own cluster, which overrides the query.
+//!
+//! The element's JavaScript (`web/element/choices.js`) does the writing. This module reports settings to it by name,
+//! where an empty value removes the setting, and remembers what it has reported so that it only reports changes.
 
 use std::cell::Cell;
 
@@ -12,11 +15,14 @@ use super::App;
 use super::element_script::ElementScript;
 use crate::page::options::Options;
 
+/// The name of the setting that holds an encoded recording.
+const RECORDING_SETTING: &str = "state";
+
 /// The values currently in the address.
 pub(super) struct Address {
     pub(super) seed: String,
     pub(super) options: Vec<(&'static str, String)>,
-    /// The open example and its step.
+    /// The open example and its step, as in `partition&step=2`. Empty if there is none.
     pub(super) example: String,
     /// Whether a recording's own seed and options have replaced those in the address.
     pub(super) is_overridden: Cell<bool>,
@@ -34,25 +40,27 @@ impl Address {
 }
 
 impl App {
-    /// Writes the seed and the cluster's options to the address, so that a reload restores them. An example defines its
-    /// own cluster, so its link omits them. `has_changed` is true if the cluster no longer matches a linked recording.
-    pub(super) fn sync_options_to_address(&mut self, script: &ElementScript, has_changed: bool) {
-        if has_changed {
-            script.report_setting("state", "");
+    /// Writes the seed and the cluster's options to the address, so that a reload restores them.
+    ///
+    /// `outdates_recording` says that the user has just changed the cluster. A recording in the address then no longer
+    /// describes it, and is removed.
+    pub(super) fn sync_options_to_address(&mut self, script: &ElementScript, outdates_recording: bool) {
+        let mut writes_all = false;
+        if outdates_recording {
+            script.report_setting(RECORDING_SETTING, "");
+            // The query applies again. If the recording has overridden it, any of its values may be stale.
+            writes_all = self.address.is_overridden.replace(false);
         }
 
-        // Without the linked recording, the seed and options apply again. If it overrode them, rewrite them all.
-        let writes_all = if has_changed {
-            self.address.is_overridden.take()
-        } else {
-            false
-        };
         let session = self.session.get_mut();
         let mut seed = session.seed().to_string();
         let mut options = session.options();
         if session.shows_example() {
+            // An example defines its own cluster, so its link needs no seed or options.
             seed.clear();
-            options.iter_mut().for_each(|(_, value)| value.clear());
+            for (_, value) in &mut options {
+                value.clear();
+            }
         }
 
         if writes_all || seed != self.address.seed {
@@ -68,22 +76,25 @@ impl App {
         self.address.options = options;
     }
 
-    /// The open example and the position in it, in link syntax. Empty if the cluster is no longer the example's.
+    /// Describes the current position in the open example, for a link. Returns one of:
+    ///
+    /// - `ID&MOVES` during an attempt at a puzzle, where `MOVES` is the attempt's encoded recording.
+    /// - `ID&step=2` at a stop, which is a moment at which a caption appears.
+    /// - `ID&step=2&at=1500000` between stops, with the time in microseconds.
+    /// - An empty string if no example is open, or the cluster is no longer the example's.
     pub(super) fn example_address(&self) -> String {
         let address = &self.address.example;
         if address.is_empty() {
             return String::new();
         }
 
-        // An attempt at a puzzle replaces everything after the example's ID.
         let session = self.session.borrow();
-        if let Some(proof) = session.proof() {
+        if let Some(moves) = session.proof() {
             let id = address.split('&').next().unwrap_or(address);
-            return format!("{id}&{proof}");
+            return format!("{id}&{moves}");
         }
 
-        // A stop is the moment at which a caption appears, and needs no time in its link. An example that shows an
-        // answer but has not reached its first stop yet is linked to that stop.
+        // An example that was opened to answer a search links to its first stop even while it is still playing there.
         let open = self.drawing.scene.example.as_ref();
         let is_at_stop = open.is_some_and(|open| open.is_at_stop || (open.reached == 0 && open.answer.is_some()));
         if is_at_stop {
@@ -95,13 +106,15 @@ impl App {
         }
     }
 
-    /// Writes the open example to the address, so that it can be linked to.
+    /// Writes the open example to the address, so that it can be linked to, and saves the tour's progress.
     pub(super) fn sync_example_to_address(&mut self, script: &ElementScript) {
         let open = self.drawing.scene.example.as_ref();
+        // Don't link to an example whose cluster the user has changed, or to one that has no ID.
         let open = open.filter(|open| !open.has_left && !open.example.id.is_empty());
         let address = open.map_or("", |open| &open.address);
 
-        // The tour's step is also a setting of its own. Steps count from 1, even before the first caption is reached.
+        // Save the tour's step separately, so that the user can resume it later. `reached` counts the captions shown so
+        // far, and the time before the first one belongs to step 1.
         if let Some(tour) = open
             && &*tour.example.id == TOUR
             && tour.reached.max(1) != self.panels.tour_step

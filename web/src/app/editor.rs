@@ -1,9 +1,12 @@
-//! The program's side of the editor (`web/teaching/editor.js`): plays each draft and links its lines to the cursor.
+//! The Rust side of the scenario editor (`web/teaching/editor.js`): simulates each draft, and maps its lines to time.
 //!
 //! A *draft* is the scenario text in the editor. The editor sends it with [`Msg::Play`], it is played in the
 //! background, and the editor gets the [`Outcome`]. The last draft that could be played is kept, with a map between its
 //! lines and their moments. That map works both ways: [`Msg::GoToLine`] seeks to a line, and [`App::mark_played_line`]
 //! tells the editor which line playback has reached.
+//!
+//! To *play* a draft is to simulate it to its end, without showing it. A `script` argument is the connection to the
+//! element's JavaScript, which forwards notices to the editor.
 
 use std::rc::Rc;
 
@@ -61,11 +64,12 @@ struct Outcome<'a> {
 }
 
 impl App {
-    /// Asks the script to open the editor with the example's source, or with a scenario that reproduces the cluster.
+    /// Asks the JavaScript to open the editor. If `is_example` is set and the open example has a source, the editor
+    /// shows that source. Otherwise it shows a generated scenario that reproduces the cluster's history.
     pub(super) fn ask_for_editor(&self, script: &ElementScript, is_example: bool) {
         // The script gets either an example's ID or a scenario's source. The other string is empty.
         let id = match &self.drawing.scene.example {
-            // An example with its rule switched back on has no source of its own.
+            // An example that disables a Raft rule can be replayed with the rule on. That variant has no source.
             Some(open) if is_example && !open.example.has_rule_on() => &*open.example.id,
             _ => "",
         };
@@ -100,12 +104,10 @@ impl App {
             }
             Msg::Played(scenario, line, Ok(played)) => self.on_draft_played(ctx, scenario, line, *played),
             Msg::GoToLine(line) => {
-                let open = self.drawing.scene.example.as_ref();
-                let draft = self.editor.draft.as_ref();
-                let is_open = open
-                    .zip(draft)
-                    .is_some_and(|(open, draft)| open.example.code == draft.example.code);
-                self.show_draft(ctx, line, !is_open);
+                if !self.is_draft_open() {
+                    self.open_draft(script);
+                }
+                self.seek_to_line(ctx, line);
             }
         }
     }
@@ -151,27 +153,39 @@ impl App {
         });
         self.editor.marked_line = None;
         if let Some(line) = line {
+            // Hand the simulated history to the session, so that opening the draft does not simulate it again.
             self.session.get_mut().take_history(played.timeline);
-            let replaces_cluster = true;
-            self.show_draft(ctx, line, replaces_cluster);
+            self.open_draft(&ctx.props().script);
+            self.seek_to_line(ctx, line);
         }
     }
 
-    /// Seeks to a line's moment. If the draft `replaces_cluster`, it is first opened as an example.
-    fn show_draft(&mut self, ctx: &Context<App>, line: usize, replaces_cluster: bool) {
+    /// Whether the example on screen has the same recording as the draft.
+    fn is_draft_open(&self) -> bool {
+        match (&self.drawing.scene.example, &self.editor.draft) {
+            (Some(open), Some(draft)) => open.example.code == draft.example.code,
+            _ => false,
+        }
+    }
+
+    /// Opens the draft as an example, replacing the cluster and cancelling anything else that is being opened.
+    fn open_draft(&mut self, script: &ElementScript) {
         let Some(draft) = &self.editor.draft else { return };
         let example = draft.example.clone();
-        let to_line = draft.lines.action_for(line);
-        if replaces_cluster {
-            self.examples
-                .remember_scenario(draft.scenario.clone(), self.ui.locale.lang);
-            self.alerts.clear_problems();
-            self.abandon_opening(&ctx.props().script);
-            if matches!(self.panels.tab, Tab::Start | Tab::Example) {
-                self.panels.tab = Tab::Example;
-            }
-            self.act(Action::OpenExample { example, stop: 0 });
+        self.examples
+            .remember_scenario(draft.scenario.clone(), self.ui.locale.lang);
+        self.alerts.clear_problems();
+        self.abandon_opening(script);
+        if self.panels.tab == Tab::Start {
+            self.panels.tab = Tab::Example;
         }
+        self.act(Action::OpenExample { example, stop: 0 });
+    }
+
+    /// Seeks to the moment of one of the open draft's lines.
+    fn seek_to_line(&mut self, ctx: &Context<App>, line: usize) {
+        let Some(draft) = &self.editor.draft else { return };
+        let to_line = draft.lines.action_for(line);
         self.on_intent(ctx, Intent::Act(to_line));
         if self.panels.tab == Tab::Start {
             self.panels.tab = Tab::Example;

@@ -1,5 +1,10 @@
-//! Finds the times at which there is something to watch. A message is ignored if it repeats the previous one on its
-//! link, so the heartbeat that announces a commit counts but later heartbeats don't.
+//! Finds the times at which there is something to watch in a clip (an exported animation), which is whenever a message
+//! with news is in flight. A *flight* is the time from a message's sending to its arrival.
+//!
+//! A message has no news if it repeats the previous one on its link, or is an acknowledgment that confirms no entries.
+//! For example, the heartbeat that announces a commit counts, but later heartbeats and their replies don't.
+//!
+//! All times are simulated microseconds, and a [`Range`] includes both of its ends.
 
 use std::collections::HashMap;
 
@@ -14,7 +19,7 @@ const MOMENTS_MAX: u64 = 20_000;
 /// How far a range can extend beyond the end of the history. A single seek cannot go any further.
 const AHEAD_US_MAX: u64 = 60_000_000;
 /// The flight time that is assumed if there are no messages.
-const FLIGHT_US: u64 = 10_000;
+const DEFAULT_FLIGHT_US: u64 = 10_000;
 
 /// The flights of the messages that say something new.
 pub(super) struct Motion {
@@ -43,7 +48,9 @@ impl Motion {
         lengths.sort_unstable();
         Ok(Motion {
             flights,
-            flight_us: lengths.get(lengths.len() / 2).map_or(FLIGHT_US, |&us| us.max(1)),
+            flight_us: lengths
+                .get(lengths.len() / 2)
+                .map_or(DEFAULT_FLIGHT_US, |&us| us.max(1)),
         })
     }
 
@@ -77,19 +84,22 @@ impl Motion {
     }
 }
 
-/// Visits every event in a range, and examines each message when it first appears.
+/// Collects the flights of the messages with news. Moves the player from event to event through the range, and examines
+/// each message when it first appears.
 fn flights_with_news(player: &mut dyn Player, range: &Range) -> Result<Vec<Range>, Text> {
+    // The content of the latest message for each pair of sender and receiver.
     let mut last_on_link = HashMap::new();
     let mut flights = Vec::new();
     let mut newest_id: Option<u64> = None;
     let mut next = Some(*range.start());
-    for moments in 0.. {
-        let Some(us) = next.filter(|us| range.contains(us)) else {
-            break;
-        };
+    let mut moments = 0;
+    while let Some(us) = next
+        && range.contains(&us)
+    {
         if moments == MOMENTS_MAX {
             return Err(words::too_many_events(MOMENTS_MAX));
         }
+        moments += 1;
 
         player.go_to_position(Position::at(us));
         let scene = player.ring_scene();
@@ -97,8 +107,10 @@ fn flights_with_news(player: &mut dyn Player, range: &Range) -> Result<Vec<Range
         let is_new = move |id: u64| newest_id.is_none_or(|newest| id > newest);
         for message in scene.in_flight().filter(|message| is_new(message.id)) {
             let content = (message.kind, message.term, message.cargo.clone());
-            let is_repeated = match last_on_link.insert(message.ends(), content.clone()) {
-                Some(before) => before == content,
+            let previous = last_on_link.insert(message.ends(), content.clone());
+            let is_repeated = match previous {
+                Some(previous) => previous == content,
+                // This is the link's first message in the range. Assume that a heartbeat repeats an earlier one.
                 None => message.kind == MessageKind::Heartbeat,
             };
             if !is_repeated && !is_plain_reply(message) {

@@ -1,5 +1,8 @@
 //! What the page is showing, saved across reloads and in the browser's history.
 //!
+//! Such a saved state is a [`Visit`]. It has the content, in the form that a link would have, plus what a link leaves
+//! out: the playback speed, the display modes, and the user's progress in a lesson.
+//!
 //! A visit is stored as one record: a list of text fields that are identified by their position. `write` and `read`
 //! must therefore list the fields and the flags in the same order, and new ones go at the end.
 
@@ -12,46 +15,47 @@ use crate::session::Session;
 
 /// The first field, which names the format's version. A visit saved in another version is ignored. That is acceptable
 /// because a visit only lasts as long as its tab.
-const HEAD: &str = "visit 1";
+const FORMAT_VERSION: &str = "visit 1";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Visit {
-    /// What to open; `None` for a trace.
+    /// The recording, example or puzzle to reopen. `None` if an imported trace is shown, which is not saved.
     pub target: Option<LinkTarget>,
-    /// The encoded history, if the cluster has moved on from `target`'s caption. See [`Session::leave_example_for`].
+    /// The encoded history, if `target` is a step of an example and the user has played on or changed the cluster from
+    /// there. It is restored with [`Session::leave_example_for`].
     pub experiment: Option<Rc<str>>,
     pub is_playing: bool,
     /// Real time per cluster time, in thousandths.
     pub slowdown_milli: u64,
     /// Which of the four tasks suggested to a new user are done.
     pub first_steps: [bool; 4],
+    /// Whether those suggestions are shown.
     pub shows_first_steps: bool,
+    /// Whether the page is in lecture mode.
     pub is_lecture: bool,
+    /// Whether the lecturer's pointer is switched on.
     pub is_pointing: bool,
-    /// Whether the puzzle moves in `target` are the reader's own rather than from a link.
+    /// Whether the puzzle moves in `target` are the user's own rather than from a link.
     pub is_own_attempt: bool,
+    /// Whether the user is asked to predict what the cluster will do.
     pub asks_questions: bool,
+    /// Whether playback slows down automatically for elections and writes.
     pub is_paced: bool,
+    /// Whether the failure table, which lists the effects of outages, is open.
     pub shows_failures: bool,
-    /// The reader's own cluster, if it is set aside: its encoded history, and whether it showed the failure table. See
-    /// [`Session::home_code`].
+    /// The user's own cluster, to which closing the example or outage returns: its encoded history, and whether its
+    /// failure table was open. See [`Session::home_code`].
     pub home: Option<(String, bool)>,
+    /// The lesson that is being taught, and how far it has got.
     pub progress: Option<LessonProgress>,
+    /// The name and the answer that a student has typed for a puzzle or homework.
     pub hand_in: HandIn,
 }
 
 impl Visit {
     /// Captures what a session is showing. The page fills in the rest.
     pub fn of(session: &Session, scene: &Scene) -> Visit {
-        let open = scene.example.as_ref().filter(|open| !open.example.id.is_empty());
-        let (target, experiment) = match open {
-            _ if scene.trace.is_some() => (None, None),
-            Some(open) if !open.is_attempt() => (
-                Some(LinkTarget::step(&open.example.id, open.reached.max(1))),
-                (!open.is_at_stop && !open.is_running).then(|| session.code().into()),
-            ),
-            _ => (Some(LinkTarget::of(session, open)), None),
-        };
+        let (target, experiment) = target_and_experiment(session, scene);
         let practice = scene.practice.as_deref();
         let attempt = practice.and_then(|practice| practice.attempt.as_ref());
         Visit {
@@ -69,11 +73,12 @@ impl Visit {
         }
     }
 
+    /// Serializes the visit. An absent value becomes an empty field.
     pub fn write(&self) -> String {
         let mut text = String::new();
         let (home, home_shows_failures) = self.home.clone().unwrap_or_default();
         let fields: [&str; 7] = [
-            HEAD,
+            FORMAT_VERSION,
             &self.target.as_ref().map(LinkTarget::to_string).unwrap_or_default(),
             self.experiment.as_deref().unwrap_or_default(),
             &self.slowdown_milli.to_string(),
@@ -91,12 +96,17 @@ impl Visit {
             ]),
             &self.progress.as_ref().map(LessonProgress::write).unwrap_or_default(),
         ];
-        records::write(&mut text, &[&fields[..], &self.hand_in.fields(), &[&home]].concat());
+        let [task, name, answer] = self.hand_in.fields();
+        let newer_fields: [&str; 4] = [task, name, answer, &home];
+        records::write(&mut text, &[&fields[..], &newer_fields[..]].concat());
         text
     }
 
+    /// Parses the output of [`Visit::write`]. Returns `None` if the text is malformed or in another format version.
     pub fn read(text: &str) -> Option<Visit> {
-        let record = records::read(text).next().filter(|record| record[0] == HEAD)?;
+        let record = records::read(text)
+            .next()
+            .filter(|record| record[0] == FORMAT_VERSION)?;
         let (fields, newer_fields) = record.split_first_chunk()?;
         let [_, target, experiment, slowdown, first_steps, flags, progress] = fields;
         let flags = records::read_flags(flags);
@@ -110,7 +120,7 @@ impl Visit {
             asks_questions,
         ] = *flags;
 
-        // Earlier releases did not store these.
+        // Earlier releases did not store these, so a missing field is empty and a missing flag is false.
         let [task, name, answer, home] = array::from_fn(|nth| newer_fields.get(nth).map_or("", String::as_str));
         let [is_paced, shows_failures, home_shows_failures] = array::from_fn(|nth| newer_flags.get(nth) == Some(&true));
 
@@ -131,5 +141,24 @@ impl Visit {
             progress: LessonProgress::read(progress),
             hand_in: HandIn::of([task, name, answer]),
         })
+    }
+}
+
+/// Returns the values of [`Visit::target`] and [`Visit::experiment`].
+fn target_and_experiment(session: &Session, scene: &Scene) -> (Option<LinkTarget>, Option<Rc<str>>) {
+    if scene.trace.is_some() {
+        return (None, None);
+    }
+    // Only an example with an ID can be reopened.
+    let open = scene.example.as_ref().filter(|open| !open.example.id.is_empty());
+    match open {
+        Some(open) if !open.is_attempt() => {
+            // `reached` counts the captions shown so far. The time before the first one belongs to step 1.
+            let target = LinkTarget::step(&open.example.id, open.reached.max(1));
+            let has_moved_on = !open.is_at_stop && !open.is_running;
+            (Some(target), has_moved_on.then(|| session.code().into()))
+        }
+        // The link to a plain cluster or to an attempt at a puzzle already contains the history.
+        _ => (Some(LinkTarget::of(session, open)), None),
     }
 }

@@ -1,5 +1,12 @@
-//! What is true of the cluster right now: who leads, who can reach a majority, and what has happened to the reader's
-//! writes. The headline, the first steps, the servers' cards and the warning all describe this data, so they agree.
+//! A summary of the cluster right now: who leads, who can reach a majority, and how far the user's writes have got.
+//! The page's headline, its suggestions, the notes beside the servers and the "no majority" warning are all worded from
+//! one [`Situation`], so they cannot contradict each other.
+//!
+//! This is an all-seeing observer's view, not any server's. For example, a leader counts as cut off as soon as its
+//! links are cut, before it could notice.
+//!
+//! Servers are identified by their numbers, from 1. The *workload* is the background traffic from automatic clients, as
+//! opposed to the requests that the user makes by hand.
 
 use std::rc::Rc;
 
@@ -14,17 +21,20 @@ pub struct Situation {
     pub shortage: Option<Shortage>,
     /// The running servers that consider themselves leaders, highest term first.
     pub leaders: Vec<Leader>,
+    /// Each server that is trying to become leader, and how its election is going.
     pub candidates: Vec<(u64, Campaign)>,
+    /// The crashed servers.
     pub down: Vec<u64>,
     /// The running voters whose disks are stalled.
     pub stalled: Vec<u64>,
     /// Whether any running server is past term 0.
     pub has_begun: bool,
-    /// Whether all rules are on and all guarantees have held. If not, what is true of Raft may not be true here.
+    /// False if one of Raft's rules is switched off or a safety property has been violated. The page must then not
+    /// promise what Raft guarantees.
     pub is_raft: bool,
     /// The writes that are under way and each client's last finished one, oldest first. The workload's don't count.
     pub writes: Vec<Write>,
-    /// The reader's latest request, unless that was a write.
+    /// The user's latest request, unless that was a write.
     pub errand: Option<Errand>,
 }
 
@@ -33,15 +43,15 @@ pub struct Situation {
 pub enum Campaign {
     AsksForPreVotes,
     AsksForVotes,
-    /// It asks for votes because the leader told it to.
+    /// The server asks for votes because the leader is transferring leadership to it.
     TakesOver,
-    /// It has the other votes that it needs, but its own is not on disk.
+    /// The server has enough votes from the others, and waits for its own vote to reach its disk.
     SavesOwnVote,
-    /// So many voters have refused that the rest are no majority.
+    /// So many voters have refused that the rest cannot form a majority.
     Refused,
 }
 
-/// A request by the reader other than a write.
+/// A request by the user other than a write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Errand {
     Read {
@@ -60,9 +70,13 @@ pub enum Errand {
 /// What a leader is busy with besides writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Duty {
+    /// The leader's configuration has both the old and the new voters.
     JointConsensus,
+    /// A configuration entry is waiting to be committed.
     MemberChange,
+    /// Transferring leadership to another server.
     Transfer { to: u64 },
+    /// Sending a snapshot to a follower.
     Snapshot { to: u64 },
 }
 
@@ -75,15 +89,17 @@ pub enum Shortage {
     Disconnected,
 }
 
+/// A server that considers itself the leader. A leader of a later term may already have replaced it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Leader {
     pub server: u64,
     pub term: u64,
     pub standing: Standing,
-    /// The voters that it can exchange messages with, itself included, and all voters.
+    /// The number of voters that the leader can exchange messages with, including itself.
     pub reached: u64,
+    /// The total number of voters. In joint consensus, this and `reached` count the weaker of the two groups.
     pub voters: u64,
-    /// Whether the servers that are down are exactly the voters that it cannot reach.
+    /// Whether the voters that the leader cannot reach are exactly the crashed servers, so crashes alone are to blame.
     pub misses_those_down: bool,
     /// Whether there are other servers, and all of them are members that it can exchange messages with.
     pub reaches_all: bool,
@@ -94,29 +110,33 @@ pub struct Leader {
     /// Whether messages from the leader of a later term can reach it.
     pub hears_newer_leader: bool,
     pub duty: Option<Duty>,
-    /// Whether its election is the latest news: nothing has been done to the cluster or written to it since.
+    /// Whether the leader was just elected: nothing has been done to the cluster or written to it since.
     pub is_new: bool,
-    /// Whether its log has an uncommitted write that is not the workload's.
+    /// Whether its log has an uncommitted write from the user.
     pub has_pending_write: bool,
 }
 
 /// Whether a leader can do its job, and if not, why.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// It reaches a majority.
+    /// Healthy: the leader can exchange messages with a majority.
     Sound,
+    /// The leader's process is paused.
     Paused,
+    /// The leader's messages don't reach a majority.
     CutOff,
-    /// A majority hears it, but it hears too few of them.
+    /// The leader's messages reach a majority, but too few replies get back.
     Deaf,
-    /// A server that it reaches has a newer term.
+    /// The leader reaches a majority, but also a member with a higher term, whose reply will make it step down.
     Outdated,
 }
 
+/// One of the user's writes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Write {
     /// The position of its command in the recording.
     pub command: usize,
+    /// The write as it is displayed, such as `x=1`.
     pub label: Rc<str>,
     /// The server whose answer the client is waiting for.
     pub asked: Option<u64>,
@@ -134,9 +154,9 @@ pub enum Fate {
     Sent { to: u64 },
     /// It was lost, refused or overwritten.
     InNoLog,
-    /// It is in a sound leader's log.
+    /// A healthy leader has appended it and is replicating it.
     Copying { leader: u64 },
-    /// It is in the log of a leader that is the only member.
+    /// The leader is the only member, so the entry only has to reach its disk.
     Saving { leader: u64 },
     /// It is in the log of a leader without a majority.
     Stuck { leader: u64, copies: u64 },
@@ -174,7 +194,7 @@ impl Situation {
 }
 
 impl Leader {
-    /// Whether it hears from no majority.
+    /// Whether the leader gets no replies from a majority, because it is paused or too few voters can answer.
     pub fn is_stranded(&self) -> bool {
         !matches!(self.standing, Standing::Sound | Standing::Outdated)
     }

@@ -1,9 +1,13 @@
-//! The lines below the ring: the voters or the warning that no majority is left, and then the key.
+//! Draws the footer below the ring of servers. It has up to two parts:
 //!
-//! The warning takes the first of these places that the layout has: the line about the voters, a red plate at the
-//! picture's edge, or the key's place. In the smallest pictures, a tally can also take the key's place.
+//! 1. The *status line* says how many voters there are and how many are needed.
+//! 2. The *key* is the legend of the picture's symbols. The smallest pictures have no room for a *tally* (a count of
+//!    votes or of an entry's copies) beside a server, so a tally replaces the key. It has one dot, or *pip*, per voter.
 //!
-//! The *key* explains the picture's symbols. A *tally* counts votes or copies, with one dot or *pip* for each voter.
+//! When no majority is left, a warning replaces the status line. If the layout has no status line, the warning goes in
+//! a red box (a *plate*) at the picture's edge. If there is no room for that either, the warning replaces the key.
+//!
+//! Drawing means appending [`Mark`]s to a display list. `Mark::stamp` places a [`Glyph`], such as a text, at a point.
 
 use playground_text::{Text, picture as words};
 
@@ -22,7 +26,7 @@ const GAP: f64 = 6.0;
 /// The width that such a tally has for each pip, if there is room.
 const PIP_PITCH: f64 = 11.0;
 
-/// The part of the footer below the line about the voters.
+/// The part of the footer below the status line.
 pub(super) fn key_area(ring: &Ring) -> Rect {
     let footer = ring.footer.unwrap_or_default();
     let above = if ring.spec.has_status { FOOTER_ROW } else { 0.0 };
@@ -33,6 +37,7 @@ pub(super) fn key_area(ring: &Ring) -> Rect {
     }
 }
 
+/// Whether the layers ask for the number of voters, either always or only in a cluster whose membership changes.
 pub(super) fn shows_voters(scene: &Scene, layers: Layers) -> bool {
     let members_change = scene.activity.has_new_members || scene.cast().is_some_and(|cast| cast.members_change);
     layers.has(Layers::MEMBERS) || (layers.has(Layers::CHANGING_MEMBERS) && members_change)
@@ -50,14 +55,13 @@ impl Picture {
             if let Some(line) = warning.or_else(|| self.voters_glyph(scene, row.width)) {
                 marks.push(Mark::stamp(line, row.center()));
             }
-        } else if warning.is_some()
-            && let Some((place, quorum)) = self.ring.warning.zip(scene.situation.quorum)
-        {
-            self.draw_warning_plate(place, quorum, marks);
         } else if let Some(warning) = warning {
-            // The layout has no place for the warning, so it replaces the key.
-            marks.push(Mark::stamp(warning, footer.center()));
-            return;
+            let (Some(place), Some(quorum)) = (self.ring.warning, scene.situation.quorum) else {
+                // The layout has no place for the warning, so it replaces the key.
+                marks.push(Mark::stamp(warning, footer.center()));
+                return;
+            };
+            self.draw_warning_plate(place, quorum, marks);
         }
 
         match self.footer_counter(scene, clock) {
@@ -66,6 +70,7 @@ impl Picture {
         }
     }
 
+    /// Draws a red box that says "No majority", with a count such as "3 connected, needs 4" on a second line.
     fn draw_warning_plate(&self, place: Rect, quorum: Quorum, marks: &mut Vec<Mark>) {
         const RADIUS: f64 = 8.0;
         const HALF_LINE_EMS: f64 = 0.55;
@@ -86,6 +91,8 @@ impl Picture {
         ]);
     }
 
+    /// The warning as one line, worded to fit `width_max`. Returns `None` if there is a majority or the warning's layer
+    /// is off, and while the reader is asked a question, which the warning might answer.
     fn warning_glyph(&self, scene: &Scene, width_max: f64) -> Option<Glyph> {
         let is_shown = self.layers.has(Layers::QUORUM) && !scene.is_asking();
         let quorum = scene.situation.quorum?;
@@ -99,7 +106,7 @@ impl Picture {
         Some(Glyph::plain_text(text, font, BAD))
     }
 
-    /// The line about the voters, if the picture has one.
+    /// The status line's text about the voters, if it is shown. If the count is one server's view, it names the server.
     pub fn voters_line(&self, scene: &Scene) -> Option<Text> {
         // The line would give away the answer if the reader is asked whether the remaining servers are enough.
         let is_spoiler = scene.is_asking() && scene.situation.shortage.is_some();
@@ -124,14 +131,14 @@ impl Picture {
         ))
     }
 
-    /// The one tally that the footer shows if the cards have no room for any: that of a leader with a majority, or else
-    /// the newest.
+    /// Chooses the tally that replaces the key in the smallest pictures, and returns it with the server that counts.
     fn footer_counter<'a>(&self, scene: &'a Scene, clock: Clock) -> Option<(&'a ServerView, Counter)> {
         if self.ring.detail > Detail::Mini {
             return None;
         }
         let servers = scene.servers.iter();
         let counters = servers.filter_map(|server| Some((server, self.counter(scene, server, clock)?)));
+        // Prefer a leader with a majority, then the highest term, then a leader to a candidate, then the highest count.
         counters.max_by_key(|(server, counter)| {
             let mut leaders = scene.situation.leaders.iter();
             let has_majority = leaders.any(|leader| leader.server == server.id && !leader.is_stranded());
@@ -163,6 +170,7 @@ fn describe_voters(scene: &Scene) -> Option<Text> {
         .iter()
         .map(|(voters, needed)| (voters.len() as u64, *needed))
         .collect();
+    // If learners are counted toward the quorum, the text must say "members" instead of "voters".
     let counts_learners = groups
         .iter()
         .flat_map(|(voters, _)| voters)

@@ -23,10 +23,12 @@ enum UserStep {
     Wait(u64),
 }
 
-fn act(session: &mut Session, step: UserStep) {
+/// Performs a step, and asserts that the puzzle allows it.
+fn perform(session: &mut Session, step: UserStep) {
     match step {
         UserStep::Click(action) => session.update(action),
         UserStep::Menu(server, name) => {
+            // Marking a server puts its menu into the scene.
             session.update(Action::Mark { server });
             let menu = session.scene().menu.clone().unwrap();
             let mut items = menu.rows.iter().flat_map(|row| &row.items);
@@ -54,22 +56,23 @@ fn act(session: &mut Session, step: UserStep) {
 /// Each built-in puzzle's id and the steps that solve it, in the library's order.
 fn solutions() -> [(&'static str, Vec<UserStep>); 16] {
     use UserStep::{Click, Menu, Until, Wait};
-    let toggle = |server| Click(Action::Toggle { server });
-    let link = |a, b| Click(Action::ToggleLink { a, b });
+    let crash_or_restart = |server| Click(Action::Toggle { server });
+    let toggle_link = |a, b| Click(Action::ToggleLink { a, b });
     let write = || Click(Action::WriteNext);
     let heal = Click(Action::Do(Command::HealAll));
+    // S1 is the initial leader in the puzzles that use this condition.
     let has_new_leader = |session: &mut Session| session.scene().leader.is_some_and(|leader| leader != 1);
     let is_answered = |session: &mut Session| session.world().clients().iter().all(|client| client.call().is_none());
     let read = |server, mode| Click(Action::ReadFrom { server, mode });
     // A line through the ring that separates S2 and S3 from the others.
     let sides = [true, false, false, true, true].into();
     [
-        ("next-in-line", vec![toggle(1)]),
+        ("next-in-line", vec![crash_or_restart(1)]),
         (
             "a-tie",
             vec![Menu(1, "Time out"), Menu(2, "Time out"), Menu(3, "Time out")],
         ),
-        ("two-links", vec![link(1, 2), link(2, 3)]),
+        ("two-links", vec![toggle_link(1, 2), toggle_link(2, 3)]),
         ("two-leaders", vec![Click(Action::Partition(Preset::LeaderAlone))]),
         (
             "gone-without-a-trace",
@@ -80,7 +83,7 @@ fn solutions() -> [(&'static str, Vec<UserStep>); 16] {
                 heal,
             ],
         ),
-        ("nobody-was-told", vec![write(), Wait(25), toggle(1)]),
+        ("nobody-was-told", vec![write(), Wait(25), crash_or_restart(1)]),
         ("not-yet", vec![Wait(600), Menu(4, "Time out")]),
         (
             "yesterdays-value",
@@ -89,7 +92,13 @@ fn solutions() -> [(&'static str, Vec<UserStep>); 16] {
         ("faster-than-its-disk", vec![Menu(1, "stalled"), write()]),
         (
             "too-late-for-entries",
-            vec![toggle(3), write(), Wait(1_000), Menu(1, "Take a snapshot"), toggle(3)],
+            vec![
+                crash_or_restart(3),
+                write(),
+                Wait(1_000),
+                Menu(1, "Take a snapshot"),
+                crash_or_restart(3),
+            ],
         ),
         (
             "going-it-alone",
@@ -97,13 +106,13 @@ fn solutions() -> [(&'static str, Vec<UserStep>); 16] {
                 Menu(3, "Remove"),
                 Wait(100),
                 Menu(2, "Remove"),
-                toggle(2),
+                crash_or_restart(2),
                 Wait(100),
                 write(),
             ],
         ),
-        ("one-cable", vec![link(1, 5)]),
-        ("the-hub", vec![link(1, 2), link(1, 3), write()]),
+        ("one-cable", vec![toggle_link(1, 5)]),
+        ("the-hub", vec![toggle_link(1, 2), toggle_link(1, 3), write()]),
         (
             "a-slow-clock",
             vec![
@@ -115,7 +124,7 @@ fn solutions() -> [(&'static str, Vec<UserStep>); 16] {
                 read(1, ReadMode::Lease),
             ],
         ),
-        ("majority-yet-gone", vec![toggle(1), link(2, 3)]),
+        ("majority-yet-gone", vec![crash_or_restart(1), toggle_link(2, 3)]),
         (
             "bug-of-2015",
             vec![
@@ -138,19 +147,29 @@ fn puzzles_are_solvable_by_clicks_with_a_proof() {
         let mut session = open(puzzle.clone());
         assert!(!session.is_playing());
         assert_eq!(attempt(&mut session).outcome, AttemptResult::Open { moves: 0 });
-        steps.into_iter().for_each(|step| act(&mut session, step));
+
+        // After the last move, the page suggests Play. Playing solves the puzzle in its stated number of moves.
+        for step in steps {
+            perform(&mut session, step);
+        }
         assert_eq!(session.scene().example.as_ref().unwrap().hint, Some(Hint::Play), "{id}");
         play_until_paused(&mut session);
         let solved = AttemptResult::Solved {
             moves: puzzle.puzzle().unwrap().moves.unwrap(),
         };
         assert_eq!(attempt(&mut session).outcome, solved, "{id}");
-        assert_eq!(session.scene().selection, Selection::Nothing, "{id}: nothing covers it");
+        assert_eq!(
+            session.scene().selection,
+            Selection::Nothing,
+            "{id}: no details cover the result"
+        );
+
+        // The session yields a proof, which passes an independent check.
         let solution = session.take_solution().unwrap();
         assert_eq!(session.take_solution(), None, "{id}: reported only once");
         assert_eq!(check_solution(puzzle, &solution.code), solved, "{id}");
 
-        // Somebody else opens the link to the solution.
+        // Somebody else who opens the proof sees the same history, but is not credited with solving the puzzle.
         let mut reader = open(puzzle.clone());
         reader.update(Action::OpenProof(solution.code.into()));
         let shown = attempt(&mut reader);
@@ -170,19 +189,25 @@ fn a_tampered_proof_is_rejected_with_a_reason() {
     play_until_paused(&mut session);
     let honest = Code::decode(&session.proof().unwrap()).unwrap();
 
-    // Each cheat alters the proof, and comes with words that the verdict must contain.
+    // Each cheat alters the proof, and comes with words that the verdict must contain. A recorded command is a pair
+    // of its moment and the command itself.
     type Cheat = fn(&mut Code);
     let cheats: [(Cheat, &str); 5] = [
+        // Replace the move with one that the puzzle forbids.
         (
             |code| code.recording.commands[0].1 = Command::TimeOut { server: NodeId(3) },
             "Move 1: This puzzle does not let you",
         ),
+        // Start from another cluster.
         (|code| code.recording.seed = 1, "starting state does not match"),
+        // Change the move's time but not its step.
         (
             |code| code.recording.commands[0].0.at = code.moment.at,
             "an impossible timestamp",
         ),
+        // Run for 50 minutes.
         (|code| code.moment.at = Instant(3_000_000_000), "too long"),
+        // Stop one step short of the goal, which leaves the attempt open.
         (|code| code.moment.step -= 1, "Open"),
     ];
     for (cheat, expected) in cheats {

@@ -3,7 +3,8 @@
 //! `WriteAndFollow` issues a write and shows its stages. `NextStage` advances time until the write makes progress.
 //!
 //! The stages are: sent, appended, replicated, stored, committed, applied, answered, and learned by the other servers.
-//! `Limit` fails a test whose loop does not end.
+//! A stage has notes with its details, such as `write::others(3, 4)` when three of four other servers have learned of
+//! the commit. `is_like` compares notes without their numbers. `Limit` fails a test whose loop does not end.
 
 use playground_text::write;
 use raft_core::{Index, NodeId, Rule};
@@ -26,29 +27,46 @@ fn stages_done(details: &WriteDetails) -> usize {
     done_by_stage(details).iter().filter(|done| **done).count()
 }
 
+/// Advances from stage to stage until the latest write can make no more progress.
+fn finish_write(session: &mut Session) {
+    let mut limit = Limit::default();
+    while select_latest_write(session).can_progress {
+        limit.count();
+        session.update(Action::NextStage);
+    }
+}
+
+/// Like `finish_write`, but asserts that each advance takes time. Returns the number of stages done after each one.
+fn finish_write_checking_time(session: &mut Session) -> Vec<usize> {
+    let mut done_counts = Vec::new();
+    let mut limit = Limit::default();
+    while select_latest_write(session).can_progress {
+        limit.count();
+        let before_us = session.now_us();
+        session.update(Action::NextStage);
+        let details = select_latest_write(session);
+        assert!(session.now_us() > before_us, "seed {}: {details:?}", session.seed());
+        done_counts.push(stages_done(&details));
+    }
+    done_counts
+}
+
 #[test]
 fn a_write_goes_through_its_stages_in_order() {
     let mut session = session_with_leader(7);
     session.update(Action::WriteAndFollow);
-    let mut seen = Vec::new();
-    let mut limit = Limit::default();
-    while select_latest_write(&mut session).can_progress {
-        limit.count();
-        let now_us = session.now_us();
-        session.update(Action::NextStage);
-        assert!(session.now_us() > now_us, "time advances");
-        seen.push(stages_done(&select_latest_write(&mut session)));
-    }
+    let done_counts = finish_write_checking_time(&mut session);
 
     // The last stage is visited four times: once for each follower that learns of the commit.
     assert!(
-        seen.is_sorted() && seen.len() > 6 && seen.ends_with(&[STAGE_COUNT; 4]),
-        "{seen:?}"
+        done_counts.is_sorted() && done_counts.len() > 6 && done_counts.ends_with(&[STAGE_COUNT; 4]),
+        "{done_counts:?}"
     );
     let details = select_latest_write(&mut session);
     assert_eq!(details.outcome, WriteOutcome::Safe);
     assert_eq!(details.stages[LEARNED_STAGE].notes[..], [write::others(4, 4)]);
-    let times: Vec<u64> = details.stages.iter().filter_map(|stage| Some(stage.done?.1)).collect();
+    let completions = details.stages.iter().filter_map(|stage| stage.done);
+    let times: Vec<u64> = completions.map(|(_event, at_us)| at_us).collect();
     assert!(times.is_sorted(), "{times:?}");
 }
 
@@ -61,13 +79,15 @@ fn a_write_reports_waiting_and_pauses_at_a_retry() {
         session.update(Action::NextStage);
     }
 
-    // A leader that gets no acknowledgement waits, and so does the client.
+    // Block all acknowledgements, so that the leader cannot commit and the client eventually retries.
     for from in (1..=5).map(NodeId).filter(|id| id.0 != leader) {
         let to = NodeId(leader);
         session.issue(Command::Cut { from, to });
     }
+
+    // After a retry, the "sent" stage's second note counts the tries. `NextStage` must stop at the first retry.
     let mut limit = Limit::default();
-    let asked = loop {
+    let tries_note = loop {
         limit.count();
         session.update(Action::NextStage);
         let details = select_latest_write(&mut session);
@@ -80,7 +100,7 @@ fn a_write_reports_waiting_and_pauses_at_a_retry() {
         }
         assert!(session.now_us() < 5 * SECOND_US, "{details:?}");
     };
-    assert_eq!(asked, write::tries(2));
+    assert_eq!(tries_note, write::tries(2));
 }
 
 #[test]
@@ -90,6 +110,8 @@ fn a_write_completes_on_a_crashed_follower_only_after_its_restart() {
     let server = server_after(leader);
     session.update(Action::Crash { server });
     session.update(Action::WriteAndFollow);
+
+    // Once only the crashed follower is missing, `NextStage` reports that the write is stuck and leaves time alone.
     let mut limit = Limit::default();
     let now_us = loop {
         limit.count();
@@ -126,17 +148,7 @@ fn a_write_to_a_new_leader_completes() {
         session.update(Action::Play);
         session.update(Action::WriteAndFollow);
         assert!(!session.is_playing());
-        let mut limit = Limit::default();
-        while select_latest_write(&mut session).can_progress {
-            limit.count();
-            let now_us = session.now_us();
-            session.update(Action::NextStage);
-            assert!(
-                session.now_us() > now_us,
-                "seed {seed}: {:?}",
-                select_latest_write(&mut session)
-            );
-        }
+        finish_write_checking_time(&mut session);
         assert_eq!(
             stages_done(&select_latest_write(&mut session)),
             STAGE_COUNT,
@@ -151,6 +163,8 @@ fn an_overwrite_is_not_counted_and_cites_the_heal() {
     let leader = session.scene().leader.unwrap();
     session.update(Action::WriteAndFollow);
     session.update(Action::NextStage);
+
+    // Leave the leader with one follower. The other three elect a new leader, whose entry takes the write's index.
     let follower_in_minority = NodeId(server_after(leader));
     let minority = vec![NodeId(leader), follower_in_minority];
     let others = (1..=5).map(NodeId).filter(|id| !minority.contains(id)).collect();
@@ -161,10 +175,13 @@ fn an_overwrite_is_not_counted_and_cites_the_heal() {
         limit.count();
         session.update(Action::StepForward);
     }
+
+    // Their entry at that index must not be counted as a copy of the write.
     let details = select_latest_write(&mut session);
     assert_eq!(details.stages[STORED_STAGE].notes[..], [write::followers(1, 4)]);
     assert!(details.stages[COMMITTED_STAGE].failed, "{details:?}");
 
+    // The old leader steps down once the partition heals, and the healing is among the causes.
     session.issue(Command::HealAll);
     let step_down = step_to_higher_term(&mut session, NodeId(leader));
     let lines = cause_chain(&select_event(&mut session, step_down));
@@ -179,18 +196,14 @@ fn write_stages_handle_restarts_and_removals() {
     let mut session = session_with_leader(7);
     let leader = session.scene().leader.unwrap();
     session.update(Action::WriteAndFollow);
-    let mut limit = Limit::default();
-    while select_latest_write(&mut session).can_progress {
-        limit.count();
-        session.update(Action::NextStage);
-    }
+    finish_write(&mut session);
 
-    // A restarted server applies every entry again.
+    // A restarted server applies the write (entry 2) again, but must be counted only once.
     let server = server_after(leader);
     session.update(Action::Crash { server });
     session.update(Action::Restart { server });
-    let us = session.now_us() + 400_000;
-    session.seek_to_us(us);
+    let caught_up_us = session.now_us() + 400_000;
+    session.seek_to_us(caught_up_us);
     let applied = session.timeline().events().iter().filter(|event| {
         event.server == Some(NodeId(server)) && matches!(event.kind, EventKind::Applied { index: Index(2), .. })
     });
@@ -199,12 +212,12 @@ fn write_stages_handle_restarts_and_removals() {
     assert_eq!(details.stages[LEARNED_STAGE].notes[..], [write::others(4, 4)]);
     assert!(!details.can_progress);
 
-    // A removed server has nothing to learn.
+    // After the server is removed, the next write does not wait for it.
     let change = raft_core::Change::Remove(NodeId(server));
     session.issue(Command::ChangeMembers { change });
-    session.seek_to_us(us + SECOND_US);
+    session.seek_to_us(caught_up_us + SECOND_US);
     session.update(Action::WriteAndFollow);
-    session.seek_to_us(us + SECOND_US + 300_000);
+    session.seek_to_us(caught_up_us + SECOND_US + 300_000);
     let details = select_latest_write(&mut session);
     assert_eq!(details.stages[LEARNED_STAGE].notes[..], [write::others(3, 3)]);
     assert!(!details.can_progress);
@@ -216,13 +229,7 @@ fn a_write_to_a_single_server_has_five_stages() {
     session.update(Action::SetServers { servers: 1 });
     session.seek_to_us(SECOND_US);
     session.update(Action::WriteAndFollow);
-    let mut limit = Limit::default();
-    while select_latest_write(&mut session).can_progress {
-        limit.count();
-        let now_us = session.now_us();
-        session.update(Action::NextStage);
-        assert!(session.now_us() > now_us);
-    }
+    finish_write_checking_time(&mut session);
     let details = select_latest_write(&mut session);
     assert_eq!(done_by_stage(&details), [true; 5], "{details:?}");
     assert_eq!(details.outcome, WriteOutcome::Safe);
@@ -285,11 +292,7 @@ fn the_commit_stage_names_the_disabled_majority_rule() {
     let rule = Rule::Majority;
     session.issue(Command::SetRule { rule, on: false });
     session.update(Action::WriteAndFollow);
-    let mut limit = Limit::default();
-    while select_latest_write(&mut session).can_progress {
-        limit.count();
-        session.update(Action::NextStage);
-    }
+    finish_write(&mut session);
     let commit = &select_latest_write(&mut session).stages[COMMITTED_STAGE];
     let said = format!("{:?} {:?}", commit.what, commit.notes);
     assert!(

@@ -1,19 +1,25 @@
 //! Decides which of a sequence diagram's messages and badges an author's `layers:` and `hide:` options remove. A
 //! *layer* is a category such as heartbeats, and a *badge* is a box that describes a change on one server.
 //!
-//! A message is hidden if its layer is off, or if the author hides its link, no-ops or retries. It stays nevertheless
-//! if it visibly changes its receiver. Unless its link is hidden, it also stays if it is part of a log's repair.
+//! A message is hidden if its layer is off, if its link is hidden, or if it is a no-op or a client's retry and those
+//! are hidden. Two exceptions keep the remaining diagram understandable:
+//!
+//! - A message that visibly changes its receiver stays, such as the heartbeat that makes an old leader step down.
+//! - A message that fails the log consistency check stays, and so does its rejection, unless their link is hidden.
+//!
+//! A diagram is a list of [`Item`]s, such as a broadcast or a badge. An item counts as an effect of a message if it
+//! happens in the step in which the message arrives. [`Subject`] holds the items and the author's options.
 
 use std::collections::BTreeSet;
 
 use playground_text::{Text, sequence as words};
 
 use super::Subject;
-use crate::model::sequence::{Badge, Change, Fate, Item, Message, Stamp};
+use crate::model::sequence::{Badge, Change, Fate, Item, Message};
 use crate::model::{Actor, Layers, MessageKind};
 use crate::view::layers::layer_of;
 
-/// What has been removed so far.
+/// The kinds of messages that have been hidden so far, which the diagram's footer lists.
 #[derive(Default)]
 pub(super) struct Hidden {
     pub(super) layers: Vec<Layers>,
@@ -24,7 +30,8 @@ pub(super) struct Hidden {
 }
 
 impl Hidden {
-    /// Returns whether a message is hidden, and remembers it if so. `item_nth` is the [`Stamp::nth`] of its item.
+    /// Returns whether to hide a message, and records the reason if so. `item_nth` is the serial number of the item
+    /// that contains the message, by which replies refer to it.
     pub(super) fn try_hide(&mut self, message: &Message, item_nth: u64, subject: &Subject) -> bool {
         let content = &message.content;
         let omissions = subject.omissions();
@@ -44,6 +51,7 @@ impl Hidden {
             return false;
         }
 
+        // If several options hide the message, its link takes precedence, and then its layer.
         if let Some((from, to)) = hidden_link {
             self.links.insert((from.min(to), from.max(to)));
         } else if !subject.layers.has(layer) {
@@ -57,13 +65,6 @@ impl Hidden {
 
     /// Names what has been removed, for the footer: "heartbeats", or "other heartbeats" if some are still `shown`.
     pub(super) fn names(&self, shown: &[Item]) -> Vec<Text> {
-        let name = |text: Text, is_of_kind: &dyn Fn(&Message) -> bool| {
-            if shown.iter().flat_map(Item::messages).any(is_of_kind) {
-                words::other(text)
-            } else {
-                text
-            }
-        };
         let kinds = [
             (Layers::ELECTIONS, words::elections()),
             (Layers::ENTRIES, words::entries()),
@@ -75,22 +76,35 @@ impl Hidden {
 
         let mut names = Vec::new();
         for (layer, text) in kinds.into_iter().filter(|(layer, _)| self.layers.contains(layer)) {
-            names.push(name(text, &|message| layer_of(message.content.kind) == layer));
+            names.push(footer_name(shown, text, &|message| {
+                layer_of(message.content.kind) == layer
+            }));
         }
         if self.has_no_ops {
-            names.push(name(words::no_ops(), &|message| message.content.is_no_op));
+            names.push(footer_name(shown, words::no_ops(), &|message| message.content.is_no_op));
         }
         if self.has_retries {
-            names.push(name(words::retries(), &|message| message.content.is_retry));
+            names.push(footer_name(shown, words::retries(), &|message| {
+                message.content.is_retry
+            }));
         }
         for &(one, other) in &self.links {
             let is_on_link = |message: &Message| {
                 let link = link_of(message);
                 link == Some((one, other)) || link == Some((other, one))
             };
-            names.push(name(words::messages_between(one, other), &is_on_link));
+            names.push(footer_name(shown, words::messages_between(one, other), &is_on_link));
         }
         names
+    }
+}
+
+/// Prefixes the name of a kind of message with "other" if some messages of that kind are still `shown`.
+fn footer_name(shown: &[Item], name: Text, is_of_kind: &dyn Fn(&Message) -> bool) -> Text {
+    if shown.iter().flat_map(Item::messages).any(is_of_kind) {
+        words::other(name)
+    } else {
+        name
     }
 }
 
@@ -112,7 +126,7 @@ fn answers_hidden_heartbeat(message: &Message, subject: &Subject) -> bool {
     request.content.kind == MessageKind::Heartbeat && !subject.sequence.items.iter().any(is_effect)
 }
 
-/// The first message of the item that a reply answers.
+/// Finds the request that a reply answers. If the request was broadcast, returns the broadcast's first message.
 fn request_of<'a>(reply: &Message, subject: &Subject<'a>) -> Option<&'a Message> {
     subject
         .sequence
@@ -125,14 +139,18 @@ fn changes_receiver(message: &Message, subject: &Subject) -> bool {
     let Some((arrival, Fate::Arrived)) = message.end else {
         return false;
     };
-    let is_reaction = |at: Stamp| at.step == arrival.step;
-    let mut reactions = subject.sequence.items.iter().filter(|item| is_reaction(item.at()));
+    let mut effects = subject
+        .sequence
+        .items
+        .iter()
+        .filter(|item| item.at().step == arrival.step);
     match message.content.kind {
-        MessageKind::Request => !reactions
+        // A client's request is acted on unless the server at once tells the client to retry.
+        MessageKind::Request => !effects
             .flat_map(Item::messages)
             .any(|reply| reply.content.asks_to_retry),
         MessageKind::Heartbeat | MessageKind::Rejected | MessageKind::Entries(_) | MessageKind::Snapshot => {
-            reactions.any(|item| is_visible_change_of(message.to, item, subject))
+            effects.any(|item| is_visible_change_of(message.to, item, subject))
         }
         _ => false,
     }
@@ -155,6 +173,8 @@ fn is_part_of_repair(message: &Message, item_nth: u64, subject: &Subject) -> boo
     if message.content.kind == MessageKind::Rejected {
         return request_of(message, subject).is_none_or(is_in_same_term);
     }
+
+    // Look for this message's rejection. One that visibly changes the sender stays, so its request must stay too.
     subject
         .sequence
         .messages()
@@ -163,6 +183,7 @@ fn is_part_of_repair(message: &Message, item_nth: u64, subject: &Subject) -> boo
         .any(|rejection| is_in_same_term(rejection) || changes_receiver(rejection, subject))
 }
 
+/// Whether a change has a badge that the author's options leave visible.
 pub(super) fn shows_badge(subject: &Subject, change: &Change) -> bool {
     let layers = subject.layers;
     let Some(badge) = &change.badge else { return false };

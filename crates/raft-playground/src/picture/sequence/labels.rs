@@ -1,7 +1,14 @@
 //! The names of a sequence diagram's lifelines, and the labels of its arrows and roles.
 //!
-//! An arrow's label has a *name*, such as "AppendEntries", and often a *detail*, such as the entries. An author can
-//! replace the name, or give an exact label in quotes, which replaces both and can contain fields such as `{term}`.
+//! An arrow's label has a *name* and often a *detail*. In "RequestVote, term 2", the name is "RequestVote" and the
+//! detail is "term 2". They come from the first of these sources that applies:
+//!
+//! 1. If a trace doesn't record a message's outcome or entries, the label is only the message's name in the paper.
+//! 2. An example's author can give a label in quotes, which replaces both parts and can contain fields like `{term}`.
+//! 3. An author's label without quotes replaces only the name.
+//! 4. Each kind of message has a default name and detail.
+//!
+//! The methods are on [`Subject`], which holds the diagram's contents, the open example and the display settings.
 
 use playground_text::{Text, sequence as words, trace};
 
@@ -27,16 +34,21 @@ impl Subject<'_> {
         if let Some(label) = self.example.and_then(|example| example.sequence.lifeline_label(actor)) {
             return label.to_owned();
         }
-        let clients = lifelines.iter().filter(|other| matches!(other, Actor::Client(_)));
-        // Other captions may show other clients.
-        let has_own_lifelines = self.look.is_some_and(|look| look.lifelines.is_some());
-        let is_unambiguous = !has_own_lifelines || self.example.is_some_and(|example| example.cast.clients == 1);
         let name = match actor {
-            Actor::Client(_) if clients.count() == 1 && is_unambiguous => Some(words::client()),
+            Actor::Client(_) if self.has_single_client(lifelines) => Some(words::client()),
             Actor::Client(client) => Some(words::numbered_client(client)),
             _ => actor.name(),
         };
         name.map(|name| self.localize(&name)).unwrap_or_default()
+    }
+
+    /// Whether the reader only ever sees one client. If the current caption chooses its own lifelines, other captions
+    /// may show other clients, so the whole example must have only one.
+    fn has_single_client(&self, lifelines: &[Actor]) -> bool {
+        let clients = lifelines.iter().filter(|actor| matches!(actor, Actor::Client(_)));
+        let caption_chooses_lifelines = self.look.is_some_and(|look| look.lifelines.is_some());
+        let example_has_one_client = self.example.is_some_and(|example| example.cast.clients == 1);
+        clients.count() == 1 && (!caption_chooses_lifelines || example_has_one_client)
     }
 
     /// A lifeline's name for a narrow column, where a numbered client becomes `C1`.
@@ -48,11 +60,12 @@ impl Subject<'_> {
         }
     }
 
-    /// `remark` says what the network did to the message, and `status` that it is lost or still on its way.
+    /// Builds a message's label. `remark`, such as what the network did to the message, follows the detail after a
+    /// comma. `status` says that the message is lost or still in flight, and goes in parentheses.
     pub(super) fn arrow_label(&self, message: &Message, remark: Option<Text>, status: Option<Text>) -> ArrowLabel {
         let kind = message.content.kind;
-        let is_late = remark.is_some() || status.is_some();
-        let (name, detail) = self.name_and_detail(message, is_late);
+        let has_remarks = remark.is_some() || status.is_some();
+        let (name, detail) = self.name_and_detail(message, has_remarks);
 
         // The punctuation after the name depends on the detail, so choose it before the remarks are added.
         let join = punctuation_after_name(kind, detail.is_some());
@@ -74,13 +87,13 @@ impl Subject<'_> {
         }
     }
 
-    /// A trace's bare name overrides the author's label, which overrides the usual name.
-    fn name_and_detail(&self, message: &Message, is_late: bool) -> (Text, Option<Text>) {
+    /// Chooses the name and the detail from the sources in the module's comment.
+    fn name_and_detail(&self, message: &Message, has_remarks: bool) -> (Text, Option<Text>) {
         let content = &message.content;
         let authors_name = self
             .example
             .and_then(|example| example.sequence.message_label(message.from, content.kind));
-        let (name, detail) = self.usual_name_and_detail(content, authors_name, is_late);
+        let (name, detail) = self.default_name_and_detail(content, authors_name, has_remarks);
         if let Some(bare) = content.bare_name {
             return (trace::name(bare), None);
         }
@@ -91,40 +104,46 @@ impl Subject<'_> {
         }
     }
 
-    /// The label for a kind of message. If the author's name will replace the usual one, the detail must also give what
-    /// the usual name would have said, such as a reply's outcome.
-    fn usual_name_and_detail(
+    /// The default label of a message. If the author's name will replace the default one, the detail must give what
+    /// the default name would have said, such as a reply's outcome.
+    fn default_name_and_detail(
         &self,
         content: &Content,
         authors_name: Option<&str>,
-        is_late: bool,
+        has_remarks: bool,
     ) -> (Text, Option<Text>) {
         use MessageKind as M;
         let payload = &content.subject;
-        let names_term = self.layers.has(Layers::TERMS) && !self.layers.has(Layers::FIELDS);
-        let term = if names_term { content.term } else { None };
+        // If the paper's fields are printed below the label, they already include the term.
+        let shows_term = self.layers.has(Layers::TERMS) && !self.layers.has(Layers::FIELDS);
+        let term = if shows_term { content.term } else { None };
         let commit = content
             .commit
             .filter(|&index| index > 0 && self.layers.has(Layers::COMMITS));
-        // The reason for a refusal already implies the outcome.
-        let outcome = |outcome: Text| payload.clone().or(authors_name.and(Some(outcome)));
+        // A reply's detail is the reason for its refusal, if it has one, because that implies the outcome.
+        let reply_detail = |outcome: Text| match payload {
+            Some(reason) => Some(reason.clone()),
+            None if authors_name.is_some() => Some(outcome),
+            None => None,
+        };
 
         match content.kind {
             M::VoteRequest => (trace::name("RequestVote"), term.map(words::term)),
             M::PreVoteRequest => (trace::name("PreVote"), term.map(words::proposed_term)),
-            // By the time a late vote arrives, there may be another election.
-            M::VoteGranted if is_late && authors_name.is_none() => (words::vote_granted(), term.map(words::term)),
-            M::VoteGranted => (words::vote_granted(), outcome(words::granted())),
-            M::VoteDenied => (words::vote_denied(), outcome(words::denied())),
-            M::PreVoteGranted => (words::pre_vote_granted(), outcome(words::granted())),
-            M::PreVoteDenied => (words::pre_vote_denied(), outcome(words::denied())),
+            // A vote with remarks may arrive during a later election, so say which term it belongs to.
+            M::VoteGranted if has_remarks && authors_name.is_none() => (words::vote_granted(), term.map(words::term)),
+            M::VoteGranted => (words::vote_granted(), reply_detail(words::granted())),
+            M::VoteDenied => (words::vote_denied(), reply_detail(words::denied())),
+            M::PreVoteGranted => (words::pre_vote_granted(), reply_detail(words::granted())),
+            M::PreVoteDenied => (words::pre_vote_denied(), reply_detail(words::denied())),
             M::Entries(_) => (trace::name("AppendEntries"), payload.clone().map(words::in_brackets)),
             M::Heartbeat => (words::heartbeat(), commit.map(words::commit)),
             M::Accepted => (words::success(), payload.clone()),
-            M::Rejected => (words::rejected(), outcome(words::rejected())),
+            M::Rejected => (words::rejected(), reply_detail(words::rejected())),
             M::Snapshot => (trace::name("InstallSnapshot"), payload.clone()),
             M::SnapshotReceived => (words::received(), payload.clone()),
             M::TimeoutNow => (trace::name("TimeoutNow"), None),
+            // These have no name of their own. Their content serves as the name unless the author supplies one.
             M::Request | M::Answer | M::RequestRejected => match authors_name {
                 Some(_) => (trace::name(""), payload.clone()),
                 None => (payload.clone().unwrap_or_else(|| trace::name("")), None),
@@ -132,7 +151,7 @@ impl Subject<'_> {
         }
     }
 
-    /// Replaces the fields in an author's label with the message's values.
+    /// Replaces each field in an author's label, such as `{term}`, with the message's value, or a dash if it has none.
     fn fill_in_fields(&self, label: &str, content: &Content) -> String {
         let payload = content.subject.as_ref().map(|text| self.localize(text));
         // A pre-vote asks about the term after its sender's.
@@ -151,6 +170,7 @@ impl Subject<'_> {
         text
     }
 
+    /// Labels a server with its role and, if terms are shown, its term.
     pub(super) fn standing_label(&self, Standing { role, term }: Standing) -> Text {
         let title = match role {
             Role::Follower => words::follower(),
@@ -190,7 +210,7 @@ fn add_status(kind: MessageKind, name: Text, detail: Option<Text>, status: Text)
     }
 }
 
-/// The paper's fields, as a line of text.
+/// Formats a message's fields, as in "term 2, voteGranted true". Returns `None` if none are known.
 pub(super) fn fields_line(content: &Content) -> Option<String> {
     let values = field_values(content);
     let fields: Vec<String> = values
@@ -200,10 +220,11 @@ pub(super) fn fields_line(content: &Content) -> Option<String> {
     (!fields.is_empty()).then(|| fields.join(", "))
 }
 
-/// The paper's fields, by their names in its figure 2, which are not translated.
+/// The name and value of each known field of a message. The names are from the Raft paper and are not translated.
 fn field_values(content: &Content) -> Vec<(&'static str, String)> {
     use MessageKind as M;
     let number = |name, value: Option<u64>| value.map(|value| (name, value.to_string()));
+    // If a trace gives only the message's name, its kind is a guess and its outcome is unknown.
     let flag = |name, value: bool| content.bare_name.is_none().then(|| (name, value.to_string()));
     let position =
         |[index, term]: [&'static str; 2]| vec![number(index, content.index), number(term, content.index_term)];

@@ -1,6 +1,9 @@
 //! How the picture shows partitions, and a cluster or a leader without a majority.
 //!
-//! `after_start(script, ms)` elects S2, commits x=3, plays the script and pauses at `ms`.
+//! `after_start(script, ms)` elects S2, commits x=3, plays the script and pauses at `ms`. The script `REPAIR` then
+//! partitions S2 into a minority at 300 ms, writes z=9 to it, has S4 start an election, and heals at 500 ms.
+//!
+//! A *wall* is the line that marks a partition, and a *card* is the text beside a server.
 
 use playground_text::Lang;
 use raft_playground::layout::Barriers;
@@ -11,6 +14,29 @@ use raft_playground::view::{Layers, library};
 use super::{REPAIR, START, after_start, assert_says, picture, step_until, texts};
 use crate::picture::{draw, session_at, still, words};
 
+/// Whether the title row of the leader's card has a tally, which is drawn as one dot ("pip") per voter.
+fn leader_shows_tally(session: &mut Session) -> bool {
+    let scene = Layers::DEFAULT.ring_of(&session.scene());
+    let picture = picture(session);
+    let leader = scene.servers.iter().find(|server| Some(server.id) == scene.leader);
+    let title_row = picture.ring.seat(leader.unwrap().id).card.unwrap().title;
+    let marks = picture.marks(&scene, Clock::at(session.now_us()));
+    marks.iter().any(|mark| match mark {
+        Mark::Stamp {
+            glyph: Glyph::Pip { .. },
+            at,
+            ..
+        } => title_row.distance(*at) == 0.0,
+        _ => false,
+    })
+}
+
+fn mentions_majority(session: &mut Session) -> bool {
+    texts(session).iter().any(|text| text.contains("majority"))
+}
+
+/// While a caption asks whether there is a majority, the picture must not give the answer away. At the next caption
+/// ("stop"), it shows the answer.
 #[test]
 fn a_question_about_a_majority_gets_no_verdict_before_its_answer() {
     for id in ["four-servers", "replace-a-dead-member", "three-groups-of-three"] {
@@ -20,17 +46,8 @@ fn a_question_about_a_majority_gets_no_verdict_before_its_answer() {
         session.update(Action::OpenExample { example, stop: 0 });
         for (stop, is_answered) in [(question, false), (question + 1, true)] {
             session.update(Action::GoToStop(stop));
-            let scene = Layers::DEFAULT.ring_of(&session.scene());
-            let marks = picture(&mut session).marks(&scene, Clock::at(session.now_us()));
-            let leader = scene.servers.iter().find(|server| Some(server.id) == scene.leader);
-            let title = picture(&mut session).ring.seat(leader.unwrap().id).card.unwrap().title;
-            // A tally is drawn as pips, one per voter, in the leader's title row.
-            let has_tally = marks.iter().any(
-                |mark| matches!(mark, Mark::Stamp { glyph: Glyph::Pip { .. }, at, .. } if title.distance(*at) == 0.0),
-            );
-            let mentions_majority = texts(&mut session).iter().any(|text| text.contains("majority"));
-            assert_eq!(has_tally, is_answered, "{id}");
-            assert_eq!(mentions_majority, is_answered, "{id}");
+            assert_eq!(leader_shows_tally(&mut session), is_answered, "{id}");
+            assert_eq!(mentions_majority(&mut session), is_answered, "{id}");
         }
     }
 }
@@ -43,11 +60,11 @@ fn a_cluster_without_a_majority_says_so() {
         &mut session_at(&scenario, 310),
         &["No majority", warning, "committed", "no majority can reply"],
     );
-    assert!(
-        !texts(&mut session_at(&scenario, 410))
-            .iter()
-            .any(|text| text.contains("majority"))
-    );
+
+    // The warning disappears once S4 has restarted.
+    assert!(!mentions_majority(&mut session_at(&scenario, 410)));
+
+    // It is also shown if no server is running at all.
     let all_down = "0 connected, needs 3";
     assert_says(
         &mut after_start("at 300 ms: crash S1, S2, S3, S4, S5", 310),
@@ -57,6 +74,7 @@ fn a_cluster_without_a_majority_says_so() {
 
 #[test]
 fn removed_servers_and_learners_make_no_majority() {
+    // S1, S3 and S5 end up running, but of those only S5 is still a voter.
     let removed = "at 210 ms: crash S1, S3
 at 220 ms: remove S1
 at 400 ms: remove S3
@@ -80,12 +98,14 @@ at 610 ms: restart S1, S3";
 fn a_stranded_leader_says_so_and_loses_its_entry() {
     let mut session = after_start(REPAIR, 450);
     assert_says(&mut session, &["partition", "z=9 is stuck: no majority"]);
+    // The other side has a majority, so there is no cluster-wide warning.
     assert!(!texts(&mut session).iter().any(|text| text.starts_with("No majority")));
     step_until(&mut session, "z=9 overwritten");
 }
 
 #[test]
 fn a_write_that_was_retried_elsewhere_is_no_longer_called_stuck() {
+    // Keep the partition long enough for the client to retry with the new leader.
     let mut session = after_start(&REPAIR.replace("500 ms: heal", "9 s: heal"), 3_000);
     assert_says(&mut session, &["z=9 is committed", "no majority can reply"]);
 }

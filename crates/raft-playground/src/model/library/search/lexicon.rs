@@ -1,4 +1,13 @@
 //! Splits texts into search terms: stems words, and maps synonyms in any language to one term.
+//!
+//! A *term* here is the unit that the search matches, not a Raft term. A text is converted in three steps:
+//!
+//! 1. [`words`] splits it: "Masters crashed" becomes `masters`, `crashed`.
+//! 2. [`stem`] strips the endings: `master`, `crash`.
+//! 3. [`Lexicon::terms`] looks up the synonyms. Given the line `leader, master, primary`, it yields `leader`, `crash`.
+//!
+//! Chinese has no spaces, so each character counts as a word, and a Chinese word is looked up as a phrase. Characters
+//! that are in no known phrase are indexed as bigrams (overlapping pairs).
 
 use std::collections::HashMap;
 use std::rc::Rc;
@@ -15,13 +24,13 @@ pub(super) const OFF_TOPIC: &str = "elsewhere";
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lexicon {
-    /// Maps each known phrase, by its first word, to zero or more terms.
-    meanings: HashMap<Rc<str>, Vec<Meaning>>,
+    /// The known phrases, grouped by their first word.
+    phrases: HashMap<Rc<str>, Vec<Phrase>>,
 }
 
-/// A phrase, as stemmed words, and the terms that it stands for.
+/// A phrase, as stemmed words, and the terms that it stands for. A stop word has no terms.
 #[derive(Clone, Debug)]
-struct Meaning {
+struct Phrase {
     words: Vec<Rc<str>>,
     terms: Vec<Rc<str>>,
 }
@@ -49,12 +58,19 @@ impl Lexicon {
         lexicon
     }
 
+    /// Records that a phrase stands for `term`, in addition to any terms that it has already. `None` adds a stop word.
     fn add(&mut self, words: Vec<Rc<str>>, term: Option<Rc<str>>) {
         let Some(first) = words.first() else { return };
-        let meanings = self.meanings.entry(first.clone()).or_default();
-        match meanings.iter_mut().find(|meaning| meaning.words == words) {
-            Some(meaning) => meaning.terms.extend(term.filter(|term| !meaning.terms.contains(term))),
-            None => meanings.push(Meaning {
+        let phrases = self.phrases.entry(first.clone()).or_default();
+        match phrases.iter_mut().find(|phrase| phrase.words == words) {
+            Some(phrase) => {
+                if let Some(term) = term
+                    && !phrase.terms.contains(&term)
+                {
+                    phrase.terms.push(term);
+                }
+            }
+            None => phrases.push(Phrase {
                 words,
                 terms: term.into_iter().collect(),
             }),
@@ -72,24 +88,26 @@ impl Lexicon {
             if known.is_none() && word.starts_with(is_chinese) {
                 unknown_chinese.push(word);
             } else {
+                // This word ends the current run of unknown Chinese characters, if there is one.
                 terms.extend(bigrams(&std::mem::take(&mut unknown_chinese)));
                 match known {
-                    Some(meaning) => terms.extend(meaning.terms.iter().cloned()),
+                    Some(phrase) => terms.extend(phrase.terms.iter().cloned()),
                     None => terms.push(word.clone()),
                 }
             }
-            rest = &rest[known.map_or(1, |meaning| meaning.words.len())..];
+            let consumed = known.map_or(1, |phrase| phrase.words.len());
+            rest = &rest[consumed..];
         }
         terms.extend(bigrams(&unknown_chinese));
         terms
     }
 
-    fn longest_phrase_at_start(&self, words: &[Rc<str>]) -> Option<&Meaning> {
-        let candidates = self.meanings.get(words.first()?)?;
+    fn longest_phrase_at_start(&self, words: &[Rc<str>]) -> Option<&Phrase> {
+        let candidates = self.phrases.get(words.first()?)?;
         candidates
             .iter()
-            .filter(|meaning| words.starts_with(&meaning.words))
-            .max_by_key(|meaning| meaning.words.len())
+            .filter(|phrase| words.starts_with(&phrase.words))
+            .max_by_key(|phrase| phrase.words.len())
     }
 }
 
@@ -143,7 +161,8 @@ pub(super) fn is_chinese(letter: char) -> bool {
 /// Strips a word's ending. "Voted", "voting" and "votes" share a stem, as do "reject" and "rejection". "Follow" and
 /// "follower" do not, although a general English stemmer would merge them.
 pub(super) fn stem(word: &str) -> Rc<str> {
-    /// Each ending, its replacement, and how many letters must come before it.
+    /// Each ending, its replacement, and how many letters must come before it. The first match applies, so the rule
+    /// for "ss" keeps words like "process" from being treated as plurals.
     const ENDINGS: [(&str, &str, usize); 15] = [
         ("ies", "y", 2),
         ("ied", "y", 2),
@@ -169,7 +188,7 @@ pub(super) fn stem(word: &str) -> Rc<str> {
         Some(format!("{start}{replacement}"))
     });
     let mut stem = shortened.unwrap_or_else(|| word.to_owned());
-    // Drop a doubled final letter, so that "committed" matches "commit".
+    // Drop a doubled final letter, so that "committed" matches "commit". Stems under four letters are kept.
     if matches!(stem.as_bytes(), [_, _, .., a, b] if a == b && a.is_ascii_alphabetic()) {
         stem.pop();
     }
