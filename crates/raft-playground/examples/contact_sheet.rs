@@ -1,11 +1,15 @@
-//! Writes a contact sheet: the same moments at the sizes of a laptop, an article and a phone, as one HTML page each.
+//! Writes contact sheets: HTML pages with many pictures side by side, for checking the layout by eye. There is one page
+//! each for the sizes of a laptop, an article and a phone.
+//!
+//! By default, the pictures show the ring of servers at the moments in `moments`. With `--seed`, they show random
+//! captioned moments of the built-in examples, and with `sequence`, the examples' sequence diagrams.
 //!
 //! `cargo run --example contact_sheet -- FOLDER [zh] [dark] [sequence] [--seed N]`
 
 use std::error::Error;
 use std::fmt::Write as _;
 use std::fs;
-use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
 use std::path::PathBuf;
 use std::rc::Rc;
 
@@ -13,27 +17,99 @@ use clap::{Arg, Command, value_parser};
 use playground_text::Lang;
 use raft_playground::clip::{Clip, Look};
 use raft_playground::model::Highlight;
+use raft_playground::model::example::Example;
 use raft_playground::palette::Theme;
 use raft_playground::picture::svg::{Colors, Element};
 use raft_playground::picture::{Arrangement, Still};
 use raft_playground::session::{Action, Session};
 use raft_playground::view::{Layers, ScenarioRun, library};
 
+/// Each page's name, and its pictures' width and height in pixels.
 const SIZES: [(&str, (f64, f64)); 3] = [
     ("laptop", (838.0, 453.0)),
     ("article", (670.0, 365.0)),
     ("phone", (382.0, 316.0)),
 ];
 
+const PAGE_START: &str = "<!doctype html><meta charset=utf-8><body style='display:flex;flex-wrap:wrap;gap:8px'>";
+const RANDOM_STOP_COUNT: usize = 12;
+
+/// Elects S2 and writes two values.
 const START: &str = "at 0 ms: time out S2
 at 100 ms: write x=3 by c1 to S2
 at 200 ms: write y=1 by c1 to S2
 ";
+/// Leaves S2 in a minority, elects S4, and sends a write to each of the two.
 const SPLIT: &str = "at 300 ms: partition S1, S2 | S3, S4, S5
 at 310 ms: write z=9 by c1 to S2
 at 330 ms: time out S4
 at 420 ms: write x=5 by c2 to S4
 ";
+
+fn main() -> Result<(), Box<dyn Error>> {
+    let matches = command_line().get_matches();
+    let folder: &PathBuf = matches.get_one("FOLDER").expect("clap requires it");
+    let styles: Vec<&String> = matches.get_many("STYLE").unwrap_or_default().collect();
+    let has_style = |word: &str| styles.iter().any(|style| *style == word);
+    let lang = if has_style("zh") { Lang::Zh } else { Lang::En };
+    let theme = if has_style("dark") { Theme::Dark } else { Theme::Light };
+    let draws_sequences = has_style("sequence");
+    let seed: Option<u64> = matches.get_one("seed").copied();
+    let sessions = if draws_sequences {
+        all_examples(seed.unwrap_or(0), lang)
+    } else if let Some(seed) = seed {
+        random_stops(seed, lang)
+    } else {
+        chosen_moments(lang)?
+    };
+
+    let mut pages = SIZES.map(|_| String::from(PAGE_START));
+    for (caption, mut session) in sessions {
+        let layers = session.scene().presentation().layers.unwrap_or(Layers::DEFAULT);
+        let style = Style { lang, theme, layers };
+        for (page, (_, (width, height))) in pages.iter_mut().zip(SIZES) {
+            let picture = if draws_sequences {
+                draw_sequence(&mut session, width, style)
+            } else {
+                draw_ring(&mut session, (width, height), style)
+            };
+            let caption = caption.replace('<', "&lt;");
+            write!(
+                page,
+                "<div style='width:{width}px;font:13px sans-serif'>{picture}<br>{caption}</div>"
+            )?;
+        }
+    }
+
+    fs::create_dir_all(folder)?;
+    for (page, (name, _)) in pages.iter().zip(SIZES) {
+        fs::write(folder.join(format!("{name}.html")), page)?;
+    }
+    Ok(())
+}
+
+fn command_line() -> Command {
+    Command::new("contact_sheet")
+        .arg(
+            Arg::new("FOLDER")
+                .required(true)
+                .value_parser(value_parser!(PathBuf))
+                .help("The folder to write to"),
+        )
+        .arg(
+            Arg::new("STYLE")
+                .num_args(1..)
+                .value_parser(["en", "zh", "light", "dark", "sequence"])
+                .help("The language and the theme; `sequence` draws every example's sequence diagram"),
+        )
+        .arg(
+            Arg::new("seed")
+                .long("seed")
+                .value_name("N")
+                .value_parser(value_parser!(u64))
+                .help("Draw random stops of the examples instead"),
+        )
+}
 
 /// Each moment's name, its scenario, and its time in milliseconds.
 fn moments() -> Vec<(&'static str, String, u64)> {
@@ -81,117 +157,67 @@ fn far_behind_script() -> String {
     )
 }
 
+/// A session at each of the `moments`, with the moment's name.
 fn chosen_moments(lang: Lang) -> Result<Vec<(String, Session)>, String> {
     let mut sessions = Vec::new();
     for (name, scenario, ms) in moments() {
         let played =
             ScenarioRun::new(&format!("title: {name}\n{scenario}\nat 2 s: heal")).and_then(|run| run.finish(lang));
         let example = Rc::new(played.map_err(|why| format!("{name}: {}", why.text(lang)))?.example);
-        let mut session = Session::new(0);
-        session.update(Action::OpenExample { example, stop: 0 });
+        let mut session = open_example(example);
         session.update(Action::SeekTo { us: ms * 1_000 });
         sessions.push((name.to_owned(), session));
     }
     Ok(sessions)
 }
 
-/// Sessions at twelve random stops (captioned moments) of the built-in examples, each with its caption.
+/// Sessions at random stops (captioned moments) of the built-in examples, each with its caption.
 fn random_stops(seed: u64, lang: Lang) -> Vec<(String, Session)> {
-    let chapters = library(lang).chapters.into_iter().filter(|chapter| !chapter.is_course);
-    let examples = chapters.flat_map(|chapter| chapter.examples);
-    let mut stops: Vec<_> = examples
-        .flat_map(|example| (0..example.stops.len()).map(move |stop| (example.clone(), stop)))
-        .collect();
-    // Sorting by a hash of the seed is a reproducible shuffle.
-    stops.sort_by_key(|(example, stop)| BuildHasherDefault::<DefaultHasher>::new().hash_one((seed, &example.id, stop)));
-    let sessions = stops.into_iter().take(12).map(|(example, stop)| {
+    let mut stops = Vec::new();
+    for example in built_in_examples(lang) {
+        for stop in 0..example.stops.len() {
+            stops.push((Rc::clone(&example), stop));
+        }
+    }
+    stops.sort_by_key(|(example, stop)| shuffle_key((seed, &example.id, stop)));
+    stops.truncate(RANDOM_STOP_COUNT);
+
+    let mut sessions = Vec::new();
+    for (example, stop) in stops {
         let caption = format!("{}, step {}: {}", example.id, stop + 1, example.stops[stop].text);
-        let mut session = Session::new(0);
-        session.update(Action::OpenExample { example, stop: 0 });
+        let mut session = open_example(example);
         session.update(Action::GoToStop(stop));
-        (caption, session)
-    });
-    sessions.collect()
+        sessions.push((caption, session));
+    }
+    sessions
 }
 
 /// Every example but the puzzles, in a random order, each with its ID.
 fn all_examples(seed: u64, lang: Lang) -> Vec<(String, Session)> {
-    let chapters = library(lang).chapters.into_iter().filter(|chapter| !chapter.is_course);
-    let mut examples: Vec<_> = chapters.flat_map(|chapter| chapter.examples).collect();
+    let mut examples = built_in_examples(lang);
     examples.retain(|example| example.stops.iter().all(|stop| stop.goals().is_empty()));
-    examples.sort_by_key(|example| BuildHasherDefault::<DefaultHasher>::new().hash_one((seed, &example.id)));
-    let sessions = examples.into_iter().map(|example| {
-        let id = example.id.to_string();
-        let mut session = Session::new(0);
-        session.update(Action::OpenExample { example, stop: 0 });
-        (id, session)
-    });
-    sessions.collect()
+    examples.sort_by_key(|example| shuffle_key((seed, &example.id)));
+    examples
+        .into_iter()
+        .map(|example| (example.id.to_string(), open_example(example)))
+        .collect()
 }
 
-fn main() -> Result<(), Box<dyn Error>> {
-    let matches = command_line().get_matches();
-    let folder: &PathBuf = matches.get_one("FOLDER").expect("clap requires it");
-    let styles: Vec<&String> = matches.get_many("STYLE").unwrap_or_default().collect();
-    let has = |word: &str| styles.iter().any(|style| *style == word);
-    let lang = if has("zh") { Lang::Zh } else { Lang::En };
-    let theme = if has("dark") { Theme::Dark } else { Theme::Light };
-    let mut pages = SIZES
-        .map(|_| String::from("<!doctype html><meta charset=utf-8><body style='display:flex;flex-wrap:wrap;gap:8px'>"));
-    let seed: Option<u64> = matches.get_one("seed").copied();
-    let sessions = if has("sequence") {
-        all_examples(seed.unwrap_or(0), lang)
-    } else if let Some(seed) = seed {
-        random_stops(seed, lang)
-    } else {
-        chosen_moments(lang)?
-    };
-
-    for (caption, mut session) in sessions {
-        let layers = session.scene().presentation().layers.unwrap_or(Layers::DEFAULT);
-        let style = Style { lang, theme, layers };
-        for (page, (_, size)) in pages.iter_mut().zip(SIZES) {
-            let picture = if has("sequence") {
-                draw_sequence(&mut session, size.0, style)
-            } else {
-                draw_ring(&mut session, size, style)
-            };
-            let (width, _) = size;
-            let caption = caption.replace('<', "&lt;");
-            write!(
-                page,
-                "<div style='width:{width}px;font:13px sans-serif'>{picture}<br>{caption}</div>"
-            )?;
-        }
-    }
-    fs::create_dir_all(folder)?;
-    for (page, (name, _)) in pages.iter().zip(SIZES) {
-        fs::write(folder.join(format!("{name}.html")), page)?;
-    }
-    Ok(())
+/// The examples in all of the library's chapters except the courses.
+fn built_in_examples(lang: Lang) -> Vec<Rc<Example>> {
+    let chapters = library(lang).chapters.into_iter().filter(|chapter| !chapter.is_course);
+    chapters.flat_map(|chapter| chapter.examples).collect()
 }
 
-fn command_line() -> Command {
-    Command::new("contact_sheet")
-        .arg(
-            Arg::new("FOLDER")
-                .required(true)
-                .value_parser(value_parser!(PathBuf))
-                .help("The folder to write to"),
-        )
-        .arg(
-            Arg::new("STYLE")
-                .num_args(1..)
-                .value_parser(["en", "zh", "light", "dark", "sequence"])
-                .help("The language and the theme; `sequence` draws every example's sequence diagram"),
-        )
-        .arg(
-            Arg::new("seed")
-                .long("seed")
-                .value_name("N")
-                .value_parser(value_parser!(u64))
-                .help("Draw random stops of the examples instead"),
-        )
+/// A hash that is the same in every run, so that sorting by it is a reproducible shuffle.
+fn shuffle_key(value: impl Hash) -> u64 {
+    BuildHasherDefault::<DefaultHasher>::new().hash_one(value)
+}
+
+fn open_example(example: Rc<Example>) -> Session {
+    let mut session = Session::new(0);
+    session.update(Action::OpenExample { example, stop: 0 });
+    session
 }
 
 #[derive(Clone, Copy)]

@@ -4,9 +4,10 @@
 // The text beside each figure has "marked words", buttons that run commands in the figure. Many figures also have a
 // "guess", a multiple-choice question that the figure answers. `stop` checks that all controls are usable.
 //
-// Each word is pressed in reading order after the guess. To show that a word always leads to the same history, it is
-// also pressed in reverse order before the guess, and the reader crashes servers in between. Both languages have the
-// same commands, so only English gets this extra pass, unless a figure exists only in Chinese.
+// A marked word must lead to the same history whatever the reader did before. `tryFigure` tests this by pressing the
+// words in reverse order, answering the guess, crashing servers, and then pressing the words in reading order.
+//
+// Names such as "one" and "ballot" are the figures' element IDs. `tutorial-figures.mjs` lists what to expect of each.
 
 import { readFileSync } from "node:fs";
 
@@ -35,15 +36,17 @@ const LANGUAGES = {
 };
 
 test("the figures that both languages share have the same commands", () => {
-  const [english, chinese] = Object.values(LANGUAGES).map(({ file }) => {
-    const html = readFileSync(new URL(`../../../web/learn/${file}`, import.meta.url), "utf8");
-    return html
-      .match(/<[^>]* (command|data-run)="[^>]*>/g)
-      .filter((tag) => !tag.includes('commandfor="stages"'))
-      .map((tag) => tag.match(/(commandfor|command|data-run)="[^"]*"/g));
-  });
-  expect(chinese).toEqual(english);
+  expect(commandsIn(LANGUAGES.zh.file)).toEqual(commandsIn(LANGUAGES.en.file));
 });
+
+/** The command attributes of each tag in a tutorial's source, except for "stages", which exists only in Chinese. */
+function commandsIn(file) {
+  const html = readFileSync(new URL(`../../../web/learn/${file}`, import.meta.url), "utf8");
+  const tagsWithCommands = html.match(/<[^>]* (command|data-run)="[^>]*>/g);
+  return tagsWithCommands
+    .filter((tag) => !tag.includes('commandfor="stages"'))
+    .map((tag) => tag.match(/(commandfor|command|data-run)="[^"]*"/g));
+}
 
 journey("the tutorial on elections, with its marked words in any order", async ({ page, stop, isPhone }) => {
   const lang = await openTutorial(page, isPhone);
@@ -52,13 +55,13 @@ journey("the tutorial on elections, with its marked words in any order", async (
   await stop("the contents");
   await pickMajorities(page, LANGUAGES[lang]);
   await readFigures(page, lang, stop, { first: "one", last: "stages" });
-  await expectTicks(page, 7);
+  await expectFinishedSections(page, 7);
 });
 
 journey("the tutorial on logs, with its marked words in any order", async ({ page, stop, isPhone }) => {
   const lang = await openTutorial(page, isPhone);
   await readFigures(page, lang, stop, { first: "write", last: "join" });
-  await expectTicks(page, 6);
+  await expectFinishedSections(page, 6);
 });
 
 journey("the end of the tutorial, with its rules, experiments and questions", async ({ page, stop, isPhone }) => {
@@ -75,9 +78,10 @@ journey("the end of the tutorial, with its rules, experiments and questions", as
   for (const question of await questions.all()) await question.locator("summary").click();
   await stop("the questions");
 
+  // An answer links back to the section that explains it.
   await questions.nth(9).getByRole("link").click();
   await expect(page.locator("#members > h2")).toBeInViewport();
-  await expectTicks(page, 4);
+  await expectFinishedSections(page, 4);
 });
 
 /** Opens the tutorial in this screen's language, and returns that language. */
@@ -90,7 +94,7 @@ async function openTutorial(page, isPhone) {
 }
 
 /** Expects the table of contents to tick off this many sections, even after a reload. */
-async function expectTicks(page, sections) {
+async function expectFinishedSections(page, sections) {
   await page.reload();
   await expect(page.locator("nav .tick")).toHaveCount(sections);
 }
@@ -106,10 +110,13 @@ async function readFigures(page, lang, stop, { first, last }) {
   }
 }
 
+/** Presses all of a figure's marked words and answers its guess. */
 async function tryFigure(page, lang, stop, id) {
   const { rightChoice, setupWord, words } = FIGURES[id];
   const hasGuess = rightChoice !== undefined;
-  const triesAnyOrder = lang === "en" || !words[0].en;
+  // Both languages have the same commands, so one language is enough for testing the reverse order.
+  const isOnlyInChinese = !words[0].en;
+  const triesBothOrders = lang === "en" || isOnlyInChinese;
   const figure = await Figure.reach(page, id);
   const marked = figure.scene.locator(":is(.text, .exercise) [commandfor]");
   await expect(marked, id).toHaveCount(words.length);
@@ -125,15 +132,19 @@ async function tryFigure(page, lang, stop, id) {
 
   // Press the words in reverse order.
   if (hasGuess) await figure.exercise.locator("summary").click();
-  const histories = [];
-  if (triesAnyOrder) for (const index of [...words.keys()].reverse()) histories[index] = await pressAndCheckWord(index);
+  const hashByWord = [];
+  if (triesBothOrders) {
+    for (const index of [...words.keys()].reverse()) hashByWord[index] = await pressAndCheckWord(index);
+  }
 
-  // Guess wrong, and then right.
+  // Some guesses are disabled until a certain word has been pressed.
   if (setupWord !== undefined) {
     await figure.press(figure.scene.locator("figcaption button"));
     await expect(figure.choices.first(), `${id}: the figure cannot answer the guess yet`).toBeDisabled();
     await pressAndCheckWord(setupWord);
   }
+
+  // Guess wrong, and then right.
   if (hasGuess) {
     const wrongChoice = rightChoice === 0 ? 1 : 0;
     await figure.guess(wrongChoice, "wrong");
@@ -142,14 +153,17 @@ async function tryFigure(page, lang, stop, id) {
   }
   await stop(`the guess of ${id}`, figure.scene);
 
-  // Disturb the cluster, and press the words in reading order.
-  if (triesAnyOrder && id !== "mend") await figure.crashMajority();
+  // Disturb the cluster. The figure "mend" shows only logs, so it has no servers to click.
+  if (triesBothOrders && id !== "mend") await figure.crashMajority();
+
+  // Press the words in reading order, alternating between the mouse and the keyboard.
   for (const index of words.keys()) {
-    const history = await pressAndCheckWord(index, { byKey: index % 2 === 1 });
-    if (triesAnyOrder) expect(history, `${id}: word ${index} shows the same history`).toBe(histories[index]);
+    const hash = await pressAndCheckWord(index, { byKey: index % 2 === 1 });
+    if (triesBothOrders) expect(hash, `${id}: word ${index} shows the same history`).toBe(hashByWord[index]);
   }
 }
 
+/** Takes S3 out of group B, which leaves too few servers, and adds S2, which both majorities then share. */
 async function pickMajorities(page, labels) {
   const figure = page.locator(".majorities");
   await figure.getByRole("checkbox", { name: "S3", checked: true }).click();
@@ -158,6 +172,7 @@ async function pickMajorities(page, labels) {
   await expect(figure.locator("output")).toContainText(labels.shared);
 }
 
+/** Solves the puzzle in the figure "next" by clicking S1 and letting the cluster run. */
 async function solvePuzzle(page, labels, stop) {
   const figure = await Figure.reach(page, "next");
   await expect(figure.host.locator(".example")).toBeVisible();
@@ -177,12 +192,14 @@ async function breakTheRules(page, labels) {
   const timeOut = figure.exercise.locator("[commandfor]");
   const highestTerm = async () => Math.max(...(await figure.snapshot()).servers.map(({ term }) => term));
 
+  // With all rules on, the word leads to an ordinary election, which does not solve the exercise.
   await figure.crashMajority();
   const before = await highestTerm();
   await figure.press(timeOut);
   await figure.expectSoon(`the leader is past term ${before}`);
   await expect(figure.exercise).not.toHaveAttribute("data-verdict");
 
+  // With the one-vote rule off, the same word solves it.
   await figure.press(figure.scene.locator("figcaption button"));
   expect((await figure.snapshot()).playing).toBe(false);
   await figure.host.getByRole("switch", { name: labels.oneVote }).click();
@@ -190,6 +207,7 @@ async function breakTheRules(page, labels) {
   await expect(figure.exercise).toHaveAttribute("data-verdict", "solved");
 }
 
+/** The downtime exercise fails with the default election timeouts, and is solved with shorter ones. */
 async function runExperiments(page, labels) {
   const [downtime, throughput] = await page.locator("raft-experiment").all();
   const exercise = page.locator("[data-event=raft-result]");
@@ -214,7 +232,7 @@ async function runExperiments(page, labels) {
   await expect(throughput.locator(".chart")).toBeVisible();
 }
 
-/** Opens the tutorial with its stories sped up, and keeps the promise of each element's latest command. */
+/** Opens the tutorial with its figures sped up. Saves each command's promise as `latestCommand` for `press`. */
 async function openPage(page, file) {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(file);
@@ -233,6 +251,7 @@ async function openPage(page, file) {
 
 /** A playground with the text and the exercise around it. */
 class Figure extends Playground {
+  /** Scrolls to a figure, waits until it has loaded, and speeds it up. */
   static async reach(page, id) {
     const figure = new Figure(page.locator(`#${id}`));
     figure.scene = page.locator(".scene").filter({ has: figure.host });

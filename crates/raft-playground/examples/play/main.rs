@@ -1,6 +1,9 @@
 //! Plays a scenario from a file, reports its failures, and prints a link that shows it on the page.
 //! `cargo xtask play` runs this example and documents its flags.
 //!
+//! A scenario with a goal is a puzzle. `--search` looks for *shortcuts*: solutions that take fewer moves than the
+//! author's, or that bypass the puzzle's idea.
+//!
 //! The exit code is 1 if the script has failures or `--search` finds a shortcut, and 2 if the file cannot be played.
 
 mod report;
@@ -20,23 +23,30 @@ const PAGE: &str = "http://127.0.0.1:8080/";
 
 struct Options {
     file: PathBuf,
+    /// Turns on the Raft rules that the scenario turns off.
     all_rules: bool,
+    /// Also prints the events.
     events: bool,
+    /// Prints the encoded recording instead of the report.
     code: bool,
+    /// Overrides the scenario's seed.
     seed: Option<u64>,
+    /// How many attempts to make at solving the puzzle.
     search: Option<u64>,
+    /// The URL that links begin with, instead of `PAGE`.
     page: Option<String>,
+    /// The file to write a trace to.
     trace: Option<String>,
 }
 
 fn main() -> ExitCode {
-    play(&options()).unwrap_or_else(|message| {
+    play(&parse_options()).unwrap_or_else(|message| {
         warn(&message);
         ExitCode::from(2)
     })
 }
 
-fn options() -> Options {
+fn parse_options() -> Options {
     let flag = |name| Arg::new(name).long(name);
     let mut args = Command::new("play")
         .arg(Arg::new("file").required(true).value_parser(value_parser!(PathBuf)))
@@ -56,26 +66,15 @@ fn options() -> Options {
     }
 }
 
+/// Plays the scenario and prints the report. An `Err` says why the file cannot be played.
 fn play(options: &Options) -> Result<ExitCode, String> {
-    let path = &options.file;
-    let file = &path.display().to_string();
-    let bytes = read(path).map_err(|error| format!("cannot read {file}: {error}"))?;
-    let decoded = decode(&bytes).map_err(|error| format!("{file}: {}", error.text(Lang::En)))?;
-    let mut scenario = Scenario::parse(&decoded.text).map_err(|error| format!("{file}: {error}"))?;
-    let presentation = raft_playground::view::presentation(&scenario).map_err(|error| format!("{file}: {error}"))?;
-    let locale = Locale {
-        lang: Lang::En,
-        names: presentation.names,
-    };
-    if decoded.is_guess {
-        let note = problems::guessed_encoding(&decoded.encoding).text(Lang::En);
-        warn(&format!("{file}: {note}"));
-    }
+    let file = &options.file.display().to_string();
+    let LoadedScenario {
+        source,
+        scenario,
+        locale,
+    } = load_scenario(options)?;
 
-    if options.all_rules {
-        scenario = scenario.with_all_rules();
-    }
-    scenario.seed = options.seed.unwrap_or(scenario.seed);
     let mut attempts = Attempts::new(scenario.clone());
     let play = attempts.play();
     if let Some(note) = attempts.note() {
@@ -105,14 +104,54 @@ fn play(options: &Options) -> Result<ExitCode, String> {
             report::omissions(puzzle, &mut out);
         }
         let search = findings.as_ref().zip(scenario.puzzle.as_ref());
-        links(options, &decoded.text, &play, search, &mut out);
+        append_links(options, &source, &play, search, &mut out);
     }
     // A closed pipe is not an error.
     let _ = std::io::stdout().write_all(escaped(&out).as_bytes());
 
-    // A shortcut solves the puzzle in fewer moves than its author did, or without the intended idea.
     let has_shortcut = findings.is_some_and(|findings| findings.shorter.or(findings.around).is_some());
-    Ok(ExitCode::from(u8::from(has_shortcut || !play.failures.is_empty())))
+    let has_failed = has_shortcut || !play.failures.is_empty();
+    Ok(if has_failed {
+        ExitCode::FAILURE
+    } else {
+        ExitCode::SUCCESS
+    })
+}
+
+struct LoadedScenario {
+    /// The file's text, which does not reflect `--all-rules` and `--seed`.
+    source: String,
+    scenario: Scenario,
+    /// English, with the scenario's names for the servers.
+    locale: Locale,
+}
+
+/// Reads and parses the scenario's file, and applies `--all-rules` and `--seed`.
+fn load_scenario(options: &Options) -> Result<LoadedScenario, String> {
+    let path = &options.file;
+    let file = path.display();
+    let bytes = read_up_to_limit(path).map_err(|error| format!("cannot read {file}: {error}"))?;
+    let decoded = decode(&bytes).map_err(|error| format!("{file}: {}", error.text(Lang::En)))?;
+    let mut scenario = Scenario::parse(&decoded.text).map_err(|error| format!("{file}: {error}"))?;
+    let presentation = raft_playground::view::presentation(&scenario).map_err(|error| format!("{file}: {error}"))?;
+    let locale = Locale {
+        lang: Lang::En,
+        names: presentation.names,
+    };
+    if decoded.is_guess {
+        let note = problems::guessed_encoding(&decoded.encoding).text(Lang::En);
+        warn(&format!("{file}: {note}"));
+    }
+
+    if options.all_rules {
+        scenario = scenario.with_all_rules();
+    }
+    scenario.seed = options.seed.unwrap_or(scenario.seed);
+    Ok(LoadedScenario {
+        source: decoded.text,
+        scenario,
+        locale,
+    })
 }
 
 /// Prints a line to standard error. Unlike `eprintln!`, it does not panic if the pipe is closed.
@@ -126,14 +165,18 @@ fn write_trace(play: &Play, trace_file: &str) -> Result<(), String> {
     std::fs::write(trace_file, trace).map_err(|error| format!("cannot write {trace_file}: {error}"))
 }
 
-/// Adds the link that shows the scenario with this `text`, and the links to what a search has found.
-fn links(options: &Options, text: &str, play: &Play, search: Option<(&Findings, &Puzzle)>, out: &mut String) {
+/// Appends a link that shows the scenario on the page, and the links to what a search has found.
+///
+/// If possible, a scenario with captions is linked by its source `text`, so that the page shows the captions too.
+/// Otherwise, the link carries only the recording.
+fn append_links(options: &Options, text: &str, play: &Play, search: Option<(&Findings, &Puzzle)>, out: &mut String) {
     // The scenario's text does not include the overridden seed and rules.
     let is_as_written = !options.all_rules && options.seed.is_none();
-    let name = raft_sim::example_name(text);
-    let fits_in_link = raft_sim::example_text(&name).is_some();
-    let link = if is_as_written && !play.stops.is_empty() && fits_in_link {
-        Ok(format!("example={name}"))
+    let packed_text = raft_sim::example_name(text);
+    let fits_in_link = raft_sim::example_text(&packed_text).is_some();
+    let has_captions = !play.stops.is_empty();
+    let link = if is_as_written && has_captions && fits_in_link {
+        Ok(format!("example={packed_text}"))
     } else {
         report::code(play)
     };
@@ -142,7 +185,7 @@ fn links(options: &Options, text: &str, play: &Play, search: Option<(&Findings, 
         Ok(link) => {
             let page = options.page.as_deref().unwrap_or(PAGE);
             if let Some((findings, puzzle)) = search {
-                report::findings(findings, puzzle, &format!("{page}#puzzle={name}"), out);
+                report::findings(findings, puzzle, &format!("{page}#puzzle={packed_text}"), out);
             }
             *out += &format!("\nTo view it, run `cargo xtask serve` and open {page}#{link}\n");
         }
@@ -150,14 +193,15 @@ fn links(options: &Options, text: &str, play: &Play, search: Option<(&Findings, 
     }
 }
 
-/// Reads no more of a file than it takes to see that the file is too large.
-fn read(path: &Path) -> std::io::Result<Vec<u8>> {
+/// Reads a file, but stops one byte past the size limit, which is enough to tell that the file is too large.
+fn read_up_to_limit(path: &Path) -> std::io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     let limit = SizeLimit::Scenario.bytes_max() as u64 + 1;
     File::open(path)?.take(limit).read_to_end(&mut bytes)?;
     Ok(bytes)
 }
 
+/// Decodes a file's text, guessing its encoding if necessary.
 fn decode(bytes: &[u8]) -> Result<DecodedFile, Text> {
     let decoder = |label: &str, bytes: &[u8]| {
         let (text, had_errors) = Encoding::for_label(label.as_bytes())?.decode_with_bom_removal(bytes);

@@ -1,5 +1,12 @@
 //! Chooses the moment and caption of a *poster*: the still image that replaces a live figure before it loads, in print,
-//! and in a documentation build. A *stop* is one of an example's captioned moments, given here by its index.
+//! and in a documentation build.
+//!
+//! If the figure is at a *stop*, one of an example's captioned moments, the poster shows that stop with its caption.
+//! Otherwise it shows the moment on screen with a fallback caption. A cluster that has not started would make a dull
+//! picture, so it is first run until an entry is committed.
+//!
+//! Each `stop` argument is an index into the example's stops. `Clip::stops` is a separate list of [`Step`]s, which
+//! refer to the example's stops by that index.
 
 use std::rc::Rc;
 
@@ -13,8 +20,9 @@ use crate::picture::svg::{Colors, Element};
 use crate::session::Position;
 use crate::view::{Headline, Layers, headline};
 
-/// A cluster that has not started is followed for this long, in search of its first commit.
+/// A cluster that has not started is run for at most this long to find its first commit.
 const SEARCH_US: u64 = 30_000_000;
+/// The interval at which that search looks at the cluster.
 const SEARCH_STEP_US: u64 = 250_000;
 
 impl Clip {
@@ -35,14 +43,14 @@ impl Clip {
         let (mut scene, now_us) = self.poster_scene(stop);
         Rc::make_mut(&mut scene).playing = false;
 
-        let step = self
-            .stops
-            .iter()
-            .position(|step| stop.is_some() && step.example_stop == stop);
-        let captions = match step {
-            _ if !look.has_captions => Vec::new(),
-            Some(_) => self.stops.iter().map(|step| step.caption.clone()).collect(),
-            None => Vec::from_iter(self.lone_caption(&scene, look.layers)),
+        let step = stop.and_then(|stop| self.step_of_stop(stop));
+        let captions = if !look.has_captions {
+            Vec::new()
+        } else if step.is_some() {
+            // Only one caption is drawn, but the layout reserves room for any of them.
+            self.stops.iter().map(|step| step.caption.clone()).collect()
+        } else {
+            Vec::from_iter(self.fallback_caption(&scene, look.layers))
         };
         Poster {
             title: self.title().unwrap_or_default(),
@@ -62,13 +70,25 @@ impl Clip {
         }
     }
 
+    /// The index in `self.stops` of the step that shows one of the example's stops.
+    fn step_of_stop(&self, stop: usize) -> Option<usize> {
+        self.stops.iter().position(|step| step.example_stop == Some(stop))
+    }
+
     /// The index of the stop that was on screen, or that the example was playing toward.
     fn shown_stop(&self) -> Option<usize> {
-        match self.shown_scene.example.as_ref()? {
-            open if open.has_left => None,
-            open if open.is_running => Some(open.reached),
-            open if open.is_at_stop => open.reached.checked_sub(1),
-            _ => None,
+        let open = self.shown_scene.example.as_ref()?;
+        if open.has_left {
+            // The reader has changed the cluster, so the captions no longer apply.
+            return None;
+        }
+        // `reached` counts the stops so far, so it is also the index of the next one.
+        if open.is_running {
+            Some(open.reached)
+        } else if open.is_at_stop {
+            open.reached.checked_sub(1)
+        } else {
+            None
         }
     }
 
@@ -76,10 +96,10 @@ impl Clip {
     fn poster_scene(&mut self, stop: Option<usize>) -> (Rc<Scene>, u64) {
         if let Some(nth) = stop
             && let Some(example) = &self.example
-            && let Some(found) = example.stops.get(nth)
+            && let Some(example_stop) = example.stops.get(nth)
         {
-            let pose = Step::of_stop(nth, found, self.locale.names).pose;
-            return (self.scene_at_stop(pose, stop), pose.us);
+            let position = Step::of_stop(nth, example_stop, self.locale.names).pose;
+            return (self.scene_at_stop(position, stop), position.us);
         }
 
         let scene = self.shown_scene.clone();
@@ -94,7 +114,7 @@ impl Clip {
         (scene, self.shown_us)
     }
 
-    /// The number of choices that a step's caption offers, if it offers any.
+    /// The number of answers, if a step's caption asks a multiple-choice question.
     fn choice_count(&self, step: &Step) -> Option<usize> {
         let stop = self.example.as_ref()?.stops.get(step.example_stop?)?;
         let (choices, _) = stop.choices()?;
@@ -102,27 +122,32 @@ impl Clip {
     }
 
     /// The caption of a poster that is not at a captioned stop: a puzzle's task, the scenario's description, a trace's
-    /// latest event, or else the headline.
-    fn lone_caption(&self, scene: &Scene, layers: Layers) -> Option<Vec<Span>> {
+    /// latest event, or else the headline, which sums up the cluster's state.
+    fn fallback_caption(&self, scene: &Scene, layers: Layers) -> Option<Vec<Span>> {
         let task = scene.current_stop().filter(|stop| !stop.is_end).map(|stop| &stop.text);
         let description = self.example.as_ref().map(|example| &example.text);
-        match task.or(description) {
-            Some(text) if !text.is_empty() => Some(prose::spans(text, self.locale.names)),
-            _ if scene.trace.is_some() => {
-                Some(vec![Span::words(scene.latest_news()?.what.whole_sentence(self.locale))])
-            }
-            _ => {
-                let Headline { main, detail } = headline(scene, layers);
-                let texts = [main].into_iter().chain(detail).map(|text| text.text(self.locale));
-                Some(vec![Span::words(join_sentences(texts, self.locale))])
-            }
+        if let Some(text) = task.or(description)
+            && !text.is_empty()
+        {
+            return Some(prose::spans(text, self.locale.names));
         }
+        if scene.trace.is_some() {
+            let latest_event = scene.latest_news()?;
+            return Some(vec![Span::words(latest_event.what.whole_sentence(self.locale))]);
+        }
+        let Headline { main, detail } = headline(scene, layers);
+        let texts = [main].into_iter().chain(detail).map(|text| text.text(self.locale));
+        Some(vec![Span::words(join_sentences(texts, self.locale))])
     }
 
     /// The first sampled scene in which every server has committed an entry, and its time.
     fn find_first_commit(&mut self) -> Option<(Rc<Scene>, u64)> {
-        let times = (0..SEARCH_US).step_by(SEARCH_STEP_US as usize);
-        let mut moments = times.map(|us| (self.scene_at(Position::at(us)), us));
-        moments.find(|(scene, _)| scene.logs.iter().all(|log| log.commit_index > 0))
+        for us in (0..SEARCH_US).step_by(SEARCH_STEP_US as usize) {
+            let scene = self.scene_at(Position::at(us));
+            if scene.logs.iter().all(|log| log.commit_index > 0) {
+                return Some((scene, us));
+            }
+        }
+        None
     }
 }

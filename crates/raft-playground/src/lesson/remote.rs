@@ -1,14 +1,21 @@
-//! The two keys of a presenter's remote. They step through an example's captions, then through its variant with the
-//! rule on, and then on to the lesson's next moment or else the next example.
+//! Decides what the forward and back keys of a presenter's remote do.
 //!
-//! A lesson is a list of moments, each of which points into an example or a recording. An example that shows what goes
-//! wrong without one of Raft's rules has a variant that plays the same script with the rule on.
+//! An *example* is a scripted run that pauses at each of its captions. If it shows what goes wrong without one of
+//! Raft's rules, it has a *variant* that plays the same script with the rule on. The forward key goes through:
 //!
-//! A moment in an example lasts until the example ends or reaches the next moment. A moment from the teacher's own
-//! cluster takes two presses: the first plays it, and the second moves on.
+//! ```text
+//! the example's captions -> the variant's captions -> the next example
+//! ```
 //!
-//! A link's steps count from 1 and an example's stops from 0, so the caption on screen is step `reached` and stop
-//! `reached - 1`.
+//! A *lesson* is a teacher's list of *moments*, which are bookmarks into examples or recordings. In a lesson, the next
+//! moment takes the place of the next example. A moment in an example lasts until the example ends or reaches the next
+//! moment. A moment in a recording takes two presses: the first plays it, and the second moves on.
+//!
+//! The class has *left* an example or a lesson if it has changed the cluster or opened something else, usually to
+//! explore a question. The keys then lead back to where it left.
+//!
+//! Links number the captions from 1 (*steps*), and actions from 0 (*stops*). The caption on screen is step
+//! `open.reached` and stop `open.reached - 1`.
 
 use std::rc::Rc;
 
@@ -106,45 +113,50 @@ impl Remote<'_> {
     fn forward_in_moment(&self, progress: &mut LessonProgress) -> Option<Navigation> {
         let open = self.open.filter(|open| progress.includes(open))?;
         let next_moment = progress.lesson().moments.get(progress.nth() + 1);
-        let next = next_moment.map(|moment| &moment.target);
-        let has_reached_next = next.and_then(LinkTarget::example) == Some((&open.example.id, open.reached));
+        let next_target = next_moment.map(|moment| &moment.target);
+        let has_reached_next = next_target.and_then(LinkTarget::example) == Some((&open.example.id, open.reached));
         if has_reached_next && !open.is_running {
             return None;
         }
 
         let NextCaption { target, navigation } = self.next_caption()?;
-        let begins_next_moment = next == Some(&target) && progress.moment().target != target;
+        // If two moments begin at the same caption, arriving there must not skip the first one.
+        let begins_next_moment = next_target == Some(&target) && progress.moment().target != target;
         if begins_next_moment {
             progress.advance();
         }
         Some(navigation)
     }
 
+    /// Goes back by the smallest step available: within another example that the class has opened, to where it left
+    /// the lesson, within the current moment, or else to the end of the previous moment.
     fn backward_in_lesson(&self, progress: &mut LessonProgress) -> Option<Navigation> {
         if progress.has_left()
             && let Some(navigation) = self.previous_caption(None)
         {
             return Some(navigation);
         }
+        // A recording that has been played is rewound first.
         if progress.has_left() || progress.has_moved(self.session) {
             return Some(self.navigate_to(progress.go_back()));
         }
 
-        let begin = progress.moment().target.clone();
+        let current = progress.moment().target.clone();
         let is_in_example = self.open.is_some_and(|open| progress.includes(open));
-        if is_in_example && let Some(navigation) = self.previous_caption(begin.example()) {
+        if is_in_example && let Some(navigation) = self.previous_caption(current.example()) {
             return Some(navigation);
         }
         let previous = progress.go_to(progress.nth().checked_sub(1)?)?;
-        Some(self.navigate_to(self.last_caption(&previous, &begin).unwrap_or(previous)))
+        let end_of_previous = self.last_caption(&previous, &current).unwrap_or(previous);
+        Some(self.navigate_to(end_of_previous))
     }
 
     fn navigate_to(&self, target: LinkTarget) -> Navigation {
         Navigation::to(target, self.open)
     }
 
-    /// The open example, if the keys step through it.
-    fn guided_example(&self) -> Option<&OpenExample> {
+    /// The open example, if the keys may step through it. Without an audience, tours and puzzles are left to the user.
+    fn steppable_example(&self) -> Option<&OpenExample> {
         let open = self.open?;
         let may_step = self.has_audience || open.kind == ExampleKind::Plain;
         (may_step && !open.has_left).then_some(open)
@@ -152,7 +164,8 @@ impl Remote<'_> {
 
     /// The open example's next caption, or else the first caption of its variant with the rule on.
     fn next_caption(&self) -> Option<NextCaption> {
-        let OpenExample { example, reached, .. } = self.guided_example()?;
+        let OpenExample { example, reached, .. } = self.steppable_example()?;
+        // A puzzle's later captions are its solution, if it has one.
         let has_captions = example.puzzle().is_none_or(|puzzle| puzzle.has_solution);
         if has_captions && *reached < example.stops.len() {
             return Some(NextCaption {
@@ -170,7 +183,7 @@ impl Remote<'_> {
     /// Navigates to the previous caption. `moment_start` is the example and step at which the lesson's current moment
     /// begins, and the key never goes back beyond it.
     fn previous_caption(&self, moment_start: Option<(&Rc<str>, usize)>) -> Option<Navigation> {
-        let open = self.guided_example()?;
+        let open = self.steppable_example()?;
         let first_step = moment_start
             .filter(|(id, _)| **id == open.example.id)
             .map(|(_, step)| step);
@@ -196,8 +209,9 @@ impl Remote<'_> {
         Some(Navigation::Act(Action::GoToStop(open.reached.saturating_sub(1))))
     }
 
+    /// Opens the library's next example, or the tour at the end of a course.
     fn next_example(&self) -> Option<Navigation> {
-        let id = &self.guided_example()?.example.id;
+        let id = &self.steppable_example()?.example.id;
         let library = self.library?;
         let next = match library.course_that_ends_with(id) {
             Some(_) => library.find(TOUR),
@@ -206,19 +220,27 @@ impl Remote<'_> {
         Some(Navigation::open(next?, 0))
     }
 
+    /// Opens the last caption of the previous example or its variant, unless that example sets goals for the user.
     fn previous_example(&self) -> Option<Navigation> {
-        let previous = self.library?.before(&self.guided_example()?.example.id)?;
-        (!previous.has_goals()).then(|| Navigation::end_of(previous.with_rule.clone().unwrap_or(previous)))
+        let previous = self.library?.before(&self.steppable_example()?.example.id)?;
+        if previous.has_goals() {
+            return None;
+        }
+        let last_part = previous.with_rule.clone().unwrap_or(previous);
+        Some(Navigation::end_of(last_part))
     }
 
-    /// The last caption that a moment shows before the next moment begins; `None` if that is also the moment's first
-    /// caption.
+    /// The last caption of the moment that begins at `target`, given that the next moment begins at `next`. If they
+    /// begin at steps 2 and 5 of one example, that is step 4. Returns `None` if the moment has no caption after its
+    /// first, or is not in one of the library's examples.
     fn last_caption(&self, target: &LinkTarget, next: &LinkTarget) -> Option<LinkTarget> {
-        let (id, first) = target.example()?;
+        let (id, first_step) = target.example()?;
         let example = self.library?.find(id)?;
+
+        // The captions of the example and then its variant, as an ID and a step, from the moment's first one on.
         let parts = [Some(&example), example.with_rule.as_ref()].into_iter().flatten();
         let captions = parts.flat_map(|part| (1..=part.stops.len()).map(|step| (&part.id, step)));
-        let mut captions = captions.skip(first - 1);
+        let mut captions = captions.skip(first_step - 1);
         let first_caption = captions.next()?;
         if next.example() == Some(first_caption) {
             return None;

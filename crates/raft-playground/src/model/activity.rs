@@ -13,13 +13,13 @@ pub const TAIL_ENTRIES: u64 = 8;
 pub struct Activity {
     /// One per server, in the order of [`Scene::servers`](super::Scene::servers).
     pub tails: Vec<LogTail>,
-    /// One per server that acts as a leader and has entries.
+    /// The replica count of each server that acts as a leader and has entries.
     pub copies: Vec<Copies>,
-    /// The tallies behind the commits in `effects`. The leader may already be counting the next entry.
+    /// The replica counts that led to the commits in `effects`. `copies` may already be about the next entry.
     pub commits: Vec<Copies>,
     /// Whose votes count, according to the leader or else the most up-to-date server.
     pub electorate: Electorate,
-    /// The server whose view `electorate` is, if others count differently.
+    /// The server that `electorate` was taken from, if the servers disagree about the voters.
     pub electorate_of: Option<u64>,
     /// Whether the members differ from those at the start.
     pub has_new_members: bool,
@@ -118,7 +118,7 @@ impl EntryState {
     }
 }
 
-/// The copies of a leader's oldest uncommitted entry, or of its last entry if all are committed.
+/// Which servers have a leader's oldest uncommitted entry, or its last entry if all are committed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Copies {
     pub leader: u64,
@@ -143,7 +143,7 @@ pub enum Outlook {
     OldTerm,
 }
 
-/// An important moment, which the picture mentions briefly.
+/// An event on one server, which the picture emphasizes from `at_us` for `lasts_us` microseconds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Effect {
     pub at_us: u64,
@@ -181,29 +181,46 @@ pub enum EffectKind {
     },
 }
 
-/// Thins out the effects in a busy cluster. Only the latest effect of each kind in each place is kept, and a steady
-/// stream of commits gets no effects. `effects` must be sorted oldest first.
+/// How far [`calmed`] looks back from an effect, in multiples of the effect's duration.
+pub(crate) const ROUTINE_EFFECTS: u64 = 3;
+/// This many commits by one leader within that time are routine.
+const ROUTINE_COMMITS_MIN: usize = 3;
+
+/// Thins out the effects, so that a busy cluster's picture stays readable. `effects` must be sorted oldest first.
+///
+/// An effect replaces any earlier one that it repeats, and a steady stream of commits gets no new effects.
 pub(crate) fn calmed(effects: &[Effect]) -> Vec<Effect> {
-    /// This many commits in quick succession are routine.
-    const COMMITS_ROUTINE: usize = 3;
-    let is_alike = |one: &Effect, other: &Effect| match (&one.kind, &other.kind) {
-        _ if one.server != other.server => false,
-        (EffectKind::Lost { from }, EffectKind::Lost { from: other_from }) => from == other_from,
-        (one, other) => std::mem::discriminant(one) == std::mem::discriminant(other),
-    };
     let mut kept: Vec<Effect> = Vec::new();
     for (nth, effect) in effects.iter().enumerate() {
-        let is_recent = |earlier: &&Effect| earlier.at_us + ROUTINE_EFFECTS * effect.lasts_us > effect.at_us;
-        let recent = effects[..=nth].iter().rev().take_while(is_recent);
-        let is_routine = matches!(effect.kind, EffectKind::Committed { .. })
-            && recent.filter(|other| is_alike(other, effect)).count() >= COMMITS_ROUTINE;
-        if !is_routine {
-            kept.retain(|earlier| !is_alike(earlier, effect));
+        if !is_routine_commit(effect, &effects[..=nth]) {
+            kept.retain(|earlier| !is_repeat(earlier, effect));
             kept.push(effect.clone());
         }
     }
     kept
 }
 
-/// How far [`calmed`] looks back from an effect, in multiples of its duration.
-pub(crate) const ROUTINE_EFFECTS: u64 = 3;
+/// Whether `effect` is one of several commits in quick succession. `history` ends with `effect` itself.
+fn is_routine_commit(effect: &Effect, history: &[Effect]) -> bool {
+    if !matches!(effect.kind, EffectKind::Committed { .. }) {
+        return false;
+    }
+    let window_us = ROUTINE_EFFECTS * effect.lasts_us;
+    let recent_commits = history
+        .iter()
+        .rev()
+        .take_while(|earlier| earlier.at_us + window_us > effect.at_us)
+        .filter(|earlier| is_repeat(earlier, effect));
+    recent_commits.count() >= ROUTINE_COMMITS_MIN
+}
+
+/// Whether two effects are of the same kind and on the same server. Lost messages must also have the same sender.
+fn is_repeat(one: &Effect, other: &Effect) -> bool {
+    if one.server != other.server {
+        return false;
+    }
+    match (&one.kind, &other.kind) {
+        (EffectKind::Lost { from }, EffectKind::Lost { from: other_from }) => from == other_from,
+        (kind, other_kind) => std::mem::discriminant(kind) == std::mem::discriminant(other_kind),
+    }
+}

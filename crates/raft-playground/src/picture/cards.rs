@@ -1,11 +1,17 @@
-//! A server's card: a name that is too long for its shape, its title with a tally, and its note.
+//! Draws the text on a server's *card*, the block of rows beside the server's shape. The layout has already placed
+//! the rows, and this module fills three of them:
 //!
-//! The layout fixes the card's rows, and this module fills them. The title gives the server's role and vote, and shares
-//! its row with the tally. The note's row holds the author's note if there is one, and otherwise a note on what the
-//! server is doing. [`Picture::title`] returns the parts that rarely change; [`Picture::draw_cards`] draws the rest.
+//! ```text
+//! name    frankfurt-1          only if the name is too long for the shape
+//! title   candidate ●●○○○      the role and the vote, and then the tally
+//! note    2 votes              the author's note, or else what the server is doing
+//! ```
 //!
-//! A *tally* is a row of dots, or *pips*, that counts votes or copies toward a majority. The *tray* is the row that
-//! shows the end of the log. *Wordings* are alternative texts, of which the first that fits is drawn.
+//! The *tally* is a row of dots (*pips*) that counts votes or replicas toward a majority. A card can also have a
+//! *tray*, a row with the end of the log, which is drawn elsewhere. Small pictures have less detail, down to
+//! [`Detail::Mini`], whose cards have neither a tally nor a note.
+//!
+//! [`Picture::title`] returns the parts that rarely change, and [`Picture::draw_cards`] draws the rest.
 
 use playground_text::{picture, ring};
 
@@ -20,19 +26,20 @@ use crate::palette::{BAD, INK, MUTED, STAGE, Shade};
 /// The space between a title and its tally.
 const GAP: f64 = 6.0;
 /// The width of a title with its tally, in multiples of the font size.
-const HEADING_EMS: f64 = 11.0;
+const TITLE_AND_TALLY_EMS: f64 = 11.0;
 /// The largest share of its row that a title can take beside a tally.
 const TITLE_SHARE_MAX: f64 = 0.6;
 /// A name gets a smaller font if it would take more than this share of its row.
 const NAME_SHARE: f64 = 0.75;
 
 impl Picture {
-    /// The words on a card that rarely change: a long name, the role, the vote and the author's note.
+    /// The words on a card that rarely change: a long name, the role, the vote and the author's note. A vote that is
+    /// not on disk is underlined.
     pub fn title(&self, server: &ServerView) -> Vec<Shape> {
         let title = self.title_label(server);
-        let is_volatile = server.vote_is_volatile && self.layers.shown_vote(server).is_some();
+        let shows_unsaved_vote = server.vote_is_volatile && self.layers.shown_vote(server).is_some();
         let underline = match &title {
-            Some(title) if is_volatile => Some(not_on_disk_underline(title.bounds(), MUTED)),
+            Some(title) if shows_unsaved_vote => Some(not_on_disk_underline(title.bounds(), MUTED)),
             _ => None,
         };
         let labels = self
@@ -53,6 +60,7 @@ impl Picture {
         pips.marks.iter().map(place).collect()
     }
 
+    /// Draws each server's tally and, unless the author's note has taken the row, a note on what the server is doing.
     pub(super) fn draw_cards(&self, scene: &Scene, clock: Clock, marks: &mut Vec<Mark>) {
         for server in scene.servers.iter() {
             let Some(card) = self.ring.seat(server.id).card else {
@@ -73,7 +81,8 @@ impl Picture {
         }
     }
 
-    fn has_tally_row(&self, server: &ServerView) -> bool {
+    /// Whether a tally shares the title's row: the server is counting votes or replicas, and the card has room.
+    fn shows_tally(&self, server: &ServerView) -> bool {
         let is_counting = !server.votes.is_empty() || (server.role == Role::Leader && !server.hides_tally);
         is_counting && self.ring.detail > Detail::Mini && !self.is_title_replaced(server)
     }
@@ -84,14 +93,14 @@ impl Picture {
         if self.tray(server.id).is_some() {
             return row;
         }
-        let width = row.width.min(HEADING_EMS * self.ring.metrics().title.size());
+        let width = row.width.min(TITLE_AND_TALLY_EMS * self.ring.metrics().title.size());
         let x = clamp_to_row(row, self.ring.center(server.id).x, width);
         Rect::around(Point::new(x, row.center().y), width, row.height)
     }
 
     /// The space for the tally, to the right of the title.
     fn tally_row(&self, server: &ServerView) -> Option<Rect> {
-        if !self.has_tally_row(server) {
+        if !self.shows_tally(server) {
             return None;
         }
         let card = self.ring.seat(server.id).card?;
@@ -143,10 +152,11 @@ impl Picture {
     /// Whether the author's note takes the title's row. A two-line note does, and so does any note on a crashed server,
     /// where it replaces the word "crashed".
     fn is_title_replaced(&self, server: &ServerView) -> bool {
-        let lines_beside_title = if server.role == Role::Crashed { 0 } else { 1 };
-        self.note_lines(server).len() > lines_beside_title
+        let note_lines_max = if server.role == Role::Crashed { 0 } else { 1 };
+        self.note_lines(server).len() > note_lines_max
     }
 
+    /// One label for each line of the author's note.
     fn authors_note_labels(&self, server: &ServerView) -> Vec<Label> {
         let Some(card) = self.ring.seat(server.id).card else {
             return Vec::new();
@@ -170,31 +180,36 @@ impl Picture {
             .collect()
     }
 
+    /// Places a text in a row, shortened if it is too wide.
     fn fit_label(&self, server: &ServerView, row: Rect, text: &str, font: Font, color: Shade) -> Label {
         let text = font.abridged(text, row.width);
         let center = Point::new(self.text_center_x(server, row, font.width(&text)), row.center().y);
         Label::new(text, center, font, color)
     }
 
+    /// Chooses the title's text and font, and places it. `None` if there is no title or the author's note replaces it.
     fn title_label(&self, server: &ServerView) -> Option<Label> {
         if self.is_title_replaced(server) {
             return None;
         }
         let row = self.ring.seat(server.id).card?.title;
         let (font, color) = self.title_style(server);
-        let shared_row = self
-            .has_tally_row(server)
-            .then(|| self.title_and_tally_row(server, row));
+        let shared_row = self.shows_tally(server).then(|| self.title_and_tally_row(server, row));
         let width_max = shared_row.map_or(row.width, |shared| shared.width * TITLE_SHARE_MAX);
+
+        // The font shrinks only if even the last alternative is too wide.
         let wordings = self.title_wordings(server);
         let font = font.shrunk_for(wordings.last()?, width_max, FONT_SIZE_MIN);
         let text = font.fitting(wordings, width_max);
 
-        let half = font.width(&text) / 2.0;
+        let half_width = font.width(&text) / 2.0;
         let center = match shared_row {
             // Beside a tally, the title ends just left of the row's middle, unless it is too long for that.
-            Some(row) => Point::new((row.center().x - GAP - half).max(row.left + half), row.center().y),
-            None => Point::new(self.text_center_x(server, row, 2.0 * half), row.center().y),
+            Some(row) => Point::new(
+                (row.center().x - GAP - half_width).max(row.left + half_width),
+                row.center().y,
+            ),
+            None => Point::new(self.text_center_x(server, row, 2.0 * half_width), row.center().y),
         };
         Some(Label {
             halo: Some(STAGE),
@@ -215,7 +230,7 @@ impl Picture {
     /// The horizontal center of a line of text. The text is centered on the server's log or tally if there is one, and
     /// otherwise stays as close to the server as possible.
     fn text_center_x(&self, server: &ServerView, row: Rect, width: f64) -> f64 {
-        let x = if self.tray(server.id).is_some() || self.has_tally_row(server) {
+        let x = if self.tray(server.id).is_some() || self.shows_tally(server) {
             self.title_and_tally_row(server, row).center().x
         } else {
             self.ring.center(server.id).x
@@ -234,22 +249,28 @@ impl Picture {
             _ => self.layers.shown_vote(server),
         };
         let vote = vote.map(|candidate| self.localize(&ring::voted_for(candidate)));
-        // A vote for a server with a long name may not fit at all.
-        let role_alone = if vote.is_some() { role.clone() } else { None };
+        // The last resort, because a vote for a server with a long name may not fit at all.
+        let role_without_vote = if vote.is_some() { role.clone() } else { None };
 
-        // If the name fits neither inside the server nor in a row of its own, the title has to carry it.
-        let is_named = self.ring.detail > Detail::Mini || self.ring.name_room().is_some();
-        let wordings = if is_named {
-            let whole = join_title_parts(role.clone(), vote.clone());
-            // If both parts don't fit, drop the role, which the shape shows anyway.
-            [whole, vote.or(role), self.short_title(server).or(role_alone)]
+        let is_name_shown_elsewhere = self.ring.detail > Detail::Mini || self.ring.name_room().is_some();
+        let wordings = if is_name_shown_elsewhere {
+            let both_parts = join_title_parts(role.clone(), vote.clone());
+            // If only one part fits, keep the vote, because the shape shows the role anyway.
+            let one_part = vote.or(role);
+            let shortest = self.short_title(server).or(role_without_vote);
+            [both_parts, one_part, shortest]
         } else {
+            // The name fits neither inside the shape nor in a row of its own, so the title has to include it.
             // Abridging keeps the end of the name, where similar names usually differ.
             let name = self.localize(&server.name);
             let font = self.ring.metrics().title.with_weight(true);
             let width_max = self.ring.seat(server.id).card.map_or(0.0, |card| card.title.width);
-            let abridged = font.abridged(&name, width_max);
-            [join_title_parts(Some(name), role), Some(abridged), role_alone]
+            let abridged_name = font.abridged(&name, width_max);
+            [
+                join_title_parts(Some(name), role),
+                Some(abridged_name),
+                role_without_vote,
+            ]
         };
         wordings.into_iter().flatten().collect()
     }
@@ -268,10 +289,10 @@ impl Picture {
 
 /// Joins the parts of a title that are present.
 fn join_title_parts(first: Option<String>, second: Option<String>) -> Option<String> {
-    first
-        .into_iter()
-        .chain(second)
-        .reduce(|first, second| first + " · " + &second)
+    match (first, second) {
+        (Some(first), Some(second)) => Some(first + " · " + &second),
+        (first, second) => first.or(second),
+    }
 }
 
 /// The position nearest to `x` at which something of this width can be centered inside a row.

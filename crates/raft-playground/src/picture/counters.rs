@@ -1,10 +1,14 @@
-//! What a candidate or a leader is counting at the moment, as a tally and in words.
+//! Chooses the [`Counter`] that is drawn beside a candidate or a leader to show its progress toward a majority.
 //!
-//! A card has room for one [`Counter`]. A candidate counts votes, and a leader counts the copies of an entry. A count
-//! that has just succeeded can stay while its effect plays, so that the reader sees the majority. A tally has one group
-//! of voters, or two during a joint configuration: the old voters and the new ones.
+//! A counter has a *tally*, with one dot per voter, and a *note* that says the same in words. The note has several
+//! *wordings*, longest first, so that the picture can take one that fits. A tally has one group of voters, or two
+//! during joint consensus: the old voters and the new ones.
 //!
-//! An *effect* is a brief emphasis after an event such as an election. A *stranded* leader cannot reach a majority.
+//! A candidate counts votes, and a leader counts the copies (replicas) of an entry. There is room for only one counter,
+//! so a count would vanish just as it reaches a majority. To let the reader see it, it stays for as long as the picture
+//! emphasizes the election or the commit. That brief emphasis is called an *effect*.
+//!
+//! A *stranded* leader is one that cannot reach a majority.
 
 use playground_text::{Text, picture as words, ring};
 
@@ -40,8 +44,7 @@ impl Picture {
             .map_or_else(Vec::new, |counter| counter.note.wordings)
     }
 
-    /// A candidate's votes. For a leader: the votes that have just elected it, the copies that have just committed an
-    /// entry, or else the copies of its oldest uncommitted entry.
+    /// A server's counter, or `None` if it counts nothing or its tally is hidden.
     pub(super) fn counter(&self, scene: &Scene, server: &ServerView, clock: Clock) -> Option<Counter> {
         if let Some(tally) = server.vote_tally() {
             return Some(candidate_counter(scene, server, tally));
@@ -52,25 +55,29 @@ impl Picture {
         self.leader_counter(scene, server, clock)
     }
 
+    /// A leader shows the first of these that applies:
+    ///
+    /// 1. Its votes, if the picture hides copies altogether.
+    /// 2. The copies of an entry that it has just committed.
+    /// 3. The votes that have just elected it, until a follower has a copy of the entry being counted.
+    /// 4. The copies of its oldest uncommitted entry, or of its last entry if all are committed.
     fn leader_counter(&self, scene: &Scene, server: &ServerView, clock: Clock) -> Option<Counter> {
         let activity = &scene.activity;
         let is_own = |copies: &&Copies| copies.leader == server.id;
         let copies = activity.copies.iter().find(is_own)?;
-        // A stranded leader celebrates nothing, even while an effect is playing.
-        let is_celebrating = |kind: EffectKind| !copies.is_stranded && has_effect(scene, server, &kind, clock);
+        // A stranded leader's recent successes are not emphasized.
+        let is_emphasized = |kind: EffectKind| !copies.is_stranded && has_effect(scene, server, &kind, clock);
 
-        // If copies are hidden, the leader keeps showing its votes.
         if !self.layers.has(Layers::COPIES) {
             let votes = copies.winning_votes.clone()?;
-            if !is_celebrating(EffectKind::Elected) {
+            if !is_emphasized(EffectKind::Elected) {
                 return Some(counter_with_late_votes(scene, server, votes));
             }
             return Some(Counter::of_votes(server, votes));
         }
 
-        // An entry that has just been committed takes precedence over the next one.
         if let Some(commit) = activity.commits.iter().find(is_own)
-            && is_celebrating(EffectKind::Committed { index: commit.index })
+            && is_emphasized(EffectKind::Committed { index: commit.index })
         {
             return Some(Counter {
                 tally: commit.tally.clone(),
@@ -79,8 +86,7 @@ impl Picture {
             });
         }
 
-        // A new leader shows its votes until the effect ends or another server's copy counts.
-        if is_celebrating(EffectKind::Elected)
+        if is_emphasized(EffectKind::Elected)
             && !has_follower_copy(copies)
             && let Some(votes) = &copies.winning_votes
         {
@@ -89,7 +95,7 @@ impl Picture {
 
         let is_settled = copies.outlook == Outlook::Committed && !copies.is_stranded;
         let mut note = self.copies_note(scene, server, copies);
-        if is_settled && !is_celebrating(EffectKind::Committed { index: copies.index }) {
+        if is_settled && !is_emphasized(EffectKind::Committed { index: copies.index }) {
             note.color = MUTED;
         }
         Some(Counter {
@@ -99,7 +105,7 @@ impl Picture {
         })
     }
 
-    /// The note for a stranded leader. Like the headline, it names the newest stuck write, because an older one may
+    /// The note for a stranded leader. It names the newest stuck write, because an older one may
     /// since have been retried and committed elsewhere.
     fn stranded_note(&self, scene: &Scene, server: &ServerView) -> Note {
         let is_stuck = |write: &&Write| matches!(write.fate, Fate::Stuck { leader, .. } if leader == server.id);
@@ -110,6 +116,7 @@ impl Picture {
         Note::new(BAD, [long, words::stranded_in_short()])
     }
 
+    /// Says that an entry is committed, or why it is not yet.
     fn copies_note(&self, scene: &Scene, server: &ServerView, copies: &Copies) -> Note {
         let entry = self.entry_name(copies.entry.as_ref(), copies.index);
         match copies.outlook {
@@ -119,14 +126,15 @@ impl Picture {
                 [words::committed(&entry), words::key_committed()],
             ),
             Outlook::OldTerm => Note::new(INK, [words::old_term(&entry), words::old_term_in_short()]),
-            _ => self.replication_note(&entry, copies),
+            Outlook::Waiting => self.replication_note(&entry, copies),
         }
     }
 
     /// How far the replication of an uncommitted entry has come.
     fn replication_note(&self, entry: &str, copies: &Copies) -> Note {
         let groups = &copies.tally.groups[..];
-        // The leader's own copy counts only once it is on disk.
+        // A count of zero needs explaining, since the leader has the entry. Either its copy is not on disk yet, or
+        // the leader is no longer a voter.
         if groups.iter().all(|group| group.count() == 0) {
             let mut marks = groups.iter().flat_map(|group| &group.marks);
             let is_leader_a_voter = marks.any(|mark| mark.from == copies.leader);
@@ -186,8 +194,8 @@ fn candidate_counter(scene: &Scene, server: &ServerView, tally: Tally) -> Counte
     counter
 }
 
-/// A while after the election, the tally includes the votes that came too late to matter, because the voters' titles
-/// show them.
+/// Adds to the winning `tally` the votes that were cast but not needed to win. The picture shows beside each voter
+/// whom it has voted for, so the numbers would otherwise disagree.
 fn counter_with_late_votes(scene: &Scene, leader: &ServerView, mut tally: Tally) -> Counter {
     let has_voted = |voter: u64| {
         let voter = &scene.servers[voter as usize - 1];
@@ -196,9 +204,9 @@ fn counter_with_late_votes(scene: &Scene, leader: &ServerView, mut tally: Tally)
     for group in &mut tally.groups {
         let votes_cast = group.marks.iter().filter(|mark| has_voted(mark.from)).count();
         // A tally fills from the left, so only the number of votes matters here, not who cast them.
-        group.marks[..votes_cast]
-            .iter_mut()
-            .for_each(|mark| mark.state = VoteState::Granted);
+        for mark in &mut group.marks[..votes_cast] {
+            mark.state = VoteState::Granted;
+        }
     }
     let note = votes_note(leader, &tally);
     Counter {
@@ -208,7 +216,7 @@ fn counter_with_late_votes(scene: &Scene, leader: &ServerView, mut tally: Tally)
     }
 }
 
-/// A candidate's own vote counts only once it is on disk, so the candidate waits for that first.
+/// Whether a candidate is still writing its own vote to disk. The vote does not count until then.
 fn is_saving_vote(server: &ServerView) -> bool {
     let mut votes = server.votes.iter();
     votes.any(|mark| mark.from == server.id && mark.state == VoteState::Pending)
@@ -223,7 +231,7 @@ fn votes_note(server: &ServerView, tally: &Tally) -> Note {
     let needed = first_group.map_or(0, |group| group.needed);
     let won_color = success_color(server);
     match (server.role, &tally.groups[..]) {
-        (Role::Leader, [_, _]) => Note::new(won_color, [words::won_both()]),
+        (Role::Leader, [_old, _new]) => Note::new(won_color, [words::won_both()]),
         (Role::Leader, _) => Note::new(won_color, [words::won(count)]),
         (_, [old, new]) => joint_note(old, new),
         (Role::PreCandidate, _) => Note::new(INK, [words::pre_votes(count, needed)]),
@@ -231,11 +239,12 @@ fn votes_note(server: &ServerView, tally: &Tally) -> Note {
     }
 }
 
-/// Nothing that a server does after breaking a guarantee counts as a success.
+/// The color for a won election or a commit. It is neutral if the server has violated one of Raft's guarantees.
 fn success_color(server: &ServerView) -> Shade {
     if server.violates_property { INK } else { GOOD }
 }
 
+/// Gives the counts among both the old and the new voters, since joint consensus needs a majority of each.
 fn joint_note(old: &TallyGroup, new: &TallyGroup) -> Note {
     let in_full = words::joint_in_full(old.count(), old.needed, new.count(), new.needed);
     let [old, new] = [old, new].map(|group| format!("{}/{}", group.count(), group.needed));

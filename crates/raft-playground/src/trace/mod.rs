@@ -1,12 +1,15 @@
-//! Traces of other programs. A [`Viewer`] is to a recorded cluster what a [`Session`](crate::session::Session) is to a
-//! simulated one, but read-only.
+//! Plays back traces, the recordings of other programs' Raft clusters. The page drives a trace's [`Viewer`] through the
+//! same [`Player`] interface as a simulated cluster, but cannot change what happens.
 //!
 //! A trace holds one or more runs, each a list of events. The cursor has a position, which is the number of events that
 //! have happened, and a time, which can lie between two events. Playback applies the events to the state one by one; a
 //! jump asks the history for the state at the new position.
 //!
-//! A scene has two halves: the ring, and the panels beside it. Each is rebuilt only when it is dirty, so whatever
-//! changes the state or the selection must set `dirty`. During playback, the panels are rebuilt less often.
+//! A *scene* is what the page shows, as plain data. It has two halves: the ring of servers, and the panels beside it.
+//! Each is rebuilt only when it is dirty, so whatever changes the state or the selection must set `dirty`. During
+//! playback, the panels are rebuilt less often.
+//!
+//! Speed is given as a *slowdown* in thousandths: 1,000 is real time, and 25,000 is 25 times slower.
 
 mod activity;
 mod broken;
@@ -38,6 +41,8 @@ pub use opening::Opening;
 
 /// A trace takes about this long to play, regardless of its length.
 const PLAYING_TIME_US: u64 = 100_000_000;
+/// A trace may play up to 1,000 times faster than real time.
+const FASTEST_SLOWDOWN_MILLI: u64 = 1;
 /// During playback, the parts beside the ring are updated at this interval.
 const PANELS_INTERVAL_US: u64 = 250_000;
 /// Up to this many events, playing forward is faster than starting from a stored state.
@@ -49,6 +54,7 @@ pub struct Viewer {
     runs: Rc<[PreparedRun]>,
     /// The index of the open run in `runs`.
     run_index: usize,
+    /// The lines of the file that were ignored, grouped by reason.
     skipped: Vec<Skipped>,
     /// The cluster at the cursor.
     state: State,
@@ -56,11 +62,12 @@ pub struct Viewer {
     playback: Playback,
     /// Whether the user has stepped forward or back and the step has not been announced yet.
     has_stepped: bool,
-    /// The server that the user has marked.
+    /// The selected server, counted from 1.
     marked: Option<u64>,
     /// The event that is selected in the diagram.
     selected: Option<u64>,
-    /// The position from which the cursor went to the selected message. The diagram still ends there.
+    /// Selecting a message in the sequence diagram moves the cursor to it temporarily. This is the position to return
+    /// to, and the diagram still ends there.
     position_before_selection: Option<usize>,
     shows_sequence: bool,
     logs: SharedLogs,
@@ -76,14 +83,17 @@ struct PreparedRun {
     history: Rc<History>,
     names: Vec<Rc<str>>,
     title: Text,
+    /// Why a new run is assumed to start here, if no line of the trace announces it.
     guessed: Option<Text>,
+    /// What cannot be determined from the trace.
     doubts: Rc<[Text]>,
     violations: Vec<Violation>,
-    /// The event of each element of `broken`.
+    /// For each failure in `broken`, the index of the event at which it happens.
     failing_events: Vec<u32>,
     /// The failures as the page describes them: the violated guarantees, and a test that has failed.
     broken: Rc<[TraceViolation]>,
     properties: Rc<[Property]>,
+    /// The notable events, for the time slider.
     marks: Rc<[Mark]>,
     overview: Overview,
 }
@@ -101,7 +111,7 @@ impl PreparedRun {
         first.map_or(self.history.events().len(), |note| note.event as usize + 1)
     }
 
-    /// The number of events up to and including the failure that the page leads with.
+    /// The number of events up to and including the failure that the page lists first.
     fn first_failure(&self) -> Option<usize> {
         self.failing_events.first().map(|&event| event as usize + 1)
     }
@@ -136,8 +146,8 @@ impl Viewer {
             skipped,
             state: State::default(),
             now_us: 0,
-            // A trace may play up to 1000 times faster than real time. `open_run` sets the actual speed.
-            playback: Playback::new(1, 1),
+            // `open_run` sets the actual speed.
+            playback: Playback::new(FASTEST_SLOWDOWN_MILLI, FASTEST_SLOWDOWN_MILLI),
             has_stepped: false,
             marked: None,
             selected: None,
@@ -155,7 +165,8 @@ impl Viewer {
     /// Pauses at a run's first failure, or else at its first activity.
     fn open_run(&mut self, run: usize) {
         let Some(opened) = self.runs.get(run) else { return };
-        let slowdown_milli = (PLAYING_TIME_US * 1_000 / opened.end_us()).clamp(1, SLOWDOWN_MILLI_MAX);
+        let slowdown_milli =
+            (PLAYING_TIME_US * 1_000 / opened.end_us()).clamp(FASTEST_SLOWDOWN_MILLI, SLOWDOWN_MILLI_MAX);
         // Round down to a slowdown that the keys can select. `faster` finds the next one below its argument.
         self.playback.set_slowdown(speed::faster(slowdown_milli + 1));
 
@@ -182,6 +193,28 @@ impl Viewer {
         self.playback.drop_remainder();
     }
 
+    /// Pauses at `position` after a single step, which will be announced.
+    fn step_to(&mut self, position: usize) {
+        self.playback.pause();
+        self.has_stepped = true;
+        self.go_after_events(position);
+    }
+
+    /// Pauses right after the event with this id. Ids count from 1, so the id is also the new position.
+    fn pause_after_event(&mut self, id: u64) {
+        self.playback.pause();
+        self.go_after_events(usize::try_from(id).unwrap_or(usize::MAX));
+    }
+
+    /// Deselects everything, and moves the cursor back if the selection had moved it.
+    fn clear_selection(&mut self) {
+        self.marked = None;
+        self.selected = None;
+        if let Some(origin) = self.position_before_selection.take() {
+            self.go_after_events(origin);
+        }
+    }
+
     fn seek_to(&mut self, us: u64) {
         let us = us.min(self.current_run().end_us());
         let position = self.current_run().history.position_at(us);
@@ -189,6 +222,7 @@ impl Viewer {
         self.now_us = us;
     }
 
+    /// Starts playback, from the beginning if the cursor is at the end.
     fn play(&mut self) {
         if self.now_us >= self.current_run().end_us() {
             self.go_after_events(0);
@@ -205,8 +239,8 @@ impl Viewer {
             self.state.advance(&history);
             self.dirty = Dirty::ALL;
             let position = self.state.position();
-            let is_broken = |&event: &u32| event as usize + 1 == position;
-            if self.current_run().failing_events.iter().any(is_broken) {
+            let has_just_happened = |&event: &u32| event as usize + 1 == position;
+            if self.current_run().failing_events.iter().any(has_just_happened) {
                 self.now_us = next.at_us;
                 self.playback.pause();
                 return;
@@ -235,6 +269,7 @@ impl Player for Viewer {
     fn update(&mut self, action: Action) {
         let position = self.state.position();
         let slowdown_milli = self.playback.slowdown_milli();
+        // Once the user moves on from a selected message, the cursor no longer returns to where it was before.
         if action.moves_time() && !matches!(action, Action::SelectArrow { .. }) {
             self.position_before_selection = None;
         }
@@ -248,42 +283,28 @@ impl Player for Viewer {
             Action::SetSlowdown { milli } => self.playback.set_slowdown(milli),
 
             Action::StepForward | Action::Forward => {
-                self.playback.pause();
-                self.has_stepped = true;
-                self.go_after_events((position + 1).min(self.current_run().history.events().len()));
+                let end = self.current_run().history.events().len();
+                self.step_to((position + 1).min(end));
             }
-            Action::StepBack | Action::Backward => {
-                self.playback.pause();
-                self.has_stepped = true;
-                self.go_after_events(position.saturating_sub(1));
-            }
+            Action::StepBack | Action::Backward => self.step_to(position.saturating_sub(1)),
             Action::SeekTo { us } => self.seek_to(us),
-            Action::GoToEvent { event } => {
-                self.playback.pause();
-                self.go_after_events(usize::try_from(event).unwrap_or(usize::MAX));
-            }
+            Action::GoToEvent { event } => self.pause_after_event(event),
 
             Action::Mark { server } | Action::Toggle { server } | Action::Select(Selection::Server(server)) => {
                 self.marked = Some(server);
             }
             Action::Select(Selection::Event(event)) => self.selected = Some(event),
-            Action::Select(Selection::Nothing) | Action::Back => {
-                self.marked = None;
-                self.selected = None;
-                if let Some(origin) = self.position_before_selection.take() {
-                    self.go_after_events(origin);
-                }
-            }
+            Action::Select(Selection::Nothing) | Action::Back => self.clear_selection(),
             Action::SelectArrow { event, has_details } => {
                 self.selected = Some(event);
                 if has_details {
-                    self.playback.pause();
                     self.position_before_selection.get_or_insert(position);
-                    self.go_after_events(usize::try_from(event).unwrap_or(usize::MAX));
+                    self.pause_after_event(event);
                 }
             }
 
             Action::OpenRun(run) => self.open_run(run),
+            // The remaining actions, such as those that change the cluster, do not apply to a trace.
             _ => return,
         }
         self.dirty = Dirty::ALL;
@@ -351,8 +372,8 @@ impl Player for Viewer {
         let history = Rc::clone(&self.current_run().history);
         let position = history.position_at(us);
         match position.checked_sub(self.state.position()) {
-            Some(events @ ..SMALL_MOVE_EVENTS) => {
-                for _ in 0..events {
+            Some(events_ahead) if events_ahead < SMALL_MOVE_EVENTS => {
+                for _ in 0..events_ahead {
                     self.state.advance(&history);
                 }
             }

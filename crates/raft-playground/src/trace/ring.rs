@@ -1,7 +1,9 @@
-//! Builds the servers, links and votes of a trace's ring.
+//! Converts a trace's state at one moment into what the page draws in its ring of servers: the servers, the links
+//! between them, and the candidates' votes.
 //!
-//! A trace counts its servers from 0, as a `ServerId` or a `usize`. The page counts them from 1, as a `u64`. Whatever a
-//! trace cannot report, such as timers and disks, gets a neutral value.
+//! A trace is the recording of another program's cluster. It counts its servers from 0, as a `ServerId` or a `usize`.
+//! The page counts them from 1, as a `u64`, so `ServerId(0)` is S1. Whatever a trace cannot report, such as timers and
+//! disks, gets a neutral value.
 
 use std::cmp::Reverse;
 
@@ -11,6 +13,14 @@ use raft_trace_check::{Role as TracedRole, Server as TracedServer, ServerId, Sta
 use super::{PreparedRun, shown_role};
 use crate::layout::SERVERS_MAX;
 use crate::model::{DiskState, Electorate, LinkView, Membership, Role, ServerView, VoteMark, VoteState};
+
+/// With more servers than this, the links are too many to tell apart.
+const LINKED_SERVERS_MAX: usize = 2 * SERVERS_MAX;
+
+/// The page's number for a trace's server.
+fn page_id(id: ServerId) -> u64 {
+    u64::from(id.0) + 1
+}
 
 /// The servers that consider themselves leaders, highest term first.
 pub(super) fn leaders(state: &State) -> Vec<u64> {
@@ -23,27 +33,33 @@ pub(super) fn leaders(state: &State) -> Vec<u64> {
 /// The links between the servers. Empty if there are too many to tell apart.
 pub(super) fn links(run: &PreparedRun, state: &State) -> Vec<LinkView> {
     let servers = state.servers().len();
-    if servers > 2 * SERVERS_MAX {
+    if servers > LINKED_SERVERS_MAX {
         return Vec::new();
     }
-    let servers = servers as u64;
-    let pairs = (1..=servers).flat_map(|a| (a + 1..=servers).map(move |b| (a, b)));
-    let is_link_cut = |from: u64, to: u64| is_cut(run, state, from as usize - 1, to as usize - 1);
-    let is_down = |id: u64| state.servers()[id as usize - 1].role == TracedRole::Down;
-    let link = |(a, b)| LinkView {
-        a,
-        b,
-        cut_a_to_b: is_link_cut(a, b),
-        cut_b_to_a: is_link_cut(b, a),
-        has_own_settings: false,
-        is_dead: is_down(a) || is_down(b),
-    };
-    pairs.map(link).collect()
+    let is_down = |index: usize| state.servers()[index].role == TracedRole::Down;
+    let mut links = Vec::new();
+    for a in 0..servers {
+        for b in a + 1..servers {
+            links.push(LinkView {
+                a: a as u64 + 1,
+                b: b as u64 + 1,
+                cut_a_to_b: is_cut(run, state, a, b),
+                cut_b_to_a: is_cut(run, state, b, a),
+                has_own_settings: false,
+                is_dead: is_down(a) || is_down(b),
+            });
+        }
+    }
+    links
 }
 
+/// Whether messages from `from` cannot reach `to`. Servers count from 0.
 fn is_cut(run: &PreparedRun, state: &State, from: usize, to: usize) -> bool {
-    let cut = state.servers()[from].cut;
-    cut.is_some_and(|index| run.history.cut(index).contains(&ServerId(to as u16)))
+    // The history stores the sets of unreachable servers, and each server refers to its set by index.
+    let Some(set_index) = state.servers()[from].cut else {
+        return false;
+    };
+    run.history.cut(set_index).contains(&ServerId(to as u16))
 }
 
 /// Whether `asked` is running and its link to `asker` is intact in both directions. Servers count from 1.
@@ -56,11 +72,12 @@ pub(super) fn can_answer(run: &PreparedRun, state: &State, asker: u64, asked: u6
 
 /// The voters that a server knows of. If the trace does not report them, all servers vote.
 pub(super) fn electorate(run: &PreparedRun, state: &State, server: &TracedServer) -> Electorate {
-    let numbers = |ids: &[ServerId]| ids.iter().map(|id| u64::from(id.0) + 1).collect();
+    let page_ids = |ids: &[ServerId]| ids.iter().copied().map(page_id).collect();
+    // The old voters, which exist only during joint consensus, and the current ones.
     Electorate::of_majorities(match server.members {
         Some(index) => {
             let members = &run.history.members()[index as usize];
-            [numbers(&members.old_voters), numbers(&members.voters)]
+            [page_ids(&members.old_voters), page_ids(&members.voters)]
         }
         None => [Vec::new(), (1..=state.servers().len() as u64).collect()],
     })
@@ -68,33 +85,38 @@ pub(super) fn electorate(run: &PreparedRun, state: &State, server: &TracedServer
 
 pub(super) fn servers(run: &PreparedRun, state: &State) -> Vec<ServerView> {
     let leader = leaders(state).first().map(|id| &state.servers()[*id as usize - 1]);
-    let leaders_voters = leader.and_then(|leader| known_voters(run, leader));
-
-    // The servers involved in the violations so far.
-    let broken = run
-        .violations
-        .iter()
-        .filter(|violation| (violation.event as usize) < state.position());
-    let steps = broken.flat_map(|violation| &violation.contradiction);
-    let violators: Vec<ServerId> = steps.map(|step| step.server).collect();
+    let voters_of_leader = leader.and_then(|leader| known_voters(run, leader));
+    let violators = violators_so_far(run, state);
 
     let ids = (0..state.servers().len()).map(|index| ServerId(index as u16));
-    ids.map(|id| server_view(run, state, id, leaders_voters, &violators))
+    ids.map(|id| server_view(run, state, id, voters_of_leader, &violators))
         .collect()
 }
 
-/// The server's membership is judged by `leaders_voters`, or else by the voters that the server itself reports.
+/// The servers involved in the safety violations up to `state`. A server can occur more than once.
+fn violators_so_far(run: &PreparedRun, state: &State) -> Vec<ServerId> {
+    let mut violators = Vec::new();
+    for violation in &run.violations {
+        if (violation.event as usize) < state.position() {
+            violators.extend(violation.contradiction.iter().map(|step| step.server));
+        }
+    }
+    violators
+}
+
+/// Builds one server's view. The leader's configuration decides whether the server is a member and how many votes it
+/// needs. If the trace reports no such configuration, the server's own is used.
 fn server_view(
     run: &PreparedRun,
     state: &State,
     id: ServerId,
-    leaders_voters: Option<&[ServerId]>,
+    voters_of_leader: Option<&[ServerId]>,
     violators: &[ServerId],
 ) -> ServerView {
     let server = state.server(id);
-    let is_unknown = server.role == TracedRole::Unknown && server.term.is_none() && server.log.last_index() == 0;
-    let voters = leaders_voters.or_else(|| known_voters(run, server));
-    let membership = if is_unknown {
+    let is_unreported = server.role == TracedRole::Unknown && server.term.is_none() && server.log.last_index() == 0;
+    let voters = voters_of_leader.or_else(|| known_voters(run, server));
+    let membership = if is_unreported {
         Membership::Unknown
     } else if voters.is_none_or(|voters| voters.contains(&id)) {
         Membership::Voter
@@ -108,11 +130,12 @@ fn server_view(
     } else {
         Vec::new()
     };
-    let majority = voters.map_or(state.servers().len(), <[ServerId]>::len) as u64 / 2 + 1;
+    let voter_count = voters.map_or(state.servers().len(), <[ServerId]>::len) as u64;
+    let majority = voter_count / 2 + 1;
 
     ServerView {
-        id: u64::from(id.0) + 1,
-        name: story::server(u64::from(id.0) + 1),
+        id: page_id(id),
+        name: story::server(page_id(id)),
         note: None,
         hides_tally: false,
         role,
@@ -143,6 +166,7 @@ fn server_view(
     }
 }
 
+/// The voters in a server's configuration, if the trace reports it.
 fn known_voters<'a>(run: &'a PreparedRun, server: &TracedServer) -> Option<&'a [ServerId]> {
     Some(&run.history.members()[server.members? as usize].voters)
 }
@@ -156,30 +180,34 @@ fn is_isolated(run: &PreparedRun, state: &State, index: usize) -> bool {
 
 /// The votes that the trace reports, including the candidate's own.
 fn reported_votes(state: &State, candidate: ServerId, server: &TracedServer) -> Vec<VoteMark> {
-    let has_voted = |(_, voter): &(u64, &TracedServer)| voter.vote == Vote::For(candidate) && voter.term == server.term;
-    let voters = (1..).zip(state.servers()).filter(has_voted);
-    let mark = |(from, _)| VoteMark {
-        from,
-        state: VoteState::Granted,
-    };
-    voters.map(mark).collect()
+    let mut votes = Vec::new();
+    for (from, voter) in (1..).zip(state.servers()) {
+        if voter.vote == Vote::For(candidate) && voter.term == server.term {
+            votes.push(VoteMark {
+                from,
+                state: VoteState::Granted,
+            });
+        }
+    }
+    votes
 }
 
-/// The text below a server.
+/// The text below a server: since when it has led, how many votes it has, or whom it has voted for.
 fn status_text(run: &PreparedRun, state: &State, id: ServerId, votes: u64, majority: u64) -> Option<Text> {
     let server = state.server(id);
     match (server.role, server.vote) {
-        (TracedRole::Leader, _) => stretch_start_us(run, state, id).map(words::since),
+        (TracedRole::Leader, _) => role_start_us(run, state, id).map(words::since),
         (TracedRole::Candidate | TracedRole::PreCandidate, _) => Some(ring_words::votes(votes, majority)),
-        (TracedRole::Follower, Vote::For(candidate)) => Some(ring_words::voted_for(u64::from(candidate.0) + 1)),
+        (TracedRole::Follower, Vote::For(candidate)) => Some(ring_words::voted_for(page_id(candidate))),
         _ => None,
     }
 }
 
-/// The start of a server's current stretch, the period with one role and term.
-fn stretch_start_us(run: &PreparedRun, state: &State, id: ServerId) -> Option<u64> {
+/// The time since which a server has had its current role and term. `None` before the first event.
+fn role_start_us(run: &PreparedRun, state: &State, id: ServerId) -> Option<u64> {
+    // A server's history is divided into stretches, each with one role and term, in the order of time.
     let stretches = &run.overview.lanes[usize::from(id.0)].stretches;
-    let event = run.history.events().get(state.position().checked_sub(1)?)?;
-    let next = stretches.partition_point(|stretch| stretch.from_us <= event.at_us);
-    Some(stretches.get(next.checked_sub(1)?)?.from_us)
+    let latest_event = run.history.events().get(state.position().checked_sub(1)?)?;
+    let begun = stretches.partition_point(|stretch| stretch.from_us <= latest_event.at_us);
+    Some(stretches[..begun].last()?.from_us)
 }

@@ -3,9 +3,12 @@
 //! A lesson is a list of moments. `step(id, n)` is a moment at an example's nth caption, and `recording(server)` is one
 //! from a cluster in which that server has crashed. `Class` stands in for the page. Its `screen` returns the current
 //! moment's index and what is shown, and `press_until_end` collects the screens while a key still has an effect.
+//!
+//! An *experiment* is a change that the class makes to the cluster, which takes it out of the lesson.
 
 use super::*;
 
+/// In a lesson made from a built-in course, the keys show every caption exactly once, in order.
 #[test]
 fn remote_visits_every_caption_both_ways() {
     let library = LIBRARY.with(Rc::clone);
@@ -18,10 +21,12 @@ fn remote_visits_every_caption_both_ways() {
         .map(|moment| moment.target.clone())
         .collect();
     let mut class = Class::new(&targets);
+
+    // Each example is one moment, which includes the example's variant with the rule on.
     let mut captions = Vec::new();
     for (nth, example) in course.examples.iter().enumerate() {
         for part in [Some(example), example.with_rule.as_ref()].into_iter().flatten() {
-            captions.extend((1..=part.stops.len()).map(|at| at_moment(nth, step(&part.id, at))));
+            captions.extend((1..=part.stops.len()).map(|caption| at_moment(nth, step(&part.id, caption))));
         }
     }
     assert_eq!(class.press_until_end(Key::Forward), captions);
@@ -33,33 +38,39 @@ fn remote_visits_every_caption_both_ways() {
 #[test]
 fn a_moment_ends_with_its_example_or_at_the_next_moment() {
     let example = example_with_rule_off();
-    let last = example.stops.len();
+    let last_caption = example.stops.len();
     let targets = [
         recording(1),
         step("partition", 1),
         step("partition", 3),
         step("partition", 3),
-        step(&example.id, last),
+        step(&example.id, last_caption),
         recording(2),
     ];
     let mut class = Class::new(&targets);
     let mut shown = class.press_until_end(Key::Forward);
 
-    // One press starts each recording, and no time passes here.
+    // The press that starts a recording repeats the screen, because no time passes in this test.
     shown.dedup();
-    let numbers: Vec<usize> = shown.iter().filter_map(|screen| screen.moment).collect();
+    let moment_indexes: Vec<usize> = shown.iter().filter_map(|screen| screen.moment).collect();
     // Moment 1 covers two captions. Moment 2 covers one, because moment 3 begins at the same caption.
-    assert_eq!(numbers[..5], [0, 1, 1, 2, 3]);
+    assert_eq!(moment_indexes[..5], [0, 1, 1, 2, 3]);
 
+    // Each moment begins at its own target.
     for (nth, target) in targets.iter().enumerate() {
         let first_screen = shown.iter().find(|screen| screen.moment == Some(nth)).unwrap();
         assert_eq!(first_screen.target, *target);
     }
+    // Moment 4 begins at an example's last caption and continues into the variant with the rule on.
     assert!(shown.contains(&at_moment(4, step(&example.id_with_rule(), 1))));
+    // All moments are marked as finished.
     assert_eq!(class.progress().ticked(), [true; 6]);
+
+    // The back key shows the same screens in reverse.
     assert!(class.press_until_end(Key::Back).iter().rev().eq(&shown));
 }
 
+/// To answer a student's question, the teacher experiments or opens another example, and then resumes the lesson.
 #[test]
 fn one_key_leads_back_from_a_question() {
     let mut class = Class::new(&[step("partition", 2), recording(1), recording(2)]);
@@ -97,7 +108,12 @@ fn one_key_leads_back_from_a_question() {
     // Each recording appears twice: once when it opens, and once when it starts to play.
     assert_eq!(
         shown[stops..],
-        [1, 1, 2, 2].map(|nth| at_moment(nth, recording(nth as u64)))
+        [
+            at_moment(1, recording(1)),
+            at_moment(1, recording(1)),
+            at_moment(2, recording(2)),
+            at_moment(2, recording(2))
+        ]
     );
 }
 
@@ -106,7 +122,10 @@ fn the_remote_plays_a_moment_of_the_teachers_own_cluster() {
     let mut class = Class::new(&[recording(1), recording(2)]);
 
     // Once the first moment is playing, the back key rewinds it and the forward key goes on to the second.
-    for (key, nth) in [(Key::Back, 0), (Key::Forward, 1)] {
+    for (key, expected) in [
+        (Key::Back, at_moment(0, recording(1))),
+        (Key::Forward, at_moment(1, recording(2))),
+    ] {
         let before_us = class.session.now_us();
         assert!(!class.session.is_playing());
 
@@ -116,10 +135,11 @@ fn the_remote_plays_a_moment_of_the_teachers_own_cluster() {
         assert_eq!(class.progress().nth(), 0);
 
         class.press(key);
-        assert_eq!(class.screen(), at_moment(nth, recording(nth as u64 + 1)));
+        assert_eq!(class.screen(), expected);
     }
 }
 
+/// Neither key gets stuck at a moment that waits for the user or cannot be opened.
 #[test]
 fn remote_passes_tours_puzzles_and_missing_examples() {
     let puzzle = LinkTarget::Puzzle {
@@ -128,12 +148,12 @@ fn remote_passes_tours_puzzles_and_missing_examples() {
     };
     let mut class = Class::new(&[step("tour", 1), puzzle, step("no-such-example", 1), recording(1)]);
     for key in [Key::Forward, Key::Back] {
-        let numbers: BTreeSet<_> = class
+        let moment_indexes: BTreeSet<_> = class
             .press_until_end(key)
             .into_iter()
             .filter_map(|screen| screen.moment)
             .collect();
-        assert_eq!(numbers, BTreeSet::from([0, 1, 2, 3]));
+        assert_eq!(moment_indexes, BTreeSet::from([0, 1, 2, 3]));
     }
 }
 
@@ -143,6 +163,8 @@ fn remote_without_a_lesson_goes_through_examples() {
     let mut class = Class::new(&[]);
     class.has_audience = false;
     class.navigate(Some(Navigation::Open(step(&example.id, example.stops.len()))));
+
+    // From the last caption, the forward key goes through the variant with the rule on and into the next example.
     let mut shown = vec![class.screen()];
     for _ in 0..=example.with_rule.as_ref().unwrap().stops.len() {
         class.press(Key::Forward);
@@ -154,6 +176,7 @@ fn remote_without_a_lesson_goes_through_examples() {
         step(&class.library.after(&example.id).unwrap().id, 1)
     );
 
+    // The back key retraces those screens.
     for before in shown.into_iter().rev() {
         class.press(Key::Back);
         assert_eq!(class.screen(), before);
@@ -172,33 +195,40 @@ fn remote_without_a_lesson_goes_through_examples() {
 #[test]
 fn a_reload_keeps_the_lesson_the_experiment_and_the_way_back() {
     let mut class = Class::new(&[recording(1), step("partition", 2)]);
+    // Play the recording, open the example at caption 2, and go on to caption 3. Then experiment.
     for _ in 0..3 {
         class.press(Key::Forward);
     }
     class.act(Action::Toggle { server: 3 });
-    class.session.restore_first_steps([false, true, true, false], false);
+
+    // Save the visit, including the newcomer's checklist of first steps, and read it back.
+    let first_steps_done = [false, true, true, false];
+    let is_paced = false;
+    class.session.restore_first_steps(first_steps_done, is_paced);
     let scene = class.session.scene();
     let visit = Visit {
         progress: class.progress.clone(),
         is_lecture: true,
         ..Visit::of(&class.session, &scene)
     };
-    let read = Visit::read(&visit.write()).unwrap();
-    assert_eq!(read, visit);
-    assert!(read.first_steps[1]);
-    assert!(read.first_steps[2]);
+    let restored = Visit::read(&visit.write()).unwrap();
+    assert_eq!(restored, visit);
+    assert!(restored.first_steps[1]);
+    assert!(restored.first_steps[2]);
 
     // A new page restores the experiment, and the forward key returns to the lesson.
     let mut reloaded = Class::new(&[]);
-    reloaded.navigate(read.target.map(Navigation::Open));
-    reloaded.session.leave_example_for(&read.experiment.unwrap());
-    reloaded.progress = read.progress;
+    reloaded.navigate(restored.target.map(Navigation::Open));
+    reloaded.session.leave_example_for(&restored.experiment.unwrap());
+    reloaded.progress = restored.progress;
     assert_eq!(reloaded.session.code(), class.session.code());
     assert!(reloaded.open_example().unwrap().has_left);
     reloaded.press(Key::Forward);
     assert_eq!(reloaded.screen(), at_moment(1, step("partition", 3)));
     assert_eq!(reloaded.progress.unwrap().ticked(), [true, false]);
+}
 
-    // A visit saved by another version is ignored.
+#[test]
+fn a_visit_saved_by_another_version_is_ignored() {
     assert_eq!(Visit::read("visit 2\t\n"), None);
 }

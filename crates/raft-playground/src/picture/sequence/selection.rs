@@ -1,7 +1,15 @@
-//! Chooses what a sequence diagram draws of all that has been recorded.
+//! Filters the recorded history down to what a sequence diagram draws.
 //!
-//! The author's options and the layers decide who gets a lifeline. An item is drawn if it is on those lifelines and is
-//! not hidden. The diagram's footer names the lifelines and the kinds of messages that are left out.
+//! The history is a list of *items*, of three kinds:
+//!
+//! - A message or a broadcast, drawn as arrows between lifelines.
+//! - A change on one lifeline. It can have a *badge*, a label on the lifeline, and a new role and term (*standing*).
+//! - A *band* across the whole diagram, as for a partition.
+//!
+//! First, the author's options and the enabled layers decide who gets a lifeline. Then each item is kept if it is on
+//! those lifelines and is not hidden. Finally, whatever was left out is listed for the diagram's footer.
+//!
+//! A message is *routine* if it is a heartbeat or a repeat. Such messages are drawn only where they turn out to matter.
 
 use playground_text::{Text, sequence as words};
 
@@ -27,26 +35,28 @@ pub(super) struct Selection {
 impl Selection {
     pub(super) fn of(subject: &Subject) -> Selection {
         let sequence = subject.sequence;
-        let everybody = all_actors(subject);
-        let lifelines = choose_lifelines(subject, &everybody);
+        let actors = all_actors(subject);
+        let lifelines = choose_lifelines(subject, &actors);
 
         let mut hidden = Hidden::default();
         let mut items = Vec::new();
         for item in sequence.items.iter().cloned().chain(note_items(subject)) {
             items.extend(match item {
-                Item::Sent(messages) => shown_messages(messages, subject, &lifelines, &mut hidden),
-                Item::Change(change) => shown_change(change, subject, &lifelines),
-                Item::Band(band) => shown_band(band, subject, &lifelines, &mut hidden),
+                Item::Sent(messages) => filter_messages(messages, subject, &lifelines, &mut hidden),
+                Item::Change(change) => filter_change(change, subject, &lifelines),
+                Item::Band(band) => filter_band(band, subject, &lifelines, &mut hidden),
             });
         }
         items.sort_by_key(Item::at);
+
+        // In an example, a long run of items between two captions is shortened to its beginning and its end.
         if subject.example.is_some() {
-            let steps: Vec<u64> = subject.stops().iter().map(|(_, stop)| stop.step).collect();
+            let caption_steps: Vec<u64> = subject.stops().iter().map(|(_, stop)| stop.step).collect();
             keep_first_violation(&mut items);
-            items = abridged(&items, &steps);
+            items = abridged(&items, &caption_steps);
         }
 
-        let mut left_out = left_out_servers(sequence, &everybody, &lifelines);
+        let mut left_out = left_out_servers(sequence, &actors, &lifelines);
         left_out.extend(left_out_clients(sequence, &lifelines));
         left_out.extend(sequence.has_workload.then(words::automatic_clients));
         left_out.extend(left_out_messages(sequence, &items, &hidden));
@@ -59,14 +69,14 @@ impl Selection {
 }
 
 /// The lifelines that the caption or the example lists, or else everybody who is not hidden.
-fn choose_lifelines(subject: &Subject, everybody: &[Actor]) -> Vec<Actor> {
-    let of_caption = subject.look.and_then(|look| look.lifelines.as_ref());
-    let of_example = subject.example.map(|example| &example.sequence.lifelines);
+fn choose_lifelines(subject: &Subject, actors: &[Actor]) -> Vec<Actor> {
+    let listed_by_caption = subject.look.and_then(|look| look.lifelines.as_ref());
+    let listed_by_example = subject.example.map(|example| &example.sequence.lifelines);
     let omissions = subject.omissions();
     let is_hidden = |actor: &Actor| actor.server().is_some_and(|server| omissions.hides_row(server));
-    let mut lifelines = match of_caption.or(of_example) {
+    let mut lifelines = match listed_by_caption.or(listed_by_example) {
         Some(listed) if !listed.is_empty() => listed.clone(),
-        _ => everybody.iter().copied().filter(|actor| !is_hidden(actor)).collect(),
+        _ => actors.iter().copied().filter(|actor| !is_hidden(actor)).collect(),
     };
 
     // Without its requests, a client's lifeline would be empty.
@@ -75,35 +85,40 @@ fn choose_lifelines(subject: &Subject, everybody: &[Actor]) -> Vec<Actor> {
     lifelines
 }
 
-/// What is drawn of a message or a broadcast. An arrow needs a lifeline at both ends.
-fn shown_messages(
+/// Filters a message or a broadcast, and records in `hidden` what the layers and options hide. Returns `None` if
+/// nothing is left to draw.
+///
+/// An arrow needs a lifeline at both ends. Without them, the operator's requests and their refusals are drawn in
+/// another form, and other messages are dropped.
+fn filter_messages(
     mut messages: Vec<Message>,
     subject: &Subject,
     lifelines: &[Actor],
     hidden: &mut Hidden,
 ) -> Option<Item> {
-    let has_ends = |message: &Message| lifelines.contains(&message.from) && lifelines.contains(&message.to);
+    let has_both_lifelines = |message: &Message| lifelines.contains(&message.from) && lifelines.contains(&message.to);
     let first = &messages[0];
-    if first.from == Actor::Operator && !has_ends(first) {
+    if first.from == Actor::Operator && !has_both_lifelines(first) {
         return request_as_band(first);
     }
-    if first.to == Actor::Operator && !has_ends(first) {
+    if first.to == Actor::Operator && !has_both_lifelines(first) {
         return lifelines.contains(&first.from).then(|| refusal_as_badge(first));
     }
 
-    let item_nth = first.sent.nth;
-    messages.retain(has_ends);
+    let item_serial = first.sent.nth;
+    messages.retain(has_both_lifelines);
     // A routine broadcast may have mattered only to a server that has no lifeline.
     let matters = |message: &Message| !message.is_routine || message.matters_since.is_some();
     if !messages.iter().any(matters) {
         return None;
     }
-    messages.retain(|message| !hidden.try_hide(message, item_nth, subject));
+    messages.retain(|message| !hidden.try_hide(message, item_serial, subject));
     (!messages.is_empty()).then_some(Item::Sent(messages))
 }
 
-/// A new role or term stays even if its badge is hidden, because it changes the look of the lifeline.
-fn shown_change(mut change: Change, subject: &Subject, lifelines: &[Actor]) -> Option<Item> {
+/// Drops a change that has no lifeline, and removes its badge if that is hidden. A new role or term stays even without
+/// a badge, because it changes the look of the lifeline.
+fn filter_change(mut change: Change, subject: &Subject, lifelines: &[Actor]) -> Option<Item> {
     if !lifelines.contains(&change.actor) {
         return None;
     }
@@ -113,8 +128,9 @@ fn shown_change(mut change: Change, subject: &Subject, lifelines: &[Actor]) -> O
     (change.badge.is_some() || change.standing.is_some()).then_some(Item::Change(change))
 }
 
-/// A band about links keeps only those between the lifelines.
-fn shown_band(mut band: Band, subject: &Subject, lifelines: &[Actor], hidden: &mut Hidden) -> Option<Item> {
+/// Reduces a band about cut or healed links to the links between the lifelines, and drops it if none remain or links
+/// are hidden. Other bands stay as they are.
+fn filter_band(mut band: Band, subject: &Subject, lifelines: &[Actor], hidden: &mut Hidden) -> Option<Item> {
     if let BandKind::Cut(links) | BandKind::Healed(links) = &mut band.kind {
         if !subject.layers.has(Layers::LINKS) {
             hidden.layers.push(Layers::LINKS);
@@ -132,19 +148,23 @@ fn shown_band(mut band: Band, subject: &Subject, lifelines: &[Actor], hidden: &m
 fn left_out_messages(sequence: &Sequence, shown: &[Item], hidden: &Hidden) -> Vec<Text> {
     let mut names = hidden.names(shown);
 
-    // Each stamp counts the rounds of routine messages before it.
+    // Each timestamp has running totals of the rounds of heartbeats and of repeats. Comparing the totals at the
+    // diagram's start and end tells how many rounds happened in between.
     let start = sequence.items.first().map(Item::at).unwrap_or_default();
     let end = sequence.last_round();
     let is_heartbeat = |message: &Message| message.content.kind == MessageKind::Heartbeat;
     let heartbeats = shown.iter().filter(|item| item.messages().iter().any(is_heartbeat));
     let shown_heartbeats = heartbeats.count() as u64;
-    if end.heartbeats > start.heartbeats + shown_heartbeats && !hidden.layers.contains(&Layers::HEARTBEATS) {
+    let omits_heartbeats = end.heartbeats > start.heartbeats + shown_heartbeats;
+    if omits_heartbeats && !hidden.layers.contains(&Layers::HEARTBEATS) {
         names.push(if shown_heartbeats > 0 {
             words::other(words::heartbeats())
         } else {
             words::routine_heartbeats()
         });
     }
+
+    // A fold is one line that replaces many items.
     let hides_retries = shown.iter().filter_map(Item::fold).any(|fold| fold.has_retries);
     if end.repeats > start.repeats || hides_retries {
         names.push(words::repeats());
@@ -177,13 +197,13 @@ fn keep_first_violation(items: &mut Vec<Item>) {
 }
 
 /// Names the servers that exist but have no lifelines.
-fn left_out_servers(sequence: &Sequence, everybody: &[Actor], lifelines: &[Actor]) -> Vec<Text> {
+fn left_out_servers(sequence: &Sequence, actors: &[Actor], lifelines: &[Actor]) -> Vec<Text> {
     // An example also lists the servers that it adds later. Without the final states, assume that all servers exist.
     let last_existing_server = sequence
         .after
         .as_ref()
         .map_or(u64::MAX, |states| states.servers.len() as u64);
-    everybody
+    actors
         .iter()
         .copied()
         .filter(|actor| actor.server().is_some_and(|server| server <= last_existing_server))
@@ -225,7 +245,10 @@ fn request_as_band(request: &Message) -> Option<Item> {
 
 /// The clients that take part, the operator if there is one, and all servers.
 fn all_actors(subject: &Subject) -> Vec<Actor> {
+    // An example's cast includes the servers that it adds later.
     let cast = subject.example.map(|example| &example.cast);
+    // Some clients get a lifeline before they act, so that a growing diagram keeps its columns. Automatic clients
+    // get no lifelines, so nothing is reserved while they are at work.
     let clients_min = if subject.sequence.has_workload {
         0
     } else {

@@ -1,4 +1,8 @@
-//! The moves that a puzzle allows at the cursor, and what that means for the page's buttons and menus.
+//! Works out which of the page's controls a puzzle forbids at the current moment, and why.
+//!
+//! A puzzle limits what the user may do to the cluster, for example by allowing only crashes. Its judge understands
+//! simulator [`Command`]s, whereas the page offers buttons and [`Action`]s. This module translates each control into
+//! the commands that it would send, and asks the judge about those without running them.
 
 use playground_text::{Text, practice as words};
 use raft_core::{NodeId, Rule};
@@ -23,7 +27,8 @@ impl<'a> Limits<'a> {
         Limits { goals, timeline }
     }
 
-    /// Why these commands are forbidden, if they are. Once the puzzle is solved or void, everything is allowed.
+    /// Why these commands are forbidden, or `None` if they are allowed. Once the attempt has succeeded or become
+    /// invalid, everything is allowed.
     pub(super) fn why_not(&self, commands: &[Command]) -> Option<Text> {
         if !matches!(self.goals.verdict, Verdict::Open { .. }) {
             return None;
@@ -37,15 +42,19 @@ impl<'a> Limits<'a> {
     }
 
     /// If the puzzle forbids `command` but allows exactly one action in the server's menu, returns that action.
+    ///
+    /// A click on a server normally crashes it. In a puzzle that allows only timeouts, the click times it out instead.
     pub(crate) fn only_move_instead_of(&self, command: &Command, server: NodeId) -> Option<Action> {
         let is_allowed = self.why_not(std::slice::from_ref(command)).is_none();
         if is_allowed {
             return None;
         }
-        let possible = self
+
+        // Skip the disabled items, and those that would select a setting that is already selected.
+        let usable_items = self
             .menu_items(server.0)
             .filter(|item| item.why_not.is_none() && item.chosen != Some(true));
-        let mut allowed = possible
+        let mut allowed = usable_items
             .map(|item| item.action)
             .filter(|action| self.why_not_action(action).is_none());
         match (allowed.next(), allowed.next()) {
@@ -54,24 +63,37 @@ impl<'a> Limits<'a> {
         }
     }
 
-    /// The buttons, settings, menu items and actions in the open details that the puzzle forbids.
+    /// The reasons for disabling the page's controls. The other fields of [`Practice`] keep their defaults.
     pub(super) fn view(&self, selected: &Selected) -> Practice {
-        let in_menu = selected.marked().into_iter().flat_map(|server| self.menu_items(server));
-        let in_details = commands_in_details(selected.current()).into_iter().map(Action::Do);
-        let offered = in_menu.map(|item| item.action).chain(in_details);
         let buttons = [RowButton::Write, RowButton::Read, RowButton::Partition, RowButton::Heal];
-        let on = Links::All;
-        let rule = Rule::Majority;
+        // A puzzle allows all sliders or none, and likewise all switches, so any one command can represent its group.
+        let slider_command = Command::SetLoss { on: Links::All, ppm: 0 };
+        let switch_command = Command::SetRule {
+            rule: Rule::Majority,
+            on: false,
+        };
         Practice {
-            buttons: buttons.map(|button| self.why_not(&[self.command_of(button)])),
-            forbidden: offered
-                .filter_map(|action| self.why_not_action(&action).map(|why| (action, why)))
-                .collect(),
-            // A puzzle allows all sliders or none, and likewise all switches, so one command stands for each group.
-            no_dials: self.why_not(&[Command::SetLoss { on, ppm: 0 }]),
-            no_switches: self.why_not(&[Command::SetRule { rule, on: false }]),
+            buttons: buttons.map(|button| self.why_not(&[self.sample_command(button)])),
+            forbidden: self.forbidden_actions(selected),
+            no_dials: self.why_not(&[slider_command]),
+            no_switches: self.why_not(&[switch_command]),
             ..Practice::default()
         }
+    }
+
+    /// The forbidden actions in the selected server's menu and in the details panel, each with the reason.
+    fn forbidden_actions(&self, selected: &Selected) -> Vec<(Action, Text)> {
+        let menu_items = selected.marked().into_iter().flat_map(|server| self.menu_items(server));
+        let in_menu = menu_items.map(|item| item.action);
+        let in_details = commands_in_details(selected.current()).into_iter().map(Action::Do);
+
+        let mut forbidden = Vec::new();
+        for action in in_menu.chain(in_details) {
+            if let Some(reason) = self.why_not_action(&action) {
+                forbidden.push((action, reason));
+            }
+        }
+        forbidden
     }
 
     /// Why an action is forbidden, if it is. The match must cover every action in a server's menu: a missing action
@@ -79,18 +101,19 @@ impl<'a> Limits<'a> {
     fn why_not_action(&self, action: &Action) -> Option<Text> {
         let world = self.timeline.world();
         let requests = Requests::new(self.timeline);
-        self.why_not(&match *action {
+        let commands = match *action {
             Action::Do(ref command) => vec![command.clone()],
             Action::WriteNextTo { server } => vec![requests.write_next().to(NodeId(server))],
             Action::ReadFrom { server, mode } => vec![requests.read_from(NodeId(server), mode)],
             Action::Isolate { server } => menu::isolate(world, NodeId(server)),
             Action::SetDisk { server, ref disk } => menu::set_disk(world, NodeId(server), disk.clone()),
             _ => Vec::new(),
-        })
+        };
+        self.why_not(&commands)
     }
 
     /// A sample of the kind of command that the button sends, for asking whether the puzzle allows the button.
-    fn command_of(&self, button: RowButton) -> Command {
+    fn sample_command(&self, button: RowButton) -> Command {
         match button {
             RowButton::Write => Requests::new(self.timeline).write_next(),
             RowButton::Read => Requests::new(self.timeline).read_next(),
@@ -105,6 +128,7 @@ impl<'a> Limits<'a> {
     }
 }
 
+/// The commands that the details panel offers for a selected message or link.
 fn commands_in_details(selection: Selection) -> Vec<Command> {
     match selection {
         Selection::Message(id) => vec![Command::Drop { message: MessageId(id) }],
