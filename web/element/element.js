@@ -1,4 +1,8 @@
 // The <raft-playground> class: the interface for the browser and the page's scripts. `lifecycle.js` does the work.
+//
+// The "playground" is the WebAssembly program behind the element. It starts lazily, and until `ready` resolves, the
+// synchronous methods throw. An element that was removed from the document keeps a `detachedState`: queries read that
+// state, and `runOrQueue` holds commands back until the element is reattached.
 
 import { checkGroups, checkRule, checkServer, checkText } from "./arguments.js";
 import { attributesWith } from "./attributes.js";
@@ -126,11 +130,12 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   }
 
   /**
+   * Switches one of Raft's rules on or off.
    * @param {string} id
    * @param {boolean} on
    */
   setRule(id, on) {
-    if (!this.#lifecycle.detachedState) this.#lifecycle.requirePlayground();
+    this.#throwUnlessStarted();
     checkRule(id, on);
     this.#lifecycle.runOrQueue((playground) => playground.setRule(id, on));
   }
@@ -149,20 +154,28 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     await runCommands(this.#lifecycle, String(words));
   }
 
-  /** @param {string} condition in the scenario language */
+  /**
+   * Resolves to whether a condition is true at this moment.
+   * @param {string} condition in the scenario language, such as "S2 is down"
+   */
   holds(condition) {
     return this.ready.then(() => ask(this.#lifecycle, "holds", String(condition)));
   }
 
+  /** The cluster's current state as a plain object. It is unrelated to Raft's log snapshots. */
   snapshot() {
     return this.#lifecycle.detachedState?.snapshot ?? this.#lifecycle.requirePlayground().snapshot();
   }
 
+  /** Encodes the history and the current moment as a string, the `code` that `setState` takes. */
   getState() {
     return this.#lifecycle.detachedState?.code ?? this.#lifecycle.requirePlayground().getState();
   }
 
-  /** @param {string} code */
+  /**
+   * Restores a state, and cancels whatever is still being opened.
+   * @param {string} code a result of `getState`, or a link that contains one
+   */
   setState(code) {
     const playground = this.#lifecycle.requirePlayground();
     if (typeof code !== "string") throw new TypeError("setState(code): code must be a string.");
@@ -172,14 +185,14 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
 
   /** A link to this moment, or to the open trace. */
   shareUrl() {
-    if (!this.#lifecycle.detachedState) this.#lifecycle.requirePlayground();
+    this.#throwUnlessStarted();
     return currentLink(this.#lifecycle, "");
   }
 
   /** An SVG image of this moment, including the logs. */
   async toSVG() {
     await this.ready;
-    return this.#lifecycle.requirePlayground().svg(false);
+    return this.#lifecycle.requirePlayground().svg(/* isSlide */ false);
   }
 
   /**
@@ -196,5 +209,10 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    */
   toStrip(options) {
     return makeFile(this.#lifecycle, "toStrip", options);
+  }
+
+  /** Throws unless the playground is running, or was running when the element was removed. */
+  #throwUnlessStarted() {
+    if (!this.#lifecycle.detachedState) this.#lifecycle.requirePlayground();
   }
 }

@@ -1,4 +1,7 @@
-//! The tabs of the guide, and the line that says whether Raft's guarantees hold.
+//! The tab bar of the *guide*, the panel of explanations beside or below the ring of servers. The bar ends with the
+//! *verdict*, a line that says whether Raft's guarantees hold.
+//!
+//! There is rarely room for every tab, so [`offered_tabs`] chooses them by the layout and by what is open.
 
 use std::rc::Rc;
 
@@ -12,7 +15,9 @@ use crate::ui::{Intent, Part, Tab, Ui, dom};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
+    /// The selected tab.
     pub(crate) tab: Tab,
+    /// What the page's layout has room for.
     pub(crate) frame: Frame,
     /// The first steps appear on the full page, not in an embed.
     pub(crate) has_first_steps: bool,
@@ -22,8 +27,10 @@ pub(crate) struct Props {
     pub(crate) has_rules: bool,
     /// Whether the editor is open and has no column of its own.
     pub(crate) has_script: bool,
+    /// Whether the editor is open, in a tab or in its own column.
     pub(crate) is_editing: bool,
     pub(crate) has_violation: bool,
+    /// The component that renders [`verdict`].
     pub(crate) verdict: Part,
     pub(crate) ui: Ui,
 }
@@ -59,32 +66,48 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
+/// The tabs to show and their labels, from left to right.
 fn offered_tabs(props: &Props) -> impl Iterator<Item = (Tab, Text)> {
-    let frame = &props.frame;
-    // If space is short, the name of a violated guarantee takes priority, and the rules open only from a menu.
-    let has_room = !frame.is_cramped() && !props.is_editing && (frame.has_logs || !props.has_violation);
-    // The first screen has as few controls as possible.
-    let offers_rules = props.tab == Tab::Rules || (has_room && props.tab != Tab::Start);
-    let offers_sequence = match props.tab {
-        Tab::Start => frame.fits_logs,
-        Tab::Rules => frame.is_wide,
-        _ => true,
-    };
-    let has_example = props.example.is_some();
-    let example = props.example.clone().unwrap_or_else(controls::guide);
-    let has_start = props.has_first_steps && !has_example;
-
     let tabs = [
-        (Tab::Script, examples::script(), props.has_script),
-        (Tab::Start, controls::first_steps(), has_start),
-        (Tab::Example, example, has_example),
-        (Tab::Story, controls::what_happened(), true),
-        (Tab::Logs, controls::logs(), !frame.fits_logs),
-        (Tab::Sequence, sequence::tab(), offers_sequence),
-        (Tab::Rules, rules::rules(), props.has_rules && offers_rules),
+        (Tab::Script, examples::script()),
+        (Tab::Start, controls::first_steps()),
+        (Tab::Example, props.example.clone().unwrap_or_else(controls::guide)),
+        (Tab::Story, controls::what_happened()),
+        (Tab::Logs, controls::logs()),
+        (Tab::Sequence, sequence::tab()),
+        (Tab::Rules, rules::rules()),
     ];
-    tabs.into_iter()
-        .filter_map(|(tab, name, is_offered)| is_offered.then_some((tab, name)))
+    tabs.into_iter().filter(move |(tab, _)| is_offered(*tab, props))
+}
+
+fn is_offered(tab: Tab, props: &Props) -> bool {
+    let needs_logs_tab = !props.frame.fits_logs;
+    match tab {
+        Tab::Script => props.has_script,
+        Tab::Start => props.has_first_steps && props.example.is_none(),
+        Tab::Example => props.example.is_some(),
+        Tab::Story => true,
+        Tab::Logs => needs_logs_tab,
+        // This tab gives way to the Logs tab on the first screen, and to the open Rules tab in a narrow layout.
+        Tab::Sequence => match props.tab {
+            Tab::Start => !needs_logs_tab,
+            Tab::Rules => props.frame.is_wide,
+            _ => true,
+        },
+        Tab::Rules => props.has_rules && has_room_for_rules(props),
+    }
+}
+
+/// Whether the bar has room for the Rules tab. Without the tab, the rules can still be opened from a menu.
+fn has_room_for_rules(props: &Props) -> bool {
+    // The verdict names a violated guarantee. Only a large layout, one that always shows the logs, fits both.
+    let verdict_needs_room = props.has_violation && !props.frame.has_logs;
+    match props.tab {
+        Tab::Rules => true,
+        // The first screen has as few controls as possible.
+        Tab::Start => false,
+        _ => !props.frame.is_cramped() && !props.is_editing && !verdict_needs_room,
+    }
 }
 
 /// A one-line verdict on the guarantees, which opens the full list when clicked.

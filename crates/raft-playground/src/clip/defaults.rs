@@ -1,8 +1,13 @@
-//! Chooses a clip's default range.
+//! Chooses the stretch of history that a clip (an exported animation) covers by default.
 //!
-//! An example's clip runs through its *stops*, the moments of its captions. Without stops, a simulation's clip begins
-//! at a command and follows its consequences until the cluster has settled, that is, until no message has carried news
-//! for a while. A range that would play for too long is shortened.
+//! | the playground shows | the clip covers | method |
+//! | --- | --- | --- |
+//! | an example with *stops* (its author's captions) | all the stops | `example_range` |
+//! | an example without stops | its commands and their consequences | `script_range` |
+//! | the reader's own cluster | the reader's last action and its consequences | `last_action_range` |
+//!
+//! Consequences are followed until the cluster has *settled*, that is, until no message has carried news for a while.
+//! A range that would play for too long is shortened. All ranges are in simulated microseconds.
 //!
 //! A clip's *steps* are its captions. `Moment::step` is unrelated: it counts the steps of the simulation.
 
@@ -15,7 +20,8 @@ const SAME_ACTION_US: u64 = 20_000;
 /// A clip without stops has at most this many captions and lasts at most this long.
 const STEPS_MAX: usize = 6;
 const DURATION_MS_MAX: u64 = 30_000;
-/// More commands than fit into such a clip. Looking at the rest of a long script would take many seconds.
+/// Only this many commands of a script are examined. A clip has no room for more, and examining all the commands of
+/// a long script would take many seconds.
 const COMMANDS_MAX: usize = 200;
 /// How far an action's consequences are followed, in election timeouts. The longest timeout is twice the shortest.
 const TIMEOUTS_AHEAD: u64 = 8;
@@ -36,8 +42,8 @@ impl Script {
         let mut commands = &self.commands[..self.commands.partition_point(|command| command.step <= step)];
         std::iter::from_fn(move || {
             let last_us = commands.last()?.at.0;
-            let (earlier, action) =
-                commands.split_at(commands.partition_point(|command| command.at.0 + SAME_ACTION_US < last_us));
+            let action_start = commands.partition_point(|command| command.at.0 + SAME_ACTION_US < last_us);
+            let (earlier, action) = commands.split_at(action_start);
             commands = earlier;
             Some(action[0].at.0..=last_us)
         })
@@ -45,25 +51,38 @@ impl Script {
 }
 
 impl Clip {
-    /// The range of the whole example, including the action that leads to its first stop. If that is too long, the
-    /// range covers only the stretch that leads to the reader's current stop.
+    /// The range for an example with stops, of which the reader has seen `reached`. It is the first of these that fits
+    /// into a clip: the whole example, the stretch that leads to the current stop, or that stop alone.
     pub(super) fn example_range(&mut self, script: &Script, reached: usize) -> Range {
-        let times: Vec<u64> = self.stops.iter().map(|stop| stop.at_us).collect();
-        let last = times.len() - 1;
-        let whole = if last == 0 {
-            let all = self.script_range(script);
-            times[0].min(*all.start())..=times[0].max(*all.end())
-        } else {
-            let before_first = self.stops[0].pose.step.unwrap_or(0).saturating_sub(1);
-            let action = script.actions_until(before_first).next();
-            action.map_or(0, |action| action.start().saturating_sub(1))..=times[last]
-        };
+        let whole = self.whole_example_range(script);
+        if self.duration_ms(&whole).is_some() {
+            return whole;
+        }
 
-        // The first stop has no stretch before it, so it gets the one that follows.
-        let current = reached.saturating_sub(1).max(1).min(last);
-        let ranges = [whole, times[current.saturating_sub(1)]..=times[current]];
-        let fitting = ranges.into_iter().find(|range| self.duration_ms(range).is_some());
-        fitting.unwrap_or(times[current]..=times[current])
+        // No stretch leads to the first stop, so use the second stop instead if there is one.
+        let current = reached.saturating_sub(1).max(1).min(self.stops.len() - 1);
+        let previous_us = self.stops[current.saturating_sub(1)].at_us;
+        let current_us = self.stops[current].at_us;
+        let stretch = previous_us..=current_us;
+        if self.duration_ms(&stretch).is_some() {
+            return stretch;
+        }
+        current_us..=current_us
+    }
+
+    /// The range from just before the action that leads to the first stop until the last stop.
+    fn whole_example_range(&mut self, script: &Script) -> Range {
+        let last_stop_us = self.stops[self.stops.len() - 1].at_us;
+        if self.stops.len() == 1 {
+            // A single stop spans no time, so use the script's range, extended to include the stop.
+            let (from_us, to_us) = self.script_range(script).into_inner();
+            return from_us.min(last_stop_us)..=to_us.max(last_stop_us);
+        }
+
+        let step_before_first_stop = self.stops[0].pose.step.unwrap_or(0).saturating_sub(1);
+        let leading_action = script.actions_until(step_before_first_stop).next();
+        let from_us = leading_action.map_or(0, |action| action.start().saturating_sub(1));
+        from_us..=last_stop_us
     }
 
     /// The range from the first command to the consequences of the last one that a clip could reach.
@@ -103,29 +122,34 @@ impl Clip {
     /// The range from the first command until the cluster has settled after the last one.
     fn range_until_settled(&mut self, commands: Range, timeout_us: u64) -> Range {
         let (first_us, last_us) = commands.into_inner();
-        let ahead = last_us..=last_us + TIMEOUTS_AHEAD * timeout_us;
-        // The cluster has settled once it has been quiet for longer than the longest election timeout.
-        let quiet_us = 5 * timeout_us / 2;
-        let settled = match Motion::survey(&mut *self.player, &ahead) {
-            Ok(motion) => motion.settles_at(last_us, quiet_us),
-            // If the range is too long to survey, allow enough time for one election.
-            Err(_) => last_us + 3 * timeout_us,
-        };
+        let settled_us = self.find_settling_time(last_us, timeout_us);
+        let steps = self.collect_steps(&(first_us..=settled_us));
+        let times: Vec<u64> = steps.iter().map(|step| step.at_us).collect();
 
-        let times: Vec<u64> = self
-            .collect_steps(&(first_us..=settled))
-            .iter()
-            .map(|step| step.at_us)
-            .collect();
-        let later = &times[times.partition_point(|&us| us < last_us)..];
+        let consequence_times = &times[times.partition_point(|&us| us < last_us)..];
         let has_workload = self.scene_at(Position::at(last_us)).cluster.writes_per_second > 0;
-        let end = match later {
-            // Elections that nobody can win go on forever, and so do automatic writes.
-            _ if later.len() > STEPS_MAX => later[STEPS_MAX - 1],
-            [.., last] if has_workload => last + timeout_us / 10,
-            _ => settled,
+        let end_us = if consequence_times.len() > STEPS_MAX {
+            // Elections that nobody can win go on forever.
+            consequence_times[STEPS_MAX - 1]
+        } else if has_workload && let Some(last_step_us) = consequence_times.last() {
+            // Automatic writes keep the cluster from settling, so end shortly after the last caption.
+            last_step_us + timeout_us / 10
+        } else {
+            settled_us
         };
-        self.shorten_range(first_us..=end, &times)
+        self.shorten_range(first_us..=end_us, &times)
+    }
+
+    /// Plays ahead from a command at `command_us`, and returns the time at which the cluster has settled.
+    fn find_settling_time(&mut self, command_us: u64, timeout_us: u64) -> u64 {
+        let ahead = command_us..=command_us + TIMEOUTS_AHEAD * timeout_us;
+        // The cluster must be quiet for longer than the longest election timeout, which is `2 * timeout_us`.
+        let quiet_us = 5 * timeout_us / 2;
+        match Motion::survey(&mut *self.player, &ahead) {
+            Ok(motion) => motion.settles_at(command_us, quiet_us),
+            // If the range is too long to survey, allow enough time for one election.
+            Err(_) => command_us + 3 * timeout_us,
+        }
     }
 
     /// Drops steps from the end of a range until it plays within `DURATION_MS_MAX`. `times` are the steps' times.

@@ -1,5 +1,7 @@
-//! Finds the moments of a clip that get a caption. They have two sources: *stops*, which are an author's captions, and
-//! the important *lines* of the story, which describes each event in a sentence.
+//! Finds the moments of a clip (an exported animation or series of stills) that get a caption. There are two sources:
+//!
+//! - *Stops* are chosen in advance: an example's captions, or the events that led to a violation in a trace.
+//! - *Lines* come from the *story*, which describes each event in a sentence, such as "S2 crashed".
 //!
 //! Both become a [`Step`], which is a caption and the moment to draw with it. (It is unrelated to the simulator's
 //! steps, which `Position::step` counts.) Each stop is one step, while lines that are close in time share a step.
@@ -32,12 +34,13 @@ const FIRST_CHUNK_US: u64 = 100_000;
 pub(super) struct Step {
     /// The time of the stop, or of the first line.
     pub(super) at_us: u64,
-    /// The moment that the caption describes best.
+    /// The moment to draw with the caption. For lines, it is up to `POSE_US` after the last one.
     pub(super) pose: Position,
     pub(super) caption: Vec<Span>,
     /// The index of the example's stop, which has the highlights and the notes.
     pub(super) example_stop: Option<usize>,
-    /// A stop's caption describes one moment. A line of the story is in the past tense, so it stays true.
+    /// Whether the step is a stop. A stop's caption is only true at its moment, whereas a line is in the past tense
+    /// and stays true.
     pub(super) is_stop: bool,
     /// Whether the step is about a crash or a new leader.
     is_turning_point: bool,
@@ -64,21 +67,17 @@ impl Step {
 
     /// The events that led to a violation in a trace. The last caption also names the violation.
     pub(super) fn of_violation(violation: &TraceViolation, locale: Locale) -> Vec<Step> {
-        let moments = violation.steps.chunk_by(|one, next| one.at_us == next.at_us);
-        let mut steps: Vec<Step> = moments
-            .map(|causes| Step {
+        let mut steps = Vec::new();
+        for causes in violation.steps.chunk_by(|one, next| one.at_us == next.at_us) {
+            let text = join_clauses(causes.iter().map(|cause| cause.what.text(locale)), locale);
+            steps.push(Step {
                 is_stop: true,
-                ..Step::of_text(
-                    causes[0].at_us,
-                    join_clauses(causes.iter().map(|cause| cause.what.text(locale)), locale),
-                )
-            })
-            .collect();
+                ..Step::of_text(causes[0].at_us, text)
+            });
+        }
         if let Some(last) = steps.last_mut() {
-            last.caption = vec![Span::words(join_sentences(
-                [last.text(), violation.headline.text(locale)],
-                locale,
-            ))];
+            let text = join_sentences([last.text(), violation.headline.text(locale)], locale);
+            last.caption = vec![Span::words(text)];
         }
         steps
     }
@@ -98,37 +97,46 @@ impl Step {
 impl Clip {
     /// The stops in a range and the lines between them, in order.
     pub(super) fn collect_steps(&mut self, range: &Range) -> Vec<Step> {
-        let stops: Vec<Step> = (self.stops.iter().filter(|stop| range.contains(&stop.at_us)))
-            .cloned()
-            .collect();
+        let stops_in_range = self.stops.iter().filter(|stop| range.contains(&stop.at_us));
+        let stops: Vec<Step> = stops_in_range.cloned().collect();
         let lines = self.read_important_lines(range, usize::MAX);
+
         let mut steps = Vec::new();
-        let mut rest = &lines[..];
+        let mut remaining_lines = &lines[..];
         for stop in stops {
-            // Split by event rather than by time, because lines on both sides of a stop can share its time.
-            let newest = self.scene_at(stop.pose).story.first().map_or(0, |line| line.event);
-            let (before, after) = rest.split_at(rest.partition_point(|line| line.event <= newest));
-            // The stop's caption already covers what has only just happened.
-            let earlier = before.partition_point(|line| line.at_us + SAME_MOMENT_US < stop.at_us);
-            steps.extend(self.steps_of_lines(&before[..earlier], stop.at_us));
-            rest = if stop.at_us == *range.end() { &[] } else { after };
+            let (before, after) = self.split_lines_at(remaining_lines, &stop);
+            steps.extend(self.steps_of_lines(before, stop.at_us));
+            // If the range ends at a stop, no line may replace that stop's caption.
+            remaining_lines = if stop.at_us == *range.end() { &[] } else { after };
             steps.push(stop);
         }
-        steps.extend(self.steps_of_lines(rest, u64::MAX));
+        steps.extend(self.steps_of_lines(remaining_lines, u64::MAX));
         steps
     }
 
-    /// The steps of a film. Only a few of the lines between two stops are kept.
+    /// Returns the lines before a stop and the lines after it. Leaves out those within `SAME_MOMENT_US` before the
+    /// stop, because the stop's own caption covers them.
+    fn split_lines_at<'a>(&mut self, lines: &'a [Story], stop: &Step) -> (&'a [Story], &'a [Story]) {
+        // Split by event rather than by time, because lines on both sides of a stop can share its time.
+        let newest_event = self.scene_at(stop.pose).story.first().map_or(0, |line| line.event);
+        let (before, after) = lines.split_at(lines.partition_point(|line| line.event <= newest_event));
+        let first_covered = before.partition_point(|line| line.at_us + SAME_MOMENT_US < stop.at_us);
+        (&before[..first_covered], after)
+    }
+
+    /// The steps of an animation. If it has several stops, only a few of the lines around them are kept.
     pub(super) fn film_steps(&mut self, range: &Range, layers: Layers) -> Vec<Step> {
         let mut steps = self.collect_steps(range);
-        if steps.iter().filter(|step| step.is_stop).count() > 1 {
+        if has_several_stops(&steps) {
+            // Each run is either a single stop or consecutive lines.
             let runs = steps.chunk_by(|one, next| !one.is_stop && !next.is_stop);
             steps = runs.flat_map(keep_main_lines).cloned().collect();
         }
-        if steps
+
+        let begins_with_stop = steps
             .first()
-            .is_none_or(|step| !step.is_stop || step.at_us > *range.start())
-        {
+            .is_some_and(|step| step.is_stop && step.at_us <= *range.start());
+        if !begins_with_stop {
             steps.insert(0, self.opening_step(range, layers));
         }
         steps
@@ -137,8 +145,7 @@ impl Clip {
     /// The steps that summarize a range: its stops and its last step, or all of its steps if there are too few stops.
     pub(super) fn main_steps(&mut self, range: &Range) -> Vec<Step> {
         let mut steps = self.collect_steps(range);
-        let stops = steps.iter().filter(|step| step.is_stop).count();
-        if stops > 1 {
+        if has_several_stops(&steps) {
             let last = steps.pop();
             steps.retain(|step| step.is_stop);
             steps.extend(last);
@@ -204,7 +211,9 @@ impl Clip {
     fn step_of_group(&self, group: &[Story], next_us: u64) -> Step {
         let last_us = group[group.len() - 1].at_us;
         let room_us = (next_us - last_us) / 2;
-        // If there are too many lines, such as one for each cut link, those about roles and commits matter most.
+
+        // If there are too many lines, drop the merely `Notable` ones (such as one for each cut link) in favor of
+        // those about roles and commits.
         let mut mentioned: Vec<&Story> = group.iter().collect();
         if mentioned.len() > LINES_MAX && mentioned.iter().any(|line| line.kind != StoryKind::Notable) {
             mentioned.retain(|line| line.kind != StoryKind::Notable);
@@ -220,6 +229,9 @@ impl Clip {
     }
 
     /// The important lines in a range, oldest first. Stops reading backward once it has found `count` of them.
+    ///
+    /// Pages backward through the story: reads the scene at the range's end, then the scene at the time of that
+    /// scene's oldest line, and so on.
     fn read_important_lines(&mut self, range: &Range, count: usize) -> Vec<Story> {
         let mut lines: Vec<Story> = Vec::new();
         let mut us = *range.end();
@@ -244,6 +256,10 @@ impl Clip {
         lines.reverse();
         lines
     }
+}
+
+fn has_several_stops(steps: &[Step]) -> bool {
+    steps.iter().filter(|step| step.is_stop).count() > 1
 }
 
 fn deserves_caption(line: &Story, scene: &Scene) -> bool {

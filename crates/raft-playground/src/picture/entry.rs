@@ -1,8 +1,11 @@
-//! One log entry. It looks the same in a server's log, in a message and in the table below a still, and the page's own
-//! table repeats this look in `logs/entry.css`.
+//! Draws one log entry. It looks the same in a server's log, in a message and in a saved image's log table. The page's
+//! HTML table repeats this look in `logs/entry.css`.
 //!
 //! An entry is drawn as a [`Chip`]: a rounded box with up to two lines of text. Its color shows its term, and its fill
 //! and outline show its state, such as committed or not on disk (see [`entry_box`]).
+//!
+//! The text depends on how much [`Detail`] there is room for. At `Full`, a write reads "x=1" above "term 2". `Compact`
+//! and `Small` shorten the term to "T2", and `Mini` has no text.
 
 use playground_text::{Lang, controls, picture as words, ring};
 
@@ -39,19 +42,15 @@ pub struct Chip {
 }
 
 impl Picture {
-    /// An entry at its natural width, but no wider than `width_max`.
-    pub(super) fn chip(&self, entry: &EntryView, detail: Detail, names_term: bool, width_max: f64) -> Chip {
+    /// An entry at its natural width, but no wider than `width_max`. With `shows_term`, the term is written below
+    /// the command.
+    pub(super) fn chip(&self, entry: &EntryView, detail: Detail, shows_term: bool, width_max: f64) -> Chip {
         let color = self.term_color(entry.term);
-        let mut lines = self.chip_lines(entry, detail, names_term);
+        let mut lines = self.chip_lines(entry, detail, shows_term);
         for (text, font) in &mut lines {
             *text = font.abridged(text, width_max - PADDING);
         }
-        let (width_min, height) = match detail {
-            Detail::Full => (31.0, 30.0),
-            Detail::Compact => (22.0, if lines.len() > 1 { 27.0 } else { 21.0 }),
-            Detail::Small => (20.0, if lines.len() > 1 { 24.5 } else { 19.0 }),
-            Detail::Mini => (9.0, 10.0),
-        };
+        let (width_min, height) = chip_size_min(detail, lines.len());
         let widest = lines
             .iter()
             .map(|(text, font)| font.width(text) + PADDING)
@@ -67,13 +66,15 @@ impl Picture {
     }
 
     /// An entry's lines of text, before they are shortened. An entry without a label shows its term instead.
-    fn chip_lines(&self, entry: &EntryView, detail: Detail, names_term: bool) -> Vec<(String, Font)> {
+    fn chip_lines(&self, entry: &EntryView, detail: Detail, shows_term: bool) -> Vec<(String, Font)> {
         let metrics = detail.metrics();
         let small = Font::regular(metrics.note.size().min(12.0));
         let has_term = entry.term > 0 && self.layers.has(Layers::TERMS);
         if detail == Detail::Mini {
             return Vec::new();
         }
+
+        // A membership change needs both lines for its description.
         if let Some(change) = entry.change {
             let text = self.localize(&change.text());
             return split_in_two(&text).map(|line| (line.to_owned(), small)).collect();
@@ -91,7 +92,7 @@ impl Picture {
             NO_OP_LABEL => vec![(self.localize(&controls::no_op()), small)],
             label => vec![(label.to_owned(), metrics.entry)],
         };
-        if names_term && has_term {
+        if shows_term && has_term {
             let term = match detail {
                 Detail::Full => ring::term(entry.term),
                 _ => words::term_in_short(entry.term),
@@ -109,10 +110,10 @@ impl Picture {
         }
     }
 
-    /// The first of `count` entries in a message. Its color is enough to show its term. With `is_sign`, it is a small
-    /// block without words.
-    pub(super) fn chip_in_flight(&self, entry: &EntryView, count: u64, is_sign: bool) -> Chip {
-        let detail = if is_sign {
+    /// The chip for a message that carries `count` entries, of which `entry` is the first. Only its color shows the
+    /// term. Several entries are drawn as a stack.
+    pub(super) fn chip_in_flight(&self, entry: &EntryView, count: u64, is_wordless: bool) -> Chip {
+        let detail = if is_wordless {
             Detail::Mini
         } else {
             self.ring.detail.clamp(Detail::Small, Detail::Compact)
@@ -135,9 +136,11 @@ impl Picture {
         chip
     }
 
-    /// An entry's name within a phrase.
+    /// What to call the entry at `index` in a sentence: "x=1" for a write, or "entry 3" if its content is unknown.
     pub(super) fn entry_name(&self, entry: Option<&EntryView>, index: u64) -> String {
-        match entry.map_or((None, ""), |entry| (entry.change, &*entry.label)) {
+        let member_change = entry.and_then(|entry| entry.change);
+        let label = entry.map_or("", |entry| &*entry.label);
+        match (member_change, label) {
             // Don't call a joint entry "the change": committing it completes only the first of two phases.
             (Some(MemberChange::Replace { .. } | MemberChange::EnterJoint), _) => {
                 self.localize(&words::the_joint_entry())
@@ -149,16 +152,32 @@ impl Picture {
         }
     }
 
+    /// Shortens the label of a client's write, such as "x=1", for use in a sentence.
     pub(super) fn write_name(&self, label: &str) -> String {
         self.ring.metrics().note.abridged(label, WRITE_NAME_WIDTH_MAX)
     }
 }
 
-/// Splits a label at its space or, if it has none and is long, in the middle.
+/// The least width and the height of a chip with this many lines of text.
+fn chip_size_min(detail: Detail, line_count: usize) -> (f64, f64) {
+    let has_two_lines = line_count > 1;
+    match detail {
+        Detail::Full => (31.0, 30.0),
+        Detail::Compact if has_two_lines => (22.0, 27.0),
+        Detail::Compact => (22.0, 21.0),
+        Detail::Small if has_two_lines => (20.0, 24.5),
+        Detail::Small => (20.0, 19.0),
+        Detail::Mini => (9.0, 10.0),
+    }
+}
+
+/// Breaks a label into two lines at its first space. A label without spaces, as in Chinese, is broken in the middle
+/// unless it is short.
 fn split_in_two(label: &str) -> impl Iterator<Item = &str> {
+    const UNBROKEN_LETTERS_MAX: usize = 3;
     let letters = label.chars().count();
     let middle = match label.char_indices().nth(letters / 2) {
-        Some((at, _)) if letters > 3 => at,
+        Some((at, _)) if letters > UNBROKEN_LETTERS_MAX => at,
         _ => label.len(),
     };
     let (first, second) = label.split_once(' ').unwrap_or(label.split_at(middle));
@@ -203,6 +222,7 @@ impl Chip {
         }
     }
 
+    /// Draws the chip, centered on the origin.
     pub(super) fn shapes(&self) -> Vec<Shape> {
         let (width, height) = self.size();
         let [line, _] = self.colors;
@@ -241,9 +261,12 @@ fn corner_flag(bounds: Rect) -> Shape {
     Shape::filled(shape::polygon(corners), BAD)
 }
 
-/// The box of an entry in a term's line and fill colors, and the color for its words.
+/// Draws an entry's box in its term's line and fill `colors`. Also returns the color for text on that box.
+///
+/// The safer an entry is, the more solid it looks: a dotted outline while it is only in memory, a dashed outline with a
+/// light fill once it is on disk, and a solid box once it is also committed.
 pub(super) fn entry_box(bounds: Rect, state: EntryState, colors: [Shade; 2]) -> (Vec<Shape>, Shade) {
-    // A crashed server's entries are gray, whatever their terms.
+    // `Kept` entries are on a crashed server's disk. They are gray, whatever their terms.
     let [line, fill] = if state == EntryState::Kept {
         [NO_TERM.line, NO_TERM.fill]
     } else {

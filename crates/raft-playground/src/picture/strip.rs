@@ -1,5 +1,16 @@
-//! A strip: numbered stills in rows, each with its caption below. It is laid out for its width and never scaled, so its
-//! text has the same size at any width.
+//! Draws a *strip*: one SVG image that tells a history like a comic. Each of its *panels* has a *still* (the picture
+//! of one moment), a number and a caption.
+//!
+//! ```text
+//! heading
+//! +-----------+  +-----------+
+//! |   still   |  |   still   |
+//! +-----------+  +-----------+
+//! (1) caption    (2) caption
+//! key, if the stills are log tables
+//! ```
+//!
+//! A strip is laid out for its width and never scaled, so its text has the same size at any width.
 
 use std::rc::Rc;
 
@@ -23,6 +34,7 @@ const GAP: f64 = 18.0;
 const HEADING_HEIGHT: f64 = 48.0;
 /// The disk behind a step's number.
 const NUMBER_RADIUS: f64 = 11.0;
+/// How far a caption is indented to make room for the disk.
 const NUMBER_WIDTH: f64 = 30.0;
 /// The narrowest stills that are put side by side.
 const RING_WIDTH_MIN: f64 = 500.0;
@@ -41,33 +53,25 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&
     let room = width - 2.0 * MARGIN;
     let columns = column_count(still, &panels, room);
     let column_stride = (room + GAP) / columns as f64;
-    let seats = panels.iter().map(|panel| panel.scene.seats()).max().unwrap_or(1);
+    let servers_max = panels.iter().map(|panel| panel.scene.seats()).max().unwrap_or(1);
     let still = Still {
-        size: (column_stride - GAP, RingHeights::of(seats).wide),
+        size: (column_stride - GAP, RingHeights::of(servers_max).wide),
         ..still.clone()
     };
 
     let mut labels = take_labels(&mut panels).into_iter();
-    let mut pictures = Vec::new();
-    let mut shapes = Vec::new();
-    let mut captions = Vec::from_iter(heading.map(|heading| heading_line(heading, width, &still)));
-    let mut bottom = if heading.is_some() { HEADING_HEIGHT } else { MARGIN };
+    let mut content = Content::default();
+    let mut bottom = MARGIN;
+    if let Some(heading) = heading {
+        content.texts.push(heading_line(heading, width, &still));
+        bottom = HEADING_HEIGHT;
+    }
     for row in panels.chunks(columns) {
         let top = bottom;
         for ((column, panel), label) in row.iter().enumerate().zip(&mut labels) {
             let left = MARGIN + column as f64 * column_stride;
-            let (picture, height) = place_still(&still, &panel.scene, panel.now_us, Point::new(left, top), f64::MAX);
-            pictures.push(picture);
-            shapes.push(outline(Rect::new(left, top, still.size.0, height)));
-
-            // Below the still are its number and, beside that, its caption.
-            let corner = Point::new(left, top + height + GAP / 2.0);
-            let center = corner + Point::new(NUMBER_RADIUS, NUMBER_RADIUS);
-            shapes.push(Shape::filled(shape::circle(center, NUMBER_RADIUS), INK));
-            shapes.push(Shape::text(label, center, Font::bold(13.0), PANEL));
-            let caption = Paragraph::new(&panel.caption, FONT, still.size.0 - NUMBER_WIDTH);
-            captions.extend(caption.elements(corner + Point::new(NUMBER_WIDTH, 0.0), INK, still.colors));
-            bottom = bottom.max(corner.y + caption.height().max(2.0 * NUMBER_RADIUS) + GAP);
+            let panel_bottom = content.add_panel(&still, panel, label, Point::new(left, top));
+            bottom = bottom.max(panel_bottom + GAP);
         }
     }
 
@@ -84,10 +88,43 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&
             Element::new("title").with_text(description.to_owned()),
             background(whole, PANEL, still.colors),
         ])
-        .containing(pictures)
+        .containing(content.stills)
         .containing(table_key_elements(&still, &scenes, key_row))
-        .containing(shapes.iter().map(|shape| Element::of(shape, still.colors)))
-        .containing(captions)
+        .containing(content.shapes.iter().map(|shape| Element::of(shape, still.colors)))
+        .containing(content.texts)
+}
+
+/// What has been drawn so far, from back to front.
+#[derive(Default)]
+struct Content {
+    stills: Vec<Element>,
+    /// The stills' outlines and numbers.
+    shapes: Vec<Shape>,
+    /// The heading and the captions.
+    texts: Vec<Element>,
+}
+
+impl Content {
+    /// Draws a panel with `label` as its number. Returns the y of the panel's bottom edge.
+    fn add_panel(&mut self, still: &Still, panel: &Panel, label: String, top_left: Point) -> f64 {
+        let (width, _) = still.size;
+        let (picture, height) = place_still(still, &panel.scene, panel.now_us, top_left, f64::MAX);
+        self.stills.push(picture);
+        self.shapes
+            .push(outline(Rect::new(top_left.x, top_left.y, width, height)));
+
+        let below_still = Point::new(top_left.x, top_left.y + height + GAP / 2.0);
+        let disk_center = below_still + Point::new(NUMBER_RADIUS, NUMBER_RADIUS);
+        self.shapes
+            .push(Shape::filled(shape::circle(disk_center, NUMBER_RADIUS), INK));
+        self.shapes
+            .push(Shape::text(label, disk_center, Font::bold(13.0), PANEL));
+
+        let caption = Paragraph::new(&panel.caption, FONT, width - NUMBER_WIDTH);
+        let caption_corner = below_still + Point::new(NUMBER_WIDTH, 0.0);
+        self.texts.extend(caption.elements(caption_corner, INK, still.colors));
+        below_still.y + caption.height().max(2.0 * NUMBER_RADIUS)
+    }
 }
 
 fn heading_line(heading: &str, width: f64, still: &Still) -> Element {
@@ -113,7 +150,8 @@ fn column_count(still: &Still, panels: &[Panel], room: f64) -> usize {
     panels.len().div_ceil(rows)
 }
 
-/// Numbers the panels. If all captions begin with labels of their own, such as "(a)" or "1.", takes those instead.
+/// Returns a label for each panel: normally 1, 2, 3 and so on. If every caption begins with its own label, such as
+/// "(a)" or "1.", removes those labels from the captions and returns them instead.
 fn take_labels(panels: &mut [Panel]) -> Vec<String> {
     let Some((labels, rests)) = panels.iter().map(split_label).collect::<Option<(Vec<_>, Vec<_>)>>() else {
         return (1..=panels.len()).map(|nth| nth.to_string()).collect();

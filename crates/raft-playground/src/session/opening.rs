@@ -1,9 +1,10 @@
-//! What a first visit shows: a clean election and one write, paced so that a newcomer can follow them.
+//! The *opening* is the history that plays on a first visit: an uncontested election and one write. Playback slows
+//! down for both, so that a newcomer can follow them.
 //!
-//! It is an ordinary recording. The user's first command replaces whatever is still to come.
+//! The opening is an ordinary recording. The user's first command replaces whatever is still to come.
 
 use raft_core::Instant;
-use raft_sim::{ClientId, Command, Config, Event, EventKind, Milestone, MilestoneKind, Recording, Timeline};
+use raft_sim::{ClientId, Command, Config, EventKind, MilestoneKind, Recording, Timeline};
 
 /// In this seed's first election, S1 is the only candidate and gets every vote.
 const SEED: u64 = 19;
@@ -15,6 +16,7 @@ const PAUSE_US: u64 = 70_000;
 const RESULT_US: u64 = 150_000;
 /// After an election or a write has made progress, time passes slowly for this long: about one round trip.
 const BUSY_US: u64 = 24_000;
+/// Real time per simulated time while that lasts, in thousandths: 120 times slower than real time.
 const BUSY_SLOWDOWN_MILLI: u64 = 120_000;
 
 /// Simulates until a leader is elected, waits briefly and records the write `x=1`.
@@ -33,7 +35,8 @@ pub(crate) fn recording() -> Recording {
 
 /// Where playback starts, given the opening's timeline before its first step.
 pub(crate) fn start(timeline: &Timeline) -> Instant {
-    Instant(timeline.next_step_at().unwrap_or_default().0.saturating_sub(LEAD_IN_US))
+    let first_timeout = timeline.next_step_at().unwrap_or_default();
+    Instant(first_timeout.0.saturating_sub(LEAD_IN_US))
 }
 
 /// When the opening's write has reached every log.
@@ -42,25 +45,36 @@ pub(crate) fn result_at(opening: &Recording) -> Instant {
     written.at.after_us(RESULT_US)
 }
 
-/// The slower speed while an election or a write is making progress.
+/// The slowdown to use while an election or a write is making progress. `None` leaves the usual speed.
 pub(crate) fn slowdown_milli(timeline: &Timeline) -> Option<u64> {
-    let now = timeline.moment();
-    let since = Instant(now.at.0.saturating_sub(BUSY_US));
-    let is_progress = |milestone: &Milestone| {
-        use MilestoneKind::{BecameCandidate, Committed, Elected};
-        milestone.moment <= now && matches!(milestone.kind, BecameCandidate(_) | Elected(_) | Committed(_))
-    };
-    let is_request = |event: &Event| matches!(event.kind, EventKind::Asked { .. } | EventKind::Proposed { .. });
-    let milestones = timeline.milestones().iter().rev();
-    let events = timeline.events().iter().rev();
-    let mut recent_milestones = milestones.take_while(|milestone| milestone.moment.at >= since);
-    let mut recent_events = events.take_while(|event| event.at >= since);
-    let is_busy = recent_milestones.any(is_progress) || recent_events.any(is_request);
+    let since = Instant(timeline.moment().at.0.saturating_sub(BUSY_US));
+    let is_busy = has_progress_since(timeline, since) || has_request_since(timeline, since);
     is_busy.then_some(BUSY_SLOWDOWN_MILLI)
+}
+
+/// Whether a server has campaigned, won an election or committed an entry between `since` and now.
+fn has_progress_since(timeline: &Timeline, since: Instant) -> bool {
+    use MilestoneKind::{BecameCandidate, Committed, Elected};
+    let now = timeline.moment();
+    let latest_first = timeline.milestones().iter().rev();
+    latest_first
+        .take_while(|milestone| milestone.moment.at >= since)
+        // After a rewind, some milestones are in the future.
+        .filter(|milestone| milestone.moment <= now)
+        .any(|milestone| matches!(milestone.kind, BecameCandidate(_) | Elected(_) | Committed(_)))
+}
+
+/// Whether a client's request has been made or proposed between `since` and now.
+fn has_request_since(timeline: &Timeline, since: Instant) -> bool {
+    let latest_first = timeline.events().iter().rev();
+    latest_first
+        .take_while(|event| event.at >= since)
+        .any(|event| matches!(event.kind, EventKind::Asked { .. } | EventKind::Proposed { .. }))
 }
 
 /// How many of a recording's commands are the opening's rather than the user's.
 pub(crate) fn given_commands(history: &Recording) -> usize {
+    // Cached, because making the recording simulates an election.
     thread_local! {
         static OPENING: Recording = recording();
     }

@@ -1,15 +1,20 @@
-//! An overview of a whole run: the slider's lanes and marks, and the events that deserve a line in the story.
+//! Summarizes a whole run of a trace, for the time slider and for the *story* (the page's list of what happened).
 //!
-//! The builder plays the run once and compares each event's server before and after the event. A difference worth
-//! telling becomes a note, and some notes also become marks on the slider. A new role or term begins a new stretch in
-//! the server's lane.
+//! The overview has three parts:
+//!
+//! - A *lane* for each server: its row in the slider, divided into *stretches* with the same role and term.
+//! - A *note* for each line of the story, such as "S2 was elected".
+//! - A *mark* on a lane for each election, crash, restart and commit, as far as there is room.
+//!
+//! The builder plays the run once. Some notes come from the changes that an event lists, and the others from comparing
+//! the event's server before and after the event.
 
 use std::collections::HashMap;
 use std::rc::Rc;
 
 use playground_text::{Text, story, trace as words};
 use raft_trace_check::internal::{NO_HINTS, TEST_FAILED};
-use raft_trace_check::{Change, Event, History, Role as TracedRole, State, describe};
+use raft_trace_check::{Change, Event, History, Role as TracedRole, ServerId, State, describe};
 
 use super::shown_role;
 use crate::model::{Lane, Mark, MarkKind, StoryKind, Stretch};
@@ -23,6 +28,7 @@ pub(super) struct OverviewBuilder {
     state: State,
     /// For each server, whether it has had an event. This tells a restart from the first start.
     has_run: Vec<bool>,
+    /// Each server's lane so far.
     stretches: Vec<Vec<Stretch>>,
     notes: Vec<Note>,
     marks: Vec<Mark>,
@@ -50,24 +56,49 @@ pub(super) struct Note {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum NoteKind {
-    /// The number here, in `BecameCandidate` and in `Restarted` is the server's term.
+    /// The server became the leader, of this term if the trace reports it.
     Elected(Option<u64>),
+    /// The server became a candidate in this term.
     BecameCandidate(u64),
     BeganPreVote,
+    /// A leader became a follower.
     SteppedDown,
+    /// A candidate became a follower.
     GaveUp,
     Started,
+    /// The server started again, in this term if the trace reports it.
     Restarted(Option<u64>),
     Stopped,
     /// A leader committed entries up to this index.
     Committed(u64),
     /// The first and last index of the entries that were removed from the log.
     Removed(u64, u64),
+    /// The server has a new snapshot up to this index.
     Snapshot(u64),
     /// The new members, as an index into the history's list.
     Members(u32),
-    /// One of the trace's own notes, by its index in the history.
+    /// A remark that the traced program wrote, by its index in the history.
     Noted(u32),
+}
+
+/// The parts of a server's state that are compared before and after an event.
+#[derive(Clone, Copy)]
+struct ServerSummary {
+    role: TracedRole,
+    term: Option<u64>,
+    /// 0 if the trace does not report it.
+    commit_index: u64,
+    last_index: u64,
+}
+
+/// What one event did to its server.
+struct Transition {
+    before: ServerSummary,
+    after: ServerSummary,
+    /// Whether the server had no earlier event.
+    is_first_event: bool,
+    /// Whether the event starts or restarts the server.
+    is_start: bool,
 }
 
 impl OverviewBuilder {
@@ -90,73 +121,57 @@ impl OverviewBuilder {
         (0..events).all(|_| self.process_event(history))
     }
 
-    /// Returns false if there is no event left.
+    /// Plays the next event and adds it to the overview. Returns false if there is no event left.
     fn process_event(&mut self, history: &History) -> bool {
         let event = self.state.position();
         let Some(&Event { at_us, server: id, .. }) = history.events().get(event) else {
             return false;
         };
         let server_index = usize::from(id.0);
-        let server = self.state.server(id);
-        let old_role = server.role;
-        let old_term = server.term;
-        let old_commit = server.commit.unwrap_or(0);
-        let old_last_index = server.log.last_index();
+        let changes = history.changes(event);
+
+        let before = self.server_summary(id);
         self.state.advance(history);
-        let current = self.state.server(id);
+        let after = self.server_summary(id);
+        let transition = Transition {
+            before,
+            after,
+            is_first_event: !self.has_run[server_index],
+            is_start: changes.contains(&Change::Started),
+        };
+        self.has_run[server_index] = true;
 
-        // Note the changes that the event lists.
-        let mut notes = Vec::new();
-        let has_run = std::mem::replace(&mut self.has_run[server_index], true);
-        let has_started = history.changes(event).contains(&Change::Started);
-        for change in history.changes(event) {
-            notes.extend(match *change {
-                Change::Started if has_run => Some(NoteKind::Restarted(current.term)),
-                Change::Started => Some(NoteKind::Started),
-                Change::Log(change) => {
-                    let first = history.log_change(change).0.removes_from;
-                    first.map(|first| NoteKind::Removed(first, old_last_index))
-                }
-                Change::Snapshot(index) => Some(NoteKind::Snapshot(index)),
-                Change::Members(members) => Some(NoteKind::Members(members)),
-                Change::Noted(note) if history.note(note) != NO_HINTS => Some(NoteKind::Noted(note)),
-                _ => None,
-            });
-        }
-
-        // Note what follows from the server's new role, term and commit index.
-        let has_new_role_or_term = (old_role, old_term) != (current.role, current.term);
-        notes.extend(match current.role {
-            TracedRole::Leader if has_new_role_or_term => Some(NoteKind::Elected(current.term)),
-            TracedRole::Candidate if has_new_role_or_term => current.term.map(NoteKind::BecameCandidate),
-            TracedRole::PreCandidate if old_role != current.role => Some(NoteKind::BeganPreVote),
-            TracedRole::Down if old_role != current.role => Some(NoteKind::Stopped),
-            TracedRole::Follower if old_role == TracedRole::Leader && !has_started => Some(NoteKind::SteppedDown),
-            TracedRole::Follower if old_role == TracedRole::Candidate && !has_started => Some(NoteKind::GaveUp),
-            _ => None,
-        });
-        if let Some(index) = current.commit
-            && index > old_commit
-            && current.role == TracedRole::Leader
-        {
-            notes.push(NoteKind::Committed(index));
-        }
-
-        if has_new_role_or_term || has_started || !has_run {
+        if transition.has_new_role_or_term() || transition.is_start || transition.is_first_event {
             let stretch = Stretch {
                 from_us: at_us,
-                role: shown_role(current.role),
-                term: current.term.unwrap_or(0),
+                role: shown_role(after.role),
+                term: after.term.unwrap_or(0),
             };
             self.begin_stretch(server_index, stretch);
         }
 
+        let mut notes = Vec::new();
+        for change in changes {
+            notes.extend(transition.change_note(change, history));
+        }
+        notes.extend(transition.role_note());
+        notes.extend(transition.commit_note());
         for what in notes {
             self.add_mark(at_us, server_index as u64 + 1, what);
             let event = event as u32;
             self.notes.push(Note { event, what });
         }
         true
+    }
+
+    fn server_summary(&self, id: ServerId) -> ServerSummary {
+        let server = self.state.server(id);
+        ServerSummary {
+            role: server.role,
+            term: server.term,
+            commit_index: server.commit.unwrap_or(0),
+            last_index: server.log.last_index(),
+        }
     }
 
     /// Adds a stretch to a lane, unless it would look the same as the last one.
@@ -168,6 +183,7 @@ impl OverviewBuilder {
         }
     }
 
+    /// Adds a note's mark, if it has one and the mark would not touch the lane's previous mark of the same kind.
     fn add_mark(&mut self, at_us: u64, server: u64, what: NoteKind) {
         let kind = match what {
             NoteKind::Elected(_) => MarkKind::Elected,
@@ -200,9 +216,57 @@ impl OverviewBuilder {
     }
 }
 
+impl Transition {
+    fn has_new_role_or_term(&self) -> bool {
+        self.before.role != self.after.role || self.before.term != self.after.term
+    }
+
+    /// The note for one of the changes that the event lists.
+    fn change_note(&self, change: &Change, history: &History) -> Option<NoteKind> {
+        match *change {
+            Change::Started if self.is_first_event => Some(NoteKind::Started),
+            Change::Started => Some(NoteKind::Restarted(self.after.term)),
+            Change::Log(slot) => {
+                let (log_change, _new_entries) = history.log_change(slot);
+                Some(NoteKind::Removed(log_change.removes_from?, self.before.last_index))
+            }
+            Change::Snapshot(index) => Some(NoteKind::Snapshot(index)),
+            Change::Members(members) => Some(NoteKind::Members(members)),
+            // `NO_HINTS` is an instruction to the viewer, not something that happened.
+            Change::Noted(note) if history.note(note) != NO_HINTS => Some(NoteKind::Noted(note)),
+            _ => None,
+        }
+    }
+
+    fn role_note(&self) -> Option<NoteKind> {
+        let old_role = self.before.role;
+        let ServerSummary { role, term, .. } = self.after;
+        match role {
+            TracedRole::Leader if self.has_new_role_or_term() => Some(NoteKind::Elected(term)),
+            TracedRole::Candidate if self.has_new_role_or_term() => term.map(NoteKind::BecameCandidate),
+            TracedRole::PreCandidate if old_role != role => Some(NoteKind::BeganPreVote),
+            TracedRole::Down if old_role != role => Some(NoteKind::Stopped),
+            // Restarting as a follower is neither stepping down nor giving up.
+            TracedRole::Follower if self.is_start => None,
+            TracedRole::Follower if old_role == TracedRole::Leader => Some(NoteKind::SteppedDown),
+            TracedRole::Follower if old_role == TracedRole::Candidate => Some(NoteKind::GaveUp),
+            _ => None,
+        }
+    }
+
+    /// Only a leader's commits get a note. The followers merely learn of them.
+    fn commit_note(&self) -> Option<NoteKind> {
+        let index = self.after.commit_index;
+        let has_committed = self.after.role == TracedRole::Leader && index > self.before.commit_index;
+        has_committed.then_some(NoteKind::Committed(index))
+    }
+}
+
 impl NoteKind {
+    /// The line in the story. `server` counts from 1, and `names` has every server's name.
     pub(super) fn text(self, server: u64, history: &History, names: &[Rc<str>]) -> Text {
-        // Texts that the command line shares take the server's name, because it has no locale to look up a number.
+        // Most texts take the server's number, which the page's locale turns into a name. The texts that the
+        // command-line tool also prints take the name itself.
         let name = &names[server as usize - 1];
         match self {
             NoteKind::Elected(Some(term)) => words::elected(name, term),

@@ -1,4 +1,7 @@
 //! Playback pauses to ask the user what will happen next, and then shows the answer.
+//!
+//! A question is either part of an example's caption (a *stop*), or raised by what the user does to a running cluster
+//! after `ToggleQuestions` has switched such questions on.
 
 use playground_text::Lang;
 use raft_playground::model::Role;
@@ -17,8 +20,8 @@ fn prediction(session: &mut Session) -> Option<Prediction> {
 #[test]
 fn a_guess_resumes_playback_and_shows_at_the_next_caption() {
     let example = example("split-vote");
-    let (words, right) = example.stops[0].choices().unwrap();
-    assert_eq!(&*words[right], "Nobody");
+    let (choices, right) = example.stops[0].choices().unwrap();
+    assert_eq!(&*choices[right], "Nobody");
 
     let mut session = open(example.clone());
     run_until_paused(&mut session);
@@ -46,100 +49,115 @@ fn right_answer_after(session: &mut Session, action: Action, question: &str) -> 
     assert!(!session.is_playing());
     assert_eq!(asked.answer, None);
 
+    guess_and_reveal(session, &asked)
+}
+
+/// Guesses the first choice of the open question and plays on to the answer. Returns the right choice.
+fn guess_and_reveal(session: &mut Session, asked: &Prediction) -> String {
     session.update(Action::Reply(ExerciseInput::Predict(0)));
     run_until_paused(session);
-    asked.choices[prediction(session).unwrap().answer.unwrap().0].text(Lang::En)
+    let (right, _explanation) = prediction(session).unwrap().answer.unwrap();
+    asked.choices[right].text(Lang::En)
+}
+
+/// Lets enough time pass for any election or write to finish.
+fn settle(session: &mut Session) {
+    session.advance_us(1_500_000);
 }
 
 #[test]
 fn prediction_answers_match_what_the_cluster_does() {
     for seed in 0..10 {
         let mut session = Session::new(seed);
-        let wait = |session: &mut Session| {
-            session.advance_us(1_500_000);
-        };
-        wait(&mut session);
+        settle(&mut session);
         session.update(Action::Reply(ExerciseInput::ToggleQuestions));
         session.update(Action::WriteNext);
         assert_eq!(prediction(&mut session), None, "nothing is broken");
-        wait(&mut session);
+        settle(&mut session);
 
-        // A partition raises the question of who campaigns first. The majority then still accepts writes.
-        let old_leader = session.scene().leader.unwrap();
-        let first = right_answer_after(
-            &mut session,
-            Action::Partition(Preset::LeaderInMinority),
-            "ask for votes first",
-        );
-        let servers = session.scene().servers.clone();
-        let candidates = servers.iter().filter(|server| server.role == Role::Candidate);
-        assert_eq!(
-            candidates.map(|server| format!("S{}", server.id)).collect::<Vec<_>>(),
-            [first]
-        );
-        wait(&mut session);
-        assert_eq!(
-            right_answer_after(&mut session, Action::WriteNext, "get a reply"),
-            "Yes"
-        );
-
-        // The old leader is in the minority, so its entry cannot survive the repair.
-        session.update(Action::WriteNextTo { server: old_leader });
-        session.advance_us(100_000);
-        assert_eq!(
-            right_answer_after(&mut session, Action::Do(Command::HealAll), "What happens to"),
-            "It is deleted"
-        );
-        wait(&mut session);
-
-        // A forced timeout on a follower raises the question of who will lead.
-        let server = NodeId(session.scene().leader.unwrap() % 5 + 1);
-        session.update(Action::Pause);
-        session.issue(Command::TimeOut { server });
-        session.update(Action::Undo);
-        assert_eq!(prediction(&mut session), None, "undo discards the question");
-        assert_eq!(
-            right_answer_after(&mut session, Action::Do(Command::TimeOut { server }), "Who will lead"),
-            format!("S{server}")
-        );
-        assert_eq!(session.scene().leader, Some(server.0));
+        check_partition_questions(&mut session);
+        check_timeout_question(&mut session);
 
         // Without a majority, a write gets no reply.
         session.update(Action::Partition(Preset::EachAlone));
         assert_eq!(right_answer_after(&mut session, Action::WriteNext, "get a reply"), "No");
 
+        // With questions off, the same write raises none.
         session.update(Action::Reply(ExerciseInput::ToggleQuestions));
         session.update(Action::WriteNext);
         assert_eq!(prediction(&mut session), None);
     }
 }
 
+/// A partition raises the question of who campaigns first. The majority then still accepts writes.
+fn check_partition_questions(session: &mut Session) {
+    let old_leader = session.scene().leader.unwrap();
+    let first = right_answer_after(
+        session,
+        Action::Partition(Preset::LeaderInMinority),
+        "ask for votes first",
+    );
+    let servers = session.scene().servers.clone();
+    let candidates = servers.iter().filter(|server| server.role == Role::Candidate);
+    assert_eq!(
+        candidates.map(|server| format!("S{}", server.id)).collect::<Vec<_>>(),
+        [first]
+    );
+    settle(session);
+    assert_eq!(right_answer_after(session, Action::WriteNext, "get a reply"), "Yes");
+
+    // The old leader is in the minority, so its entry cannot survive the repair.
+    session.update(Action::WriteNextTo { server: old_leader });
+    session.advance_us(100_000);
+    assert_eq!(
+        right_answer_after(session, Action::Do(Command::HealAll), "What happens to"),
+        "It is deleted"
+    );
+    settle(session);
+}
+
+/// A forced timeout on a follower raises the question of who will lead.
+fn check_timeout_question(session: &mut Session) {
+    let server = NodeId(session.scene().leader.unwrap() % 5 + 1);
+    session.update(Action::Pause);
+    session.issue(Command::TimeOut { server });
+    session.update(Action::Undo);
+    assert_eq!(prediction(session), None, "undo discards the question");
+    assert_eq!(
+        right_answer_after(session, Action::Do(Command::TimeOut { server }), "Who will lead"),
+        format!("S{server}")
+    );
+    assert_eq!(session.scene().leader, Some(server.0));
+}
+
+/// After the leader crashes, the user is asked whose timer expires first. A heartbeat in flight would still reset a
+/// timer, so the question must wait for it. The test crashes the leader at several times to hit that case.
 #[test]
 fn the_question_about_timers_waits_until_the_last_heartbeat_has_arrived() {
-    let mut waited = 0;
+    let mut delayed_questions = 0;
     for us in (600_000..650_000).step_by(5_000) {
         let mut session = Session::new(7);
         session.seek_to_us(us);
         session.update(Action::Reply(ExerciseInput::ToggleQuestions));
+        // So far there is only the notice that questions are on.
         assert!(prediction(&mut session).is_some_and(|notice| notice.choices.is_empty()));
+
         let leader = session.scene().leader.unwrap();
         session.update(Action::Toggle { server: leader });
         if prediction(&mut session).is_none() {
-            waited += 1;
+            delayed_questions += 1;
             run_until_paused(&mut session);
         }
         let question = prediction(&mut session).unwrap();
         let scene = session.scene();
         assert!(!scene.playing && scene.messages.iter().all(|message| message.from != leader));
+
         let timers = scene
             .servers
             .iter()
             .filter_map(|server| Some((server.timer.as_ref()?.deadline_us, server.id)));
         let (_, first_to_expire) = timers.min().unwrap();
-        session.update(Action::Reply(ExerciseInput::Predict(0)));
-        run_until_paused(&mut session);
-        let (right, _) = prediction(&mut session).unwrap().answer.unwrap();
-        assert_eq!(question.choices[right].text(Lang::En), format!("S{first_to_expire}"));
+        assert_eq!(guess_and_reveal(&mut session, &question), format!("S{first_to_expire}"));
     }
-    assert!(waited > 0);
+    assert!(delayed_questions > 0);
 }

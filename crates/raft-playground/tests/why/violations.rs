@@ -1,4 +1,7 @@
 //! When a guarantee is violated, time stops and the details show what led to the violation.
+//!
+//! Raft never violates its guarantees (or *properties*), so the tests switch off some of its rules, or replay the
+//! included scenarios that do.
 
 use playground_text::{Lang, events, story};
 use raft_core::Rule;
@@ -57,19 +60,13 @@ fn violation_causes_include_the_disabled_rule() {
             on: false,
         });
         session.update(Action::Partition(Preset::Halves));
-        let violation = loop {
-            session.update(Action::StepForward);
-            let scene = session.scene();
-            if let Some(violation) = violations(&scene).next() {
-                break violation.event;
-            }
-            assert!(session.now_us() < 5 * SECOND_US, "seed {seed}: no violation");
-        };
+
+        let violation = step_to_violation(&mut session);
         let lines = cause_chain(&select_event(&mut session, violation));
         let [majority, _] = rule_texts(Rule::Majority);
         let rule_lines: Vec<&String> = lines.iter().filter(|line| line.contains("rule")).collect();
 
-        // A rule that was only off for a while counts too: its effects may matter now.
+        // Each of the two rules is listed once. The lease margin counts too, because its effects may matter now.
         assert_eq!(rule_lines.len(), 2, "seed {seed}: {lines:?}");
         assert_eq!(
             *rule_lines[0],
@@ -77,6 +74,22 @@ fn violation_causes_include_the_disabled_rule() {
             "seed {seed}: {lines:?}"
         );
         assert_commits_claim_only_real_majorities(&session.scene());
+    }
+}
+
+/// Steps until a guarantee is violated, and returns that event.
+fn step_to_violation(session: &mut Session) -> u64 {
+    loop {
+        session.update(Action::StepForward);
+        let scene = session.scene();
+        if let Some(violation) = violations(&scene).next() {
+            return violation.event;
+        }
+        assert!(
+            session.now_us() < 5 * SECOND_US,
+            "seed {}: no violation",
+            session.seed()
+        );
     }
 }
 
@@ -98,47 +111,54 @@ fn assert_commits_claim_only_real_majorities(scene: &Scene) {
     }
 }
 
-#[test]
-fn time_stops_where_a_property_is_violated() {
-    for seed in 0..50 {
-        let mut session = session_with_unsafe_elections(seed);
-        session.update(Action::SetSlowdown { milli: 100 });
-        session.update(Action::Play);
-        for _ in 0..40 {
-            session.tick(16_667);
-        }
-        let scene = session.scene();
-        let Some(violation) = violations(&scene).next() else {
-            continue;
-        };
-        assert!(!session.is_playing(), "seed {seed}");
-        assert_eq!(violation.at_us, session.now_us(), "paused at the violation");
-        assert!(violation.without.contains(&Rule::OneVotePerTerm));
-        assert!(
-            scene
-                .servers
-                .iter()
-                .any(|server| server.violates_property && server.role == Role::Leader)
-        );
-        assert_eq!(scene.selection, Selection::Guarantees);
-        assert!(select_event(&mut session, violation.event).causes.len() > 1);
-        let leaders = scene.servers.iter().filter(|server| server.role == Role::Leader);
-        let terms: Vec<u64> = leaders.map(|server| server.term).collect();
-        let is_shared = |term: &u64| terms.iter().filter(|other| *other == term).count() > 1;
-        assert!(terms.iter().any(is_shared), "the ring shows both leaders: {terms:?}");
-        return;
+/// Plays 40 frames at high speed with unsafe elections. Returns the session if a guarantee has been violated.
+fn play_to_violation(seed: u64) -> Option<Session> {
+    const FRAME_US: u64 = 16_667;
+    let mut session = session_with_unsafe_elections(seed);
+    session.update(Action::SetSlowdown { milli: 100 });
+    session.update(Action::Play);
+    for _ in 0..40 {
+        session.tick(FRAME_US);
     }
-    panic!("none of the fifty seeds elects two leaders in one term");
+    let is_violated = violations(&session.scene()).next().is_some();
+    is_violated.then_some(session)
 }
 
-/// Time also stops at a violation when the user steps from event to event or follows a write.
+#[test]
+fn time_stops_where_a_property_is_violated() {
+    let mut session = (0..50)
+        .find_map(play_to_violation)
+        .expect("none of the fifty seeds elects two leaders in one term");
+    let scene = session.scene();
+    let violation = violations(&scene).next().unwrap();
+    assert!(!session.is_playing(), "seed {}", session.seed());
+    assert_eq!(violation.at_us, session.now_us(), "paused at the violation");
+
+    // The list of guarantees opens. It names the rule that is off and leads to the causes.
+    assert_eq!(scene.selection, Selection::Guarantees);
+    assert!(violation.without.contains(&Rule::OneVotePerTerm));
+    assert!(select_event(&mut session, violation.event).causes.len() > 1);
+
+    // The ring flags a leader, and still shows two leaders with the same term.
+    let leaders: Vec<_> = scene
+        .servers
+        .iter()
+        .filter(|server| server.role == Role::Leader)
+        .collect();
+    assert!(leaders.iter().any(|leader| leader.violates_property));
+    let terms: Vec<u64> = leaders.iter().map(|leader| leader.term).collect();
+    let is_shared = |term: &u64| terms.iter().filter(|other| *other == term).count() > 1;
+    assert!(terms.iter().any(is_shared), "the ring shows both leaders: {terms:?}");
+}
+
+/// Time also stops at a violation when the user steps from event to event, or through the stages of a write.
 #[test]
 fn every_way_forward_stops_where_a_property_is_violated() {
-    let mut stopped = [0; 2];
-    for seed in 0..50 {
-        for (way, action) in [Action::StepForward, Action::NextStage].into_iter().enumerate() {
+    for action in [Action::StepForward, Action::NextStage] {
+        let mut seeds_with_violation = 0;
+        for seed in 0..50 {
             let mut session = session_with_unsafe_elections(seed);
-            // A write that is still looking for a leader always has a next stage.
+            // `NextStage` needs a write. One that is still looking for a leader always has a next stage.
             session.update(Action::WriteNext);
 
             repeat_until_violation(&mut session, &action);
@@ -147,11 +167,11 @@ fn every_way_forward_stops_where_a_property_is_violated() {
                 assert_eq!(scene.selection, Selection::Guarantees, "seed {seed}");
                 let violation = violations(&scene).next();
                 assert_eq!(violation.unwrap().at_us, session.now_us(), "at the violation");
-                stopped[way] += 1;
+                seeds_with_violation += 1;
             }
         }
+        assert!(seeds_with_violation > 0, "{action:?}");
     }
-    assert!(stopped.iter().all(|&times| times > 0), "{stopped:?}");
 }
 
 /// Repeats the action until there is a violation, two seconds have passed, or it makes no more progress.
@@ -198,6 +218,8 @@ fn a_stale_read_shows_both_answers_and_the_server() {
     assert_eq!(accused, [1]);
 }
 
+/// A violation's `answers` are the replies to clients that contradict each other. They must still be there when a new
+/// selection causes the scene to be rebuilt.
 #[test]
 fn violation_answers_survive_redraws() {
     let mut with_answers = 0;

@@ -7,8 +7,8 @@
 //! [`draw`] works in three stages:
 //!
 //! 1. `selection` chooses the lifelines and the items.
-//! 2. `rows` puts the items into an order that is true on every lifeline.
-//! 3. Each row is drawn on a `canvas`, which finds its place. `arrows`, `badges`, `bands`, `notes` and `states` each
+//! 2. `rows` puts the items into rows, so that each lifeline shows its events in the order they happened.
+//! 3. A `canvas` places the rows from top to bottom. `arrows`, `badges`, `bands`, `notes` and `states` each
 //!    draw one kind of part.
 //!
 //! `image` adds the captions to a saved picture.
@@ -53,9 +53,9 @@ use crate::model::{Actor, Layers};
 /// The height of the row with the lifelines' heads.
 pub const HEADS_HEIGHT: f64 = 38.0;
 
-/// A story's rows move at most this much farther apart to fill their window.
+/// The most extra space between two rows when a story is stretched to fill its window.
 const SPACING_MAX: f64 = 72.0;
-/// In a window lower than this, the events need the room more than the states do, unless both fit.
+/// A window shorter than this shows the tables of server states only if the whole diagram then fits.
 const HEIGHT_FOR_STATES: f64 = 260.0;
 
 /// What to draw.
@@ -65,12 +65,13 @@ pub struct Subject<'a> {
     pub example: Option<&'a Example>,
     /// How many of the example's captions have been reached.
     pub reached: usize,
-    /// The current caption's own look, which overrides the example's and the layers.
+    /// The current caption's display options. They override the example's options and `layers`.
     pub look: Option<&'a StopLook>,
     /// This many clients have a lifeline before they act, so that a growing diagram keeps its columns.
     pub clients_min: u64,
     /// Whether the margin has the captions' numbers; see [`is_numbered_live`].
     pub is_numbered: bool,
+    /// Which kinds of detail to show.
     pub layers: Layers,
     pub locale: Locale,
 }
@@ -133,10 +134,18 @@ impl<'a> Subject<'a> {
             .example
             .iter()
             .flat_map(|example| example.stops.iter().enumerate().take(self.reached));
+        // A caption exactly at a break belongs to the diagram before the break.
         let ends_earlier_diagram = |stop: &Stop| Some(stop.step) == self.sequence.break_step && self.is_after_break();
         stops
             .filter(|(_, stop)| !stop.is_end && steps.contains(&stop.step) && !ends_earlier_diagram(stop))
             .collect()
+    }
+
+    /// Replaces the layers with the current caption's. Discards the caption's look if it is for another picture.
+    fn with_look_applied(&self) -> Subject<'a> {
+        let look = self.look.filter(|look| look.picture == StopPicture::Sequence);
+        let layers = look.and_then(|look| look.layers).unwrap_or(self.layers);
+        Subject { look, layers, ..*self }
     }
 
     /// Whether the diagram has begun anew since the story's start.
@@ -146,6 +155,7 @@ impl<'a> Subject<'a> {
         self.sequence.break_step > from_step
     }
 
+    /// The simulation step at which the diagram begins.
     fn first_step(&self) -> u64 {
         match self.sequence.items.first() {
             Some(first) if self.sequence.has_earlier => first.at().step,
@@ -153,9 +163,13 @@ impl<'a> Subject<'a> {
         }
     }
 
+    /// What the author has chosen to leave out, for the current caption or else for the whole example.
     fn omissions(&self) -> Omissions {
-        let usual = self.example.map(|example| example.sequence.omissions);
-        self.look.and_then(|look| look.omissions).or(usual).unwrap_or_default()
+        let of_example = self.example.map(|example| example.sequence.omissions);
+        self.look
+            .and_then(|look| look.omissions)
+            .or(of_example)
+            .unwrap_or_default()
     }
 
     /// The caption at the cursor.
@@ -164,6 +178,7 @@ impl<'a> Subject<'a> {
         (stop.step == self.sequence.step).then_some(stop)
     }
 
+    /// Whether to draw the captions' numbers in the margin. A single caption needs no number.
     fn numbers_captions(&self) -> bool {
         let has_several = |example: &Example| example.stops.len() > 1 && example.has_captions();
         self.is_numbered && self.example.is_some_and(has_several)
@@ -175,17 +190,19 @@ impl<'a> Subject<'a> {
     }
 }
 
-/// Whether an interactive figure numbers its captions in the margin. Unlike an image, it shows one caption at a time.
-/// If a table of states already marks that caption's moment, the numbers would only refer to captions that are gone.
+/// Whether a diagram on the page, as opposed to a saved image, numbers its captions in the margin.
+///
+/// The page shows one caption at a time, and the number marks that caption's moment in the diagram. A table of states
+/// marks the moment too, so a diagram with such tables needs no numbers.
 pub fn is_numbered_live(layers: Layers) -> bool {
     !layers.has(Layers::STATES)
 }
 
-/// The height at which a story's diagram, with its heads, has a little air between its rows.
+/// The height at which a story's diagram, with its heads, has a little space between its rows.
 pub(crate) fn comfortable_height(subject: &Subject, width: f64) -> f64 {
-    const AIR_PER_PART: f64 = 3.0;
+    const SPACE_PER_PART: f64 = 3.0;
     let tight = draw(subject, width, 0.0);
-    HEADS_HEIGHT + tight.height + AIR_PER_PART * tight.parts.len() as f64
+    HEADS_HEIGHT + tight.height + SPACE_PER_PART * tight.parts.len() as f64
 }
 
 /// Draws a diagram for a window of this size, including the heads. A `window_height` of 0 gives the tightest diagram.
@@ -193,14 +210,7 @@ pub(crate) fn comfortable_height(subject: &Subject, width: f64) -> f64 {
 /// A short diagram is lengthened to fill the window. A tall one is lengthened just enough that the window, scrolled to
 /// the end, cuts through no row.
 pub fn draw(subject: &Subject, width: f64, window_height: f64) -> Drawing {
-    let look = subject.look.filter(|look| look.picture == StopPicture::Sequence);
-    let layers = look.and_then(|look| look.layers).unwrap_or(subject.layers);
-    let subject = &Subject {
-        look,
-        layers,
-        ..*subject
-    };
-
+    let subject = &subject.with_look_applied();
     let selection = Selection::of(subject);
     let draw_with = |spacing, has_states, window_height| {
         let canvas = Canvas::new(*subject, selection.lifelines.clone(), width, spacing, has_states);
@@ -211,10 +221,11 @@ pub fn draw(subject: &Subject, width: f64, window_height: f64) -> Drawing {
         return draw_with(0.0, wants_states, window_height);
     }
 
-    // A figure has one height for all its steps, so a short step spreads out.
-    let height = |spacing, has_states| HEADS_HEIGHT + draw_with(spacing, has_states, 0.0).height;
-    let has_states = wants_states && (window_height >= HEIGHT_FOR_STATES || height(0.0, true) <= window_height);
-    let spacing = spacing_to_fill(window_height, |spacing| height(spacing, has_states));
+    // An example's window has the same height at every caption, so the diagram adapts to the window. Trial drawings
+    // show whether the tables of states fit, and how far apart the rows must be to fill it.
+    let trial_height = |spacing, has_states| HEADS_HEIGHT + draw_with(spacing, has_states, 0.0).height;
+    let has_states = wants_states && (window_height >= HEIGHT_FOR_STATES || trial_height(0.0, true) <= window_height);
+    let spacing = spacing_to_fill(window_height, |spacing| trial_height(spacing, has_states));
     draw_with(spacing, has_states, window_height)
 }
 

@@ -1,4 +1,7 @@
-//! The top of a sequence diagram: the zones, the cut links and the servers as they are before the first event.
+//! Draws the top of a sequence diagram, which shows the cluster as it is before the first event.
+//!
+//! From top to bottom, it has the zones' names, the links that are already cut, and the servers' states. The states are
+//! either a table or *badges*, which are boxes on the servers' lifelines. A server's *standing* is its role and term.
 
 use playground_text::sequence as words;
 
@@ -7,24 +10,27 @@ use super::badges::{FONT, PADDING, Style};
 use super::band_labels::cuts_label;
 use super::canvas::{Canvas, Phase};
 use super::selection::links_between;
+use super::state_rows::StateRow;
 use crate::model::sequence::{Band, BandKind, Item, Stamp};
 use crate::model::{Actor, Layers, Role, zones};
 use crate::palette::{EDGE, INK, WIRE};
 
 impl Canvas<'_> {
-    /// `first` is the first item that will be drawn.
+    /// Draws everything above `first`, the diagram's first message or event.
     pub(super) fn draw_opening(&mut self, first: Option<&Item>) {
         self.draw_zones();
         self.draw_earlier_cuts(first);
         self.begin_lifelines();
-        let has_table = self.draw_states_before();
-        if !has_table {
-            self.draw_first_roles();
+        match self.initial_state_rows() {
+            Some(rows) => {
+                self.add(self.states_table(&words::state_before(), &rows));
+            }
+            None => self.draw_initial_roles(),
         }
-        self.draw_first_logs();
+        self.draw_initial_logs();
     }
 
-    /// A named bracket across each run of lifelines that are in one zone.
+    /// Draws a zone's name across each run of adjacent lifelines in that zone.
     fn draw_zones(&mut self) {
         let named_zones = &self.subject.sequence.zones;
         let zone_of = |actor: &Actor| {
@@ -56,6 +62,7 @@ impl Canvas<'_> {
         }
     }
 
+    /// Records the first [`Phase`] of each server's lifeline, which sets its look until the server's state changes.
     fn begin_lifelines(&mut self) {
         let sequence = self.subject.sequence;
         for (nth, start) in sequence.servers.iter().enumerate() {
@@ -74,22 +81,24 @@ impl Canvas<'_> {
         }
     }
 
-    /// Draws the table of states unless it would say nothing new. Returns whether it was drawn.
-    fn draw_states_before(&mut self) -> bool {
+    /// The rows for a table of the servers' initial states, or `None` if the table is not worth drawing.
+    fn initial_state_rows(&self) -> Option<Vec<StateRow>> {
         let sequence = self.subject.sequence;
         let rows = self.state_rows(sequence.before.as_ref());
-        let is_unchanged = self.subject.current_stop().is_some() && self.state_rows(sequence.after.as_ref()) == rows;
-        // At the start of a story, badges are enough for the roles.
-        let has_only_roles = rows.len() == 1 && !self.subject.is_after_break();
-        if rows.is_empty() || is_unchanged || has_only_roles {
-            return false;
+
+        // The diagram also ends with a table. At one of an example's captions, don't show the same table twice.
+        let is_at_caption = self.subject.current_stop().is_some();
+        let repeats_final_table = is_at_caption && self.state_rows(sequence.after.as_ref()) == rows;
+        // A single row has only the roles. Badges are enough for those, unless this diagram continues an earlier one.
+        let badges_suffice = rows.len() == 1 && !self.subject.is_after_break();
+        if rows.is_empty() || repeats_final_table || badges_suffice {
+            return None;
         }
-        self.add(self.states_table(&words::state_before(), &rows));
-        true
+        Some(rows)
     }
 
     /// Draws a badge with the initial role of each server that is not a follower.
-    fn draw_first_roles(&mut self) {
+    fn draw_initial_roles(&mut self) {
         // Don't label a server as a candidate if the very first item makes it the leader.
         let winner = first_winner(&self.subject.sequence.items);
         for Phase { actor, standing, .. } in self.phases.clone() {
@@ -107,7 +116,8 @@ impl Canvas<'_> {
         }
     }
 
-    fn draw_first_logs(&mut self) {
+    /// Draws a badge with each server's initial log, unless the logs are hidden or belong in the tables of states.
+    fn draw_initial_logs(&mut self) {
         let Subject { layers, sequence, .. } = self.subject;
         if !layers.has(Layers::LOGS) || layers.has(Layers::STATES) {
             return;
@@ -122,6 +132,7 @@ impl Canvas<'_> {
     }
 }
 
+/// Whether `item` heals all of these cut links, or shows a new state of the network.
 fn heals_or_replaces(item: &Item, cuts: &[(u64, u64)]) -> bool {
     let Item::Band(band) = item else { return false };
     match &band.kind {

@@ -1,4 +1,10 @@
-//! Tests of the first steps, driven through a session. Its five servers have a leader after one second.
+//! Tests of the *first steps*, a newcomer's checklist: commit a write, crash the leader, cut the leader off and write
+//! to both sides, and go back in time to change something.
+//!
+//! A step gets a *tick* (a check mark) when it is done, and its [`Stage`] says what it needs next. The action
+//! `TakeFirstStep` presses the step's button. Without a leader, the step is *deferred* until one is elected.
+//!
+//! Every session here has five servers, which have a leader after one second.
 
 use raft_sim::Command;
 
@@ -53,68 +59,83 @@ fn ticks_follow_what_the_user_has_done_in_this_cluster() {
     advance_us(&mut session, 1_000_000);
     assert!(done_steps(&mut session).is_empty());
 
-    // The user's own write counts once it is committed.
+    // The ticks accumulate until the cluster is reset.
+    tick_write_by_committing(&mut session);
+    toggle_follower_without_a_tick(&mut session);
+    tick_partition_by_writing_to_both_sides(&mut session);
+    tick_the_rest_by_crashing_a_past_leader(&mut session);
+
+    session.update(Action::Reset { seed: 1 });
+    assert!(done_steps(&mut session).is_empty());
+}
+
+/// The user's own write counts once it is committed.
+fn tick_write_by_committing(session: &mut Session) {
     session.update(Action::WriteNext);
-    assert!(!is_done(&mut session, WRITE), "not committed yet");
-    advance_us(&mut session, 500_000);
-    assert_eq!(done_steps(&mut session), [WRITE]);
+    assert!(!is_done(session, WRITE), "not committed yet");
+    advance_us(session, 500_000);
+    assert_eq!(done_steps(session), [WRITE]);
+}
 
-    // Crashing a follower does not count.
-    let follower = some_follower(&mut session);
+/// Crashing a follower does not count.
+fn toggle_follower_without_a_tick(session: &mut Session) {
+    let follower = some_follower(session);
     session.update(Action::Toggle { server: follower });
     session.update(Action::Toggle { server: follower });
-    advance_us(&mut session, 500_000);
-    assert!(!is_done(&mut session, CRASH_LEADER), "not the leader");
+    advance_us(session, 500_000);
+    assert!(!is_done(session, CRASH_LEADER), "not the leader");
+}
 
-    // Cutting the leader off counts after a write to each side.
+/// Cutting the leader off counts after a write to each side.
+fn tick_partition_by_writing_to_both_sides(session: &mut Session) {
     let leader = session.scene().leader.unwrap();
     session.update(Action::Partition(Preset::LeaderInMinority));
     session.update(Action::WriteNextTo { server: leader });
     let mut rounds = 0..20_000;
     while session.scene().leaders.len() < 2 {
         rounds.next().expect("too many iterations");
-        advance_us(&mut session, 10_000);
+        advance_us(session, 10_000);
     }
     let leaders = session.scene().leaders.clone();
     assert_eq!(*leaders, [leaders[0], leader], "the old leader does not know yet");
     assert_eq!(
-        stage(&mut session, CUT_LEADER_OFF),
+        stage(session, CUT_LEADER_OFF),
         Stage::WriteTo(leaders[0]),
         "only one side"
     );
+
     session.update(Action::WriteNext);
-    assert!(!is_done(&mut session, CUT_LEADER_OFF), "not committed yet");
-    advance_us(&mut session, 200_000);
-    assert_eq!(done_steps(&mut session), [WRITE, CUT_LEADER_OFF]);
-    let own = session
+    assert!(!is_done(session, CUT_LEADER_OFF), "not committed yet");
+    advance_us(session, 200_000);
+    assert_eq!(done_steps(session), [WRITE, CUT_LEADER_OFF]);
+    let waiting_clients = session
         .scene()
         .clients
         .iter()
         .filter(|client| client.is_own && client.call.is_some())
         .count();
-    assert_eq!(own, 1, "another client writes to the other side, and waits");
+    assert_eq!(waiting_clients, 1, "another client writes to the other side, and waits");
     session.update(Action::Do(Command::HealAll));
+}
 
-    // Crashing the leader in the past completes the other two steps.
+/// Crashing the leader in the past completes the other two steps.
+fn tick_the_rest_by_crashing_a_past_leader(session: &mut Session) {
     session.update(Action::SeekTo { us: 1_000_000 });
-    assert!(!is_done(&mut session, GO_BACK), "rewinding alone does not count");
+    assert!(!is_done(session, GO_BACK), "rewinding alone does not count");
     let leader = session.scene().leader.unwrap();
     session.update(Action::Toggle { server: leader });
     assert_eq!(
-        done_steps(&mut session),
+        done_steps(session),
         [WRITE, CUT_LEADER_OFF, GO_BACK],
         "ticks stay, and there is no new leader yet"
     );
-    assert_eq!(stage(&mut session, CRASH_LEADER), Stage::AwaitLeader);
-    advance_us(&mut session, 1_000_000);
+    assert_eq!(stage(session, CRASH_LEADER), Stage::AwaitLeader);
+    advance_us(session, 1_000_000);
     session.update(Action::WriteNext);
-    advance_us(&mut session, 500_000);
-    assert_eq!(done_steps(&mut session), STEPS);
+    advance_us(session, 500_000);
+    assert_eq!(done_steps(session), STEPS);
     session.update(Action::WriteNext);
-    assert!(is_done(&mut session, WRITE), "a tick stays");
-
-    session.update(Action::Reset { seed: 1 });
-    assert!(done_steps(&mut session).is_empty());
+    assert!(is_done(session, WRITE), "a tick stays");
 }
 
 #[test]
@@ -213,6 +234,7 @@ fn changing_the_past_has_a_visible_effect() {
         let mut session = Session::new(seed);
         advance_us(&mut session, 1_000_000);
         let leader = session.scene().leader.unwrap();
+        // In a healthy past, the step suggests crashing the leader.
         session.update(Action::SeekTo { us: 900_000 });
         assert_eq!(
             stage(&mut session, GO_BACK),
@@ -223,7 +245,7 @@ fn changing_the_past_has_a_visible_effect() {
         session.update(Action::Partition(Preset::LeaderInMinority));
         advance_us(&mut session, 1_000_000);
         let end_us = session.now_us();
-        // Two of the three on the larger side would be left, and no side could elect a leader.
+        // In a 3-2 partition, crashing the leader would leave no side with a majority, so the step suggests healing.
         session.update(Action::SeekTo { us: end_us - 100_000 });
         assert_eq!(stage(&mut session, GO_BACK), Stage::ChangePast(Intervention::Heal));
         session.update(Action::TakeFirstStep(GO_BACK));
@@ -239,6 +261,8 @@ fn without_a_majority_the_steps_say_what_helps() {
     session.update(Action::Partition(Preset::LeaderInMinority));
     advance_us(&mut session, 1_000_000);
     assert!(!matches!(stage(&mut session, CUT_LEADER_OFF), Stage::NoMajority(_)));
+
+    // Crashing the new leader leaves two servers on each side, so healing helps.
     let leader = session.scene().leader.unwrap();
     session.update(Action::Crash { server: leader });
     assert_eq!(
@@ -250,13 +274,15 @@ fn without_a_majority_the_steps_say_what_helps() {
 
     // With three of five servers down, only a restart helps.
     let others = (1..=5).filter(|&server| server != leader);
-    others
-        .take(2)
-        .for_each(|server| session.update(Action::Crash { server }));
+    for server in others.take(2) {
+        session.update(Action::Crash { server });
+    }
     assert_eq!(
         stage(&mut session, CUT_LEADER_OFF),
         Stage::NoMajority(Intervention::Restart)
     );
+
+    // The step that changes the past suggests the restart too, and its button restores the majority.
     advance_us(&mut session, 100_000);
     session.update(Action::SeekTo {
         us: session.now_us() - 50_000,
