@@ -1,7 +1,11 @@
-// The dialog's content for a figure: its image at an article's width, and the Markdown or the HTML that embeds it.
+// The content of the dialog that exports the playground as a figure for an article: a preview, a form, and the code to
+// paste. Each change of the form redraws the preview and the code.
 //
-// The author chooses between two formats. An image is an SVG file that carries its scenario; the author saves the file
-// and copies a line of Markdown. HTML is only copied. Each change of the form redraws the preview and the code.
+// The author chooses between two formats:
+//
+// - An image: an SVG file to save, and a line of Markdown to copy. The file contains its scenario (the script that
+//   reproduces the cluster), so a page that loads the playground can make the image interactive.
+// - HTML: a snippet to copy, which embeds a live playground.
 
 import renderTexts from "texts:render";
 
@@ -15,15 +19,18 @@ import { fileName, inLanguage, isLocal, markdown } from "./markdown.js";
 import { Preview } from "./preview.js";
 
 /**
+ * The form's values.
  * @typedef {object} Choices
- * @property {"image" | "html"} [format]
- * @property {"ring" | "ring logs" | "logs" | "sequence"} show
- * @property {"one" | "all"} [steps]
+ * @property {"image" | "html"} [format] Missing if only HTML is possible.
+ * @property {"ring" | "ring logs" | "logs" | "sequence"} show Which views of the cluster the figure has.
+ * @property {"one" | "all"} [steps] Whether an image shows one captioned step, or a strip of all steps.
  */
 
 export class FigureContent {
+  /** What is exported. Its `clip` draws the history, and its `image` supplies the scenario for an image. */
   #subject;
-  #figure;
+  /** What a page needs to embed the playground: its link, the element's attributes and the script's URL. */
+  #embedding;
   #words;
   /** The first caption or the headline, and the moment that it describes. */
   #opening;
@@ -35,8 +42,12 @@ export class FigureContent {
   #imageHelp = html("div", { class: "about-image" });
   #saveButton;
   #copyButton;
-  /** @type {{ name: string, svg: string } | undefined} */
+  /**
+   * The image that the Save button downloads; undefined for HTML, or if drawing has failed.
+   * @type {{ name: string, svg: string } | undefined}
+   */
   #file;
+  /** The last file that was saved. Copying the Markdown for any other file reminds the author to save it. */
   #savedName = "";
 
   /**
@@ -48,7 +59,7 @@ export class FigureContent {
   constructor(dialog, subject, figure, words) {
     const { clip, image } = subject;
     this.#subject = subject;
-    this.#figure = figure;
+    this.#embedding = figure;
     this.#words = words;
     const [caption, atUs] = clip.opening();
     this.#opening = { caption, atUs };
@@ -56,7 +67,7 @@ export class FigureContent {
     const steps = Object.entries({ one: words("one_step", image?.step ?? 1), all: words("all_steps") });
     this.#stepChoices = group(words("steps"), "radio", "steps", steps, ["one"]);
     this.#fillForm();
-    // The single-file build has no script that a page could load.
+    // The single-file build has no script that a page could load. It supplies an iframe's HTML as `frame` instead.
     if (!figure.frame) this.#explainImage();
 
     this.#saveButton = button("primary", words("save_image"), () => this.#save());
@@ -93,7 +104,7 @@ export class FigureContent {
 
   /** Tells the author which script makes the image interactive. */
   #explainImage() {
-    const { scriptAddress, link } = this.#figure;
+    const { scriptAddress, link } = this.#embedding;
     this.#imageHelp.append(html("p", {}, this.#words("about_image")), html("code", {}, scriptTag(scriptAddress)));
     if (isLocal(link)) this.#imageHelp.append(html("p", {}, this.#words("local_link")));
   }
@@ -103,14 +114,7 @@ export class FigureContent {
     const isImage = format === "image";
     this.#showStatus();
     this.#file = undefined;
-
-    this.#saveButton.hidden = this.#imageHelp.hidden = !isImage;
-    // A sequence diagram shows all steps anyway.
-    this.#stepChoices.hidden = !isImage || show === "sequence";
-    this.#copyButton.textContent = this.#words(isImage ? "markdown" : "copy_code");
-    this.#copyButton.classList.toggle("primary", !isImage);
-    this.#codeField.ariaLabel = this.#words(isImage ? "image_code" : "code");
-    this.#codeField.wrap = isImage ? "soft" : "off";
+    this.#updateControls(isImage, show);
 
     this.#codeField.value = "";
     try {
@@ -124,10 +128,30 @@ export class FigureContent {
     this.#saveButton.disabled = this.#copyButton.disabled = this.#preview.canvas.hidden = hasFailed;
   }
 
-  /** The figure's start time, or undefined for the current time. A cluster without any events yet skips ahead. */
+  /**
+   * Shows and labels the controls that apply to the chosen format.
+   * @param {boolean} isImage
+   * @param {Choices["show"]} show
+   */
+  #updateControls(isImage, show) {
+    this.#saveButton.hidden = this.#imageHelp.hidden = !isImage;
+    // A sequence diagram shows all steps anyway.
+    this.#stepChoices.hidden = !isImage || show === "sequence";
+    this.#copyButton.textContent = this.#words(isImage ? "markdown" : "copy_code");
+    this.#copyButton.classList.toggle("primary", !isImage);
+    this.#codeField.ariaLabel = this.#words(isImage ? "image_code" : "code");
+    this.#codeField.wrap = isImage ? "soft" : "off";
+  }
+
+  /**
+   * The time at which the figure should open, or undefined to open at the moment on screen. A cluster in which nothing
+   * has happened yet would make an empty figure, so it skips ahead to the moment that `#opening` describes.
+   */
   get #skipToUs() {
+    const { attributes, nowUs } = this.#embedding;
     const { atUs } = this.#opening;
-    return this.#figure.attributes.state && atUs !== this.#figure.nowUs ? atUs : undefined;
+    const isRecordedHistory = Boolean(attributes.state);
+    return isRecordedHistory && atUs !== nowUs ? atUs : undefined;
   }
 
   /**
@@ -138,6 +162,7 @@ export class FigureContent {
   #showImage(show, isStrip) {
     const { clip, lang, image } = this.#subject;
     if (!image) return;
+    // `web` is the WebAssembly module. Its `withHeading` sets a header line of a scenario, such as `show: logs`.
     const { web, step } = image;
     let script = image.script(this.#skipToUs);
     if (show !== clip.defaults().show) script = web.withHeading(script, "show", show);
@@ -147,11 +172,12 @@ export class FigureContent {
     const scriptImage = new ScriptImage(web, script, options, wordsOf(lang, renderTexts));
     try {
       scriptImage.play();
-      const { svg, alternative } = scriptImage.draw();
-      const name = fileName(new URL(this.#figure.link).hash.slice(1), svg, "raft.svg", "figure");
+      const { svg, alternative: altText } = scriptImage.draw();
+      const fragment = new URL(this.#embedding.link).hash.slice(1);
+      const name = fileName(fragment, svg, "raft.svg", "figure");
       this.#file = { name, svg };
-      this.#codeField.value = markdown(alternative, name, "");
-      this.#showPreview(svg, alternative);
+      this.#codeField.value = markdown(altText, name, "");
+      this.#showPreview(svg, altText);
     } finally {
       scriptImage.free();
     }
@@ -160,22 +186,24 @@ export class FigureContent {
   /** @param {Choices["show"]} show */
   #showHtml(show) {
     const { clip, lang } = this.#subject;
-    const { link, frame } = this.#figure;
+    const { link, frame } = this.#embedding;
     const { caption } = this.#opening;
-    const attributes = {
-      ...(this.#skipToUs !== undefined && { at: `${this.#skipToUs / 1_000} ms` }),
-      ...(show !== clip.defaults().show && { show: `${show} headline controls` }),
-      lang,
-    };
-    this.#codeField.value =
-      frame ??
-      embedCode(this.#figure, attributes, sentenceTag(caption, inLanguage(link, lang), this.#words("open_live")));
+
+    /** @type {Record<string, string>} */
+    const attributes = {};
+    if (this.#skipToUs !== undefined) attributes.at = `${this.#skipToUs / 1_000} ms`;
+    if (show !== clip.defaults().show) attributes.show = `${show} headline controls`;
+    attributes.lang = lang;
+
+    // Readers see the caption and a link if the playground does not run.
+    const fallback = () => sentenceTag(caption, inLanguage(link, lang), this.#words("open_live"));
+    this.#codeField.value = frame ?? embedCode(this.#embedding, attributes, fallback());
     this.#showPreview(clip.poster({ show }), caption);
   }
 
-  /** @type {(svg: string, alternative: string) => void} */
-  #showPreview(svg, alternative) {
-    this.#preview.canvas.ariaLabel = alternative || this.#words("preview");
+  /** @type {(svg: string, altText: string) => void} */
+  #showPreview(svg, altText) {
+    this.#preview.canvas.ariaLabel = altText || this.#words("preview");
     this.#preview.show(svg);
   }
 
@@ -192,9 +220,11 @@ export class FigureContent {
     const name = this.#file?.name;
     try {
       await navigator.clipboard.writeText(this.#codeField.value);
-      if (name) this.#showStatus(this.#words(name === this.#savedName ? "copied" : "copied_unsaved", name));
-      else {
-        this.#showStatus(this.#words("code_copied"), isLocal(this.#figure.link) ? ` ${this.#words("local_link")}` : "");
+      if (name) {
+        this.#showStatus(this.#words(name === this.#savedName ? "copied" : "copied_unsaved", name));
+      } else {
+        const warning = isLocal(this.#embedding.link) ? ` ${this.#words("local_link")}` : "";
+        this.#showStatus(this.#words("code_copied"), warning);
       }
     } catch {
       this.#showStatus(this.#words("cannot_copy"));
@@ -202,7 +232,7 @@ export class FigureContent {
     }
   }
 
-  /** @param {string[]} sentences */
+  /** @param {string[]} sentences With none, the status is cleared. */
   #showStatus(...sentences) {
     this.#status.replaceChildren(...sentences);
   }

@@ -1,11 +1,13 @@
 // The tutorial's exercises. None has an answer key: a guess is right if its condition holds after the cluster has run.
 //
-// An `.exercise` says in its attributes how it is judged:
+// Each `.exercise` shares a `.scene` with a figure, which is a live playground. There are three kinds of exercise:
 //
-// - `data-run`: it is a guess with a button for each choice. Choosing runs these commands in the exercise's figure.
-// - `data-needs`: the first guess can only be made while this condition holds.
-// - `data-goal`: it is solved once this condition holds.
-// - `data-event`: it is solved by this event. `data-figure` and `data-at-most` can limit one of the event's numbers.
+// - A guess (`data-run`) has a button for each choice, with a condition in `data-if`. Choosing runs the commands in
+//   `data-run` and then checks which condition holds. With `data-needs`, the first guess can only be made while that
+//   condition holds.
+// - A goal (`data-goal`) is solved once the reader has made that condition hold.
+// - An event exercise (`data-event`) is solved when the figure fires that event. If `data-figure` names a number in the
+//   event's detail, that number must not exceed `data-at-most`.
 //
 // This script counts the guesses in `data-turn`, and puts the outcome in `data-verdict`.
 
@@ -18,7 +20,7 @@ export function attachExerciseListeners() {
     const choices = queryAll(exercise, ":scope > button");
     for (const choice of choices) {
       choice.ariaPressed = "false";
-      choice.addEventListener("click", () => guess(exercise, choices, choice));
+      choice.addEventListener("click", () => runGuess(exercise, choices, choice));
     }
   }
 
@@ -26,8 +28,8 @@ export function attachExerciseListeners() {
   document.addEventListener("raft-change", updateUnansweredGuesses);
 
   // A section without an exercise is done once the reader has run one of its commands.
-  for (const word of queryAll(document, "section:not(:has(.exercise)) .text [commandfor]")) {
-    word.addEventListener("click", () => noteDone(word.closest("section")?.id ?? ""));
+  for (const command of queryAll(document, "section:not(:has(.exercise)) .text [commandfor]")) {
+    command.addEventListener("click", () => noteDone(command.closest("section")?.id ?? ""));
   }
 
   for (const name of ["raft-solved", "raft-result"]) {
@@ -40,7 +42,8 @@ export function attachExerciseListeners() {
 }
 
 /**
- * Opens or closes the unanswered guesses of a figure that has changed.
+ * Enables or disables the unanswered guesses of a figure that has changed, according to their `data-needs`. A condition
+ * that cannot be evaluated does not block the reader.
  * @param {Event} event
  */
 async function updateUnansweredGuesses({ target }) {
@@ -62,8 +65,7 @@ async function judgeGoal({ target }) {
 }
 
 /**
- * A guess that must be read off the figure is open only while the figure shows the situation that it asks about. After
- * the first guess, the choices stay open.
+ * Enables a guess's buttons, or disables them and tells the reader that it is too early to guess.
  * @param {HTMLElement} exercise
  * @param {boolean} isReady
  */
@@ -73,11 +75,12 @@ function setChoicesEnabled(exercise, isReady) {
 }
 
 /**
+ * Handles a click on a choice: runs the exercise's commands, judges the guess and reveals the explanation.
  * @param {HTMLElement} exercise
  * @param {HTMLElement[]} choices
  * @param {HTMLElement} chosen
  */
-async function guess(exercise, choices, chosen) {
+async function runGuess(exercise, choices, chosen) {
   await customElements.whenDefined("raft-playground");
   const playground = playgroundOf(exercise);
   if (!playground) return;
@@ -93,23 +96,43 @@ async function guess(exercise, choices, chosen) {
 
   try {
     await playground.command(exercise.dataset.run ?? "");
-    const isTrue = await evaluateConditions(playground, choices);
-    const [answer, ...others] = choices.filter((_, index) => isTrue[index]);
-    if (!answer || others.length) {
-      showVerdict(exercise, "unclear");
-      return;
-    }
-    answer.classList.add("true");
-    showVerdict(exercise, answer === chosen ? "right" : "wrong", { answer: answer.textContent });
-    // On a phone, showing the figure has pushed the verdict off the screen.
-    exercise.querySelector("output")?.scrollIntoView({ block: "nearest" });
+    const holds = await evaluateConditions(playground, choices);
+    const trueChoices = choices.filter((_, index) => holds[index]);
+    if (trueChoices.length === 1) showAnswer(exercise, trueChoices[0], chosen);
+    else showVerdict(exercise, "unclear");
   } catch (reason) {
-    // The run was interrupted by another guess, by a command button in the text, or by a change to the cluster.
-    if (exercise.dataset.turn !== turn) return;
-    const wasStopped = reason instanceof DOMException && reason.name === "AbortError";
-    showVerdict(exercise, wasStopped ? "unclear" : "failed");
-    if (wasStopped) return;
+    // If a later guess has interrupted this one, the later guess gives the verdict.
+    if (exercise.dataset.turn === turn) showFailure(exercise, reason);
   }
+}
+
+/**
+ * @param {HTMLElement} exercise
+ * @param {HTMLElement} answer The choice that came true.
+ * @param {HTMLElement} chosen The reader's choice.
+ */
+function showAnswer(exercise, answer, chosen) {
+  answer.classList.add("true");
+  showVerdict(exercise, answer === chosen ? "right" : "wrong", { answer: answer.textContent });
+  // On a phone, showing the figure has pushed the verdict off the screen.
+  exercise.querySelector("output")?.scrollIntoView({ block: "nearest" });
+  revealExplanation(exercise);
+}
+
+/**
+ * Reports a run that did not finish. If the reader interrupted it, with a command button in the text or by changing the
+ * cluster, the explanation is not revealed, so that they can guess again.
+ * @param {HTMLElement} exercise
+ * @param {unknown} reason
+ */
+function showFailure(exercise, reason) {
+  const wasInterrupted = reason instanceof DOMException && reason.name === "AbortError";
+  showVerdict(exercise, wasInterrupted ? "unclear" : "failed");
+  if (!wasInterrupted) revealExplanation(exercise);
+}
+
+/** @param {HTMLElement} exercise */
+function revealExplanation(exercise) {
   exercise.querySelector("details")?.setAttribute("open", "");
 }
 
@@ -133,9 +156,11 @@ function judgeEvent(exercise, detail) {
 }
 
 /**
+ * Shows the verdict's sentence from the `#verdicts` template. A solution or a judged guess, even a wrong one, marks the
+ * section as done.
  * @param {HTMLElement} exercise
  * @param {"early" | "open" | "running" | "right" | "wrong" | "unclear" | "failed" | "solved" | "not-yet"} verdict
- * @param {Record<string, unknown>} [values]
+ * @param {Record<string, unknown>} [values] The values for the sentence's placeholders.
  */
 function showVerdict(exercise, verdict, values = {}) {
   const [output] = queryAll(exercise, "output");

@@ -1,8 +1,11 @@
-//! The log table's scroll position.
+//! The horizontal scroll position of the log table, which has a row for each server and a column for each index.
 //!
 //! The table behaves like a terminal's output: while the user is *at the end*, it follows the growing logs, and once
 //! the user scrolls back, it stays put. Only the columns near the visible area are rendered, so scrolling can require a
 //! render, and a render can require a new measurement.
+//!
+//! Cells are *recycled*: a DOM element that scrolls out of view is reused for another index. The keyboard focus would
+//! stay on the element, so the focused entry is noted before a render and focused again afterward.
 //!
 //! For a new scene, the app calls [`LogScroll::note_focus`], [`LogScroll::columns`] and [`LogScroll::after_render`], in
 //! that order. It calls [`LogScroll::measure`] after a scroll or a resize, and whenever `after_render` asks for it.
@@ -22,12 +25,16 @@ use crate::ui::recycled_keys::RecycledKeys;
 pub(crate) struct LogScroll {
     /// The first and last column as of the last render.
     extent: Extent,
+    /// Which columns were in view at the last measurement.
     viewport: Viewport,
+    /// The columns' Yew keys, which decide which DOM elements are recycled.
     keys: Cell<RecycledKeys>,
-    /// The table's scroll position while the user is at the end.
+    /// The scroll offset at which the user was last seen at the end; `None` once they have scrolled back. New columns
+    /// move the real end to the right, but the user counts as being at the end at this offset or beyond.
     end_px: Option<i32>,
-    /// The scrolling element and its last offset, so that reopening the logs restores the position.
+    /// The scrolling element. It is replaced when the table is closed and reopened.
     scroller: Option<Element>,
+    /// The scroll offset at the last measurement, which is restored in a reopened table.
     left_px: i32,
     /// Whether the table must be measured once it is fully rendered.
     needs_measuring: bool,
@@ -90,6 +97,7 @@ impl LogScroll {
             self.note_focus(Some(root));
         }
         if self.viewport.at_end {
+            // The button that jumps to the end is not shown at the end, so it cannot keep the focus.
             move_focus_from_end_button(root);
         }
         changed
@@ -102,8 +110,7 @@ impl LogScroll {
             && self.scroller.as_ref() != Some(scroller)
         {
             if self.viewport.at_end {
-                scroll_to_end(scroller);
-                self.end_px = Some(scroller.scroll_left());
+                self.follow_end(scroller);
             } else {
                 scroller.set_scroll_left(self.left_px);
             }
@@ -113,15 +120,10 @@ impl LogScroll {
         scroller
     }
 
-    /// Call this after the table has been rendered. Returns whether it has to be measured again.
+    /// Restores the focus and updates the scroll position after a render. `highlighted` is the first highlighted log
+    /// index, if any. Returns whether the caller has to call [`LogScroll::measure`].
     pub(crate) fn after_render(&mut self, root: &Element, logs: &[LogRow], highlighted: Option<u64>) -> bool {
-        if let Some(focused) = self.focused.take() {
-            focused.restore(root);
-        }
-        if self.has_focus_moved {
-            self.has_focus_moved = false;
-            scroll_focus_into_view(root);
-        }
+        self.restore_focus(root);
 
         let scroller = self.attach_scroller(root);
         let has_spare_column = true;
@@ -140,15 +142,36 @@ impl LogScroll {
         if has_new_extent
             && self.viewport.at_end
             && let Some(scroller) = scroller
-            // The user may have just scrolled back, before the browser has sent the event.
-            && self.end_px.is_none_or(|end_px| scroller.scroll_left() + scroller.client_width() >= end_px)
+            && !self.has_scrolled_far_back(&scroller)
         {
-            scroll_to_end(&scroller);
-            self.end_px = Some(scroller.scroll_left());
+            self.follow_end(&scroller);
         }
         let needs_measuring = std::mem::take(&mut self.needs_measuring);
         // New entries may have changed the column width.
         needs_measuring || has_new_extent
+    }
+
+    fn restore_focus(&mut self, root: &Element) {
+        if let Some(focused) = self.focused.take() {
+            focused.restore(root);
+        }
+        if self.has_focus_moved {
+            self.has_focus_moved = false;
+            scroll_focus_into_view(root);
+        }
+    }
+
+    /// Scrolls to the end and remembers its offset.
+    fn follow_end(&mut self, scroller: &Element) {
+        scroll_to_end(scroller);
+        self.end_px = Some(scroller.scroll_left());
+    }
+
+    /// Whether the user has scrolled back from the end by more than the table's visible width. This asks the DOM,
+    /// because `viewport` is out of date until the browser sends its scroll event.
+    fn has_scrolled_far_back(&self, scroller: &Element) -> bool {
+        self.end_px
+            .is_some_and(|end_px| scroller.scroll_left() + scroller.client_width() < end_px)
     }
 }
 

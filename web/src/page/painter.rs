@@ -1,5 +1,6 @@
-//! Updates everything that moves, without Yew: the ring's canvas, the countdowns for screen readers, the clock, the
-//! time cursor and the lanes.
+//! Animates the page between Yew's renders. A *render* rebuilds the DOM from a scene. A *paint* only updates what moves
+//! with time: the canvas on the ring of servers, the countdowns for screen readers, the clock, and the time slider's
+//! cursor and lanes (one for each server).
 //!
 //! Logs, messages and timers are on a canvas; see [`crate::ring::ring_canvas`]. After each render the painter finds the
 //! other elements by their class and matches them with the parts of the scene in document order. In each frame it
@@ -25,7 +26,8 @@ use crate::ring::server::has_countdown;
 
 /// Timers and the cursor move slowly enough to look smooth at this interval. They all update in the same frames.
 const TIMERS_EVERY_US: u64 = 60_000;
-/// Below this slowdown, in thousandths, timers and the cursor are fast enough to need every frame.
+/// Below this slowdown, timers and the cursor are fast enough to need every frame. A slowdown is real time per
+/// simulated time, in thousandths, so this is ten times slower than real time.
 const TIMERS_SLOWDOWN_MILLI_MIN: u64 = 10_000;
 /// At this slowdown and above, the cursor moves only when the clock does, since the browser composites the page then
 /// anyway.
@@ -44,7 +46,7 @@ pub(crate) struct Painter {
     timers_interval: Interval,
     /// The real time since the timers last moved.
     since_timers_us: u64,
-    /// The time that the timers show.
+    /// The simulated time that the timers show. It lags behind the messages' time until the timers next move.
     timers_us: u64,
     clock_interval: Interval,
     slider_interval: Interval,
@@ -92,9 +94,10 @@ impl Painter {
         }
     }
 
-    /// Finds and paints the moving elements after a render. While the cluster `is_running`, renders are more frequent
-    /// than most elements' updates, so only new elements are painted immediately. With reduced motion, they show the
-    /// last slide's time.
+    /// Finds and paints the moving elements after a render.
+    ///
+    /// While the cluster `is_running`, renders are frequent, so existing elements wait for their usual interval. If the
+    /// cluster is paused or the `picture` has changed, everything is painted at once.
     pub(crate) fn after_render(
         &mut self,
         root: &Element,
@@ -104,45 +107,43 @@ impl Painter {
         is_running: bool,
     ) {
         let can_defer_updates = is_running && *picture == self.picture;
-        // Reuse each element's animation: creating one costs more than all the DOM writes together.
-        let mut old_elements = std::mem::take(&mut self.elements);
-        let has_same_scale = scene.span_us == self.scene.span_us;
-        if !can_defer_updates || !has_same_scale {
-            old_elements.iter_mut().for_each(MovingElement::invalidate);
+        let has_same_time_scale = scene.span_us == self.scene.span_us;
+        if !can_defer_updates || !has_same_time_scale {
+            self.elements.iter_mut().for_each(MovingElement::invalidate);
         }
         self.scene = Rc::clone(scene);
         self.picture = picture.clone();
         self.canvas.borrow_mut().attach(root);
-
-        let countdowns = (0..scene.servers.len()).filter(|&index| has_countdown(&scene.servers[index]));
-        self.track_elements(
-            &mut old_elements,
-            root,
-            ".remaining",
-            countdowns.map(MovingKind::Countdown),
-        );
-        self.track_elements(
-            &mut old_elements,
-            root,
-            ".to-come",
-            std::iter::once(MovingKind::LanesFuture),
-        );
-        self.track_elements(
-            &mut old_elements,
-            root,
-            ".cursor",
-            std::iter::once(MovingKind::LanesCursor),
-        );
-        self.track_elements(&mut old_elements, root, ".clock", std::iter::once(MovingKind::Clock));
-        self.track_elements(&mut old_elements, root, ".lanes", std::iter::once(MovingKind::Slider));
+        self.track_all_elements(root, scene);
 
         match self.painted_at {
+            // With reduced motion, time must appear to stand still until the next slide.
             Some(last_slide) if can_defer_updates && self.slides.is_some() => {
                 self.canvas.borrow_mut().draw();
                 self.write_due(last_slide, |_| true);
             }
             Some(_) if can_defer_updates => self.paint(now),
             _ => self.paint_all(now),
+        }
+    }
+
+    /// Rebuilds `self.elements` from the DOM, in which a render may have added or removed elements.
+    fn track_all_elements(&mut self, root: &Element, scene: &Scene) {
+        // Reuse each element's animation: creating one costs more than all the DOM writes together.
+        let mut old_elements = std::mem::take(&mut self.elements);
+
+        let countdowns = (0..scene.servers.len())
+            .filter(|&index| has_countdown(&scene.servers[index]))
+            .map(MovingKind::Countdown);
+        self.track_elements(&mut old_elements, root, ".remaining", countdowns);
+
+        for (selector, kind) in [
+            (".to-come", MovingKind::LanesFuture),
+            (".cursor", MovingKind::LanesCursor),
+            (".clock", MovingKind::Clock),
+            (".lanes", MovingKind::Slider),
+        ] {
+            self.track_elements(&mut old_elements, root, selector, std::iter::once(kind));
         }
     }
 
@@ -176,7 +177,8 @@ impl Painter {
 
     /// Paints everything, whether or not it is due.
     pub(crate) fn paint_all(&mut self, now: PaintTime) {
-        self.paint_canvas(now, true);
+        self.timers_us = now.us;
+        self.paint_canvas(now);
         self.painted_at = Some(now);
         self.write_due(now, |_| true);
     }
@@ -212,13 +214,15 @@ impl Painter {
         let mut clock_due = false;
         let mut slider_due = false;
         if timers_due {
+            self.timers_us = now.us;
             let since_us = std::mem::take(&mut self.since_timers_us);
             clock_due = self.clock_interval.advance(since_us);
             slider_due = self.slider_interval.advance(since_us);
         }
-        let cursor_due = clock_due || timers_due && self.scene.slowdown_milli < CURSOR_SLOWDOWN_MILLI_MIN;
+        let cursor_moves_with_timers = self.scene.slowdown_milli < CURSOR_SLOWDOWN_MILLI_MIN;
+        let cursor_due = clock_due || (timers_due && cursor_moves_with_timers);
 
-        self.paint_canvas(now, timers_due);
+        self.paint_canvas(now);
         self.write_due(now, |kind| match kind {
             MovingKind::Clock => clock_due,
             MovingKind::Slider | MovingKind::Countdown(_) => slider_due,
@@ -226,11 +230,8 @@ impl Painter {
         });
     }
 
-    /// Paints the canvas. The timers advance only if `timers_due` is true.
-    fn paint_canvas(&mut self, now: PaintTime, timers_due: bool) {
-        if timers_due {
-            self.timers_us = now.us;
-        }
+    /// Paints the canvas, with the messages at `now` and the timers at `self.timers_us`.
+    fn paint_canvas(&mut self, now: PaintTime) {
         self.canvas.borrow_mut().show(CanvasMoment {
             scene: Rc::clone(&self.scene),
             picture: self.picture.clone(),

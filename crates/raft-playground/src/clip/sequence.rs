@@ -1,14 +1,17 @@
-//! A stretch of a history as one sequence diagram, with the captions that fall into it.
+//! Exports part of a history as an image of a sequence diagram.
 //!
-//! Each kind of diagram chooses a [`Plot`], which says where the diagram begins, and a position at which it ends. The
-//! player then moves to that position and collects the sequence that led there.
+//! Each entry point chooses an [`Excerpt`], which says where the diagram begins and ends. `draw_sequence` then seeks
+//! the clip's player to that end, collects the messages and state changes that led there, and draws them.
 //!
-//! A *stop* is one of an example's captioned moments. A [`Look`] styles the whole image, whereas a [`StopLook`] holds
-//! one stop's own layers and lifelines.
+//! The history often belongs to an *example*: a recording that pauses for a caption at each of its *stops*. The
+//! example's [`Plot`] says where its diagram begins, and can have *breaks*, at which the diagram starts afresh.
+//!
+//! The clip refers to the example in two ways. `self.shown_scene.example` is set whenever an example is open.
+//! `self.example` is set only while the history is still the example's own, and not one that the reader has changed.
 
 use super::{Clip, Look, Range};
 use crate::model::example::{Example, OpenExample, Stop};
-use crate::model::sequence::Plot;
+use crate::model::sequence::{Plot, Sequence};
 use crate::model::sequence_options::{StopLook, StopPicture};
 use crate::model::{Layers, prose};
 use crate::picture::poster::{RingHeights, WIDTH};
@@ -27,8 +30,19 @@ const LIVE_WIDTH: f64 = WIDTH - 18.0;
 /// How many of an example's last stops are measured to find its height. Each one costs a replay.
 const MEASURED_STOPS_MAX: usize = 12;
 
-/// A number of reached stops that sets no limit.
+/// The value of [`Excerpt::stops_reached`] that includes every stop within the diagram's time span.
 const NO_STOP_LIMIT: usize = usize::MAX;
+
+/// The part of a history that one diagram shows.
+struct Excerpt<'a> {
+    /// Where the diagram begins. Without a plot, it shows the latest events before `until`.
+    plot: Option<Plot>,
+    until: Position,
+    /// How many of the example's stops, counted from the first, may appear as captions.
+    stops_reached: usize,
+    /// The layers and lifelines that the author chose for the stop at which the diagram ends.
+    stop_look: Option<&'a StopLook>,
+}
 
 impl Clip {
     /// Draws the example up to `stop`, or all of it if `stop` is `None`. Without an example, draws what led to the
@@ -36,20 +50,22 @@ impl Clip {
     pub fn sequence(&mut self, stop: Option<usize>, look: &Look) -> Element {
         let example = self.example.clone();
         let stops = example.as_ref().map_or(&[][..], |example| &example.stops);
-        let last = stop.and_then(|stop| stops.get(stop)).or(stops.last());
-        let until = last.map_or(Position::at(self.shown_us), position_of);
-        let stop_look = stop.and_then(|stop| example.as_ref()?.sequence.looks.get(stop));
-        let plot = match stop {
-            Some(_) => self.plot(),
-            None => self.plot().map(Plot::unbroken),
+        let end = stops.last().map_or(Position::at(self.shown_us), position_of);
+        let excerpt = match stop {
+            Some(stop) => Excerpt {
+                plot: self.plot(),
+                until: stops.get(stop).map_or(end, position_of),
+                stops_reached: stop + 1,
+                stop_look: example.as_ref().and_then(|example| example.sequence.looks.get(stop)),
+            },
+            None => Excerpt {
+                plot: self.plot().map(Plot::unbroken),
+                until: end,
+                stops_reached: stops.len(),
+                stop_look: None,
+            },
         };
-        self.draw_sequence(
-            plot.as_ref(),
-            until,
-            stop.map_or(stops.len(), |stop| stop + 1),
-            stop_look,
-            look,
-        )
+        self.draw_sequence(&excerpt, look)
     }
 
     /// The height of the open example's tallest diagram in an article's column, without its captions.
@@ -88,13 +104,13 @@ impl Clip {
     /// Draws what led to the moment on screen.
     pub fn sequence_so_far(&mut self, look: &Look) -> Element {
         let stop_look = self.shown_scene.example.as_ref().and_then(OpenExample::look).cloned();
-        self.draw_sequence(
-            self.plot().as_ref(),
-            Position::at(self.shown_us),
-            NO_STOP_LIMIT,
-            stop_look.as_ref(),
-            look,
-        )
+        let excerpt = Excerpt {
+            plot: self.plot(),
+            until: Position::at(self.shown_us),
+            stops_reached: NO_STOP_LIMIT,
+            stop_look: stop_look.as_ref(),
+        };
+        self.draw_sequence(&excerpt, look)
     }
 
     /// The open example's plot. If the reader has changed the history, the diagram still begins where the example did.
@@ -104,55 +120,38 @@ impl Clip {
         Some(scene.example.as_ref()?.example.plot().until(left_after))
     }
 
+    /// Draws a time range as one diagram, ignoring any breaks. An example's default range draws the whole example.
     pub(super) fn sequence_of_range(&mut self, range: &Range, look: &Look) -> Element {
-        match self.example {
-            Some(_) if *range == self.default_range => self.sequence(None, look),
-            _ => {
-                let plot = Plot {
-                    from_us: *range.start(),
-                    from_step: None,
-                    ..self.plot().unwrap_or_default().unbroken()
-                };
-                self.draw_sequence(Some(&plot), Position::at(*range.end()), NO_STOP_LIMIT, None, look)
-            }
+        if self.example.is_some() && *range == self.default_range {
+            return self.sequence(None, look);
         }
+        let plot = Plot {
+            from_us: *range.start(),
+            from_step: None,
+            ..self.plot().unwrap_or_default().unbroken()
+        };
+        let excerpt = Excerpt {
+            plot: Some(plot),
+            until: Position::at(*range.end()),
+            stops_reached: NO_STOP_LIMIT,
+            stop_look: None,
+        };
+        self.draw_sequence(&excerpt, look)
     }
 
-    /// Draws the diagram that ends at `until`. `reached` counts the example's stops so far, and `stop_look` holds the
-    /// current caption's own layers and lifelines.
-    fn draw_sequence(
-        &mut self,
-        plot: Option<&Plot>,
-        until: Position,
-        reached: usize,
-        stop_look: Option<&StopLook>,
-        look: &Look,
-    ) -> Element {
-        self.player.go_to_position(until);
-        let mut sequence = self.player.sequence(plot);
-
-        // At the example's end, let the messages in flight arrive, unless a table of states would lack their effects.
-        let stop_count = self.example.as_ref().map(|example| example.stops.len());
-        if stop_count == Some(reached) && !look.layers.has(Layers::STATES) {
-            self.player.go_to_position(Position::at(until.us + LANDING_US));
-            sequence.complete_arrivals(&self.player.sequence(plot));
-        }
-        if self.example.is_none() {
-            // Without a diagram on screen, it is not known how much of the example is left.
-            let on_screen = self.shown_scene.sequence.as_ref();
-            sequence.left_after = on_screen.map_or(Some(0), |shown| shown.left_after);
-        }
-
+    fn draw_sequence(&mut self, excerpt: &Excerpt, look: &Look) -> Element {
+        let sequence = self.replay_excerpt(excerpt, look);
         let open = self.shown_scene.example.as_ref();
+        let reached = match open {
+            // The reader has changed the example's history, so only the captions before the change still apply.
+            Some(open) if self.example.is_none() => open.reached,
+            _ => excerpt.stops_reached,
+        };
         let subject = Subject {
             sequence: &sequence,
             example: open.map(|open| &*open.example),
-            reached: match open {
-                // The reader has changed the figure, so only the captions before that still apply.
-                Some(open) if self.example.is_none() => open.reached,
-                _ => reached,
-            },
-            look: stop_look,
+            reached,
+            look: excerpt.stop_look,
             clients_min: 0,
             is_numbered: true,
             layers: look.layers,
@@ -161,18 +160,51 @@ impl Clip {
         self.captioned_diagram(&subject, look)
     }
 
+    /// Seeks to the excerpt's end and collects its messages and state changes.
+    fn replay_excerpt(&mut self, excerpt: &Excerpt, look: &Look) -> Sequence {
+        let plot = excerpt.plot.as_ref();
+        self.player.go_to_position(excerpt.until);
+        let mut sequence = self.player.sequence(plot);
+
+        if let Some(example) = &self.example {
+            // At the last stop, look ahead to see how the messages in flight end. Skip this if the diagram has a table
+            // of the servers' states, which would not reflect the messages that seem to have arrived.
+            let is_at_last_stop = excerpt.stops_reached == example.stops.len();
+            if is_at_last_stop && !look.layers.has(Layers::STATES) {
+                self.player.go_to_position(Position::at(excerpt.until.us + LANDING_US));
+                sequence.complete_arrivals(&self.player.sequence(plot));
+            }
+        } else {
+            // The diagram on screen knows the step at which the reader's history diverged from the example. If there
+            // is no such diagram, assume that it diverged at the start.
+            let on_screen = self.shown_scene.sequence.as_ref();
+            sequence.left_after = on_screen.map_or(Some(0), |shown| shown.left_after);
+        }
+        sequence
+    }
+
     /// The image of a diagram, with its title, its description and its numbered captions.
     fn captioned_diagram(&self, subject: &Subject, look: &Look) -> Element {
-        let is_in_diagram = |nth: &usize| subject.stops().iter().any(|(other, _)| other == nth);
-        let steps: Vec<_> = self
-            .stops
-            .iter()
-            .filter(|step| step.example_stop.as_ref().is_some_and(is_in_diagram))
-            .cloned()
-            .collect();
-        let captioned = if look.has_captions { subject.stops() } else { Vec::new() };
-        let caption = |(nth, stop): (usize, &Stop)| (nth + 1, prose::spans(&stop.text, self.locale.names));
-        let captions: Vec<_> = captioned.into_iter().map(caption).collect();
+        let stops_in_diagram = subject.stops();
+
+        // The description covers these stops even if their captions are not drawn.
+        let mut steps = Vec::new();
+        for step in &self.stops {
+            if stops_in_diagram
+                .iter()
+                .any(|&(index, _)| step.example_stop == Some(index))
+            {
+                steps.push(step.clone());
+            }
+        }
+
+        let mut captions = Vec::new();
+        if look.has_captions {
+            for (index, stop) in stops_in_diagram {
+                captions.push((index + 1, prose::spans(&stop.text, self.locale.names)));
+            }
+        }
+
         let words = Words {
             title: &self.title().unwrap_or_default(),
             description: &self.describe(&steps),

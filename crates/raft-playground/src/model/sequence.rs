@@ -1,10 +1,14 @@
-//! What a sequence diagram shows: the messages and the changes of state in a stretch of history, without the routine.
+//! The data behind a sequence diagram: the messages and state changes in part of a history.
 //!
 //! `view/sequence` and `trace/sequence.rs` collect this, and `picture/sequence` orders it into rows and draws it.
 //!
 //! Each server or client has a *lifeline*. A [`Sequence`] is a list of [`Item`]s: messages between lifelines, changes
 //! on one lifeline, and bands across all of them. *Routine* messages, such as heartbeats, are only counted unless they
-//! turn out to matter. A *story* is a diagram that follows an example's [`Plot`].
+//! turn out to matter.
+//!
+//! A history consists of numbered *steps*, and a diagram ends at the *cursor*, the step that is on screen. By default,
+//! a diagram shows the latest events. In an *example*, a recorded history with captions, the author's [`Plot`] decides
+//! where it begins. A history can also be a *trace*, another Raft implementation's event log, which may omit details.
 
 use playground_text::Text;
 use raft_core::Rule;
@@ -16,28 +20,30 @@ use super::{Actor, Layers, MessageKind, Role};
 pub struct Sequence {
     /// Each server as it was before the first item. The first is S1.
     pub servers: Vec<Start>,
-    /// The directions of links that were cut before a story's first item, as sender and receiver.
+    /// The links that were already cut before the first item, as `(sender, receiver)`. Only set with a [`Plot`].
     pub cuts: Vec<(u64, u64)>,
     /// In the order in which they began.
     pub items: Vec<Item>,
-    /// What the lifelines held before the first item, and what they hold at the cursor. Only a story has these.
+    /// The lifelines' state before the first item. Only set with a [`Plot`].
     pub before: Option<States>,
+    /// The lifelines' state at the cursor. Only set with a [`Plot`].
     pub after: Option<States>,
-    /// Each zone's name and servers. Only a story has these.
+    /// Each zone's name and server IDs. Only set with a [`Plot`].
     pub zones: Vec<(String, Vec<u64>)>,
     /// The step after which the diagram begins, if its author has chosen one. Earlier items are messages that were in
     /// flight then.
     pub break_step: Option<u64>,
     /// The step at the cursor.
     pub step: u64,
-    /// The last step that follows the open example, if the reader has changed what came after it.
+    /// If the reader has changed the open example's history, the last step that both histories share.
     pub left_after: Option<u64>,
-    /// The last rounds of routine messages up to the cursor, each with the counts that include it.
+    /// When the latest rounds of routine messages were sent. Each stamp's counters include its own round.
     pub rounds: Vec<Stamp>,
-    /// Whether the story began before the first item.
+    /// Whether events before the first item have been left out.
     pub has_earlier: bool,
     /// Whether automatic clients are at work. They get no lifelines.
     pub has_workload: bool,
+    /// Whether the cluster uses `ElectionStyle::TwoStage`, which the diagram's footer points out.
     pub has_two_stage_elections: bool,
     /// The rules that are switched off at the cursor.
     pub rules_off: Vec<Rule>,
@@ -71,18 +77,19 @@ impl Sequence {
 /// The stretch of an example's history that a diagram shows. Without a plot, a diagram shows the latest events.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Plot {
+    /// The cluster time at which the diagram begins.
     pub from_us: u64,
-    /// The last step at `from_us` that is not part of the story.
+    /// Several steps can happen at `from_us`. If this is set, the diagram begins after this step.
     pub from_step: Option<u64>,
-    /// The steps and times after which the diagram begins anew, in order.
+    /// The moments after which the diagram is cleared and starts afresh, as `(step, time_us)` in ascending order.
     pub breaks: Vec<(u64, u64)>,
-    /// The steps and times of the captions and notes. The messages that they are about are shown even if they are
-    /// routine.
+    /// The moments that have a caption or a note, as `(step, time_us)`. The messages that these texts describe are
+    /// shown even if they are routine.
     pub told: Vec<(u64, u64)>,
 }
 
 impl Plot {
-    /// The step and time of the last break before `step`. The story's start counts as a break if `from_step` is set.
+    /// The step and time of the last break before `step`. The plot's start counts as a break if `from_step` is set.
     pub fn last_break_before(&self, step: u64) -> Option<(u64, u64)> {
         let start = self.from_step.map(|from_step| (from_step, self.from_us));
         start
@@ -92,7 +99,8 @@ impl Plot {
             .rfind(|&(earlier, _)| earlier < step)
     }
 
-    /// The story up to the step at which a reader has changed it, if any.
+    /// Drops the breaks that no longer apply because the reader has changed the history after the step `left_after`.
+    /// `None` leaves the plot unchanged.
     #[must_use]
     pub fn until(mut self, left_after: Option<u64>) -> Plot {
         if let Some(last) = left_after {
@@ -129,16 +137,20 @@ pub struct Standing {
     pub term: u64,
 }
 
-/// When something happened. Stamps are ordered as the history is.
+/// When something happened. Stamps sort chronologically.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Stamp {
     pub step: u64,
     /// A serial number. It orders the stamps within one event of a trace, which can report several things.
     pub nth: u64,
+    /// The event's ID. One step can produce several events.
     pub event: u64,
+    /// Cluster time, in microseconds.
     pub us: u64,
-    /// How many rounds of heartbeats and of repeated requests came before. Only differences mean anything.
+    /// A running count of heartbeat rounds. It has no fixed origin: subtract two stamps' counts to get the number of
+    /// rounds between them.
     pub heartbeats: u64,
+    /// Like `heartbeats`, for rounds of repeated requests.
     pub repeats: u64,
 }
 
@@ -196,9 +208,9 @@ pub struct Message {
     pub to: Actor,
     pub content: Content,
     pub sent: Stamp,
-    /// `None` while it is in flight, or if a trace does not tell.
+    /// When and how the message's flight ended. `None` while it is in flight, or if a trace does not record its end.
     pub end: Option<(Stamp, Fate)>,
-    /// Whether somebody held it back on purpose.
+    /// Whether the message was delayed deliberately, and not just by the network's latency.
     pub is_delayed: bool,
     /// Whether the network made it as a copy of another.
     pub is_duplicate: bool,
@@ -259,7 +271,7 @@ pub enum Fate {
     ReceiverDown,
 }
 
-/// Something that happened on one lifeline. Only servers have a standing.
+/// Something that happened on one lifeline. A client has no role or term, so its `standing` is `None`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
     pub at: Stamp,
@@ -284,7 +296,7 @@ impl Change {
 /// The box on a lifeline that describes a change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Badge {
-    /// Names the new standing, and for a leader, its votes or why it steps down.
+    /// Names the new role and term. The text adds a new leader's votes, or the reason why a leader steps down.
     Role(Option<Text>),
     /// Names a follower's new term.
     Term,
@@ -294,7 +306,7 @@ pub enum Badge {
     NoOpCommit(Text),
     /// The terms of the server's entries.
     Log(Text),
-    /// Like a fact, but part of every election, so that it is folded with them.
+    /// Like `Fact`, for an event that occurs in every election. A [`Fold`] of elections hides it too.
     Routine(Text, Layers),
     Pauses,
     Resumes,
@@ -315,8 +327,9 @@ pub struct Band {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BandKind {
-    /// The directions of links, as sender and receiver.
+    /// These links were cut. Each is one direction, as `(sender, receiver)`.
     Cut(Vec<(u64, u64)>),
+    /// These links work again, as `(sender, receiver)`.
     Healed(Vec<(u64, u64)>),
     /// A change of the whole network, with all directions that are cut from now on.
     Network(Text, Vec<(u64, u64)>),
@@ -337,7 +350,7 @@ impl BandKind {
     }
 }
 
-/// One line that stands for many items.
+/// A one-line summary that replaces a run of items, like folded code in an editor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fold {
     pub text: Text,
@@ -355,10 +368,10 @@ impl Fold {
             at: hidden[0].at(),
             kind: BandKind::Folded(self),
         });
-        let silent = hidden.iter().filter_map(|item| match item {
+        let unlabeled_changes = hidden.iter().filter_map(|item| match item {
             Item::Change(change) if change.standing.is_some() => Some(Item::Change(Change { badge: None, ..*change })),
             _ => None,
         });
-        std::iter::once(band).chain(silent).collect()
+        std::iter::once(band).chain(unlabeled_changes).collect()
     }
 }

@@ -1,8 +1,14 @@
 //! Messages in flight: which route each takes, and whether it has room for words.
 //!
-//! Each message becomes a [`Flight`], which pairs a glyph with a route. The glyph comes first, because the route
-//! depends on its size. Where there is no room for words, the glyph is a *sign*: the message's wordless form.
-//! A paused picture also moves its messages apart (see `spacing`), and can turn more of them into signs.
+//! Each message becomes a [`Flight`], which pairs a glyph with a route across the ring of servers. The glyph is chosen
+//! first, because the route depends on its size. Where there is no room for text, the glyph is a *sign*: the same
+//! shape without its words.
+//!
+//! During playback, messages may overlap. A paused picture has to be readable, so `spacing` slides its messages along
+//! their routes to separate them. If that is not enough, one kind of message after another is reduced to signs.
+//!
+//! Routes also depend on the [`Barriers`]: a *wall* is the line between the sides of a partition, and a *barrier* is
+//! the short bar on a single cut link.
 
 use std::mem::{Discriminant, discriminant};
 
@@ -16,6 +22,8 @@ use crate::palette::STAGE;
 
 /// With more than this many messages in flight, trails would only make a tangle.
 const TRAILS_MAX: usize = 24;
+/// The size of an opening in a wall, as a multiple of a server's radius.
+const OPENING_DIAMETER: f64 = 0.8;
 
 impl Picture {
     /// The messages in flight, as [`Picture::marks`] draws them.
@@ -37,25 +45,18 @@ impl Picture {
         )
     }
 
-    /// In a paused picture, messages keep clear of `labels`. If one cannot, all messages of its kind become signs.
+    /// Lays out all messages in flight. In a paused picture, they avoid each other and the text in `labels`.
     pub(super) fn flights_avoiding<'a>(&self, scene: &'a Scene, labels: &[Mark], clock: Clock) -> Vec<Flight<'a>> {
         let barriers = Barriers::new(&self.ring, &scene.links);
-        let build_flights = |sign_kinds: &[Discriminant<MessageKind>]| -> Vec<Flight<'a>> {
-            let is_sign = |kind| self.is_sign(scene, kind) || sign_kinds.contains(&discriminant(&kind));
-            scene
-                .in_flight()
-                .map(|message| self.build_flight(message, is_sign(message.kind), &barriers))
-                .collect()
-        };
         if scene.playing {
-            return build_flights(&[]);
+            return self.build_flights(scene, &[], &barriers);
         }
 
-        // Each round turns one more kind of message into signs, until no message with words is in conflict.
+        // Each round turns one more kind of message into signs, until no message with words covers text or is covered.
         let labels = self.label_boxes(scene, labels);
         let mut sign_kinds = Vec::new();
         loop {
-            let mut flights = build_flights(&sign_kinds);
+            let mut flights = self.build_flights(scene, &sign_kinds, &barriers);
             let conflicts = spacing::spread(&mut flights, &self.ring, &labels, &barriers, clock.now_us);
             match kind_to_shrink(&flights, &conflicts) {
                 Some(kind) => sign_kinds.push(discriminant(&kind)),
@@ -64,25 +65,42 @@ impl Picture {
         }
     }
 
-    /// What messages must not cover, apart from the servers.
-    fn label_boxes(&self, scene: &Scene, labels: &[Mark]) -> Vec<Rect> {
-        let stamps = labels.iter().filter_map(|mark| match mark {
-            Mark::Stamp { glyph, at, .. } => Some(glyph.bounds(*at)),
-            _ => None,
-        });
-        let titles = scene.servers.iter().flat_map(|server| self.title(server));
-        let shapes = titles.chain(self.barriers(&scene.links)).chain(self.empty_seats());
-        let texts = shapes.filter_map(|shape| match shape {
-            Shape::Label(label) => Some(label.bounds()),
-            Shape::Path { .. } => None,
-        });
-        stamps
-            .chain(texts)
-            .chain(self.ring.zone_names.iter().map(|(place, _)| *place))
-            .collect()
+    /// Builds a flight for each message. Messages of the `sign_kinds` lose their words even if the ring has room for
+    /// them. These are discriminants so that `Entries(1)` and `Entries(2)` count as one kind.
+    fn build_flights<'a>(
+        &self,
+        scene: &'a Scene,
+        sign_kinds: &[Discriminant<MessageKind>],
+        barriers: &Barriers,
+    ) -> Vec<Flight<'a>> {
+        let build = |message: &'a MessageView| {
+            let is_sign = self.is_sign(scene, message.kind) || sign_kinds.contains(&discriminant(&message.kind));
+            self.build_flight(message, is_sign, barriers)
+        };
+        scene.in_flight().map(build).collect()
     }
 
-    /// Whether a kind of message goes without words. Those that carry data keep them in all but the tightest pictures.
+    /// The bounds of the texts that messages must not cover: `labels`, the servers' titles, the texts on barriers and
+    /// on the places reserved for new servers, and the zones' names.
+    fn label_boxes(&self, scene: &Scene, labels: &[Mark]) -> Vec<Rect> {
+        let mut boxes = Vec::new();
+        for mark in labels {
+            if let Mark::Stamp { glyph, at, .. } = mark {
+                boxes.push(glyph.bounds(*at));
+            }
+        }
+        let titles = scene.servers.iter().flat_map(|server| self.title(server));
+        for shape in titles.chain(self.barriers(&scene.links)).chain(self.empty_seats()) {
+            if let Shape::Label(label) = shape {
+                boxes.push(label.bounds());
+            }
+        }
+        boxes.extend(self.ring.zone_names.iter().map(|(bounds, _)| *bounds));
+        boxes
+    }
+
+    /// Whether the picture is too small or too busy to show words on this kind of message. Log entries and clients'
+    /// requests are the last to lose their words.
     fn is_sign(&self, scene: &Scene, kind: MessageKind) -> bool {
         use MessageKind as M;
         let is_small = self.ring.detail < Detail::Compact;
@@ -91,7 +109,7 @@ impl Picture {
         }
         match kind {
             M::Entries(_) | M::Request => false,
-            // The client spells the answer out when it arrives.
+            // These words can be spared, because the client displays the answer once it arrives.
             M::Answer | M::RequestRejected => is_small,
             _ => !self.ring.has_words(),
         }
@@ -129,7 +147,8 @@ impl Picture {
         self.ring.center(from).toward(self.ring.center(to), 0.5)
     }
 
-    /// Draws routine messages first and without trails, so that they recede behind the others.
+    /// Draws the messages and their trails. Routine messages, such as heartbeats, have no trail and are drawn behind
+    /// the others.
     pub(super) fn draw_flights(&self, scene: &Scene, flights: &[Flight], clock: Clock, marks: &mut Vec<Mark>) {
         let (routine, others): (Vec<&Flight>, Vec<&Flight>) =
             flights.iter().partition(|flight| flight.message.is_routine());
@@ -145,26 +164,27 @@ impl Picture {
         );
     }
 
-    /// An opening wherever a client's message has found no way around a wall.
+    /// Returns a disc in the background color wherever a client's message crosses a wall. Partitions only separate
+    /// servers, so a client's message that cannot be routed around a wall passes through such an opening.
     fn wall_openings(&self, scene: &Scene, flights: &[&Flight]) -> Vec<Mark> {
-        let mut of_clients = flights
-            .iter()
-            .filter(|flight| !flight.message.is_between_servers())
-            .peekable();
-        if of_clients.peek().is_none() {
+        // Avoid computing the walls if no client has a message in flight.
+        if flights.iter().all(|flight| flight.message.is_between_servers()) {
             return Vec::new();
         }
         let walls = Barriers::new(&self.ring, &scene.links).walls;
-        let crossings =
-            of_clients.flat_map(|flight| walls.iter().filter_map(|wall| wall.crossing(&flight.route.curve)));
-        let width = 0.8 * self.ring.radius;
-        crossings
-            .map(|at| Mark::plate(Rect::around(at, width, width), width / 2.0, Some(STAGE), None))
-            .collect()
+        let diameter = OPENING_DIAMETER * self.ring.radius;
+        let mut openings = Vec::new();
+        for flight in flights.iter().filter(|flight| !flight.message.is_between_servers()) {
+            for crossing in walls.iter().filter_map(|wall| wall.crossing(&flight.route.curve)) {
+                let bounds = Rect::around(crossing, diameter, diameter);
+                openings.push(Mark::plate(bounds, diameter / 2.0, Some(STAGE), None));
+            }
+        }
+        openings
     }
 }
 
-/// The kind of message to turn into signs next, given the indexes of the flights that are in conflict.
+/// The kind of message to turn into signs next, given the indexes of the flights that still cover text or are covered.
 fn kind_to_shrink(flights: &[Flight], conflicts: &[usize]) -> Option<MessageKind> {
     let in_conflict = conflicts.iter().map(|&nth| &flights[nth]);
     let worded = in_conflict.filter(|flight| flight.glyph.has_text());

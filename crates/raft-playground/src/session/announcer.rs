@@ -1,11 +1,11 @@
 //! What is announced to screen readers and to the page around an embedded playground.
 //!
-//! Notices report milestones, such as an election. Announcements add the user's last action and the results of
-//! requests.
+//! There are two outputs. A [`Notice`] reports a milestone, such as an election or a crash. *Announcements* are further
+//! sentences for screen readers: the user's last action, the effects of disabled Raft rules, and requests' results.
 //!
-//! Both come from the story's lines between the last announced event and the cursor. `take_notices` moves that boundary
-//! to the cursor, so `take_announcements` must be called before it. A jump calls `skip_to`, which moves the boundary
-//! without announcing anything.
+//! Both draw on the [`Narrator`], which keeps a sentence (a [`Story`]) for each noteworthy event. The announcer
+//! remembers the last event that it has reported, and reads from there up to the moment on screen. Only `take_notices`
+//! and `skip_to` move that boundary, so `take_announcements` must be called before `take_notices`.
 
 use playground_text::{Text, controls};
 use raft_sim::{EventKind, Timeline, World};
@@ -64,10 +64,12 @@ impl Announcer {
         self.last_action = Some(action);
     }
 
+    /// Marks all events so far as reported. Call this after a seek, so that the skipped events are not read out.
     pub(crate) fn skip_to(&mut self, world: &World) {
         self.last_event = world.events();
     }
 
+    /// Returns the milestones that have not been reported yet, and marks all events so far as reported.
     pub(crate) fn take_notices(&mut self, timeline: &Timeline, narrator: &Narrator) -> Vec<Notice> {
         let lines = narrator.lines_between(self.last_event, timeline.world().events());
         self.skip_to(timeline.world());
@@ -76,6 +78,9 @@ impl Announcer {
 
     /// The sentences for a screen reader. Call this before [`Announcer::take_notices`], which marks the events as
     /// announced.
+    ///
+    /// `last_change` is the undo stack's name for the user's last change. `layers` says what the picture shows: the
+    /// results of a hidden client are not announced.
     pub(crate) fn take_announcements(
         &mut self,
         timeline: &Timeline,
@@ -96,7 +101,7 @@ impl Announcer {
             }
         }
 
-        // A workload commits all the time, so commits are only announced without one.
+        // Announce the results of requests. Automatic clients (a workload) cause too many commits to read out.
         let announces_commits = timeline.recording().config.workload.is_none();
         for StoryLine { story, event, .. } in lines {
             let is_answer = matches!(event.kind, EventKind::Returned { .. });
@@ -109,17 +114,21 @@ impl Announcer {
     }
 }
 
+/// A user's action that has yet to be confirmed to a screen reader.
 #[derive(Clone, Debug)]
 pub(crate) enum LastAction {
+    /// The user went one simulation step forward or back.
     Stepped,
     /// A single command, with its step number.
     Command(u64),
     /// Several commands, which are announced as one change.
     Commands,
+    /// The user undid the change with this name.
     Undone(Text),
 }
 
 impl LastAction {
+    /// The sentence that confirms the action, if it needs one.
     fn describe(
         self,
         timeline: &Timeline,
@@ -131,10 +140,13 @@ impl LastAction {
         match self {
             LastAction::Stepped => {
                 let step = timeline.world().steps();
-                story_of(step).map(|story| story.what.clone()).or_else(|| {
-                    let first = timeline.events().iter().find(|event| event.step == step)?;
-                    Some(EventDetails::of(timeline, narrator, first.id.0)?.what)
-                })
+                if let Some(story) = story_of(step) {
+                    return Some(story.what.clone());
+                }
+                // The narrator has no sentence for a routine step, so describe the step's first event instead.
+                let first = timeline.events().iter().find(|event| event.step == step)?;
+                let details = EventDetails::of(timeline, narrator, first.id.0)?;
+                Some(details.what)
             }
             LastAction::Command(step) => match story_of(step).filter(|story| layers.shows_actor(story.who)) {
                 // Notices already report these, in chronological order.
@@ -160,6 +172,7 @@ mod tests {
 
     fn take_announcements(session: &mut Session) -> Vec<String> {
         let texts = session.announcements(crate::model::Layers::DEFAULT);
+        // Taking the notices marks the events as reported.
         session.notices();
         texts.iter().map(|text| text.text(Lang::En)).collect()
     }
@@ -186,9 +199,12 @@ mod tests {
         session.update(Action::SeekTo { us: 1_000_000 });
         assert_announces(session, Action::WriteNext, &["write x=1", "committed", "Client 1"]);
         assert_announces(session, Action::ReadNext, &["read x", "Client 1"]);
+
         session.update(Action::NextMessage { back: false });
         let message = session.world().in_flight().next().unwrap().id;
         assert_announces(session, Action::Do(Command::Drop { message }), &["drop"]);
+
+        // A partition is announced as its groups of servers, separated by "|".
         assert_announces(session, Action::Partition(Preset::Halves), &["|"]);
         assert_announces(session, Action::Do(Command::HealAll), &["links"]);
         assert_announces(session, Action::Undo, &["Undone: heal"]);

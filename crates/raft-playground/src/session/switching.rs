@@ -1,7 +1,14 @@
-//! Replaces the cluster with a new one, an example, an outage or a link, and decides what survives each switch.
+//! Replaces the cluster on screen, and decides what survives the switch.
 //!
-//! An *outage* is a row of the failure table, and a *code* is a history as text in a link. The *home* is the user's own
-//! cluster, which is saved while an example or an outage is on screen.
+//! The cluster on screen is in `self.bench`. Its replacement is one of these:
+//!
+//! - A new cluster, with another configuration or seed.
+//! - The history in a *code*, which is a recording and a moment in it, encoded as text for a link.
+//! - An *example*, which is a recorded history with captions.
+//! - An *outage*, which is the simulation behind one row of the table of failures that the cluster can survive.
+//!
+//! Examples and outages are temporary. Opening one saves the user's own cluster as the [`Home`], and closing it
+//! restores that cluster. Starting a new cluster or opening a code discards the home.
 
 use std::rc::Rc;
 
@@ -14,7 +21,8 @@ use crate::model::zones::{FailureTable, Outage};
 use crate::view::failure_table::recording_of;
 
 impl Session {
-    /// Opens the history of a code at its moment, paused. Fails if the text is not a valid code.
+    /// Creates a session by replaying a code up to its moment, where it is paused. The [`Replay`] says whether the
+    /// result matches what the link's author saw. Fails if the text is not a valid code.
     pub fn with_code(code: &str) -> Result<(Session, Replay), CodeError> {
         let mut link = LinkReplay::new(code)?;
         loop {
@@ -31,7 +39,7 @@ impl Session {
         Ok(replay)
     }
 
-    /// Shows the history of another session, but keeps the speed and whether questions are on.
+    /// Replaces this session with another, but keeps two preferences: the speed, and whether the user is quizzed.
     pub fn replace_with(&mut self, mut session: Session) {
         let playback = &mut session.bench.playhead.playback;
         playback.set_slowdown(self.chosen_slowdown_milli());
@@ -71,17 +79,24 @@ impl Session {
         self.home.as_ref().map(|home| (home.code(), home.shows_failures()))
     }
 
-    /// Finds or rebuilds the cluster of [`Session::home_code`], after a reload or the browser's Back and Forward. Open
-    /// the example or the outage, and then pass the result to [`Session::keep_home`].
+    /// Recovers the home from the values of [`Session::home_code`], after a reload or the browser's Back or Forward.
+    /// Returns `None` if the code is invalid.
+    ///
+    /// This takes the current home out of the session. The caller should open the example or the outage next, and then
+    /// pass the result to [`Session::keep_home`].
     pub fn find_home(&mut self, code: &str, shows_failures: bool) -> Option<Box<Home>> {
         let recording = Code::decode(code).ok()?.recording;
-        let known = self.leave_home().filter(|home| home.has_recording(&recording));
-        known.or_else(|| {
-            let (session, _) = Session::with_code(code).ok()?;
-            Some(Box::new(Home::rebuilt(&session.bench, shows_failures)))
-        })
+        // Prefer the cluster in memory, because a code has neither branches nor an undo history.
+        if let Some(home) = self.take_or_save_home()
+            && home.has_recording(&recording)
+        {
+            return Some(home);
+        }
+        let (session, _) = Session::with_code(code).ok()?;
+        Some(Box::new(Home::rebuilt(&session.bench, shows_failures)))
     }
 
+    /// Sets the cluster to restore when the open example or outage is closed.
     pub fn keep_home(&mut self, home: Box<Home>) {
         self.home = Some(home);
         self.bench.scenes.invalidate_all();
@@ -116,6 +131,7 @@ impl Session {
         self.home = None;
     }
 
+    /// Opens an example at the caption with the index `stop`. An example with an invalid code is ignored.
     pub(super) fn open_example(&mut self, example: Rc<Example>, stop: usize) {
         let Ok(Code { recording, .. }) = Code::decode(&example.code) else {
             return;
@@ -124,37 +140,50 @@ impl Session {
             Some(prepared) if *prepared.recording() == recording => *prepared,
             _ => Timeline::replay(recording),
         };
-        self.home = self.leave_home();
+        self.home = self.take_or_save_home();
+
+        // Note the user's own configuration, so that clusters started after this example do not inherit its settings.
+        // Any previous example must be closed first: `next_config` only reverts the settings of a closed example.
         self.example.close(self.bench.timeline());
         let config_before = self.example.next_config(self.timeline());
+
         self.questions.close();
         self.bench.open(timeline);
         self.example = ExampleState::Open(ActiveExample::open(example, stop, config_before, &mut self.bench));
     }
 
-    /// Shows the run behind a row of the failure table at its outcome, paused. Undo brings the old cluster back.
+    /// Simulates an outage and pauses at its outcome. `None` is the table's row in which nothing fails. An outage of
+    /// an unknown zone is ignored. Undo brings the old cluster back.
     pub(super) fn open_outage(&mut self, outage: Option<Outage>) {
-        let has_zone = |config: &Config| match outage {
-            Some(Outage::Zone { zone, .. }) => zone < config.zones.list.len(),
-            _ => true,
-        };
-        let Some(config) = FailureTable::config_of(self.world()).filter(has_zone) else {
+        let Some(config) = FailureTable::config_of(self.world()) else {
             return;
         };
+        if let Some(Outage::Zone { zone, .. }) = outage
+            && zone >= config.zones.list.len()
+        {
+            return;
+        }
         let (recording, moment) = recording_of(&config, outage);
-        let home = self.leave_home();
+
+        // `restart` discards the home, so hold it here in the meantime.
+        let home = self.take_or_save_home();
         self.restart(config, recording.seed);
         self.home = home;
         self.bench.show_run(recording, moment.step);
     }
 
-    /// The cluster to come back to after an example or an outage. If the user goes from example to example, it is the
-    /// cluster from before the first one.
-    fn leave_home(&mut self) -> Option<Box<Home>> {
-        match (self.home.take(), self.example.open()) {
-            (None, None) => Home::of(&self.bench).map(Box::new),
-            (home, _) => home,
+    /// Returns the cluster to restore after an example or an outage, and leaves `self.home` empty.
+    ///
+    /// An existing home is reused, so a user who goes from example to example returns to the cluster from before the
+    /// first one. Otherwise, the cluster on screen is saved, unless it is an example's or has not been used.
+    fn take_or_save_home(&mut self) -> Option<Box<Home>> {
+        if let Some(home) = self.home.take() {
+            return Some(home);
         }
+        if self.example.open().is_some() {
+            return None;
+        }
+        Home::of(&self.bench).map(Box::new)
     }
 
     /// Closes the example or the outage, and shows the user's own cluster again. If there is none, the example's

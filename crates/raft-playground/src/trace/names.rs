@@ -1,4 +1,4 @@
-//! Shortens server names, because a trace can use names of any length.
+//! Shortens server names, because a trace (another Raft implementation's event log) can use names of any length.
 //!
 //! First, a prefix and a suffix that all names share are trimmed at a separator, so that `raft-node-0.raft.default.svc`
 //! becomes `node-0`. Names that are still too long get an ellipsis, placed so that they stay distinct. If that is
@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use crate::layout::{ems, shortened};
 
-/// A longer name does not fit beside a server.
+/// The maximum width of a name, in ems. A wider name does not fit beside a server.
 const EMS_MAX: f64 = 7.5;
 
 /// The names to show, in server order. Numbers become names like `S1`, and any part that all long names share is
@@ -17,17 +17,25 @@ pub(super) fn short(names: &[String]) -> Vec<Rc<str>> {
     if names.iter().all(|name| name.bytes().all(|byte| byte.is_ascii_digit())) {
         return names.iter().map(|name| format!("S{name}").into()).collect();
     }
-    let trim = shared_affixes(names);
+    let trim = choose_trim(names);
     let trimmed: Vec<&str> = names.iter().map(|name| trim.apply(name).unwrap_or(name)).collect();
 
-    // Shorten a long name at its end, or else at its start, or else at both.
-    let shared = shared_prefix_len(&trimmed);
-    let keep_middle = |name: &str| keep_start(&format!("…{}", &name[shared..]));
-    let numbered = |(number, name): (u32, &&str)| format!("{}~{number}", keep_start(name)).into();
+    // Keep whichever part tells the names apart: the start, the end, or what follows their shared prefix.
+    let prefix_len = shared_prefix_len(&trimmed);
+    let keep_middle = |name: &str| keep_start(&format!("…{}", &name[prefix_len..]));
     shorten_distinctly(&trimmed, keep_start)
         .or_else(|| shorten_distinctly(&trimmed, keep_end))
         .or_else(|| shorten_distinctly(&trimmed, keep_middle))
-        .unwrap_or_else(|| (1..).zip(&trimmed).map(numbered).collect())
+        .unwrap_or_else(|| shorten_and_number(&trimmed))
+}
+
+/// The last resort: keeps each name's start and appends its position, as in `a-very-l…~2`.
+fn shorten_and_number(names: &[&str]) -> Vec<Rc<str>> {
+    let mut numbered = Vec::new();
+    for (index, name) in names.iter().enumerate() {
+        numbered.push(format!("{}~{}", keep_start(name), index + 1).into());
+    }
+    numbered
 }
 
 /// Shortens the names that are too long. Returns `None` if two names would then be equal.
@@ -51,6 +59,7 @@ fn keep_start(name: &str) -> String {
     shortened(name, EMS_MAX).into_owned()
 }
 
+/// An ellipsis followed by the longest suffix that fits.
 fn keep_end(name: &str) -> String {
     let mut ends = name.char_indices().map(|(at, _)| format!("…{}", &name[at..]));
     ends.find(|end| ems(end) <= EMS_MAX).unwrap_or_default()
@@ -93,21 +102,24 @@ impl Trim {
     }
 }
 
-/// Trims only where all names agree, and only at a separator such as `-` or `.`. Nothing is trimmed if all names fit.
-fn shared_affixes(names: &[String]) -> Trim {
+/// Chooses how much of the names' shared prefix and suffix to remove. Nothing is removed if all names fit.
+///
+/// The suffix is often a domain, which is the least informative part. So this removes as much of the suffix as it can,
+/// and only as much of the prefix as it must.
+fn choose_trim(names: &[String]) -> Trim {
     if Trim::default().suits_all(names) {
         return Trim::default();
     }
 
-    let ends = separator_offsets(names, |name, at| name.iter().rev().nth(at).copied());
-    let starts = separator_offsets(names, |name, at| name.get(at).copied());
+    let suffix_lengths = trimmable_lengths(names, Side::End);
+    let prefix_lengths = trimmable_lengths(names, Side::Start);
     let shortest = names.iter().map(String::len).min().unwrap_or(0);
-    // Trim the suffix first: it is often a domain, which is the least informative part.
     let mut largest = Trim::default();
-    for &suffix in ends.iter().rev() {
-        for &prefix in &starts {
+    for &suffix in suffix_lengths.iter().rev() {
+        for &prefix in &prefix_lengths {
             let trim = Trim { prefix, suffix };
             if trim.total() >= shortest {
+                // Nothing would be left of the shortest name.
                 continue;
             }
             if trim.suits_all(names) {
@@ -122,24 +134,39 @@ fn shared_affixes(names: &[String]) -> Trim {
     largest
 }
 
-/// The lengths that can be trimmed from one end of all names: 0, and each shared part up to and including a separator.
-/// `byte` reads a name from that end. From the start of `raft-node-0` and `raft-node-1`, they are 0, 5 and 10.
-fn separator_offsets(names: &[String], byte: impl Fn(&[u8], usize) -> Option<u8>) -> Vec<usize> {
-    let mut cuts = vec![0];
-    if names.len() < 2 {
-        return cuts;
-    }
-    let shared_byte = |at| {
-        let mut bytes = names.iter().map(|name| byte(name.as_bytes(), at));
-        let first = bytes.next()??;
-        bytes.all(|other| other == Some(first)).then_some(first)
-    };
-    for (at, byte) in (0..).map_while(shared_byte).enumerate() {
-        if byte.is_ascii_punctuation() {
-            cuts.push(at + 1);
+#[derive(Clone, Copy)]
+enum Side {
+    Start,
+    End,
+}
+
+impl Side {
+    /// The byte at this distance from the name's start or end.
+    fn byte_at(self, name: &str, offset: usize) -> Option<u8> {
+        match self {
+            Side::Start => name.as_bytes().get(offset).copied(),
+            Side::End => name.bytes().nth_back(offset),
         }
     }
-    cuts
+}
+
+/// The lengths that can be trimmed from one side of all names, in ascending order: 0, and each shared part up to and
+/// including a separator such as `-` or `.`. For the start of `raft-node-0` and `raft-node-1`, they are 0, 5 and 10.
+fn trimmable_lengths(names: &[String], side: Side) -> Vec<usize> {
+    let mut lengths = vec![0];
+    if names.len() < 2 {
+        return lengths;
+    }
+    let mut offset = 0;
+    while let Some(byte) = side.byte_at(&names[0], offset)
+        && names.iter().all(|name| side.byte_at(name, offset) == Some(byte))
+    {
+        offset += 1;
+        if byte.is_ascii_punctuation() {
+            lengths.push(offset);
+        }
+    }
+    lengths
 }
 
 #[cfg(test)]
@@ -153,17 +180,24 @@ mod tests {
     }
 
     #[test]
-    fn shortened_names_stay_distinct() {
+    fn short_names_are_kept_and_numbers_get_a_prefix() {
         check(&["S1", "S2"], &["S1", "S2"]);
         check(&["0", "10"], &["S0", "S10"]);
         check(&["alice", "bob"], &["alice", "bob"]);
+    }
+
+    #[test]
+    fn shared_prefixes_and_suffixes_are_trimmed() {
         check(
             &["raft-node-0.raft.default.svc", "raft-node-1.raft.default.svc"],
             &["node-0", "node-1"],
         );
         check(&["10.0.0.1:8080", "10.0.0.12:8080"], &["10.0.0.1", "10.0.0.12"]);
+    }
+
+    #[test]
+    fn long_names_keep_the_part_that_tells_them_apart() {
         check(&["a-very-long-name"], &["a-very-l…"]);
-        // Long names lose the part that they have in common.
         check(&["3f2504e04f8911d3", "a3bb189e8bf93888"], &["3f2504e04…", "a3bb189e8…"]);
         check(&["3f2504e04f8911d3", "3f2504e04f8911d4"], &["…04f8911d3", "…04f8911d4"]);
         check(

@@ -1,4 +1,12 @@
 //! A puzzle sets a goal and allows only certain moves. These tests cover its limits and its hints.
+//!
+//! Most tests use one of these built-in puzzles:
+//!
+//! - `one-cable`: make the leader, S1, step down by cutting a single link.
+//! - `next-in-line`: make S3 the leader, using only crashes and restarts.
+//!
+//! A puzzle's *stops* are its captions. Stop 0 sets the task, and the later stops show the author's solution.
+//! `Action::Toggle` is a click on a server, which normally crashes or restarts it.
 
 use std::rc::Rc;
 
@@ -8,16 +16,27 @@ use raft_playground::model::exercise::Hint;
 use raft_playground::model::network::Preset;
 use raft_playground::model::practice::{AttemptResult, RowButton};
 use raft_playground::session::{Action, Change, Command, NodeId, Session};
-use raft_playground::view::{ScenarioRun, library};
+use raft_playground::view::ScenarioRun;
 
 use super::{FRAME_US, attempt, example, open, play_until_paused, run_until_paused};
 use crate::controls::Controls;
 
+/// The reason why the puzzle refused the last move, if it did.
+fn refusal(session: &mut Session) -> Option<String> {
+    attempt(session).refusal.map(|reason| reason.text(Lang::En))
+}
+
+fn hint(session: &mut Session) -> Option<Hint> {
+    session.scene().example.as_ref().unwrap().hint
+}
+
+/// Follows one attempt from start to finish, and checks what the puzzle refuses at each stage.
 #[test]
 fn forbidden_actions_are_disabled_and_ignored() {
     let mut session = open(example("one-cable"));
     let before = session.recorded();
-    let why = |session: &mut Session| attempt(session).refusal.map(|why| why.text(Lang::En));
+
+    // Anything but cutting one link is refused and leaves the history unchanged.
     let change = Change::Remove(NodeId(1));
     for action in [
         Action::Toggle { server: 1 },
@@ -28,39 +47,44 @@ fn forbidden_actions_are_disabled_and_ignored() {
         Action::Do(Command::TimeOut { server: NodeId(2) }),
     ] {
         session.update(action.clone());
-        assert!(
-            why(&mut session).is_some() && session.recorded() == before,
-            "{action:?}"
-        );
+        assert!(refusal(&mut session).is_some(), "{action:?}");
+        assert_eq!(session.recorded(), before, "{action:?}");
     }
 
     // The write button is disabled, and a server's menu is empty.
     session.update(Action::Mark { server: 2 });
     let scene = session.scene();
-    assert!(scene.practice.as_ref().unwrap().buttons[RowButton::Write as usize].is_some());
+    let reasons_for_disabling = &scene.practice.as_ref().unwrap().buttons;
+    assert!(reasons_for_disabling[RowButton::Write as usize].is_some());
     assert_eq!(scene.menu.as_ref().unwrap().rows, []);
 
     // One cut is allowed, but a second one is not.
     session.update(Action::ToggleLink { a: 2, b: 3 });
-    assert_eq!(why(&mut session), None);
+    assert_eq!(refusal(&mut session), None);
 
     session.update(Action::ToggleLink { a: 1, b: 3 });
-    assert_eq!(why(&mut session).unwrap(), "This puzzle only lets you cut a link once.");
+    assert_eq!(
+        refusal(&mut session).unwrap(),
+        "This puzzle only lets you cut a link once."
+    );
+
+    // Undo reverts the user's one move, but never the commands that set the puzzle up.
     (0..3).for_each(|_| session.update(Action::Undo));
     assert_eq!(session.recorded().0, before.0, "undoing ends at the start");
 
     // No move is allowed before the puzzle starts.
     session.seek_to_us(50_000);
     session.update(Action::ToggleLink { a: 1, b: 3 });
-    assert!(why(&mut session).unwrap().contains("has not started yet"));
+    assert!(refusal(&mut session).unwrap().contains("has not started yet"));
 
+    // At the puzzle's start, the same cut solves it.
     session.update(Action::GoToStop(0));
     session.update(Action::ToggleLink { a: 1, b: 3 });
     play_until_paused(&mut session);
 
     // Once the puzzle is solved, a crash is no longer refused.
     session.update(Action::Toggle { server: 1 });
-    assert_eq!(why(&mut session), None);
+    assert_eq!(refusal(&mut session), None);
     assert_eq!(attempt(&mut session).outcome, AttemptResult::Solved { moves: 1 });
 }
 
@@ -68,6 +92,8 @@ fn forbidden_actions_are_disabled_and_ignored() {
 fn watching_the_solution_or_resetting_does_not_solve_a_puzzle() {
     let puzzle = example("next-in-line");
     let mut session = open(puzzle.clone());
+
+    // The user makes a move, then watches the solution elect S3.
     session.update(Action::Toggle { server: 5 });
     for _ in 1..puzzle.stops.len() {
         session.update(Action::NextStop);
@@ -79,15 +105,17 @@ fn watching_the_solution_or_resetting_does_not_solve_a_puzzle() {
     session.update(Action::GoToStop(0));
     assert_eq!(attempt(&mut session).outcome, AttemptResult::Open { moves: 0 });
 
+    // Electing S3 in a different cluster does not count either.
     session.update(Action::Reset { seed: 5 });
     session.issue(Command::TimeOut { server: NodeId(3) });
     session.seek_to_us(1_000_000);
     assert_eq!(session.scene().leader, Some(3));
-    assert!(matches!(attempt(&mut session).outcome, AttemptResult::Void(_)) && session.take_solution().is_none());
+    assert!(matches!(attempt(&mut session).outcome, AttemptResult::Void(_)));
+    assert_eq!(session.take_solution(), None);
 }
 
 #[test]
-fn anybody_can_write_a_puzzle() {
+fn a_custom_puzzle_pauses_as_soon_as_it_is_solved() {
     let text = "title: Mine\ngoal: nobody leads for 100 ms\nmay: pause, crash\nmoves: 1\nservers: 3\n\
         at 0 ms: time out S1\nwhen S1 has all matched: say: Go.\nsolution: crash S1";
     let played = ScenarioRun::new(text).unwrap().finish(Lang::En).unwrap();
@@ -102,15 +130,11 @@ fn anybody_can_write_a_puzzle() {
 }
 
 #[test]
-fn a_dead_end_hints_to_try_more() {
-    let mut session = open(library(Lang::En).find("next-in-line").unwrap());
+fn waiting_after_a_useless_move_hints_to_try_more() {
+    let mut session = open(example("next-in-line"));
     session.update(Action::Crash { server: 3 });
     session.seek_to_us(2_000_000);
-    assert_eq!(session.scene().example.as_ref().unwrap().hint, Some(Hint::TryMore));
-}
-
-fn hint(session: &mut Session) -> Option<Hint> {
-    session.scene().example.as_ref().unwrap().hint
+    assert_eq!(hint(&mut session), Some(Hint::TryMore));
 }
 
 /// Cuts every pair of links. If the two links share a server, about eight seconds of playback solve the puzzle.

@@ -1,8 +1,14 @@
 //! The user's attempt at a puzzle, and the link that proves a solution.
 //!
-//! The user's moves are the commands that they add to the puzzle's recording. The attempt does not store them: `Goals`
-//! judges the timeline's recording, `Limits` says which moves are allowed next, and a `Forecast` runs ahead to see
-//! whether waiting will solve the puzzle. A proof is the code of such a recording, so anyone can replay and judge it.
+//! A puzzle is a recorded history (an [`Example`]) with goals, such as "S3 leads". Its first caption sets the task, and
+//! any later captions show the author's solution. The user's *moves* are the commands that they add to the recording.
+//!
+//! [`PuzzleAttempt`] does not store the moves, because the timeline has them. [`Goals`] judges the timeline's
+//! recording, [`Limits`] says which moves are allowed next, and a [`Forecast`] simulates ahead to see whether the goals
+//! will be met without another move.
+//!
+//! A *proof* is an attempt's recording, encoded as a [`Code`] for a link, so that anyone can replay and judge it. Moves
+//! that were loaded from a proof are not credited to the user.
 
 use std::rc::Rc;
 
@@ -46,11 +52,11 @@ pub struct Solution {
     pub code: String,
 }
 
-/// Checks the code in a link to a solution.
+/// Replays a proof and judges whether it solves the puzzle.
 pub fn check_solution(puzzle: &Example, code: &str) -> AttemptResult {
     // An example whose own code is unreadable is reported as not being a puzzle.
-    let own = Code::decode(&puzzle.code).ok();
-    let Some(mut attempt) = own.and_then(|own| PuzzleAttempt::new(puzzle, &own.recording)) else {
+    let puzzle_code = Code::decode(&puzzle.code).ok();
+    let Some(mut attempt) = puzzle_code.and_then(|start| PuzzleAttempt::new(puzzle, &start.recording)) else {
         return AttemptResult::Void(words::no_puzzle());
     };
     match read_proof(code) {
@@ -67,13 +73,14 @@ pub(crate) struct PuzzleAttempt {
     id: Rc<str>,
     /// The cluster time from the puzzle's first caption to its last.
     example_duration_us: u64,
+    /// Whether the puzzle includes its author's solution.
     has_solution: bool,
     /// `None` until the user has moved.
     forecast: Option<Forecast>,
     /// Why the user's last move or link was refused.
     refusal: Option<Text>,
-    /// The code of the link that the moves came with, until the user adds a move.
-    link: Option<Rc<str>>,
+    /// The proof from which the moves were loaded. It is cleared when the user adds a move of their own.
+    loaded_proof: Option<Rc<str>>,
     /// The last solution that was reported to the page.
     reported: Option<Verdict>,
 }
@@ -92,7 +99,7 @@ impl PuzzleAttempt {
             has_solution: puzzle.has_solution,
             forecast: None,
             refusal: None,
-            link: None,
+            loaded_proof: None,
             reported: None,
         })
     }
@@ -114,7 +121,10 @@ impl PuzzleAttempt {
         Limits::new(&self.goals, timeline)
     }
 
-    /// Returns whether the puzzle allows these commands at the cursor, and keeps the reason if it does not.
+    /// Returns whether the puzzle allows these commands at the cursor, without running them.
+    ///
+    /// While the puzzle is unsolved, a refusal is stored for display, and an allowed move makes a loaded attempt the
+    /// user's own.
     pub(crate) fn try_move(&mut self, commands: &[Command], timeline: &Timeline) -> bool {
         let refusal = self.limits(timeline).why_not(commands);
         let is_allowed = refusal.is_none();
@@ -133,10 +143,11 @@ impl PuzzleAttempt {
 
     /// Makes the moves that came with a link the user's own.
     pub(crate) fn adopt_linked_moves(&mut self) {
-        self.link = None;
+        self.loaded_proof = None;
     }
 
-    /// Takes the moves in a link. Returns the history to show, and the moment at which it solves the puzzle or ends.
+    /// Loads the attempt in a proof. Returns the history to show, and the moment at which it solves the puzzle or ends.
+    /// If the proof is unusable, stores the reason for display and returns `None`.
     pub(super) fn load_proof(&mut self, code: Rc<str>) -> Option<(Recording, Moment)> {
         let (recording, until) = match read_proof(&code) {
             Ok(proof) => proof,
@@ -148,7 +159,7 @@ impl PuzzleAttempt {
         let end = match self.goals.judge.verdict(&recording, until) {
             Verdict::Solved { at, .. } => at,
             Verdict::Open { .. } | Verdict::NotAllowed(_) => until,
-            // Such a history may not be safe to replay.
+            // The recording does not start like this puzzle or has been tampered with, so it may not be safe to replay.
             verdict @ (Verdict::OtherStart | Verdict::Forged) => {
                 if let AttemptResult::Void(why) = objections::outcome(verdict) {
                     self.refusal = Some(words::link_does_not_count(why));
@@ -156,7 +167,7 @@ impl PuzzleAttempt {
                 return None;
             }
         };
-        self.link = Some(code);
+        self.loaded_proof = Some(code);
         Some((recording, end))
     }
 
@@ -169,6 +180,7 @@ impl PuzzleAttempt {
         };
         let mut recording = timeline.recording().clone();
         recording.commands.retain(|(moment, _)| moment.step < end.step);
+        // A code includes the history's hash at its final moment, which takes a replay to compute.
         let mut replay = Timeline::replay(recording.clone());
         replay.seek(end);
         Some(Code::new(recording, end, replay.world().trace_hash()).encode())
@@ -176,10 +188,11 @@ impl PuzzleAttempt {
 
     /// The user's solution, unless an earlier call has returned it. A solution that came with a link does not count.
     pub(crate) fn take_solution(&mut self, timeline: &Timeline) -> Option<Solution> {
-        let verdict @ Verdict::Solved { moves, .. } = self.goals.verdict else {
+        let verdict = self.goals.verdict;
+        let Verdict::Solved { moves, .. } = verdict else {
             return None;
         };
-        if self.link.is_some() || self.reported == Some(verdict) {
+        if self.loaded_proof.is_some() || self.reported == Some(verdict) {
             return None;
         }
         self.reported = Some(verdict);
@@ -190,7 +203,7 @@ impl PuzzleAttempt {
         })
     }
 
-    /// Runs ahead if the user's moves have changed.
+    /// Recomputes the forecast if the user's moves have changed.
     pub(super) fn update_forecast(&mut self, recording: &Recording) {
         let is_current = matches!(&self.forecast, Some(forecast) if forecast.is_about(recording));
         if self.is_under_way() && !is_current {
@@ -198,7 +211,8 @@ impl PuzzleAttempt {
         }
     }
 
-    /// The speed while a long wait for the goals is skipped.
+    /// The slowdown with which to fast-forward if the goals will be met after a long wait. `None` means that playback
+    /// keeps its usual slowdown.
     pub(crate) fn skipping_slowdown_milli(&self, now: Moment, usual_milli: u64) -> Option<u64> {
         self.valid_forecast(now)?.skipping_slowdown_milli(now, usual_milli)
     }
@@ -220,9 +234,9 @@ impl PuzzleAttempt {
         }
     }
 
-    /// The link target: the puzzle's ID, and the code that the moves came with.
+    /// The puzzle's part of the page's URL: its ID, followed by `&` and the loaded proof if there is one.
     pub(super) fn address(&self) -> Rc<str> {
-        match &self.link {
+        match &self.loaded_proof {
             Some(code) => format!("{}&{code}", self.id).into(),
             None => self.id.clone(),
         }
@@ -233,7 +247,7 @@ impl PuzzleAttempt {
             outcome: objections::outcome(self.goals.verdict),
             allowed: self.goals.judge.allowed().map_or_else(Vec::new, objections::allowed),
             shows_hint: self.shows_hint,
-            is_from_link: self.link.is_some(),
+            is_from_link: self.loaded_proof.is_some(),
             refusal: self.refusal.clone(),
         }
     }
@@ -248,6 +262,7 @@ impl PuzzleAttempt {
         (self.is_under_way() && forecast.holds_at(now)).then_some(forecast)
     }
 
+    /// How much cluster time a solution is expected to take.
     fn solution_us(&self) -> u64 {
         if self.has_solution {
             self.example_duration_us
@@ -260,18 +275,19 @@ impl PuzzleAttempt {
     fn has_waited_enough(&self, playhead: &Playhead) -> bool {
         let now_us = playhead.now_us();
         let commands = &playhead.timeline().recording().commands;
-        let mut moves = commands.iter().map(|(moment, _)| moment.at.0);
-        let last_us = moves.rfind(|&us| us <= now_us).unwrap_or_default();
-        now_us - last_us > self.solution_us() + PATIENCE_US
+        let mut move_times_us = commands.iter().map(|(moment, _)| moment.at.0);
+        let last_move_us = move_times_us.rfind(|&us| us <= now_us).unwrap_or_default();
+        now_us - last_move_us > self.solution_us() + PATIENCE_US
     }
 }
 
-/// The recording in a code, and the moment up to which it is checked.
+/// Decodes a proof into its recording and the moment up to which it is checked. The error is a message for the user.
 fn read_proof(code: &str) -> Result<(Recording, Moment), Text> {
     let code = Code::decode(code).map_err(|error| link_problem(&error))?;
     if code.moment.step > PROOF_END.step || code.moment.at > PROOF_END.at {
         return Err(words::too_long());
     }
+    // The link may have been made with another version of the simulator.
     let code = code.for_this_engine(PROOF_END);
     Ok((code.recording, code.moment))
 }
