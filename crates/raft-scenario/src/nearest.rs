@@ -1,8 +1,14 @@
 //! Finds the valid lines that are most like a line that the parser has refused, for "did you mean" suggestions.
 //!
-//! The clause with the error is written anew, phrase by phrase, in a beam search. The phrases are those that the editor
-//! would offer at each point, and the author's own values. Only lines that the parser accepts are suggested. If
-//! the search finds none, an example shows how the line could go on.
+//! Usually only the *clause* with the error is replaced: the "crsh S1" of "at 5 ms: crsh S1; restart S2". These
+//! strategies are tried in order, and only lines that the parser accepts are suggested:
+//!
+//! 1. Move a time or a condition to the front: "crash S1 after 100 ms" becomes "+100 ms: crash S1".
+//! 2. Name the servers that "a new leader" could be.
+//! 3. Correct the notation, such as "←" for "=".
+//! 4. Reword the clause, from a list of idioms or by a beam search. The search builds *drafts* from the author's own
+//!    values and the phrases that the editor would offer, and scores them by their likeness to the clause.
+//! 5. Give up on the author's meaning, and show an example of how the line could go on.
 
 mod beam;
 mod clause;
@@ -26,7 +32,8 @@ use draft::{Draft, Words};
 
 const SUGGESTIONS_MAX: usize = 3;
 
-/// Endings for an example, in order of preference. They include the values that the grammar does not offer.
+/// Endings for an example, in order of preference. They include sample values, because the parser only offers
+/// keywords.
 const ENDINGS: &[&str] = &[
     "S1",
     "leads",
@@ -54,9 +61,11 @@ pub(crate) struct Grammar<'a> {
     pub(crate) successors: &'a [NodeId],
 }
 
-/// Adds the nearest valid lines to the error of the line `written`. Known mistakes are tried before the search.
+/// Adds the nearest valid lines to the error of the line `written`. An error that rewording cannot fix,
+/// or whose line is too long to quote, is returned unchanged.
 pub(crate) fn with_nearest(mut error: ParseError, written: &str, grammar: &Grammar<'_>) -> ParseError {
-    if !error.is_about_wording() || written.chars().nth(QUOTED_CHARS_MAX).is_some() {
+    let is_too_long = || written.chars().nth(QUOTED_CHARS_MAX).is_some();
+    if !error.is_about_wording() || is_too_long() {
         return error;
     }
     let clause = Clause::at(written, error.column, grammar.is_header);
@@ -91,7 +100,7 @@ impl Grammar<'_> {
     fn find_rewordings(&self, clause: &Clause) -> Option<NearestLines> {
         if !self.is_header {
             if timing::has_delay(clause) || idioms::has_exception(&clause.text) {
-                // The search would turn a delay into a duration, and "everybody but S1" into "S1".
+                // The search would change the meaning: "after 5 ms" to "for 5 ms", or "everybody but S1" to "S1".
                 return None;
             }
             if let Some(wording) = idioms::reword(&clause.text) {
@@ -102,13 +111,13 @@ impl Grammar<'_> {
     }
 
     fn search_for_rewordings(&self, clause: &Clause) -> Option<NearestLines> {
-        // Every line carries the script's names, even an empty one.
+        // The script's server names are only available through a line, so prepare an empty one.
         let names = (self.source)("").line().names();
         let mut words = Words::of(&clause.text, names)?;
 
         let mut drafts = self.search(&clause.before, &clause.after, &mut words);
         if clause.has_advice {
-            // The advice already says what to do, so only a close match adds anything.
+            // This common mistake already has a hint, so only suggest drafts that keep every meaningful word.
             drafts.retain(|draft| draft.omits_only_fillers(&words));
         }
         drafts.sort_by_key(|draft| Reverse(draft.score));
@@ -116,7 +125,8 @@ impl Grammar<'_> {
         self.best_lines(clause, &drafts, &words)
     }
 
-    /// Chooses among drafts that are sorted best first, and says how far the author can trust the result.
+    /// Turns drafts, sorted best first, into suggestions. A draft is plausible if it scores close to the best one and
+    /// keeps the author's meaning. If none is plausible, the best draft is offered only as an example.
     fn best_lines(&self, clause: &Clause, drafts: &[Draft], words: &Words) -> Option<NearestLines> {
         let best = drafts.first()?;
         let is_plausible = |draft: &&Draft| draft.scores_close_to(best) && !draft.may_change_meaning(words);
@@ -127,15 +137,22 @@ impl Grammar<'_> {
 
         // The message names the omitted words once, so all of its lines must omit the same ones.
         let omitted = first.omitted_words(words);
-        let mut shown = HashSet::new();
-        let lines: Vec<String> = drafts
-            .iter()
-            .filter(is_plausible)
-            .filter(|draft| draft.omitted_words(words) == omitted)
-            .filter(|draft| shown.insert(draft.sorted_words()))
-            .filter_map(|draft| self.replace_clause(clause, &draft.text))
-            .take(SUGGESTIONS_MAX)
-            .collect();
+        let mut seen_word_sets = HashSet::new();
+        let mut lines = Vec::new();
+        for draft in drafts.iter().filter(is_plausible) {
+            if draft.omitted_words(words) != omitted {
+                continue;
+            }
+            // Skip drafts that only reorder the words of an earlier one.
+            if !seen_word_sets.insert(draft.sorted_words()) {
+                continue;
+            }
+            lines.extend(self.replace_clause(clause, &draft.text));
+            if lines.len() == SUGGESTIONS_MAX {
+                break;
+            }
+        }
+
         if lines.is_empty() {
             None
         } else if omitted.is_empty() {

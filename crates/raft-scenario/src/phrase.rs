@@ -1,4 +1,7 @@
-//! Single instructions and conditions for a cluster that is already running. Command buttons and links use them.
+//! Applies a single instruction, condition or goal of the scenario language to a cluster that is already running.
+//!
+//! Command buttons and hyperlinks use such *phrases* without a script around them. A phrase applies at the timeline's
+//! *cursor*, the moment of the history that is currently shown.
 
 use playground_text::{ServerNames, Text, mistakes};
 
@@ -23,6 +26,7 @@ use raft_sim::{Command, Timeline};
 #[derive(Clone, Copy, Debug)]
 pub struct Phrase<'a> {
     pub text: &'a str,
+    /// The custom server names that the text can use.
     pub names: ServerNames,
 }
 
@@ -40,9 +44,9 @@ pub enum PhraseError {
     Parse(ParseError),
     /// The instruction would have no effect now.
     Failed(Box<Failure>),
-    /// The instruction is about single messages, which only a script sees.
+    /// The instruction drops, delays or duplicates messages, or stops doing so. Only a script can intercept them.
     NeedsScript,
-    /// The instruction has a duration, which only a script can time.
+    /// The instruction has a duration, like `crash S1 for 1 s`, or ends manual timeouts. Only a script can do that.
     Timed,
 }
 
@@ -80,7 +84,10 @@ impl Phrase<'_> {
     ///
     /// If the phrase is not a condition.
     pub fn holds(self, timeline: &Timeline) -> Result<bool, PhraseError> {
-        let conditions = self.parse(|line| Condition::parse_all(line, false))?;
+        // No step waits for the condition, so "twice" means exactly twice.
+        let is_awaited = false;
+        let conditions = self.parse(|line| Condition::parse_all(line, is_awaited))?;
+
         let mut tally = EventTally::new(conditions.iter());
         if tally.needs_events() {
             let recording = timeline.recording();
@@ -97,7 +104,7 @@ impl Phrase<'_> {
         Ok(conditions.iter().all(|condition| condition.holds(context)))
     }
 
-    /// A judge with this as its goal. Events count from the cursor on.
+    /// Creates a [`Judge`], which can tell later whether this goal has been met. Events count from the cursor on.
     ///
     /// # Errors
     ///
@@ -112,30 +119,49 @@ impl Phrase<'_> {
 
     /// Runs `parse` on the whole phrase. An error gets the same hints and suggestions as in a script.
     fn parse<T>(self, parse: impl Fn(&mut Line<'_>) -> Result<T, ParseError>) -> Result<T, PhraseError> {
-        let parse_source = |source: &SourceLine<'_>| {
-            let mut line = source.line();
-            let parsed = parse(&mut line).and_then(|parsed| line.expect_end().map(|()| parsed));
-            parsed.map_err(|error| source.cause_of(error))
+        let error = match parse_text(self.text, self.names, &parse) {
+            Ok(parsed) => return Ok(parsed),
+            Err(error) => error,
         };
+
+        // If the error's hint proposes a correction, check that the correction parses.
+        let error = with_tried_hint(error, |text| parse_text(text, self.names, &parse).map(drop));
+
+        // Add "did you mean" suggestions. The search tries out its candidates through these callbacks.
         let grammar = Grammar {
             source: &|text| SourceLine::new(1, text).with_names(self.names),
-            parse: &|source| parse_source(source).map(drop),
+            parse: &|source| parse_to_end(source, &parse).map(drop),
             fits_cluster: &|_| true,
             is_header: false,
             zones: None,
-            // These servers only appear in an example, "S2 or S3 leads".
+            // Arbitrary servers: "a new leader is elected" gets the example "S2 or S3 leads".
             successors: &[2, 3].map(raft_core::NodeId),
         };
-        let parse_whole = |text: &str| {
-            if text.len() > SizeLimit::Line.bytes_max() {
-                return Err(ParseError::in_line(1, ParseErrorKind::ExceedsLimit(SizeLimit::Line)));
-            }
-            parse_source(&(grammar.source)(text))
-        };
-        let with_checked_hint = |error| with_tried_hint(error, |text| parse_whole(text).map(drop));
-        parse_whole(self.text)
-            .map_err(|error| PhraseError::Parse(with_nearest(with_checked_hint(error), self.text, &grammar)))
+        Err(PhraseError::Parse(with_nearest(error, self.text, &grammar)))
     }
+}
+
+/// Parses `text` as a single line, with the same length limit as in a script.
+fn parse_text<T>(
+    text: &str,
+    names: ServerNames,
+    parse: &impl Fn(&mut Line<'_>) -> Result<T, ParseError>,
+) -> Result<T, ParseError> {
+    if text.len() > SizeLimit::Line.bytes_max() {
+        return Err(ParseError::in_line(1, ParseErrorKind::ExceedsLimit(SizeLimit::Line)));
+    }
+    parse_to_end(&SourceLine::new(1, text).with_names(names), parse)
+}
+
+/// Runs `parse`, and fails unless it consumes the whole line.
+fn parse_to_end<T>(
+    source: &SourceLine<'_>,
+    parse: &impl Fn(&mut Line<'_>) -> Result<T, ParseError>,
+) -> Result<T, ParseError> {
+    let mut line = source.line();
+    let parsed = parse(&mut line).map_err(|error| source.cause_of(error))?;
+    line.expect_end().map_err(|error| source.cause_of(error))?;
+    Ok(parsed)
 }
 
 impl PhraseError {

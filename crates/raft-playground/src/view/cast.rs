@@ -1,8 +1,8 @@
-//! Works out an example's cast: everything that appears in it at one time or another.
+//! Works out an example's *cast*: the servers, clients and symbols that appear in it at any time.
 //!
-//! The picture uses the cast to make room from the start. A symbol is one kind of mark, such as a heartbeat or a
-//! committed entry. To find the symbols, the recording is replayed and examined at each stop (the moment of a caption)
-//! and at a few moments between stops.
+//! The page uses the cast to reserve room from the start. A *symbol* is a kind of mark that the legend can explain,
+//! such as a heartbeat or a committed entry. To find the symbols, the example is replayed and examined at each *stop*,
+//! where playback pauses for a caption, and at a few moments between stops.
 
 use std::collections::BTreeSet;
 
@@ -17,13 +17,14 @@ use super::tails::tails;
 use crate::explain::flight;
 use crate::model::example::Stop;
 use crate::model::situation::Situation;
-use crate::model::{Cargo, Cast, EffectKind, EntryState, EntryView, NO_OP_LABEL, Role, Symbol};
+use crate::model::{Cargo, Cast, EffectKind, EntryState, EntryView, MessageView, NO_OP_LABEL, Role, Symbol};
 
 /// A longer history would take too long to replay, so it gets the usual symbols.
 pub(super) const STEPS_MAX: u64 = 20_000;
 /// How many moments between two stops are examined.
 const SAMPLES: u64 = 12;
 
+/// The cast of an example that has been played to its end.
 pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
     let mut commands = play.recording.commands.iter().map(|(_, command)| command);
     let mut cast = Cast {
@@ -39,28 +40,29 @@ pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
 
     let mut timeline = Timeline::replay(play.recording.clone());
     let mut at_stops = BTreeSet::new();
-    let mut between = BTreeSet::new();
-    let mut previous = None;
+    let mut between_stops = BTreeSet::new();
+    let mut previous_step = None;
     for stop in stops.iter().take_while(|stop| stop.step <= STEPS_MAX && !stop.is_end) {
-        if let Some(from_step) = previous {
-            add_symbols_on_the_way(&mut timeline, from_step, stop, &mut between);
+        if let Some(from_step) = previous_step {
+            sample_symbols_before(&mut timeline, from_step, stop, &mut between_stops);
         }
-        previous = Some(stop.step);
+        previous_step = Some(stop.step);
 
         timeline.seek(stop.moment());
         cast.loses_majority |= Situation::of(&timeline).shortage.is_some();
         cast.has_values |= has_values(timeline.world());
 
         let mut symbols = BTreeSet::from([Symbol::Timer]);
-        let notable_messages = add_symbols(&timeline, &mut symbols);
-        // A stop is busy if clearly more than one broadcast is in flight.
-        cast.is_busy |= notable_messages > cast.servers + 1;
+        let messages = messages_between_servers(&timeline);
+        add_symbols(&timeline, &messages, &mut symbols);
+        cast.is_busy |= is_busy(&messages, cast.servers);
         cast.symbols_by_stop.push(symbols.iter().copied().collect());
         at_stops.extend(symbols);
     }
 
     if is_open_ended(stops) {
-        // Only the links are known in advance.
+        // Anything may happen, so assume values and the usual symbols. From the replay, keep only the symbols for
+        // links with their own settings.
         cast.has_values = true;
         at_stops.retain(|symbol| matches!(symbol, Symbol::SlowLink | Symbol::AlteredLink));
         cast.symbols = Symbol::USUAL.into_iter().chain(at_stops).collect();
@@ -69,8 +71,8 @@ pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
     }
 
     // A disk write takes so little time that nobody would see it between stops.
-    between.remove(&Symbol::NotDurable);
-    cast.symbols = at_stops.union(&between).copied().collect();
+    between_stops.remove(&Symbol::NotDurable);
+    cast.symbols = at_stops.union(&between_stops).copied().collect();
     cast
 }
 
@@ -89,38 +91,56 @@ fn is_open_ended(stops: &[Stop]) -> bool {
 }
 
 /// Adds the symbols at up to [`SAMPLES`] evenly spaced steps before a stop.
-fn add_symbols_on_the_way(timeline: &mut Timeline, from_step: u64, stop: &Stop, symbols: &mut BTreeSet<Symbol>) {
+fn sample_symbols_before(timeline: &mut Timeline, from_step: u64, stop: &Stop, symbols: &mut BTreeSet<Symbol>) {
     let stride = 1 + (stop.step.saturating_sub(from_step) / SAMPLES) as usize;
     for step in (from_step..stop.step).step_by(stride) {
         timeline.seek(Moment { step, ..stop.moment() });
-        add_symbols(timeline, symbols);
+        let messages = messages_between_servers(timeline);
+        add_symbols(timeline, &messages, symbols);
     }
 }
 
-/// Adds the symbols at the timeline's cursor, and returns how many messages between servers are not routine.
-fn add_symbols(timeline: &Timeline, symbols: &mut BTreeSet<Symbol>) -> usize {
-    let (messages, _) = in_flight(timeline, None, None);
-    for message in &messages {
+fn messages_between_servers(timeline: &Timeline) -> Vec<MessageView> {
+    let (between_servers, _with_clients) = in_flight(timeline, None, None);
+    between_servers
+}
+
+/// Whether there are too many messages to label: clearly more than one broadcast, not counting routine messages.
+fn is_busy(messages: &[MessageView], server_count: usize) -> bool {
+    messages.iter().filter(|message| !message.is_routine()).count() > server_count + 1
+}
+
+/// Adds the symbols that are visible at the timeline's current moment, when `messages` are in flight.
+fn add_symbols(timeline: &Timeline, messages: &[MessageView], symbols: &mut BTreeSet<Symbol>) {
+    for message in messages {
         match &message.cargo {
             Cargo::Entry(_, entry) => add_entry_symbols(entry, symbols),
+            // An acknowledgment that tells the leader nothing new.
             Cargo::NoNews => symbols.extend([Symbol::Heartbeat]),
+            // A message that only tells a server that it has been removed.
             Cargo::Removal => symbols.extend([Symbol::Rejected]),
             _ => symbols.extend(Symbol::of_message(message.kind)),
         }
     }
-    let has_lost = effects(timeline, &[])
+
+    let has_lost_message = effects(timeline, &[])
         .iter()
         .any(|effect| matches!(effect.kind, EffectKind::Lost { .. }));
-    symbols.extend(has_lost.then_some(Symbol::Lost));
+    if has_lost_message {
+        symbols.insert(Symbol::Lost);
+    }
 
     let world = timeline.world();
     for entry in tails(world).iter().flat_map(|tail| &tail.entries) {
         add_entry_symbols(entry, symbols);
     }
     symbols.extend(link_symbol(world));
+
+    // Candidates show a tally of their votes, and leaders a tally of an entry's copies.
     let has_tally = |server| !matches!(flight::role(server), Role::Follower | Role::Crashed);
-    symbols.extend(world.servers().iter().any(has_tally).then_some(Symbol::Tally));
-    messages.iter().filter(|message| !message.is_routine()).count()
+    if world.servers().iter().any(has_tally) {
+        symbols.insert(Symbol::Tally);
+    }
 }
 
 /// The symbol for the links that are drawn thick because they have their own settings, if there are any.
@@ -161,11 +181,12 @@ fn add_entry_symbols(entry: &EntryView, symbols: &mut BTreeSet<Symbol>) {
 /// Whether a caption says something like "entry 2".
 fn names_an_index(caption: &str) -> bool {
     let caption = caption.to_lowercase();
-    let is_numbered = |word| {
-        let mut rests = caption.split(word).skip(1);
-        rests.any(|rest: &str| rest.trim_start().starts_with(|letter: char| letter.is_ascii_digit()))
-    };
-    ["entry", "entries", "index", "indexes", "条目", "索引"]
-        .into_iter()
-        .any(is_numbered)
+    for word in ["entry", "entries", "index", "indexes", "条目", "索引"] {
+        for after_word in caption.split(word).skip(1) {
+            if after_word.trim_start().starts_with(|next: char| next.is_ascii_digit()) {
+                return true;
+            }
+        }
+    }
+    false
 }

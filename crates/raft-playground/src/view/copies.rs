@@ -2,9 +2,12 @@
 //!
 //! A leader knows of a follower's copy from its matchIndex, so the tally can lag behind the logs. A leader is
 //! *stranded* if it cannot reach a majority.
+//!
+//! A [`Tally`] has one mark per voter, in one group or, in joint consensus, two. It is *met* if each group has a
+//! majority. Elections use the same type, so a copy is marked like a granted vote.
 
-use raft_core::{Configuration, Index, NodeId, Payload};
-use raft_sim::{Victory, World};
+use raft_core::{Configuration, Index, Node, NodeId, Payload};
+use raft_sim::{Victory, World, kv};
 
 use super::majorities::{can_answer, electorate, reach};
 use super::queries::known_members;
@@ -17,13 +20,13 @@ pub(super) fn copies(world: &World, leaders: &[Leader]) -> Vec<Copies> {
     let of_leader = |leader: &Leader| {
         let node = world.node_of(NodeId(leader.server))?;
         let index = Index(node.commit_index().0 + 1).min(node.log().last_index());
-        // Without the rule about no-ops, a leader's log can be empty.
+        // Index 0 means an empty log, which is possible if the user has stopped new leaders from appending a no-op.
         copies_of(world, leader, index, node.configuration()).filter(|copies| copies.index > 0)
     };
     leaders.iter().filter_map(of_leader).collect()
 }
 
-/// The copies of the entries that have just been committed.
+/// The copies of the entries that have just been committed. `effects` are the recent events that the page highlights.
 pub(super) fn commits(world: &World, leaders: &[Leader], effects: &[Effect]) -> Vec<Copies> {
     effects
         .iter()
@@ -42,6 +45,7 @@ fn copies_behind_commit(world: &World, leaders: &[Leader], effect: &Effect) -> O
     let node = server.node().filter(|node| node.commit_index() == index)?;
 
     // A leader leaves joint consensus in the step that commits it, but the commit needed both majorities (§6).
+    // So if the configuration at `index` was joint and has been replaced since, count by that one.
     let has_later_configuration = node
         .log()
         .iter_from(Index(index.0 + 1))
@@ -59,6 +63,47 @@ fn copies_behind_commit(world: &World, leaders: &[Leader], effect: &Effect) -> O
 /// The copies of the entry at `index` that a leader knows of, counted among the voters of `configuration`.
 fn copies_of(world: &World, leader: &Leader, index: Index, configuration: &Configuration) -> Option<Copies> {
     let node = world.node_of(NodeId(leader.server))?;
+    let mut tally = tally_copies(world, node, index, configuration)?;
+
+    let entry = node.log().get(index);
+    let outlook = if index <= node.commit_index() {
+        Outlook::Committed
+    } else if tally.is_met() && entry.is_some_and(|entry| entry.term < node.current_term()) {
+        // A majority is not enough to commit an entry from an earlier term (§5.4.2).
+        Outlook::OldTerm
+    } else {
+        Outlook::Waiting
+    };
+
+    // A retried write can be in the log twice. Label an uncommitted second copy by its index rather than its content,
+    // because the first copy may be committed already.
+    let is_duplicate = || label::original(index, |earlier| node.log().get(earlier)).is_some();
+    let named_entry = match entry {
+        Some(_) if outlook != Outlook::Committed && is_duplicate() => None,
+        _ => entry.map(|entry| entry_view(world, index, entry, EntryState::Unknown)),
+    };
+
+    // The page says that a stranded leader has no majority. The full tally of an entry that it committed earlier would
+    // seem to contradict that, so show the voters that it can reach instead.
+    let is_stranded = leader.is_stranded();
+    if is_stranded && outlook == Outlook::Committed {
+        tally = reach(world, node);
+    }
+
+    Some(Copies {
+        leader: node.id().0,
+        index: index.0,
+        entry: named_entry,
+        tally,
+        winning_votes: world.server(node.id())?.victory().map(winning_votes),
+        outlook,
+        is_stranded,
+    })
+}
+
+/// Marks each voter of `configuration` by what the leader `node` knows of its copy of the entry at `index`: `Granted`
+/// if it has stored the entry, `Pending` if it can still answer, and `Missing` otherwise. `None` for a non-leader.
+fn tally_copies(world: &World, node: &Node<kv::Command>, index: Index, configuration: &Configuration) -> Option<Tally> {
     let progress = &node.leader_state()?.progress;
     let state_of = |voter: u64| {
         let voter = NodeId(voter);
@@ -75,45 +120,13 @@ fn copies_of(world: &World, leader: &Leader, index: Index, configuration: &Confi
             VoteState::Missing
         }
     };
-    let tally = electorate(configuration, node.settings().rules).tally(state_of);
-
-    let entry = node.log().get(index);
-    let outlook = if index <= node.commit_index() {
-        Outlook::Committed
-    } else if tally.is_met() && entry.is_some_and(|entry| entry.term < node.current_term()) {
-        Outlook::OldTerm
-    } else {
-        Outlook::Waiting
-    };
-
-    // A retried write can be in the log twice. Label an uncommitted second copy by its index rather than its content,
-    // because the first copy may be committed already.
-    let is_duplicate = || label::original(index, |earlier| node.log().get(earlier)).is_some();
-    let named_entry = match entry {
-        Some(_) if outlook != Outlook::Committed && is_duplicate() => None,
-        _ => entry.map(|entry| entry_view(world, index, entry, EntryState::Unknown)),
-    };
-
-    let is_stranded = leader.is_stranded();
-    Some(Copies {
-        leader: node.id().0,
-        index: index.0,
-        entry: named_entry,
-        // An old entry's full tally would contradict the note that there is no majority.
-        tally: if is_stranded && outlook == Outlook::Committed {
-            reach(world, node)
-        } else {
-            tally
-        },
-        winning_votes: world.server(node.id())?.victory().map(winning_votes),
-        outlook,
-        is_stranded,
-    })
+    Some(electorate(configuration, node.settings().rules).tally(state_of))
 }
 
 /// The tally of the votes that elected a leader. Only their number is recorded, so the first marks are filled. In joint
 /// consensus, each group shows just the votes that it needed.
 fn winning_votes(victory: &Victory) -> Tally {
+    // Start with no votes granted.
     let mut tally = electorate(&victory.configuration, victory.rules).count(|_| false);
     let is_joint = tally.groups.len() > 1;
     for group in &mut tally.groups {

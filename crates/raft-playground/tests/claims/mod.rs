@@ -4,6 +4,9 @@
 //! Each text on the page is a *claim*. The *oracle* replays the same history and knows what really happened. A *check*
 //! lists the conditions that make one kind of claim true, and the *judge* runs the checks.
 //!
+//! The checks are tested too. The judge *plants faults* by garbling true claims, and each condition must reject at
+//! least one of them. A check that has not been seen both to accept and to reject is *idle*, which fails the test.
+//!
 //! `rare.txt` has histories that a random reader rarely finds. In each of them, S1 times out at the start.
 //!
 //! For a longer run: `CLAIM_SEEDS=2000 cargo test -p raft-playground --test integration claims::`
@@ -40,11 +43,12 @@ fn every_claim_is_true_and_every_check_catches_a_planted_fault() {
     let mut judge = Judge::new();
     let mut failures = Vec::new();
     for example in included::all() {
-        if let Err(failure) = read_example(example, &mut judge) {
+        if let Err(failure) = check_example(example, &mut judge) {
             failures.push(format!("{}: {failure}", example.name));
         }
     }
 
+    // Blank lines separate the histories, and the first line of each is its title.
     let rare = std::fs::read_to_string("tests/claims/rare.txt")
         .unwrap()
         .replace("\r\n", "\n");
@@ -56,47 +60,50 @@ fn every_claim_is_true_and_every_check_catches_a_planted_fault() {
     }
 
     for seed in 0..seeds {
-        if let Err(failure) = explore(seed, &mut judge) {
+        if let Err(failure) = check_random_reader(seed, &mut judge) {
             failures.push(format!("seed {seed}: {failure}"));
         }
     }
 
+    // A shortened run cannot be expected to exercise every check.
     if seeds >= SEEDS {
         failures.extend(judge.idle_checks());
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-/// Judges an example's story. The example of a rule must also name that rule as a reason.
-fn read_example(example: &included::Included, judge: &mut Judge) -> Result<(), String> {
+/// Checks each event of a built-in example that the page explains: both what happened and why.
+fn check_example(example: &included::Included, judge: &mut Judge) -> Result<(), String> {
     let play = example.scenario().play();
     let mut lines = Vec::new();
     transcribe(&play.recording, play.end, |event, what, why| {
-        lines.extend(why.map(|why| (event.clone(), [what, why])));
+        if let Some(why) = why {
+            lines.push((event.clone(), what, why));
+        }
     });
-    if let Some(rule) = Rule::from_id(example.name)
-        && !lines
-            .iter()
-            .any(|(_, [_, why])| rules_blamed(why).any(|blamed| blamed == rule))
-    {
-        return Err("no reason names the rule".to_owned());
+
+    // An example that is named after a Raft rule shows what breaks without it, so some reason must blame that rule.
+    if let Some(rule) = Rule::from_id(example.name) {
+        let mut blamed_rules = lines.iter().flat_map(|(_, _, why)| rules_blamed(why));
+        if !blamed_rules.any(|blamed| blamed == rule) {
+            return Err("no reason names the rule".to_owned());
+        }
     }
 
     let mut oracle = Oracle::new(&play.recording);
-    for (event, texts) in lines {
+    for (event, what, why) in lines {
         while oracle.now.world.steps() < event.step {
             oracle.advance(&play.recording);
         }
-        for text in &texts {
-            check_line(judge, &oracle, &event, text)?;
-        }
+        check_line(judge, &oracle, &event, &what)?;
+        check_line(judge, &oracle, &event, &why)?;
         judge.plant_faults(&oracle);
     }
     Ok(())
 }
 
 /// Lets a random reader use the page, and checks the page after every action and step.
-fn explore(seed: u64, judge: &mut Judge) -> Result<(), String> {
+fn check_random_reader(seed: u64, judge: &mut Judge) -> Result<(), String> {
     let mut random = Random::new(seed);
     let habit = Habit::ALL[seed as usize % Habit::ALL.len()];
     let mut visit = Visit::new(starting_session(seed));
@@ -121,9 +128,13 @@ fn explore(seed: u64, judge: &mut Judge) -> Result<(), String> {
 /// Which controls a random reader uses.
 #[derive(Clone, Copy, PartialEq)]
 enum Habit {
+    /// Uses only the basic controls.
     StaysOnFirstScreen,
+    /// Also uses the advanced actions in the menus.
     UsesMenus,
+    /// Like `UsesMenus`, but begins by setting a random option.
     SetsOptionFirst,
+    /// Like `UsesMenus`, but also switches Raft's rules off and on.
     SwitchesRules,
 }
 
@@ -136,8 +147,8 @@ impl Habit {
     ];
 }
 
-/// Picks one of three clusters by seed: the one that the page's opening leaves behind, a new one, or a small one that
-/// keeps no entries behind a snapshot.
+/// Picks one of three clusters by seed: the one that a first-time visitor sees after the introductory write, a new one,
+/// or a small one whose snapshots discard every entry that they cover.
 fn starting_session(seed: u64) -> Session {
     match seed % 3 {
         0 => Session::opening_result(),
@@ -157,28 +168,30 @@ fn starting_session(seed: u64) -> Session {
     }
 }
 
+/// If an author hides the clients, no sentence on the page may mention one.
 #[test]
 fn hidden_clients_are_not_mentioned() {
+    const STEPS_PER_ACTION: i32 = 25;
     let hidden = page::without_clients();
     let mut mentions = 0;
     for seed in 0..8 {
         let mut session = Session::new(seed);
         let mut random = Random::new(seed);
         for step in 0..600 {
-            let action = if step % 25 == 0 {
+            let action = if step % STEPS_PER_ACTION == 0 {
                 random_action(&mut random, &session)
             } else {
                 Action::StepForward
             };
             session.update(action);
             let scene = session.scene();
-            let has_client = |layers| {
+            let mentions_client = |layers| {
                 page::sentences(&scene, layers)
                     .iter()
                     .any(|text| text.text(Lang::En).contains("client"))
             };
-            assert!(!has_client(hidden), "seed {seed}, step {step}");
-            mentions += usize::from(has_client(Layers::DEFAULT));
+            assert!(!mentions_client(hidden), "seed {seed}, step {step}");
+            mentions += usize::from(mentions_client(Layers::DEFAULT));
         }
     }
     // With clients shown, the same scenes must mention them often, or this test would prove nothing.

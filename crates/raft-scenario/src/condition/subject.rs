@@ -2,6 +2,8 @@
 //!
 //! The subject is a client or some servers. The predicate is parsed once, into a function that builds the condition for
 //! each subject. `is_awaited` says whether a step waits for the condition; "twice" then means "at least twice".
+//!
+//! A [`Line`] is a cursor. To look ahead, the parser reads from a copy, and assigns the copy back if it matches.
 
 use playground_text::{grammar, mistakes};
 use raft_sim::{ClientId, Config};
@@ -16,6 +18,8 @@ use crate::server_selector::ServerSelector;
 use crate::times::Times;
 
 impl Condition {
+    /// Parses a subject and its predicate. "nobody …" and "no client …" become the negations of "somebody …" and
+    /// "a client …".
     pub(super) fn parse_with_subject(line: &mut Line<'_>, is_awaited: bool) -> Result<Condition, ParseError> {
         if line.accept_any(&["nobody", "no server", "no one"]) {
             let of_anybody = Condition::parse_server_predicate(line, vec![ServerSelector::Anybody], is_awaited)?;
@@ -28,8 +32,8 @@ impl Condition {
         let is_no_client = line.accept("no client");
         if is_no_client || line.accept_any(&["a client", "any client"]) {
             let condition_for = Condition::parse_client_predicate(line, is_awaited)?;
-            let each = (1..=Config::CLIENTS_MAX).map(|client| vec![condition_for(ClientId(client))]);
-            return Ok(Condition::Either(each.collect()).negated_if(is_no_client));
+            let each_client = (1..=Config::CLIENTS_MAX).map(ClientId).map(condition_for);
+            return Ok(any_of(each_client).negated_if(is_no_client));
         }
         if let Some(client) = line.optional(Line::client) {
             return Condition::parse_after_client(line, client, is_awaited);
@@ -42,7 +46,7 @@ impl Condition {
     fn parse_after_client(line: &mut Line<'_>, client: ClientId, is_awaited: bool) -> Result<Condition, ParseError> {
         let start = *line;
         let negation = Negation::parse(line);
-        let count_is_minimum = is_awaited || negation == Some(Negation::Never);
+        let count_is_minimum = is_count_a_minimum(is_awaited, negation);
         let condition_for = Condition::parse_client_predicate(line, count_is_minimum)?;
         let condition = condition_for(client);
         if let Some(negation) = negation {
@@ -56,13 +60,17 @@ impl Condition {
         if let Some(subjects) = line.optional(Condition::parse_alternatives) {
             return Condition::parse_server_predicate(line, subjects, is_awaited);
         }
+
+        // A server can be named "A", which is also how "a vote … is in flight" begins. Try both readings from the
+        // same position, and prefer the message.
         let mut as_message = *line;
         let who = ServerSelector::parse_joined(line);
-        // A server can be named "A", which is also how "a vote … is in flight" begins.
         if let Some(condition) = as_message.optional(parse_in_flight) {
             *line = as_message;
             return Ok(condition);
         }
+
+        // A client or a message would have been valid too, so the error asks for a subject rather than a server.
         let who = who.map_err(|error| match error.kind {
             ParseErrorKind::Expected { .. } => line.expected(grammar::subject()),
             _ => error,
@@ -77,7 +85,7 @@ impl Condition {
     /// Parses what follows a client's name. Returns a function that builds the condition for any client.
     fn parse_client_predicate(
         line: &mut Line<'_>,
-        is_awaited: bool,
+        count_is_minimum: bool,
     ) -> Result<impl Fn(ClientId) -> Condition + use<>, ParseError> {
         // "was told no value" means that no value was reported, unless the script has a key named "value".
         let mut ahead = *line;
@@ -89,8 +97,9 @@ impl Condition {
         } else {
             let state = parse_in_any_tense(line, ClientState::parse)?;
             let times = match state {
+                // These are states. Only an event can be followed by a count like "twice".
                 ClientState::Waits | ClientState::Believes(_) => None,
-                _ => Times::parse(line, is_awaited)?,
+                _ => Times::parse(line, count_is_minimum)?,
             };
             (state, times)
         };
@@ -126,29 +135,28 @@ impl Condition {
             return Ok(condition);
         }
         let negation = parse_server_negation(line);
-        // "never crashed twice" rules out a third time too.
-        let count_is_minimum = is_awaited || negation == Some(Negation::Never);
-        let condition = parse_in_any_tense(line, |line| parse_predicate(line, count_is_minimum))?;
+        let count_is_minimum = is_count_a_minimum(is_awaited, negation);
+        let condition_for = parse_in_any_tense(line, |line| parse_positive_predicate(line, count_is_minimum))?;
 
-        let mut groups = Vec::new();
+        let mut alternatives = Vec::new();
         for who in subjects {
-            let positive = condition(who.clone());
-            if positive.has_second_subject() {
+            let positive = condition_for(who.clone());
+            if positive.contradicts_subject() {
                 return Err(start.error(ParseErrorKind::Unmeant(mistakes::subject_is_endpoint())));
             }
-            groups.push(vec![match negation {
-                Some(negation) => negation.apply(&condition, who, start)?,
+            alternatives.push(match negation {
+                Some(negation) => negation.apply(&condition_for, who, start)?,
                 None => positive,
-            }]);
+            });
         }
-        Ok(match groups.len() {
-            1 => groups.remove(0).remove(0),
-            _ => Condition::Either(groups),
+        Ok(match alternatives.len() {
+            1 => alternatives.remove(0),
+            _ => any_of(alternatives),
         })
     }
 
     /// Whether a message's sender or receiver contradicts the subject, as in "S1 sent a vote from S2".
-    fn has_second_subject(&self) -> bool {
+    fn contradicts_subject(&self) -> bool {
         let (Condition::Happened(who, event) | Condition::HappenedTimes(who, event, _)) = self else {
             return false;
         };
@@ -160,6 +168,12 @@ impl Condition {
     }
 }
 
+/// A condition that is true if at least one of `conditions` is.
+fn any_of(conditions: impl IntoIterator<Item = Condition>) -> Condition {
+    Condition::Either(conditions.into_iter().map(|condition| vec![condition]).collect())
+}
+
+/// Reads a "not", "no longer", "never" or "no" in the predicate ahead, and leaves the positive predicate to be parsed.
 fn parse_server_negation(line: &mut Line<'_>) -> Option<Negation> {
     // "is not a member" is a kind of membership, not a negation.
     let mut ahead = *line;
@@ -169,14 +183,21 @@ fn parse_server_negation(line: &mut Line<'_>) -> Option<Negation> {
     Negation::parse(line).or_else(|| line.accept_no().then_some(Negation::No))
 }
 
+/// Whether "twice" means "at least twice". It does while waiting, and in "never crashed twice", which rules out a third
+/// crash too.
+fn is_count_a_minimum(is_awaited: bool, negation: Option<Negation>) -> bool {
+    is_awaited || negation == Some(Negation::Never)
+}
+
 /// What follows the subject, as a function that builds the condition for any servers.
 type Predicate = Box<dyn Fn(ServerSelector) -> Condition>;
 
-fn parse_predicate(line: &mut Line<'_>, is_awaited: bool) -> Result<Predicate, ParseError> {
+/// Parses a membership ("is a voter"), an event with an optional count ("crashed twice") or a state ("leads").
+fn parse_positive_predicate(line: &mut Line<'_>, count_is_minimum: bool) -> Result<Predicate, ParseError> {
     Ok(if let Some(membership) = Membership::parse(line) {
         Box::new(move |who| Condition::Member(who, membership))
     } else if let Some(filter) = EventFilter::parse(line)? {
-        match Times::parse(line, is_awaited)? {
+        match Times::parse(line, count_is_minimum)? {
             Some(times) => Box::new(move |who| Condition::HappenedTimes(who, filter.clone(), times)),
             None => Box::new(move |who| Condition::Happened(who, filter.clone())),
         }
@@ -192,22 +213,26 @@ fn parse_predicate(line: &mut Line<'_>, is_awaited: bool) -> Result<Predicate, P
     })
 }
 
-/// Parses a phrase as it is, or else in another tense.
+/// Runs `parse` and, if it fails, retries with the verb in any tense, so that "has crashed" matches "crashed".
 fn parse_in_any_tense<'a, T>(
     line: &mut Line<'a>,
     parse: impl Fn(&mut Line<'a>) -> Result<T, ParseError>,
 ) -> Result<T, ParseError> {
     let mut inflected = *line;
-    parse(line).or_else(|error| {
-        inflected.ignore_tense();
-        // Only a verb that has been typed is tried, so that the editor does not offer "has is down".
-        if inflected.peek().is_empty() || inflected.is_after_no() {
-            return Err(error);
-        }
-        *line = inflected;
-        // If both attempts fail, report the one that got further.
-        parse(line).map_err(|other| if other.column > error.column { other } else { error })
-    })
+    let error = match parse(line) {
+        Ok(parsed) => return Ok(parsed),
+        Err(error) => error,
+    };
+
+    // This skips a leading "has" or "did". Retry only if a verb can follow: the editor offers every phrase that the
+    // parser tries, so it would otherwise complete "has" to "has is down".
+    inflected.ignore_tense();
+    if inflected.peek().is_empty() || inflected.is_after_no() {
+        return Err(error);
+    }
+    *line = inflected;
+    // If both attempts fail, report the one that got further.
+    parse(line).map_err(|other| if other.column > error.column { other } else { error })
 }
 
 /// Parses "have the same log" after several servers, which are compared with each other.

@@ -1,4 +1,6 @@
-//! Builds the scenario from its header and its steps, and checks what no single line can show to be wrong.
+//! Builds the scenario from its header and its steps, once all lines have been parsed.
+//!
+//! This is also where errors that involve the whole text are found, such as a missing title or conflicting settings.
 
 use playground_text::{failures, grammar, hints};
 use raft_core::Instant;
@@ -28,38 +30,27 @@ impl Head {
         let title = self.title.into_localized().ok_or_else(no_title)?;
         let questions = self.questions.finish(last_line)?;
 
-        if script.is_empty() && (!config.initial_disks.is_empty() || self.opening.is_some()) {
-            // Initial logs and leaders are worth looking at even without a script.
-            script.push(ScriptStep {
-                line: last_line,
-                text: String::new(),
-                when: When::At(Instant(0)),
-                wait_us_max: None,
-                actions: Vec::new(),
-            });
-        }
         if script.is_empty() {
-            let hint = hints::add_step();
-            return Err(missing_error(last_line, grammar::script(), hint));
+            if config.initial_disks.is_empty() && self.opening.is_none() {
+                return Err(missing_error(last_line, grammar::script(), hints::add_step()));
+            }
+            // Initial logs or an initial leader are worth looking at even without a script.
+            script.push(empty_step_at_start(last_line, String::new()));
         }
 
         config.manual_timeouts = self.manual_timeouts;
         let unplaced = newcomers::assign_zones(&self.placements, &script, &mut config.zones)?;
+
+        // Prepend the opening: the steps that elect the server named by `leader:`.
         if let Some(opening) = &self.opening {
-            if opening.leader.0 > config.servers {
-                let kind = ParseErrorKind::Invalid(failures::server_is_missing(opening.leader.0));
-                return Err(ParseError::in_line(opening.line, kind).with_hint(hints::more_servers(opening.leader.0)));
-            }
+            check_server_exists(opening.leader.0, opening.line, &config)?;
             script.splice(..0, opening.steps(&config, &self.initial_actions));
         }
+
+        // Prepend the settings of single servers and links, so that they already apply to that election.
         if let Some((line, text, _)) = self.initial_actions.first() {
-            let first = ScriptStep {
-                line: *line,
-                text: text.clone(),
-                when: When::At(Instant(0)),
-                wait_us_max: None,
-                actions: self.initial_actions,
-            };
+            let mut first = empty_step_at_start(*line, text.clone());
+            first.actions = self.initial_actions;
             script.insert(0, first);
         }
 
@@ -84,14 +75,21 @@ impl Head {
         })
     }
 
-    /// The settings that may get the defaults of older releases, because the header has neither them nor a version.
+    /// Which of the settings whose defaults have changed between releases the header leaves open. A `version:` line
+    /// fixes them all. See [`crate::attempts`] for how their values are chosen.
     fn unspecified_settings(&self) -> UnspecifiedSettings {
-        let is_unspecified =
-            |sets: fn(&Setting) -> bool| !self.has_version && !self.settings.iter().any(|(_, setting)| sets(setting));
-        UnspecifiedSettings {
-            former_leaders: is_unspecified(|setting| matches!(setting, Setting::FormerLeadersAnswer(_))),
-            reserve: is_unspecified(|setting| matches!(setting, Setting::ManualSnapshotReserve(_))),
+        let mut unspecified = UnspecifiedSettings {
+            former_leaders: !self.has_version,
+            reserve: !self.has_version,
+        };
+        for (_, setting) in &self.settings {
+            match setting {
+                Setting::FormerLeadersAnswer(_) => unspecified.former_leaders = false,
+                Setting::ManualSnapshotReserve(_) => unspecified.reserve = false,
+                _ => {}
+            }
         }
+        unspecified
     }
 
     /// Applies all settings. Returns the configuration, and whether the servers' initial terms had to be adjusted to
@@ -101,6 +99,24 @@ impl Head {
     /// invalid, the error points to the first setting after which the same error occurred.
     pub(crate) fn build_config(&self) -> Result<(Config, bool), ParseError> {
         let mut config = Config::default();
+        let errors_by_line = self.apply_settings(&mut config);
+        let disks_result = self.disks.apply_to(&mut config);
+
+        let final_check = disks_result.map_err(ConfigError::InitialDisk).and(config.check());
+        if let Err(error) = final_check
+            && let Some(line) = self.line_to_blame(error, &errors_by_line, &config)
+        {
+            return Err(ParseError {
+                hint: hint_for_config_error(error, &config),
+                ..ParseError::in_line(line, ParseErrorKind::Config(error))
+            });
+        }
+        let has_chosen_terms = disks_result == Ok(true);
+        Ok((config, has_chosen_terms))
+    }
+
+    /// Applies the settings one by one. Returns each line after which the configuration was invalid, with the error.
+    fn apply_settings(&self, config: &mut Config) -> Vec<(usize, ConfigError)> {
         let mut errors_by_line = Vec::new();
         // Zones set the number of servers too. They are applied first, so that a conflicting `servers:` is reported
         // instead of overwritten.
@@ -109,27 +125,48 @@ impl Head {
             .iter()
             .partition(|(_, setting)| matches!(setting, Setting::Zones(_)));
         for (line, setting) in zones.into_iter().chain(others) {
-            setting.apply_to(&mut config);
-            errors_by_line.extend(config.check().err().map(|error| (*line, error)));
+            setting.apply_to(config);
+            if let Err(error) = config.check() {
+                errors_by_line.push((*line, error));
+            }
         }
-
-        let has_chosen_terms = self.disks.apply_to(&mut config);
-        let final_check = has_chosen_terms.map_err(ConfigError::InitialDisk).and(config.check());
-        if let Err(error @ ConfigError::InitialDisk(disk_error)) = final_check {
-            errors_by_line.push((self.disks.line_of(disk_error.server).unwrap_or(FIRST_LINE), error));
-        }
-        if let Err(error @ ConfigError::Zones(ZonesError::LearnersWithInitialDisks)) = final_check {
-            errors_by_line.push((
-                self.disks.line_of(config.initial_disks[0].server).unwrap_or(FIRST_LINE),
-                error,
-            ));
-        }
-        match errors_by_line.into_iter().find(|(_, error)| final_check == Err(*error)) {
-            None => Ok((config, has_chosen_terms == Ok(true))),
-            Some((line, error)) => Err(ParseError {
-                hint: hint_for_config_error(error, &config),
-                ..ParseError::in_line(line, ParseErrorKind::Config(error))
-            }),
-        }
+        errors_by_line
     }
+
+    /// The first setting's line after which `error` occurred, or else the line that describes the offending disk.
+    fn line_to_blame(
+        &self,
+        error: ConfigError,
+        errors_by_line: &[(usize, ConfigError)],
+        config: &Config,
+    ) -> Option<usize> {
+        if let Some((line, _)) = errors_by_line.iter().find(|(_, earlier)| *earlier == error) {
+            return Some(*line);
+        }
+        let server = match error {
+            ConfigError::InitialDisk(disk_error) => disk_error.server,
+            ConfigError::Zones(ZonesError::LearnersWithInitialDisks) => config.initial_disks[0].server,
+            _ => return None,
+        };
+        Some(self.disks.line_of(server).unwrap_or(FIRST_LINE))
+    }
+}
+
+/// A step at time zero that has no actions yet. `line` and `text` are the source line that it is attributed to.
+fn empty_step_at_start(line: usize, text: String) -> ScriptStep {
+    ScriptStep {
+        line,
+        text,
+        when: When::At(Instant(0)),
+        wait_us_max: None,
+        actions: Vec::new(),
+    }
+}
+
+fn check_server_exists(server: u64, line: usize, config: &Config) -> Result<(), ParseError> {
+    if server > config.servers {
+        let kind = ParseErrorKind::Invalid(failures::server_is_missing(server));
+        return Err(ParseError::in_line(line, kind).with_hint(hints::more_servers(server)));
+    }
+    Ok(())
 }

@@ -3,8 +3,12 @@
 //! The simulator records at most one cause for each event, so the causes form a chain. It runs backward in time: each
 //! event is followed by its cause.
 //!
-//! The recorded chain can mislead. If a follower learns of a commit from a heartbeat, the chain leads to the leader's
-//! heartbeat timer. It is then rerouted to the *milestone*, here the commit, that the heartbeat reported.
+//! The recorded chain can mislead, because a heartbeat's cause is a timer and not the news that the heartbeat carries.
+//! The chain is therefore rerouted in two cases:
+//!
+//! 1. A server learns of a commit or a new term. The chain continues at the commit, or at the candidacy that began the
+//!    term. Both are *milestones*, the major events that the timeline keeps a list of.
+//! 2. A leader commits an entry on a heartbeat's acknowledgment. The chain continues where the follower appended it.
 
 use raft_core::{Index, NodeId, Reason, Term};
 use raft_sim::{Event, EventId, EventKind, Milestone, MilestoneKind, Timeline};
@@ -14,23 +18,26 @@ use crate::explain::story::Narrator;
 /// The maximum length of a chain of causes.
 const EVENTS_MAX: usize = 200;
 
-/// An event and its causes, latest first. If a server merely learned about something, such as a commit announced in a
-/// heartbeat, the chain continues with the commit's causes rather than the heartbeat's.
+/// An event and its causes, latest first, rerouted as described above.
 pub(super) fn chain(timeline: &Timeline, narrator: &Narrator, id: EventId) -> Vec<Event> {
     let mut chain = timeline.abridged_causes(id, EVENTS_MAX);
-    let underlying = chain.first().and_then(|event| underlying_milestone(timeline, event));
-    let is_in_chain = |origin: &Milestone| chain.iter().any(|event| event.step == origin.moment.step);
-    if let Some(origin) = underlying.filter(|origin| !is_in_chain(origin)) {
-        chain.retain(|event| event.id > origin.event);
-        let rest = EVENTS_MAX.saturating_sub(chain.len());
-        chain.extend(timeline.abridged_causes(origin.event, rest));
+    if let Some(event) = chain.first()
+        && let Some(origin) = underlying_milestone(timeline, event)
+        && chain.iter().all(|cause| cause.step != origin.moment.step)
+    {
+        reroute(timeline, &mut chain, origin.event, origin.event);
     }
     if let Some(OvertakenEntry { heartbeat, appended }) = overtaken_entry(timeline, narrator, &chain) {
-        chain.retain(|event| event.id > heartbeat);
-        let rest = EVENTS_MAX.saturating_sub(chain.len());
-        chain.extend(timeline.abridged_causes(appended, rest));
+        reroute(timeline, &mut chain, heartbeat, appended);
     }
     chain
+}
+
+/// Keeps the events that are later than `cutoff`, and continues the chain with `new_cause` and its causes.
+fn reroute(timeline: &Timeline, chain: &mut Vec<Event>, cutoff: EventId, new_cause: EventId) {
+    chain.retain(|event| event.id > cutoff);
+    let room = EVENTS_MAX.saturating_sub(chain.len());
+    chain.extend(timeline.abridged_causes(new_cause, room));
 }
 
 /// An entry that was committed by a heartbeat's acknowledgment, which overtook the entry's own acknowledgment.
@@ -53,8 +60,10 @@ fn overtaken_entry(timeline: &Timeline, narrator: &Narrator, chain: &[Event]) ->
     let acknowledgement = cause(commit).filter(is_delivery)?;
     let sent = cause(acknowledgement)?;
     let heartbeat = cause(sent).filter(is_delivery)?;
+
+    // Search the narrator's list of notable events for the one in which that follower appended the entry.
     let mut lines = narrator.lines_between(0, sent.id.0).iter().rev();
-    let appended = lines.find(|line| match line.event.kind {
+    let append_line = lines.find(|line| match line.event.kind {
         EventKind::Because(Reason::EntriesAccepted { matched, appended, .. }) => {
             // The follower appended the entries after `matched - appended`, up to and including `matched`.
             line.event.server == sent.server && matched >= index && matched.0 < index.0 + appended
@@ -63,7 +72,7 @@ fn overtaken_entry(timeline: &Timeline, narrator: &Narrator, chain: &[Event]) ->
     })?;
     Some(OvertakenEntry {
         heartbeat: heartbeat.id,
-        appended: appended.event.id,
+        appended: append_line.event.id,
     })
 }
 
@@ -88,7 +97,7 @@ pub(super) fn underlying_milestone(timeline: &Timeline, event: &Event) -> Option
     let index = match (&event.kind, timeline.reason(event.id)?) {
         (EventKind::Applied { index, .. }, _) => *index,
         (_, Reason::CommitLearned { index, .. }) => index,
-        (_, Reason::HigherTerm { from, theirs, .. }) => return candidate_of_term(timeline, before, from, theirs),
+        (_, Reason::HigherTerm { from, theirs, .. }) => return candidacy_of_term(timeline, before, from, theirs),
         _ => return None,
     };
     // Take the first commit that includes the index, because a deposed leader may later learn of a lower commit index.
@@ -97,28 +106,35 @@ pub(super) fn underlying_milestone(timeline: &Timeline, event: &Event) -> Option
     before.iter().find(includes_index).copied()
 }
 
-/// The candidacy that began a term, found by tracing back who learned of the term from whom.
-fn candidate_of_term(
+/// Finds the candidacy that began `term`, starting from `informant`, a server that has reported that term.
+///
+/// The informant entered the term either as a candidate, which ends the search, or by hearing of it from another
+/// server, which becomes the next informant. Each round searches only earlier milestones, so the loop ends.
+fn candidacy_of_term(
     timeline: &Timeline,
-    mut before: &[Milestone],
+    mut milestones: &[Milestone],
     mut informant: NodeId,
     term: Term,
 ) -> Option<Milestone> {
     loop {
-        let enters_term = |milestone: &Milestone| match milestone.kind {
-            MilestoneKind::BecameCandidate(entered) | MilestoneKind::BecameFollower(entered) => entered == term,
-            _ => false,
-        };
-        let first = before
+        let position = milestones
             .iter()
-            .position(|milestone| milestone.server == Some(informant) && enters_term(milestone))?;
-        if matches!(before[first].kind, MilestoneKind::BecameCandidate(_)) {
-            return Some(before[first]);
+            .position(|milestone| milestone.server == Some(informant) && enters_term(milestone, term))?;
+        let entered = milestones[position];
+        if matches!(entered.kind, MilestoneKind::BecameCandidate(_)) {
+            return Some(entered);
         }
-        let Some(Reason::HigherTerm { from, .. }) = timeline.reason(before[first].event) else {
+        let Some(Reason::HigherTerm { from, .. }) = timeline.reason(entered.event) else {
             return None;
         };
-        before = &before[..first];
+        milestones = &milestones[..position];
         informant = from;
+    }
+}
+
+fn enters_term(milestone: &Milestone, term: Term) -> bool {
+    match milestone.kind {
+        MilestoneKind::BecameCandidate(entered) | MilestoneKind::BecameFollower(entered) => entered == term,
+        _ => false,
     }
 }

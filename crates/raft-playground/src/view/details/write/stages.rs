@@ -5,12 +5,15 @@
 //! servers is done as soon as the first one has done it; its note says how many have so far.
 //!
 //! A retried request can be appended more than once. The stages follow the entry that `deciding_entry` chooses.
+//!
+//! The stages are reconstructed from the simulator's events, which are in chronological order. One *step* of the
+//! simulation, such as the delivery of a message, can produce several events.
 
 use std::rc::Rc;
 
 use playground_text::{Text, write as words};
-use raft_core::{Index, NodeId, Reason, Rules, Seq};
-use raft_sim::{Event, EventId, EventKind, RetryReason, World};
+use raft_core::{Index, NodeId, Reason, Rule, Rules, Seq};
+use raft_sim::{Event, EventKind, RetryReason, World};
 
 use super::FollowedWrite;
 use super::outcome::outcome;
@@ -28,36 +31,19 @@ const REPLICATED: usize = 2;
 pub(super) const STORED: usize = 3;
 const LEARNED: usize = 7;
 
+/// Works out how far a write has come, which stage is next, and the write's outcome so far.
 pub(super) fn write_details(world: &World, events: &[Event], write: &FollowedWrite) -> WriteDetails {
     let request = request_history(events, write);
-    let position = deciding_entry(&request, events);
-    let outcome = outcome(world, &request, position.map(|(_, position)| position), events);
-    let index = position.map(|(_, position)| position.index.0);
-    let entry = match position {
-        Some((at, position)) => entry_stages(world, events, at, &position, request.appended_entries.len()),
+    let deciding = deciding_entry(&request, events);
+    let entry = deciding.map(|(_, entry)| entry);
+    let outcome = outcome(world, &request, entry, events);
+    let progress = match deciding {
+        Some((appended_at, entry)) => entry_stages(world, events, appended_at, &entry, request.appended_entries.len()),
         None => EntryStages::default(),
     };
+    let is_known_everywhere = progress.is_known_everywhere;
 
-    // With some rules off, a leader can commit an entry that no majority stores.
-    let commits = if entry.lacked_rule || world.rules() != Rules::ALL {
-        words::committed_without_rule()
-    } else {
-        words::committed()
-    };
-    let answered = StageProgress {
-        done: request.returned,
-        notes: Vec::new(),
-    };
-    let mut stages = vec![
-        stage(words::sent(), sent_stage(&request)),
-        stage(words::appended(), entry.appended),
-        stage(words::replicated(), entry.replicated),
-        stage(words::stored(), entry.stored),
-        stage(commits, entry.committed),
-        stage(words::applied(), entry.applied),
-        stage(words::answered(), answered),
-        stage(words::learned(), entry.learned),
-    ];
+    let mut stages = all_stages(world, &request, progress);
     // A single server has nobody to replicate to.
     let is_alone = world.members().len() == 1;
     if is_alone {
@@ -75,12 +61,36 @@ pub(super) fn write_details(world: &World, events: &[Event], write: &FollowedWri
     WriteDetails {
         selection: write.selection(),
         request: Some((label::operation(&write.operation), write.client.0)),
-        index,
-        can_progress: next.is_some() || (!is_alone && !entry.is_known_everywhere),
+        index: entry.map(|entry| entry.index.0),
+        can_progress: next.is_some() || (!is_alone && !is_known_everywhere),
         stages: stages.into(),
         outcome,
         is_stuck: false,
     }
+}
+
+/// Lists all eight stages in order, each with its description.
+fn all_stages(world: &World, request: &RequestHistory, entry: EntryStages) -> Vec<WriteStage> {
+    // With some rules off, a leader can commit an entry that no majority stores.
+    let commit_text = if entry.is_due_to_disabled_rule || world.rules() != Rules::ALL {
+        words::committed_without_rule()
+    } else {
+        words::committed()
+    };
+    let answered = StageProgress {
+        done: request.returned,
+        notes: Vec::new(),
+    };
+    vec![
+        stage(words::sent(), sent_stage(request)),
+        stage(words::appended(), entry.appended),
+        stage(words::replicated(), entry.replicated),
+        stage(words::stored(), entry.stored),
+        stage(commit_text, entry.committed),
+        stage(words::applied(), entry.applied),
+        stage(words::answered(), answered),
+        stage(words::learned(), entry.learned),
+    ]
 }
 
 /// When a stage was completed, and notes about it.
@@ -100,6 +110,7 @@ fn stage(what: Text, StageProgress { done, notes }: StageProgress) -> WriteStage
     }
 }
 
+/// The client's stage. Its notes name the server that was asked last, the number of tries and the last refusal.
 fn sent_stage(request: &RequestHistory) -> StageProgress {
     let mut notes = Vec::new();
     if let Some((_, to)) = request.asked.last() {
@@ -133,41 +144,38 @@ struct EntryStages {
     /// Whether all servers have applied the entry.
     is_known_everywhere: bool,
     /// Whether the entry was committed only because a rule was off.
-    lacked_rule: bool,
+    is_due_to_disabled_rule: bool,
 }
 
-/// The stages of the entry that was appended at `at`. `copies` is how often the request was appended in all.
+/// Follows an entry from the moment it was appended. `append_count` is how often its request was appended in all.
 fn entry_stages(
     world: &World,
     events: &[Event],
-    at: EventAndTime,
-    position: &AppendedEntry,
-    copies: usize,
+    appended_at: EventAndTime,
+    entry: &AppendedEntry,
+    append_count: usize,
 ) -> EntryStages {
-    let appended = events.partition_point(|event| event.id.0 < at.0);
-    let step = events[appended].step;
-    // Start at the beginning of the step, because the leader's messages come before the event that records the append.
-    let later = &events[events.partition_point(|event| event.step < step)..];
-    let AppendedEntry { leader, index, term } = *position;
-    let sent = sent_by_leader(events, later, position);
-    let stored = stored_by_followers(world, later, position);
+    let AppendedEntry { leader, index, term } = *entry;
+    // Include the whole step, because the leader's messages come before the event that records the append.
+    let (append_event, _) = appended_at;
+    let since_append = events_since_step_of(events, append_event);
+    let sent = sent_by_leader(events, since_append, entry);
+    let stored = stored_by_followers(world, since_append, entry);
 
     // The entry was committed in the step in which it was first applied.
-    let applied = first_applied(later, position);
-    let committed = applied.map(|applied| commit_decision(later, applied));
-    let mut of_commit = later
-        .iter()
-        .filter(|event| Some(event.step) == applied.map(|applied| applied.step));
-    let missing_rule = of_commit.find_map(|event| event.missing_rule);
-    let mut committed = completed_by(committed);
-    committed.notes.extend(missing_rule.map(rule_is_off));
+    let applied = first_applied(since_append, entry);
+    let disabled_rule = applied.and_then(|applied| disabled_rule_in_step(since_append, applied.step));
+    let mut committed = completed_by(applied.map(|applied| commit_decision(since_append, applied)));
+    committed.notes.extend(disabled_rule.map(rule_is_off));
 
+    // The entry may have been committed by a later leader than the one that appended it.
     let committed_by = applied.and_then(|event| event.server).unwrap_or(leader);
-    let learned = learned_by_others(later, position, committed_by);
+    let learned = learned_by_others(since_append, entry, committed_by);
+
     let followers = count_members(world, &stored, leader);
     let others = count_members(world, &learned, committed_by);
-    let (stored_note, learned_note) = if has_member_change_after(later, index) {
-        // One of those followers may be the leader by now.
+    let (stored_note, learned_note) = if has_member_change_after(since_append, index) {
+        // After a membership change, a former follower may be the leader, so neither note says "followers".
         let note = |count: &MemberCount| words::among_current_members(words::others(count.done, count.total));
         (note(&followers), note(&others))
     } else {
@@ -178,19 +186,36 @@ fn entry_stages(
     };
 
     let mut notes = vec![words::entry(leader.0, index.0, term.0)];
-    if copies > 1 {
-        notes.push(words::copies(copies as u64));
+    if append_count > 1 {
+        notes.push(words::copies(append_count as u64));
     }
     EntryStages {
-        appended: StageProgress { done: Some(at), notes },
+        appended: StageProgress {
+            done: Some(appended_at),
+            notes,
+        },
         replicated: replicated_stage(&sent, &stored),
         stored: completed_by_first(&stored, stored_note),
         committed,
-        lacked_rule: missing_rule.is_some(),
+        is_due_to_disabled_rule: disabled_rule.is_some(),
         applied: completed_by(applied),
         learned: completed_by_first(&learned, learned_note),
         is_known_everywhere: others.done == others.total,
     }
+}
+
+/// The events from the beginning of the step that contains the event `id`.
+fn events_since_step_of(events: &[Event], id: u64) -> &[Event] {
+    let step = events[events.partition_point(|event| event.id.0 < id)].step;
+    &events[events.partition_point(|event| event.step < step)..]
+}
+
+/// The first Raft rule whose absence affected a step. Users can switch rules off to see what breaks.
+fn disabled_rule_in_step(events: &[Event], step: u64) -> Option<Rule> {
+    events
+        .iter()
+        .filter(|event| event.step == step)
+        .find_map(|event| event.missing_rule)
 }
 
 fn has_member_change_after(events: &[Event], index: Index) -> bool {
@@ -202,7 +227,7 @@ fn has_member_change_after(events: &[Event], index: Index) -> bool {
 
 fn replicated_stage(sent: &[&Event], stored: &[Completion]) -> StageProgress {
     let mut notes = Vec::new();
-    // Only the first messages are known, and some followers may have been sent the entry later.
+    // `sent` has only the first messages. If more followers have stored the entry, that count is too low to show.
     if stored.len() <= sent.len() {
         notes.push(words::messages(sent.len() as u64));
     }
@@ -260,51 +285,55 @@ fn count_members(world: &World, completions: &[Completion], except: NodeId) -> M
     }
 }
 
-/// The messages in which the leader first sent the entry. `later` is the part of `events` that begins with the step in
-/// which the entry was appended.
-fn sent_by_leader<'a>(events: &'a [Event], later: &'a [Event], position: &AppendedEntry) -> Vec<&'a Event> {
-    let AppendedEntry { leader, index, .. } = *position;
-    let is_sent = |event: &&Event| event.server == Some(leader) && matches!(event.kind, EventKind::Sent { .. });
-    let step = later.first().map(|event| event.step);
-    let same_step = later.iter().take_while(|event| Some(event.step) == step);
-    let mut sent: Vec<&Event> = same_step.filter(is_sent).collect();
-    if sent.is_empty() {
-        // The entry was sent in a later step, as happens with a new leader's first entries. Identify the messages that
-        // carried it by the disk writes that they caused.
-        let cause = |event: &Event| find_event(events, event.cause?);
-        let has_entry = |event: &&Event| match event.kind {
-            EventKind::WriteIssued {
-                entries: Some((first, last)),
-                ..
-            } => (first..=last).contains(&index),
-            _ => false,
-        };
-        // Follow the causes back twice: from the disk write to the message's arrival, and from there to its sending.
-        let arrived = later.iter().filter(has_entry).filter_map(cause);
-        for event in arrived.filter_map(cause).filter(is_sent) {
-            if let Err(index) = sent.binary_search_by_key(&event.id, |event| event.id) {
-                sent.insert(index, event);
-            }
+/// The events in which the leader first sent the entry. `since_append` is the part of `events` that begins with the
+/// step in which the entry was appended.
+fn sent_by_leader<'a>(events: &'a [Event], since_append: &'a [Event], entry: &AppendedEntry) -> Vec<&'a Event> {
+    let is_leaders_message =
+        |event: &Event| event.server == Some(entry.leader) && matches!(event.kind, EventKind::Sent { .. });
+
+    // Usually the leader sends the entry in the same step in which it appends it.
+    let append_step = since_append.first().map(|event| event.step);
+    let same_step = since_append.iter().take_while(|event| Some(event.step) == append_step);
+    let mut sent: Vec<&Event> = same_step.filter(|event| is_leaders_message(event)).collect();
+    if !sent.is_empty() {
+        return sent;
+    }
+
+    // A new leader's first entries are sent later. Find those messages by tracing each disk write of the entry back to
+    // the message that caused it. Keep them sorted and free of duplicates.
+    for event in since_append {
+        if let EventKind::WriteIssued {
+            entries: Some((first, last)),
+            ..
+        } = event.kind
+            && (first..=last).contains(&entry.index)
+            && let Some(arrival) = cause_of(events, event)
+            && let Some(sending) = cause_of(events, arrival)
+            && is_leaders_message(sending)
+            && let Err(slot) = sent.binary_search_by_key(&sending.id, |known| known.id)
+        {
+            sent.insert(slot, sending);
         }
     }
     sent
 }
 
-fn find_event(events: &[Event], id: EventId) -> Option<&Event> {
+fn cause_of<'a>(events: &'a [Event], effect: &Event) -> Option<&'a Event> {
+    let id = effect.cause?;
     let index = events.binary_search_by_key(&id, |event| event.id).ok()?;
     Some(&events[index])
 }
 
 /// When each server other than `except` first applied the entry or a snapshot that contains it, in order. Only the
 /// first time counts, because a server applies the entry again after a restart.
-fn learned_by_others(events: &[Event], position: &AppendedEntry, except: NodeId) -> Vec<Completion> {
+fn learned_by_others(events: &[Event], entry: &AppendedEntry, except: NodeId) -> Vec<Completion> {
     let mut learned: Vec<Completion> = Vec::new();
     // If the entry was not committed, a snapshot has a different entry at its index.
-    let is_committed = first_applied(events, position).is_some();
+    let is_committed = first_applied(events, entry).is_some();
     for event in events {
         let has_entry = match event.kind {
-            EventKind::Applied { index, term } => (index, term) == (position.index, position.term),
-            EventKind::Restored { last } => is_committed && last.index >= position.index,
+            EventKind::Applied { index, term } => (index, term) == (entry.index, entry.term),
+            EventKind::Restored { last } => is_committed && last.index >= entry.index,
             _ => false,
         };
         if let Some(server) = event.server
@@ -322,9 +351,9 @@ fn learned_by_others(events: &[Event], position: &AppendedEntry, except: NodeId)
 }
 
 /// When the entry became durable on each follower that still has it on disk or has applied it, in order.
-fn stored_by_followers(world: &World, events: &[Event], position: &AppendedEntry) -> Vec<Completion> {
-    let AppendedEntry { leader, index, term } = *position;
-    let is_committed = first_applied(events, position).is_some();
+fn stored_by_followers(world: &World, events: &[Event], entry: &AppendedEntry) -> Vec<Completion> {
+    let AppendedEntry { leader, index, term } = *entry;
+    let is_committed = first_applied(events, entry).is_some();
     // Another leader may have overwritten the entry, or may have written a different one at that index earlier.
     let has_entry = |id: NodeId| {
         let Some(server) = world.server(id) else {
@@ -336,7 +365,7 @@ fn stored_by_followers(world: &World, events: &[Event], position: &AppendedEntry
 
     let mut stored = first_durable_writes(events, index, leader);
     // A follower that has applied the entry did store it, even if its disk has been erased since.
-    let learned = learned_by_others(events, position, leader);
+    let learned = learned_by_others(events, entry, leader);
     let has_applied = |server| is_committed && learned.iter().any(|completion| completion.server == server);
     stored.retain(|completion| has_entry(completion.server) || has_applied(completion.server));
     stored
@@ -357,7 +386,7 @@ fn first_durable_writes(events: &[Event], index: Index, leader: NodeId) -> Vec<C
             } if (first..=last).contains(&index) => pending_writes.push((server, seq)),
             // A disk write becomes durable together with all earlier ones.
             EventKind::WriteDurable { seq } => {
-                let is_done = |&(of, pending_seq): &(NodeId, Seq)| of == server && pending_seq <= seq;
+                let is_done = |&(writer, pending_seq): &(NodeId, Seq)| writer == server && pending_seq <= seq;
                 if pending_writes.iter().any(is_done) && stored.iter().all(|earlier| earlier.server != server) {
                     stored.push(Completion {
                         server,
@@ -366,7 +395,7 @@ fn first_durable_writes(events: &[Event], index: Index, leader: NodeId) -> Vec<C
                 }
             }
             // A crash loses the pending writes and restarts their sequence numbers.
-            EventKind::Crashed { .. } => pending_writes.retain(|&(of, _)| of != server),
+            EventKind::Crashed { .. } => pending_writes.retain(|&(writer, _)| writer != server),
             _ => {}
         }
     }
