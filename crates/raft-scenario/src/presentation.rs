@@ -6,6 +6,9 @@
 //! layers: -heartbeats -timers
 //! image: step 2
 //! ```
+//!
+//! A *heading* is the keyword before the colon. This crate interprets `names` and `image`, and passes the other values
+//! on to the page as text.
 
 mod names;
 mod width;
@@ -25,7 +28,9 @@ pub(crate) use width::{check_width, cut_to_width};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Presentation {
     pub names: ServerNames,
+    /// Which parts of the page are shown.
     pub show: Option<PageSetting>,
+    /// Which details, such as heartbeats or timers, are drawn.
     pub layers: Option<PageSetting>,
     pub image: Option<ImageSetting>,
     /// What the log table leaves out.
@@ -70,6 +75,8 @@ pub struct PageSetting {
 }
 
 impl PageSetting {
+    /// Interprets the setting's text with the page's own parser.
+    ///
     /// # Errors
     ///
     /// The error of `parse`, with the setting's position.
@@ -115,6 +122,7 @@ impl Presentation {
     fn replace_page_setting(&mut self, heading: &str, line: &mut Line<'_>) -> Option<PageSetting> {
         let value = *line;
         let written = line.rest_before_comment();
+        // Keywords and server names are normalized. The remaining heading, "labels", keeps its text as written.
         let keywords = || in_ascii(written).to_lowercase();
         let (field, words) = match heading {
             "show" => (&mut self.show, keywords()),
@@ -147,33 +155,41 @@ pub fn with_heading(text: &str, heading: &str, value: &str) -> String {
     let text = without_byte_order_mark(text);
     let parser = Parser::new(text);
     let mut lines: Vec<(&str, &str)> = lines_with_endings(text).collect();
-    let heading_of = |written: &str| {
-        let source = SourceLine::new(1, written);
-        let line = source.line();
-        let is_heading = !parser.is_indented(written) && !line.is_at_end();
-        is_heading.then(|| line.peek().to_ascii_lowercase())
-    };
     let existing = lines
         .iter()
-        .position(|(written, _)| heading_of(written).is_some_and(|other| other == heading));
-    // A new line goes above the first heading other than the version. Every header has one: its title.
-    let first_heading = || {
-        lines
-            .iter()
-            .position(|(written, _)| heading_of(written).is_some_and(|other| other != "version"))
-    };
-    let Some(at) = existing.or_else(first_heading) else {
+        .position(|(written, _)| heading_of(written, &parser).as_deref() == Some(heading));
+    let Some(index) = existing.or_else(|| insertion_index(&lines, &parser)) else {
         return text.to_owned();
     };
-    let (written, ending) = lines[at];
+
+    // The new line takes its indentation and its line ending from the line that is there now.
+    let (written, ending) = lines[index];
     let margin = &written[..written.len() - written.trim_start().len()];
-    let line = format!("{margin}{heading}: {value}");
-    let replaced_count = usize::from(existing.is_some());
-    lines.splice(at..at + replaced_count, [(&*line, ending)]);
+    let new_line = format!("{margin}{heading}: {value}");
+    if existing.is_some() {
+        lines[index] = (new_line.as_str(), ending);
+    } else {
+        lines.insert(index, (new_line.as_str(), ending));
+    }
     lines
         .into_iter()
         .flat_map(|(written, ending)| [written, ending])
         .collect()
+}
+
+/// Where a new header line goes: above the first heading other than `version`. A valid header has one, its title.
+fn insertion_index(lines: &[(&str, &str)], parser: &Parser) -> Option<usize> {
+    lines
+        .iter()
+        .position(|(written, _)| heading_of(written, parser).is_some_and(|heading| heading != "version"))
+}
+
+/// A line's first word in lower case, or `None` if the line is indented, blank or a comment.
+fn heading_of(written: &str, parser: &Parser) -> Option<String> {
+    let source = SourceLine::new(1, written);
+    let line = source.line();
+    let is_heading = !parser.is_indented(written) && !line.is_at_end();
+    is_heading.then(|| line.peek().to_ascii_lowercase())
 }
 
 /// The names that a line declares, if it does so correctly.

@@ -1,23 +1,37 @@
-//! Errors, failures and situations in Chinese. The compiler checks that each template is translated; these tests check
-//! that no English gets in through an argument.
+//! Tests that parse errors and script failures are reported in pure Chinese. That includes a failure's *situation*: its
+//! description of the cluster's state.
+//!
+//! The compiler checks that each message template is translated, but English can still get in through an argument. So
+//! these tests provoke as many different messages as they can, and search them for English words.
 
 use std::collections::BTreeSet;
 
 use playground_text::{Lang, ServerNames, Text};
 use raft_scenario::{Failure, Scenario, included};
 
-/// The Chinese text, if it contains a lower-case English word outside quotation marks.
+/// Renders a text in Chinese, and returns it if English has leaked in. Quotations from the script, capitalized words
+/// like "Leader" and the unit "ms" are allowed.
 fn english_in(text: &Text) -> Option<String> {
     let chinese = text.text(Lang::Zh);
-    let mut depth = 0;
-    let unquoted = chinese.chars().map(|letter| {
-        depth += i32::from(letter == '“') - i32::from(letter == '”');
-        if depth > 0 { ' ' } else { letter }
-    });
-    let unquoted: String = unquoted.collect();
+    let unquoted = blank_quotations(&chinese);
     let mut words = unquoted.split(|letter: char| !letter.is_ascii_alphabetic());
     let has_english = words.any(|word| word.starts_with(char::is_lowercase) && word != "ms");
     has_english.then_some(chinese)
+}
+
+/// Replaces the text between Chinese quotation marks, which can be nested, with spaces.
+fn blank_quotations(text: &str) -> String {
+    let mut depth = 0;
+    let mut unquoted = String::new();
+    for letter in text.chars() {
+        match letter {
+            '“' => depth += 1,
+            '”' => depth -= 1,
+            _ => {}
+        }
+        unquoted.push(if depth > 0 { ' ' } else { letter });
+    }
+    unquoted
 }
 
 fn english_in_failure(failure: &Failure) -> impl Iterator<Item = String> {
@@ -28,33 +42,39 @@ fn english_in_failure(failure: &Failure) -> impl Iterator<Item = String> {
 
 /// Copies of a scenario, each with one word dropped, swapped with the next one or replaced, or with one line emptied.
 ///
-/// A word is only damaged the first time it follows a given word, ignoring numbers. `tried` collects these pairs.
+/// To keep the test fast, a word is only damaged the first time it follows a given word, ignoring digits: after
+/// "crash S1", the "S2" of "crash S2" is skipped. `tried` collects these pairs across scenarios.
 fn damaged_copies(source: &str, tried: &mut BTreeSet<String>) -> Vec<String> {
     const REPLACEMENTS: [&str; 5] = ["\"", "“", "S9", "never", "; x"];
     let lines: Vec<&str> = source.lines().collect();
     let mut copies = Vec::new();
     for (number, line) in lines.iter().enumerate() {
         let words: Vec<&str> = line.split(' ').collect();
-        let is_prose = line.len() > 70 || !line.is_ascii() || line.contains(['.', '?', '#']);
         let indexes = (0..words.len()).filter(|&index| !words[index].is_empty());
         // Any word is valid in prose, so only the first word of such a line is worth damaging.
-        for index in indexes.take(if is_prose { 1 } else { usize::MAX }) {
+        for index in indexes.take(if looks_like_prose(line) { 1 } else { usize::MAX }) {
             let pair = words[index.saturating_sub(1)..=index].join(" ");
             if !tried.insert(pair.replace(char::is_numeric, "")) {
                 continue;
             }
-            for damaged in damaged_lines(&words, index, REPLACEMENTS[tried.len() % REPLACEMENTS.len()]) {
-                copies.push(
-                    [&lines[..number], &[&damaged], &lines[number + 1..]]
-                        .concat()
-                        .join("\n"),
-                );
+            // Each new pair gets the next replacement in turn.
+            let replacement = REPLACEMENTS[tried.len() % REPLACEMENTS.len()];
+            for damaged in damaged_lines(&words, index, replacement) {
+                let mut copy: Vec<&str> = lines.clone();
+                copy[number] = &damaged;
+                copies.push(copy.join("\n"));
             }
         }
     }
     copies
 }
 
+/// Guesses whether a line is free text, such as a caption or a comment, from its length and its characters.
+fn looks_like_prose(line: &str) -> bool {
+    line.len() > 70 || !line.is_ascii() || line.contains(['.', '?', '#'])
+}
+
+/// The line with the word at `index` dropped, swapped or replaced. The first word also yields an empty line.
 fn damaged_lines(words: &[&str], index: usize, replacement: &str) -> Vec<String> {
     let mut dropped = words.to_vec();
     dropped.remove(index);
@@ -70,12 +90,14 @@ fn damaged_lines(words: &[&str], index: usize, replacement: &str) -> Vec<String>
     lines
 }
 
+/// Damages the built-in scenarios, and checks every parse error and failure that results.
 #[test]
 fn mutated_scenarios_are_explained_in_chinese() {
     let mut tried = BTreeSet::new();
     let mut english = BTreeSet::new();
     let mut errors = 0;
     let mut failures = 0;
+    // A quick run takes only every sixth scenario.
     let stride = std::env::var_os("QUICK_TESTS").map_or(1, |_| 6);
     for included in included::all().step_by(stride) {
         for text in damaged_copies(included.source, &mut tried) {
@@ -99,9 +121,10 @@ fn mutated_scenarios_are_explained_in_chinese() {
     assert!(failures > 10 / stride, "only {failures} failures");
 }
 
+/// Invalid scripts with errors that damaging a single word is unlikely to cause.
 #[test]
 fn rare_errors_are_explained_in_chinese() {
-    let english = [
+    let scripts = [
         "He said \"no; or yes",
         "title: t\nthen say: \"a\" or \"b",
         "title: t\nthen: look at S1",
@@ -149,9 +172,11 @@ fn rare_errors_are_explained_in_chinese() {
         "title: t\nthen: crash zone",
         "title: t",
         "",
-    ]
-    .map(|text| english_in(&Scenario::parse(text).expect_err(text).message()));
-    assert_eq!(english.into_iter().flatten().collect::<Vec<_>>(), [""; 0]);
+    ];
+    for script in scripts {
+        let error = Scenario::parse(script).expect_err(script);
+        assert_eq!(english_in(&error.message()), None, "{script}");
+    }
 }
 
 #[test]
@@ -162,6 +187,7 @@ fn situations_are_described_in_chinese() {
         expect S9 has a snapshot; expect S9 is writing; expect the clock of S9 runs 7% fast\n\
         expect S9 is in joint consensus; expect S9 believes S9 leads; expect S9 believes S9 has entry 7\n\
         expect S9 has x=7; expect S9 is a learner; expect a client was told x=7; expect c9 waits; crash S9";
+    // These steps take the cluster through many different states. The checks run after each step.
     let steps = [
         "at 0 ms: time out S1",
         "when S1 is a candidate",
@@ -173,7 +199,7 @@ fn situations_are_described_in_chinese() {
         "+30 ms: set options: pre-vote; crash S1",
         "when S2 asks for pre-votes",
     ];
-    // One script with all checks would exceed the limit on failures.
+    // Each line of checks gets its own script, because a script reports only a limited number of failures.
     let failures_of = |checks: &str| {
         let script = steps.map(|step| format!("{step}\n{checks}\n"));
         let text = format!("title: t\ncompaction keeps: 0 entries\n{}", script.concat());

@@ -1,4 +1,7 @@
-//! Lines that could be read as something else get their obvious meaning, or an error.
+//! Tests lines that the parser could silently misread. Scripts resemble English, so such lines are easy to write:
+//! "S1 has no quorum" could be about a key named "quorum", and "say: Goodbye; crash S1" could be one long caption.
+//!
+//! Each of them must get its obvious meaning, be reported as a problem, or pass with a warning.
 
 use playground_text::Lang;
 use raft_scenario::{Attempts, Scenario};
@@ -15,54 +18,117 @@ fn first_problem(script: &str) -> Option<String> {
     }
 }
 
+fn assert_all_pass(scripts: &[&str]) {
+    for script in scripts {
+        assert_eq!(first_problem(script), None, "{script}");
+    }
+}
+
+/// Each case is a script and a phrase that its first error or failure must contain.
+fn assert_all_reported(cases: &[(&str, &str)]) {
+    for &(script, expected) in cases {
+        let problem = first_problem(script).unwrap_or_default();
+        assert!(problem.contains(expected), "{script}\n{problem}");
+    }
+}
+
 #[test]
-fn these_mean_what_they_say() {
-    for script in [
+fn declared_server_names_are_recognized() {
+    assert_all_pass(&[
+        "names: a1, a2, a3, a4\nthen: say: Look.\n  look at S4",
+        "names: Li\u{e8}ge, Malmo\u{308}\nthen: expect Lie\u{300}ge leads and Malm\u{f6} follows S1",
+        "names: Leader, follower, 1\nthen: crash S3; expect the leader is S1 and a follower is up",
+    ]);
+}
+
+#[test]
+fn captions_and_notes_are_told_apart_from_instructions() {
+    assert_all_pass(&[
+        "then\n  say: Now try to\n    crash S1\nthen: expect S1 leads",
+        "then: say: It is your turn; crash the leader.\nthen: expect S1 leads",
+        "then\n  say: Now try to\n    crash the leader\nthen: expect S1 leads",
+        "then\nsay: Look.\n  note on S2: commit; write x=1",
+        "then\n  say: Look.\ncrash S2\n    crash S3\nthen: expect S3 is down",
+    ]);
+}
+
+#[test]
+fn keys_and_values_are_told_apart_from_keywords() {
+    assert_all_pass(&[
         "then: read color.\nexpect S1 has no color",
         "then: writes color=1; expect S1 has no color",
-        "then\n  say: Now try to\n    crash S1\nthen: expect S1 leads",
+        "then: expect S2 has no leader; write leader=me\nwhen S2 has leader=me: expect not S2 has no leader",
+        "then: expect S1 has no color and S1 has no \"quorum\" and S1 has no k2; read color",
+        "then: write x=1 if no x\nwhen S2 logged x=1",
+        "log of S1, S2, S3: 1\nthen: expect S2 logged x=101",
+        "then: write x='a b'; write y=‘c d’\nwhen S1 has x=\"a b\" and S1 has y=\"c d\"",
+    ]);
+}
+
+#[test]
+fn slow_disks_and_automatic_timeouts_allow_an_election() {
+    assert_all_pass(&[
         "disk of S3: 30 s\nthen: expect S1 leads",
-        "names: a1, a2, a3, a4\nthen: say: Look.\n  look at S4",
         "timeouts: automatic\nthen: crash S1\nwhen somebody leads",
         "timeouts: manual\n\
          timeouts of S3: automatic\n\
          then: crash S1\n\
          when S3 leads",
-        "then: expect S2 has no leader; write leader=me\nwhen S2 has leader=me: expect not S2 has no leader",
-        "then: expect S1 has no color and S1 has no \"quorum\" and S1 has no k2; read color",
+    ]);
+}
+
+#[test]
+fn membership_changes_and_partitions_affect_the_intended_servers() {
+    assert_all_pass(&[
         "then: try to promote S4\n+100 ms: expect S4 is no member",
         "then: demote S3\n\
          +100 ms: expect S3 is a learner; promote S3\n\
          +100 ms: expect S3 is a voter",
-        "then: write x=1 if no x\nwhen S2 logged x=1",
-        "log of S1, S2, S3: 1\nthen: expect S2 logged x=101",
-        "then: write x='a b'; write y=‘c d’\nwhen S1 has x=\"a b\" and S1 has y=\"c d\"",
-        "names: Li\u{e8}ge, Malmo\u{308}\nthen: expect Lie\u{300}ge leads and Malm\u{f6} follows S1",
-        "names: Leader, follower, 1\nthen: crash S3; expect the leader is S1 and a follower is up",
         "then: partition S1 | the rest alone; expect S2 cannot reach S3",
         "then: partition S1, S2; expect S3 is isolated",
-        "loss S3 -> S1: 100%\nthen: expect S1 got a vote from a majority and not S1 got a vote from everybody",
-        "then: reboot S2; reboot S2; reboot S2; expect not S2 never crashed twice",
-        "then: expect nextIndex of S2 is 2 and matchIndex of S2 is 1 and nextIndex of S2 is not 3",
-        "then: say: It is your turn; crash the leader.\nthen: expect S1 leads",
-        "then\n  say: Now try to\n    crash the leader\nthen: expect S1 leads",
-        "then\nsay: Look.\n  note on S2: commit; write x=1",
-        "then\n  say: Look.\ncrash S2\n    crash S3\nthen: expect S3 is down",
-    ] {
-        assert_eq!(first_problem(script), None, "{script}");
-    }
+    ]);
 }
 
 #[test]
-fn these_are_reported() {
-    for (script, expected) in [
+fn negations_apply_to_groups_counts_and_indexes() {
+    assert_all_pass(&[
+        "loss S3 -> S1: 100%\nthen: expect S1 got a vote from a majority and not S1 got a vote from everybody",
+        "then: reboot S2; reboot S2; reboot S2; expect not S2 never crashed twice",
+        "then: expect nextIndex of S2 is 2 and matchIndex of S2 is 1 and nextIndex of S2 is not 3",
+    ]);
+}
+
+#[test]
+fn a_line_that_would_vanish_into_a_text_is_reported() {
+    assert_all_reported(&[
         ("then: say: Look.\n  note on S1: a; crash S1", "part of the text"),
         ("then\n  say: Goodbye\n    crash S1", "part of the text"),
-        ("then: expect S2 no longer crashed", "needs a state"),
+        ("then: say: Goodbye; crash S1", "part of the text"),
+        ("then\n  say: Goodbye.\n    crash S1", "part of the text"),
+        ("then\n  say: Goodbye\n    note on S1: leaves", "part of the text"),
+        (
+            "then: say: Look.\n  note on S1: old; note on S2: new",
+            "part of the text",
+        ),
+        ("text: Why.\n  seed: 7\nthen", "indented"),
+    ]);
+}
+
+#[test]
+fn a_word_that_is_not_meant_as_a_key_is_reported() {
+    assert_all_reported(&[
         ("then: expect S1 has no S2", "is not a key"),
         ("then: expect S1 has no 2", "is not a key"),
         ("then: say: It must get votes.\nexpect S1 has no votes", "is not a key"),
-        ("then: expect nextIndex of S7 is not 3", "there is no S7"),
+        ("then: expect S1 has no quorum", "is not a key"),
+        ("then: expect c1 was told no answer", "is not a key"),
+        ("then: read locally", "expected a key"),
+    ]);
+}
+
+#[test]
+fn a_condition_on_compacted_entries_is_reported() {
+    assert_all_reported(&[
         (
             "compaction keeps: 0 entries\n\
              manual snapshot reserve: none\n\
@@ -87,14 +153,22 @@ fn these_are_reported() {
              +100 ms: expect S1 has log 1 1 2",
             "S1 has compacted the log up to entry 2; S1 has log … 1",
         ),
-        ("then: time out S2\nwhen S1 steps down", "met a higher term"),
-        ("latency: 200 ms", "votes in time"),
+    ]);
+}
+
+#[test]
+fn wrong_ways_to_ask_for_manual_timeouts_get_a_hint() {
+    assert_all_reported(&[
         ("then: set timeouts of S1: manual", "timeouts: manual"),
         ("timeouts of zone west: manual", "timeouts: manual"),
         ("election timeout: manual", "timeouts: manual"),
         ("election timeout of S2: never", "timeouts: manual"),
-        ("then: expect S1 has no quorum", "is not a key"),
-        ("then: expect c1 was told no answer", "is not a key"),
+    ]);
+}
+
+#[test]
+fn an_instruction_for_the_wrong_servers_is_reported() {
+    assert_all_reported(&[
         ("then: remove S2\n+100 ms: demote S2", "S2 is not a member"),
         ("then: remove S2\n+100 ms: replace S2 by S4", "S2 is not a member"),
         ("then: promote S5", "S5 is not a member"),
@@ -102,33 +176,45 @@ fn these_are_reported() {
         ("then: partition S1, S2 | S2, S3", "S2 is in two groups"),
         ("then: write x=1 to S2, S3", "a single server"),
         ("then: transfer leadership to everybody", "a single server"),
-        ("then: read locally", "expected a key"),
-        ("then: drop the next answer from S2 to S1", "no message of this kind"),
-        ("then: drop every acknowledgement with 2", "no message of this kind"),
         ("then: drop every RequestVote from a candidate", "no server matches"),
-        ("then: expect S1 never got an answer", "no message of this kind"),
-        ("then: expect S2 sent vote from S3", "subject"),
-        ("then: expect S2 removed 0 entries", "above 0"),
-        ("then: expect S2 has log", "the terms of its entries"),
-        ("then: say: Goodbye; crash S1", "part of the text"),
-        ("then\n  say: Goodbye.\n    crash S1", "part of the text"),
-        ("then\n  say: Goodbye\n    note on S1: leaves", "part of the text"),
-        (
-            "then: say: Look.\n  note on S1: old; note on S2: new",
-            "part of the text",
-        ),
-        ("then: say: Look.\n  note on c1: waits", "show: sequence"),
-        ("text: Why.\n  seed: 7\nthen", "indented"),
-        ("names: \u{e9}, e\u{301}\nthen", "two servers are named"),
-    ] {
-        let problem = first_problem(script).unwrap_or_default();
-        assert!(problem.contains(expected), "{script}\n{problem}");
-    }
+    ]);
 }
 
 #[test]
+fn an_impossible_message_is_reported() {
+    assert_all_reported(&[
+        ("then: drop the next answer from S2 to S1", "no message of this kind"),
+        ("then: drop every acknowledgement with 2", "no message of this kind"),
+        ("then: expect S1 never got an answer", "no message of this kind"),
+        ("then: expect S2 sent vote from S3", "subject"),
+    ]);
+}
+
+#[test]
+fn a_condition_that_cannot_work_as_written_is_reported() {
+    assert_all_reported(&[
+        ("then: expect S2 no longer crashed", "needs a state"),
+        ("then: expect nextIndex of S7 is not 3", "there is no S7"),
+        ("then: time out S2\nwhen S1 steps down", "met a higher term"),
+        ("then: expect S2 removed 0 entries", "above 0"),
+        ("then: expect S2 has log", "the terms of its entries"),
+    ]);
+}
+
+#[test]
+fn a_header_that_does_not_fit_the_script_is_reported() {
+    assert_all_reported(&[
+        ("latency: 200 ms", "votes in time"),
+        ("then: say: Look.\n  note on c1: waits", "show: sequence"),
+        ("names: \u{e9}, e\u{301}\nthen", "two servers are named"),
+    ]);
+}
+
+/// Each case has a doubtful line, a phrase from its warning, and a similar line that gets none. The line is placed
+/// right below a caption, on line 6.
+#[test]
 fn doubtful_lines_pass_with_a_warning_that_can_be_avoided() {
-    let note = |lines: &str| {
+    let warning_for = |lines: &str| {
         let text = format!("title: t\nzones: 2 + 1\nleader: S1\nthen\n  say: Look\n  {lines}");
         let mut attempts = Attempts::new(Scenario::parse(&text).expect(lines));
         assert_eq!(attempts.play().failures, [], "{lines}");
@@ -146,13 +232,14 @@ fn doubtful_lines_pass_with_a_warning_that_can_be_avoided() {
         ("goal: S1 has no quorum", "not a key", "goal: S1 has no \"quorum\""),
         ("write x=1; drop requests", "in flight", "write x=1; drop the request"),
     ] {
-        let found = note(doubtful).expect(doubtful);
+        let found = warning_for(doubtful).expect(doubtful);
         assert!(found.contains("line 6"), "{found}");
         assert!(found.contains(warning), "{found}");
-        assert_eq!(note(clear), None);
+        assert_eq!(warning_for(clear), None);
     }
 }
 
+/// A tab-indented line below a caption continues the caption, but gets a warning if it resembles an action.
 #[test]
 fn a_misspelled_action_after_a_tab_gets_a_warning() {
     for (line, is_doubtful) in [
@@ -170,16 +257,17 @@ fn a_misspelled_action_after_a_tab_gets_a_warning() {
     }
 }
 
+/// The caption and the note are indented in different ways, but the note must not become part of the caption.
 #[test]
 fn tabs_and_spaces_can_be_mixed() {
-    for (first, second) in [
+    for (say_indent, note_indent) in [
         ("\t", "    "),
         ("    ", "\t"),
         ("\t", "        "),
         ("  ", "\t"),
         ("　　", "    "),
     ] {
-        let text = format!("title: t\nthen:\n{first}say: One\n{first}  two.\n{second}note on S2: three");
+        let text = format!("title: t\nthen:\n{say_indent}say: One\n{say_indent}  two.\n{note_indent}note on S2: three");
         let stops = Scenario::parse(&text).expect(&text).play().stops;
         assert_eq!(&*stops[0].text.en, "One two.", "{text}");
         assert_eq!(stops[0].notes.len(), 1, "{text}");
@@ -193,7 +281,8 @@ fn waiting_for_a_link_to_a_missing_server_gets_a_warning() {
     assert!(attempts.note().unwrap().text(Lang::En).contains("no S9"));
 }
 
-/// Released scripts can have such lines, so they must still pass, and take no time.
+/// "expect nothing violated within 2 s" passes at once, although its author probably meant to watch for two seconds.
+/// It cannot be an error, because released scripts can have such lines.
 #[test]
 fn a_deadline_for_something_not_to_happen_gets_a_warning() {
     for condition in [

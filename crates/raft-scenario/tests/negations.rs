@@ -1,4 +1,8 @@
-//! A condition and its negations never hold together, and they are unknown together.
+//! Tests that every way to negate a condition means its exact opposite.
+//!
+//! A condition is true, false or unknown. For example, "S1 has x=1" can be unknown while S1 is down, because the crash
+//! has wiped its state machine. A negation must swap true and false, and leave unknown as it is. The first test checks
+//! this in random histories; the others check which conditions become unknown.
 
 use std::collections::HashMap;
 use std::fmt::Write as _;
@@ -6,7 +10,8 @@ use std::fmt::Write as _;
 use raft_core::{NodeId, Random};
 use raft_scenario::{FailureKind, Scenario, Unknown, completions};
 
-/// How many random histories each condition is checked in.
+/// How many random histories each condition is checked in. It gets more than the minimum only if it is one of the
+/// `OPPOSITES` and has not been both true and false yet.
 const HISTORIES_MIN: u64 = 4;
 const HISTORIES_MAX: u64 = 12;
 const MOMENTS_PER_HISTORY: usize = 12;
@@ -57,13 +62,14 @@ const OPPOSITES: &[&[&str]] = &[
     &["c1 was told a value", "c1 was told no value", "c1 has not been told a value"],
 ];
 
+/// The instructions that random histories are made of.
 #[rustfmt::skip]
 const INSTRUCTIONS: &[&str] = &[
     "write x=1 to S1", "write x=2 by c2", "write y=1 by c3", "crash S1", "crash S2", "restart everybody", "time out S2",
     "isolate S1; write z=1 by c4 to S1", "heal everything", "take a snapshot on everybody", "try to demote S3",
 ];
 
-/// The conditions of the form "S1 has a …" that the editor offers, with their regular negations.
+/// More rows like `OPPOSITES`, built from the editor's completions after "S1" and "S1 has".
 fn offered_opposites() -> Vec<Vec<String>> {
     let mut rows = Vec::new();
     for subject in ["S1", "S1 has"] {
@@ -72,17 +78,25 @@ fn offered_opposites() -> Vec<Vec<String>> {
             if Scenario::parse(&format!("title: t\nthen: expect {condition}")).is_err() {
                 continue;
             }
-            let mut row = vec![condition.clone()];
-            match condition.split(' ').collect::<Vec<_>>()[1..] {
-                [_, "no" | "not", ..] => {}
-                [_, "a", ..] => row.push(condition.replacen(" a ", " no ", 1)),
-                [verb @ ("is" | "has" | "was"), ..] => row.push(condition.replacen(verb, &format!("{verb} not"), 1)),
-                _ => {}
-            }
+            let negation = regular_negation(&condition);
+            let mut row = vec![condition];
+            row.extend(negation);
             rows.push(row);
         }
     }
     rows
+}
+
+/// Negates "S1 has a lease" to "S1 has no lease", and "S1 is up" to "S1 is not up". Returns `None` if the condition is
+/// already negative or fits neither pattern.
+fn regular_negation(condition: &str) -> Option<String> {
+    let after_subject: Vec<&str> = condition.split(' ').skip(1).collect();
+    match after_subject[..] {
+        [_, "no" | "not", ..] => None,
+        [_, "a", ..] => Some(condition.replacen(" a ", " no ", 1)),
+        [verb @ ("is" | "has" | "was"), ..] => Some(condition.replacen(verb, &format!("{verb} not"), 1)),
+        _ => None,
+    }
 }
 
 #[test]
@@ -91,14 +105,17 @@ fn no_condition_holds_together_with_a_negation() {
         .iter()
         .map(|row| row.iter().map(ToString::to_string).collect());
     let rows: Vec<Vec<String>> = listed.chain(offered_opposites()).collect();
-    assert!(rows.len() > OPPOSITES.len() + 30);
+    assert!(
+        rows.len() > OPPOSITES.len() + 30,
+        "the editor offers too few conditions"
+    );
 
     let mut rows_with_unknown = 0;
     for (position, mut row) in rows.into_iter().enumerate() {
         row.push(format!("not {}", row[0]));
         // A listed condition must be seen both true and false.
         let is_listed = position < OPPOSITES.len();
-        let is_tested = |seen: &[Truth]| !is_listed || seen.contains(&Some(true)) && seen.contains(&Some(false));
+        let is_tested = |seen: &[Truth]| !is_listed || (seen.contains(&Some(true)) && seen.contains(&Some(false)));
 
         let mut seen = Vec::new();
         for seed in 0..HISTORIES_MAX {
@@ -110,7 +127,10 @@ fn no_condition_holds_together_with_a_negation() {
         assert!(is_tested(&seen), "the histories do not test {row:?}");
         rows_with_unknown += usize::from(seen.contains(&None));
     }
-    assert!(rows_with_unknown >= 5, "{rows_with_unknown}");
+    assert!(
+        rows_with_unknown >= 5,
+        "only {rows_with_unknown} conditions were ever unknown"
+    );
 }
 
 /// Checks at several moments of a random history that the row's first condition is the opposite of all the others.
@@ -119,6 +139,7 @@ fn assert_opposite_in_history(row: &[String], seed: u64) -> Vec<Truth> {
     let (text, first_lines) = random_script(row, seed);
     let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{row:?}: {error}"));
 
+    // Each `expect` has its own line, and reports a failure unless its condition is true.
     let failures = scenario.play().failures.into_iter();
     let failures: HashMap<_, _> = failures.map(|failure| (failure.line, failure.kind)).collect();
     let truth = |line| match failures.get(&line) {
@@ -161,7 +182,8 @@ fn random_script(conditions: &[String], seed: u64) -> (String, Vec<usize>) {
     (text, first_lines)
 }
 
-/// Checks conditions after all three servers have applied x=1 and y=1, and these instructions have followed.
+/// Runs `instructions` and asserts the truth of each condition. Before the instructions, S1 leads three servers that
+/// have all applied the same log from term 1: a no-op, x=1 and y=1.
 fn assert_truths(instructions: &str, expected: &[(&str, Result<bool, Unknown>)]) {
     for (condition, truth) in expected {
         let text = format!(
@@ -192,23 +214,22 @@ fn assert_truths(instructions: &str, expected: &[(&str, Result<bool, Unknown>)])
 #[test]
 fn a_crashed_server_keeps_its_disk_and_links() {
     assert_truths("crash S2, S3", &[("S1 can reach a majority", Ok(true))]);
-    let lost = Err(Unknown::Down(NodeId(1)));
     assert_truths(
         "isolate S1; crash S1",
         &[
             ("S1 logged y=1 and S1 has log 1 1 1 and S2 has the log of S1", Ok(true)),
             ("S1 voted for S1 and S1 believes S2 is a voter", Ok(true)),
             ("S1 is isolated and S1 cannot reach S3", Ok(true)),
-            ("S1 leads or S1 has x=2 or S1 has committed 4", Ok(false)),
-            ("nobody believes S3 leads and nobody has commit index 7", Ok(true)),
-            ("S2 does not follow zone mars", Err(Unknown::NoZone)),
-            ("S7 is not isolated", Err(Unknown::NoServer(NodeId(7)))),
-            ("nobody follows the leader and S2 did not vote for S7", Ok(true)),
-            ("S2 never granted zone mars", Err(Unknown::NoZone)),
-            ("nobody got a vote from zone mars twice", Err(Unknown::NoZone)),
-            ("no vote to zone mars is in flight", Err(Unknown::NoZone)),
-            ("c1 was never refused by zone mars", Err(Unknown::NoZone)),
-            ("nobody has all matched", Ok(true)),
+        ],
+    );
+}
+
+#[test]
+fn a_crash_makes_volatile_state_unknown() {
+    let lost = Err(Unknown::Down(NodeId(1)));
+    assert_truths(
+        "isolate S1; crash S1",
+        &[
             ("S1 has not committed an entry of its term", lost),
             ("not S1 has all matched", lost),
             ("not S1 believes S2 has entry 2", lost),
@@ -216,12 +237,40 @@ fn a_crashed_server_keeps_its_disk_and_links() {
             ("S1 has x=1", lost),
             ("S1 has committed 2", lost),
             ("everybody has x=1", lost),
+        ],
+    );
+}
+
+#[test]
+fn a_condition_is_known_if_the_lost_state_cannot_change_it() {
+    assert_truths(
+        "isolate S1; crash S1",
+        &[
+            ("S1 leads or S1 has x=2 or S1 has committed 4", Ok(false)),
+            ("nobody believes S3 leads and nobody has commit index 7", Ok(true)),
+            ("nobody follows the leader and S2 did not vote for S7", Ok(true)),
+            ("nobody has all matched", Ok(true)),
             ("a majority has x=1 and x=1 is committed", Ok(true)),
             ("S1 has x=1 or S2 has x=1", Ok(true)),
             ("S1 has x=1 and S2 has x=2", Ok(false)),
-            ("the leader has x=1", Err(Unknown::NoLeader)),
-            ("S7 has no x", Err(Unknown::NoServer(NodeId(7)))),
+        ],
+    );
+}
+
+#[test]
+fn a_missing_zone_server_or_leader_makes_a_condition_unknown() {
+    assert_truths(
+        "isolate S1; crash S1",
+        &[
+            ("S2 does not follow zone mars", Err(Unknown::NoZone)),
+            ("S2 never granted zone mars", Err(Unknown::NoZone)),
+            ("nobody got a vote from zone mars twice", Err(Unknown::NoZone)),
+            ("no vote to zone mars is in flight", Err(Unknown::NoZone)),
+            ("c1 was never refused by zone mars", Err(Unknown::NoZone)),
             ("zone west is not down", Err(Unknown::NoZone)),
+            ("S7 is not isolated", Err(Unknown::NoServer(NodeId(7)))),
+            ("S7 has no x", Err(Unknown::NoServer(NodeId(7)))),
+            ("the leader has x=1", Err(Unknown::NoLeader)),
         ],
     );
 }

@@ -1,27 +1,42 @@
-//! The built-in scenarios of every release still play.
+//! Tests backward compatibility: the built-in scenarios of every earlier release must still pass.
 //!
-//! `released/` has one frozen file for each release. In it, each scenario follows a line `==> NAME`, on which later
-//! releases add the code that `cargo xtask play --code` printed for it.
+//! A release is named by its commit, and its scenarios are frozen in `released/COMMIT.txt.gz`. There, each script
+//! follows a line `==> NAME` or, in later releases, `==> NAME CODE`. The *code* is the encoded history that
+//! `cargo xtask play --code` printed at the time. A scenario with a code must still produce exactly that history.
 
 use std::io::Read as _;
 
 use flate2::read::GzDecoder;
-use raft_scenario::{Judge, Scenario, Verdict, included, without_solution};
+use raft_scenario::{Judge, Play, Scenario, Verdict, included, without_solution};
 use raft_sim::{Code, Moment};
 
-/// The name, the code and the text of each scenario in a release.
-fn scenarios_of(release: &str) -> Vec<(String, Option<Code>, String)> {
+struct ReleasedScenario {
+    name: String,
+    code: Option<Code>,
+    text: String,
+}
+
+/// Parses a section of a release's file, after its `==> `.
+fn parse_section(section: &str) -> ReleasedScenario {
+    let (heading, text) = section.split_once('\n').expect("a name and a script");
+    let (name, code) = match heading.split_once(' ') {
+        Some((name, code)) => (name, Some(Code::decode(code).expect("a valid code"))),
+        None => (heading, None),
+    };
+    ReleasedScenario {
+        name: name.to_owned(),
+        code,
+        text: text.to_owned(),
+    }
+}
+
+fn read_release(release: &str) -> Vec<ReleasedScenario> {
     let path = format!("{}/tests/released/{release}.txt.gz", env!("CARGO_MANIFEST_DIR"));
+    // The leading newline lets the first heading be split off like all the others.
     let mut all = String::from("\n");
     let file = std::fs::File::open(path).expect("the release has a file");
     GzDecoder::new(file).read_to_string(&mut all).expect("compressed text");
-    let scenario = |part: &str| {
-        let (head, text) = part.split_once('\n').expect("a name and a script");
-        let (name, code) = head.split_once(' ').unzip();
-        let code = code.map(|code| Code::decode(code).expect("a valid code"));
-        (name.unwrap_or(head).to_owned(), code, text.to_owned())
-    };
-    all.split("\n==> ").skip(1).map(scenario).collect()
+    all.split("\n==> ").skip(1).map(parse_section).collect()
 }
 
 struct PlayedRelease {
@@ -34,7 +49,7 @@ struct PlayedRelease {
 fn play_release(release: &str) -> PlayedRelease {
     let mut count = 0;
     let mut changed = Vec::new();
-    for (name, code, text) in scenarios_of(release) {
+    for ReleasedScenario { name, code, text } in read_release(release) {
         let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
         let play = scenario.play_as_written();
         assert_eq!(play.failures, [], "{name}");
@@ -60,27 +75,39 @@ fn scenarios_of_early_releases_hold() {
 fn scenarios_of_dc2a0e0c_keep_their_histories() {
     let played = play_release("dc2a0e0c");
     assert_eq!(played.scenario_count, 109);
-    assert_eq!(played.changed, [""; 0]);
+    assert!(played.changed.is_empty(), "{:?}", played.changed);
 }
 
 #[test]
 fn scenarios_of_129c5561_keep_their_histories() {
     let played = play_release("129c5561");
     assert_eq!(played.scenario_count, 109);
-    assert_eq!(played.changed, [""; 0]);
+    assert!(played.changed.is_empty(), "{:?}", played.changed);
 }
 
 #[test]
 fn scenarios_of_f6458532_keep_their_histories() {
     let played = play_release("f6458532");
     assert_eq!(played.scenario_count, 109);
-    assert_eq!(played.changed, [""; 0]);
+    assert!(played.changed.is_empty(), "{:?}", played.changed);
+}
+
+/// Judges whether the moves in `solution` meet the goals of `puzzle`, at the latest a second after the solution ends.
+fn judge_solution(puzzle: &Play, solution: &Play) -> Verdict {
+    // A puzzle's first caption states its task.
+    let start = &puzzle.stops[0];
+    let mut judge = Judge::new(&start.task, &puzzle.recording, start.moment);
+    let until = Moment {
+        step: u64::MAX, // Only the time limits the replay.
+        at: solution.end.at.after_us(1_000_000),
+    };
+    judge.verdict(&solution.recording, until)
 }
 
 #[test]
 fn released_solutions_solve_the_current_puzzles() {
     let mut count = 0;
-    for (name, _, text) in ["129c5561", "f6458532"].into_iter().flat_map(scenarios_of) {
+    for ReleasedScenario { name, text, .. } in ["129c5561", "f6458532"].into_iter().flat_map(read_release) {
         let released = Scenario::parse(&text).unwrap();
         let name = name.rsplit('/').next().unwrap().trim_end_matches(".raft");
         if released.puzzle.is_none() {
@@ -88,12 +115,7 @@ fn released_solutions_solve_the_current_puzzles() {
         }
         let solved = released.play();
         let current = included::named(name).expect(name).scenario().play();
-        let mut judge = Judge::new(&current.stops[0].task, &current.recording, current.stops[0].moment);
-        let until = Moment {
-            step: u64::MAX, // Only the time limits the replay.
-            at: solved.end.at.after_us(1_000_000),
-        };
-        let verdict = judge.verdict(&solved.recording, until);
+        let verdict = judge_solution(&current, &solved);
         assert!(matches!(verdict, Verdict::Solved { .. }), "{name}: {verdict:?}");
         count += 1;
     }
@@ -101,9 +123,10 @@ fn released_solutions_solve_the_current_puzzles() {
 }
 
 /// This puzzle has no `version:` line and relies on an older default for "manual snapshot reserve". It fails under
-/// `play`, but `play_as_written` retries it with the older setting.
+/// `play`, but `play_as_written` retries it with the older setting. Its *homework*, the copy without the solution that
+/// students get, must keep that setting.
 #[test]
-fn an_older_puzzle_gets_its_snapshot_sent_and_so_does_its_homework() {
+fn an_unversioned_puzzle_and_its_homework_keep_the_old_snapshot_default() {
     let text = "title: t\n\
         goal: S3 installed a snapshot\n\
         may: write, crash, restart, take snapshots\n\
@@ -123,15 +146,7 @@ fn an_older_puzzle_gets_its_snapshot_sent_and_so_does_its_homework() {
     let homework = Scenario::parse(&without_solution(text).unwrap()).unwrap();
     assert_eq!(homework.play_as_written().recording.config, solved.recording.config);
 
-    // Homework that was copied without that setting accepts the solution too.
-    let start = scenario.play();
-    let mut judge = Judge::new(&start.stops[0].task, &start.recording, start.stops[0].moment);
-    let until = Moment {
-        step: u64::MAX, // Only the time limits the replay.
-        at: solved.end.at.after_us(1_000_000),
-    };
-    assert!(matches!(
-        judge.verdict(&solved.recording, until),
-        Verdict::Solved { .. }
-    ));
+    // Homework that runs with the default setting accepts the solution too.
+    let verdict = judge_solution(&scenario.play(), &solved);
+    assert!(matches!(verdict, Verdict::Solved { .. }));
 }

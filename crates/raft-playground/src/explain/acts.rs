@@ -1,6 +1,9 @@
 //! Finds the clauses of the rules figure that an event executes, and the clause that it skips because a rule is off.
 //!
 //! The figure summarizes Raft in short clauses. An `Act` names one clause and the source lines that implement it.
+//! For example, an election timeout executes the clauses `TimeOut` and `Campaign`, which the page then highlights.
+//!
+//! The constants in `source` are excerpts from `raft-core`. Those named `READS_…` show where it tests if a rule is on.
 
 use raft_core::aliases::{NextIndexDecreased, TimeoutNowReceived};
 use raft_core::{EntriesRejection, Reason, Rule, VoteDenial};
@@ -15,28 +18,22 @@ use crate::model::source::{self, Source};
 /// A clause counts as executed even if its rule is off, unless the missing rule changed the decision.
 pub(crate) fn acts(event: &Event, before: Option<&Event>, is_two_stage: bool) -> Vec<Act> {
     let mut acts = Vec::new();
-    let mut add = |clause: Clause, source: Option<&'static Source>| {
-        acts.push(Act {
-            clause,
-            missing: None,
-            source: source.unwrap_or(clause.source()),
-        });
-    };
     let has_granted = |event: &Event| matches!(event.kind, EventKind::Because(Reason::VoteGranted { .. }));
     match &event.kind {
-        EventKind::Applied { .. } => add(Clause::Apply, None),
-        // A server that repeats its vote writes nothing and does not reset its timer.
+        EventKind::Applied { .. } => acts.push(executed(Clause::Apply)),
+        // These clauses belong to the disk write after a vote, rather than to the vote itself, because a server that
+        // only repeats its vote neither writes nor resets its timer.
         EventKind::WriteIssued { .. } if before.is_some_and(has_granted) => {
-            add(Clause::SaveVote, None);
+            acts.push(executed(Clause::SaveVote));
             if !is_two_stage {
-                add(Clause::ResetTimer, Some(source::RESET_TIMER));
+                acts.push(executed_at(Clause::ResetTimer, source::RESET_TIMER));
             }
         }
         EventKind::Because(reason) => {
-            add_executed_clauses(reason, add);
-            if let Some(missing_act) = event.missing_rule.and_then(|rule| missing_act(rule, reason)) {
-                acts.retain(|act| act.clause != missing_act.clause);
-                acts.push(missing_act);
+            add_executed_clauses(reason, &mut acts);
+            if let Some(skipped) = event.missing_rule.and_then(|rule| skipped_act(rule, reason)) {
+                acts.retain(|act| act.clause != skipped.clause);
+                acts.push(skipped);
             }
         }
         _ => {}
@@ -44,61 +41,82 @@ pub(crate) fn acts(event: &Event, before: Option<&Event>, is_two_stage: bool) ->
     acts
 }
 
-/// Calls `add` for each clause behind a decision, passing the source lines if they are not the clause's usual ones.
-fn add_executed_clauses(reason: &Reason, mut add: impl FnMut(Clause, Option<&'static Source>)) {
+/// A clause that was executed by its usual source lines.
+fn executed(clause: Clause) -> Act {
+    executed_at(clause, clause.source())
+}
+
+/// A clause that `raft-core` implements in several places, with the lines that executed it this time.
+fn executed_at(clause: Clause, source: &'static Source) -> Act {
+    Act {
+        clause,
+        missing: None,
+        source,
+    }
+}
+
+/// Appends the clauses that a server executed to make a decision.
+fn add_executed_clauses(reason: &Reason, acts: &mut Vec<Act>) {
     use Clause::*;
     match *reason {
-        Reason::HigherTerm { .. } => add(AdoptTerm, None),
-        Reason::PreVoteBegan { .. } | Reason::ElectionDelayEnded { own_vote: false, .. } => add(TimeOut, None),
-        Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } => {
-            add(TimeOut, None);
-            add(Campaign, None);
+        Reason::HigherTerm { .. } => acts.push(executed(AdoptTerm)),
+        // `Campaign` includes voting for itself, which the server has not done in these two cases.
+        Reason::PreVoteBegan { .. } | Reason::ElectionDelayEnded { own_vote: false, .. } => {
+            acts.push(executed(TimeOut));
         }
-        TimeoutNowReceived { .. } => add(Campaign, None),
-        Reason::Elected { .. } => add(Win, None),
+        Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } => {
+            acts.push(executed(TimeOut));
+            acts.push(executed(Campaign));
+        }
+        TimeoutNowReceived { .. } => acts.push(executed(Campaign)),
+        Reason::Elected { .. } => acts.push(executed(Win)),
         Reason::LeaderHeard {
             was_candidate: true, ..
-        } => add(GiveWay, None),
-        Reason::HeartbeatDue => add(Heartbeat, None),
-        Reason::Appended { .. } => add(Append, None),
-        NextIndexDecreased { .. } => add(GoBack, None),
-        Reason::CommitHeld { .. } => add(OwnTermOnly, None),
-        Reason::MajorityMatched { .. } => add(Commit, None),
+        } => acts.push(executed(GiveWay)),
+        Reason::HeartbeatDue => acts.push(executed(Heartbeat)),
+        Reason::Appended { .. } => acts.push(executed(Append)),
+        NextIndexDecreased { .. } => acts.push(executed(GoBack)),
+        Reason::CommitHeld { .. } => acts.push(executed(OwnTermOnly)),
+        Reason::MajorityMatched { .. } => acts.push(executed(Commit)),
         Reason::VoteGranted { .. } => {
-            add(OneVote, Some(source::GRANT_VOTE));
-            add(UpToDate, None);
+            acts.push(executed_at(OneVote, source::GRANT_VOTE));
+            acts.push(executed(UpToDate));
         }
         Reason::VoteDenied { by, .. } => match by {
-            VoteDenial::LowerTerm { .. } => add(DenyOldCandidate, None),
-            VoteDenial::AlreadyVoted { .. } => add(OneVote, None),
-            VoteDenial::LogBehind { .. } => add(UpToDate, None),
+            VoteDenial::LowerTerm { .. } => acts.push(executed(DenyOldCandidate)),
+            VoteDenial::AlreadyVoted { .. } => acts.push(executed(OneVote)),
+            VoteDenial::LogBehind { .. } => acts.push(executed(UpToDate)),
             VoteDenial::LeaderAlive { .. } => {}
         },
         Reason::EntriesRejected { by, .. } => {
             let lines = match by {
-                EntriesRejection::LowerTerm { .. } => return add(RejectOldLeader, None),
+                EntriesRejection::LowerTerm { .. } => {
+                    acts.push(executed(RejectOldLeader));
+                    return;
+                }
                 EntriesRejection::PreviousMissing { .. } => source::PREVIOUS_MISSING,
                 EntriesRejection::PreviousDiffers { .. } => source::PREVIOUS_DIFFERS,
             };
-            add(ResetTimer, None);
-            add(CheckPrevious, Some(lines));
+            // The sender is the current leader, so even a failed consistency check resets the election timer.
+            acts.push(executed(ResetTimer));
+            acts.push(executed_at(CheckPrevious, lines));
         }
         Reason::EntriesAccepted { appended, .. } => {
-            add(ResetTimer, None);
+            acts.push(executed(ResetTimer));
             if appended > 0 {
-                add(CheckPrevious, Some(source::CHECK_PREVIOUS));
-                add(Store, None);
-                add(SaveEntries, None);
+                acts.push(executed_at(CheckPrevious, source::CHECK_PREVIOUS));
+                acts.push(executed(Store));
+                acts.push(executed(SaveEntries));
             }
         }
-        Reason::CommitLearned { .. } => add(LearnCommit, None),
+        Reason::CommitLearned { .. } => acts.push(executed(LearnCommit)),
         // PreVote, reads, membership changes and snapshots are not in the figure.
         _ => {}
     }
 }
 
 /// The clause that a decision skipped because a rule is off. `None` if the rule is not in the figure.
-fn missing_act(rule: Rule, reason: &Reason) -> Option<Act> {
+fn skipped_act(rule: Rule, reason: &Reason) -> Option<Act> {
     use Clause::*;
     // The quorum rules apply both to counting votes and to counting replicas, so their clause depends on the decision.
     let quorum_clause = match reason {

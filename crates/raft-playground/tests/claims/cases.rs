@@ -2,6 +2,10 @@
 //!
 //! `check(script, wrong, right)` plays a script and asserts two things: the page says `right`, and the oracle, an
 //! independent replay of the history, would have rejected `wrong`.
+//!
+//! Unless a script says otherwise, there are five servers, and S1 has won the first election by 200 ms. The page's
+//! inspector shows S4. Sentences are given as calls to `playground_text`, with servers as plain numbers:
+//! `headline::stuck("y=2", 2, 1)` reads "y=2 is stuck in 2 logs: too few replies reach S1."
 
 use playground_text::{Text, headline, logs, picture, reasons, ring, server, story};
 use raft_playground::model::{Role, Selection};
@@ -14,7 +18,10 @@ use super::judge::Judge;
 use super::page;
 use super::visit::Visit;
 
-/// Plays a script in which S1 times out at the start.
+/// The server that `check` opens in the inspector.
+const INSPECTED_SERVER: u64 = 4;
+
+/// Plays a script after inserting a first step in which S1 times out. Everything before the first "at " is its header.
 fn play(script: &str) -> Result<Play, String> {
     let (settings, steps) = script.split_at(script.find("at ").expect("a step"));
     let text = format!("version: 2\ntitle: Case\n{settings}at 0 ms: time out S1\n{steps}");
@@ -41,40 +48,45 @@ pub(super) fn watch(script: &str, judge: &mut Judge) -> Result<Visit, String> {
 #[track_caller]
 fn check(script: &str, wrong: &Text, right: &Text) {
     let mut judge = Judge::new();
-    let Visit {
-        mut session,
-        picture,
-        oracle,
-        ..
-    } = watch(script, &mut judge).unwrap();
-    session.update(Action::Select(Selection::Server(4)));
-    let scene = session.scene();
-    let mut said = [
-        page::overview(&scene, &picture, session.now_us()),
-        page::inspector(&scene, &oracle.step),
-    ]
-    .concat();
-    for event in &oracle.step {
-        let line = scene.story.iter().find(|line| line.event == event.id.0);
-        said.extend(line.and_then(|line| Some((line.why.clone()?, page::subject_of(event)))));
-    }
-    let says_right = |text| {
-        Claim::all_in(text, Subject::default())
-            .iter()
-            .any(|claim| claim.kind == right.kind() && claim.args == right.args())
-    };
-    // Several servers can have the same title. The cases are about S4, so sort its texts first.
-    said.sort_by_key(|(_, subject)| subject.server.0 != 4);
-    let Some((_, subject)) = said.iter().find(|(text, _)| says_right(text)) else {
-        panic!(
-            "“{right:?}” is not in {:?}",
-            Vec::from_iter(said.iter().map(|(text, _)| text))
-        );
+    let mut visit = watch(script, &mut judge).unwrap();
+    visit
+        .session
+        .update(Action::Select(Selection::Server(INSPECTED_SERVER)));
+
+    let mut shown = shown_texts(&mut visit);
+    // Several servers can have the same title, so put the inspected server's texts first.
+    shown.sort_by_key(|(_, subject)| subject.server.0 != INSPECTED_SERVER);
+    let Some((_, subject)) = shown.iter().find(|(text, _)| contains_sentence(text, right)) else {
+        let texts: Vec<&Text> = shown.iter().map(|(text, _)| text).collect();
+        panic!("“{right:?}” is not in {texts:?}");
     };
     assert!(
-        judge.judge(&oracle, wrong, *subject).is_err(),
+        judge.judge(&visit.oracle, wrong, *subject).is_err(),
         "“{wrong:?}” was accepted"
     );
+}
+
+/// The texts in the overview and the inspector, and the reasons for the last step's events, each with what it is about.
+fn shown_texts(visit: &mut Visit) -> Vec<(Text, Subject)> {
+    let scene = visit.session.scene();
+    let mut shown = page::overview(&scene, &visit.picture, visit.session.now_us());
+    shown.extend(page::inspector(&scene, &visit.oracle.step));
+    for event in &visit.oracle.step {
+        if let Some(line) = scene.story.iter().find(|line| line.event == event.id.0)
+            && let Some(why) = &line.why
+        {
+            shown.push((why.clone(), page::subject_of(event)));
+        }
+    }
+    shown
+}
+
+/// Whether `text`, or a text nested in it, is `sentence` with the same arguments.
+fn contains_sentence(text: &Text, sentence: &Text) -> bool {
+    let claims = Claim::all_in(text, Subject::default());
+    claims
+        .iter()
+        .any(|claim| claim.kind == sentence.kind() && claim.args == sentence.args())
 }
 
 fn names(servers: &[u64]) -> Vec<Text> {
@@ -112,6 +124,7 @@ fn crashed_servers_do_nothing() {
     );
 }
 
+/// S3 gets no acknowledgments, so the client retries. The second copy is in the log of S3, not the former leader S1.
 #[test]
 fn a_retry_is_logged_by_the_leader() {
     check(
@@ -143,6 +156,7 @@ fn a_retry_in_flight_is_not_being_copied() {
     );
 }
 
+/// S1 needed three votes when it won, even though two would be enough now.
 #[test]
 fn switching_a_rule_off_does_not_change_a_past_election() {
     check(
@@ -164,6 +178,7 @@ fn a_refused_candidate_no_longer_asks() {
     );
 }
 
+/// S3 has not heard of the sixth voter, so the page must say whose configuration it shows.
 #[test]
 fn disputed_voters_are_attributed() {
     check(
@@ -174,6 +189,7 @@ fn disputed_voters_are_attributed() {
     );
 }
 
+/// S3 has not heard of the sixth voter, so it needs three of five votes rather than four of six.
 #[test]
 fn a_candidate_with_other_voters_says_so() {
     check(
@@ -196,6 +212,7 @@ fn an_old_change_of_role_names_its_term() {
     );
 }
 
+/// The headline moves on from the committed write to the more recent snapshot.
 #[test]
 fn a_snapshot_is_news() {
     check(
@@ -207,6 +224,7 @@ fn a_snapshot_is_news() {
     );
 }
 
+/// The client retries because S4 refused its write, not because it timed out.
 #[test]
 fn a_refusal_is_a_reply() {
     check(
@@ -282,6 +300,7 @@ fn snapshots_and_pauses_are_news_while_a_rule_is_off() {
     }
 }
 
+/// S4's log is compared with the new leader's two entries, not the deposed leader's three.
 #[test]
 fn a_deposed_leaders_entries_put_nobody_behind() {
     check(

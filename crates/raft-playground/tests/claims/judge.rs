@@ -1,8 +1,12 @@
 //! Runs the checks on what the page claims, and tests the checks themselves.
 //!
-//! A condition that is always true would check nothing, so the judge also plants faults. A fault is a true claim that
-//! is repeated at a later moment, perhaps with another argument or about another server. A condition is *idle* until it
-//! has rejected a fault that all the other conditions of its check accept.
+//! A *claim* is a sentence on the page. Its *check* compares it with the *oracle*, an independent replay of the
+//! history, and returns a list of conditions that must all be true. For "S2 is not the leader; S1 is", these are that
+//! S2 does not lead and that S2 knows S1 as its leader.
+//!
+//! A condition that is always true would check nothing, so the checks undergo mutation testing. `plant_faults` takes a
+//! claim that was true earlier, mutates it at random and checks it against the current state. A condition is *proven*
+//! to be useful once it is the only one to reject such a mutant. In the end, `idle_checks` reports the unproven ones.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,9 +25,10 @@ pub(super) struct Judge {
 /// A check, and how far it has been exercised.
 struct TrackedCheck {
     check: Check,
+    /// The latest claim that passed the check. Mutants are made from it.
     last_claim: Option<Claim>,
-    /// The positions of the conditions that have not yet been the only one to reject a fault.
-    idle: BTreeSet<usize>,
+    /// The positions of the conditions that have not yet been the only one to reject a mutant.
+    unproven: BTreeSet<usize>,
 }
 
 impl Judge {
@@ -31,7 +36,7 @@ impl Judge {
         let tracked = |check| TrackedCheck {
             check,
             last_claim: None,
-            idle: BTreeSet::new(),
+            unproven: BTreeSet::new(),
         };
         Judge {
             checks: checks::all().map(|(kind, check)| (kind, tracked(check))).collect(),
@@ -53,62 +58,70 @@ impl Judge {
                 ));
             }
 
+            // Only running a check reveals how many conditions it has. They all start out unproven.
             let is_first_claim = tracked.last_claim.replace(claim).is_none();
             if is_first_claim {
-                tracked.idle.extend(0..conditions.len());
+                tracked.unproven.extend(0..conditions.len());
             }
         }
         Ok(())
     }
 
-    /// Runs each check that still has idle conditions on garbled copies of its last true claim.
+    /// Runs each check that still has unproven conditions on mutants of its last true claim.
     pub(super) fn plant_faults(&mut self, oracle: &Oracle) {
-        /// Enough that a situation which occurs only once is likely to get the fault that it needs.
-        const FAULTS: usize = 32;
-        for tracked in self.checks.values_mut().filter(|tracked| !tracked.idle.is_empty()) {
+        /// Enough that a situation which occurs only once is likely to get the mutant that it needs.
+        const MUTANTS_PER_CHECK: usize = 32;
+        for tracked in self.checks.values_mut().filter(|tracked| !tracked.unproven.is_empty()) {
             let claim = tracked.last_claim.as_ref().expect("conditions are known from a claim");
-            for _ in 0..FAULTS {
-                let conditions = (tracked.check)(oracle, &garble(claim, &mut self.random));
-                let tripped: Vec<usize> = (0..conditions.len()).filter(|&nth| !conditions[nth]).collect();
-                if let [only] = tripped[..] {
-                    tracked.idle.remove(&only);
+            for _ in 0..MUTANTS_PER_CHECK {
+                let conditions = (tracked.check)(oracle, &mutate(claim, &mut self.random));
+                let rejecting: Vec<usize> = (0..conditions.len()).filter(|&nth| !conditions[nth]).collect();
+                if let [only] = rejecting[..] {
+                    tracked.unproven.remove(&only);
                 }
             }
         }
     }
 
-    /// The checks that have not been seen both to accept and to reject.
+    /// A message for each check that has never passed a claim or still has unproven conditions.
     pub(super) fn idle_checks(&self) -> Vec<String> {
-        let describe = |(kind, tracked): (_, &TrackedCheck)| match tracked.last_claim {
-            None => Some(format!("{kind:?} was never claimed")),
-            Some(_) if tracked.idle.is_empty() => None,
-            Some(_) => Some(format!("{kind:?}: no fault tripped only {:?}", tracked.idle)),
-        };
-        self.checks.iter().filter_map(describe).collect()
+        let mut messages = Vec::new();
+        for (kind, tracked) in &self.checks {
+            if tracked.last_claim.is_none() {
+                messages.push(format!("{kind:?} was never claimed"));
+            } else if !tracked.unproven.is_empty() {
+                messages.push(format!("{kind:?}: no fault tripped only {:?}", tracked.unproven));
+            }
+        }
+        messages
     }
 }
 
-/// Replaces about one part of a claim, an argument or the subject, with a small random value that could be real.
-fn garble(claim: &Claim, random: &mut Random) -> Claim {
-    let mut fault = claim.clone();
-    let parts = fault.args.len() as u64 + 1;
-    for (_, arg) in &mut fault.args {
+/// Copies a claim, and replaces each of its n parts (the arguments and the subject) with probability 1 / (n + 1).
+///
+/// The new values are plausible ones, because an absurd value would fail several conditions at once. An unchanged copy
+/// is useful too: the cluster may have moved on since the claim was true.
+fn mutate(claim: &Claim, random: &mut Random) -> Claim {
+    let mut mutant = claim.clone();
+    let parts = mutant.args.len() as u64 + 1;
+    for (_, arg) in &mut mutant.args {
         if random.between(0, parts) == 0 {
             *arg = match arg {
                 Arg::Number(_) => random.between(0, 6).into(),
                 Arg::Word(_) => ["x=1", "y=2", "z=3"][random.between(0, 2) as usize].into(),
-                Arg::List(_) => Arg::List(some_servers(random).into()),
+                Arg::List(_) => Arg::List(random_servers(random).into()),
                 Arg::Text(_) => story::server(1).into(),
             };
         }
     }
     if random.between(0, parts) == 0 {
-        fault.subject.server = NodeId(random.between(1, 5));
+        mutant.subject.server = NodeId(random.between(1, 5));
     }
-    fault
+    mutant
 }
 
-fn some_servers(random: &mut Random) -> Vec<Text> {
+/// A random subset of S1 to S5.
+fn random_servers(random: &mut Random) -> Vec<Text> {
     let mut servers = Vec::new();
     for server in 1..=5 {
         if random.between(0, 1) == 0 {

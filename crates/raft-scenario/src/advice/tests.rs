@@ -11,7 +11,7 @@ use playground_text::{Lang, ServerNames};
 use super::ADVICE;
 use crate::parse::{Parser, lines};
 
-/// The topics of the catalog that errors and failures take their words from.
+/// The modules of `playground_text` that hold the messages for errors and failures.
 const TOPICS: [&str; 4] = ["hints", "grammar", "mistakes", "failures"];
 
 /// A wording can be just a part of a line, so it is tried in each of these templates. `_` stands for the wording.
@@ -49,10 +49,25 @@ const MENTIONS: &[&str] = &[
 /// Sample values for a placeholder such as `{0}`. A wording must parse with at least one of them.
 const SAMPLES: [&str; 4] = ["2", "S1", "5 ms", "election-safety"];
 
-fn quotations(text: &str) -> impl Iterator<Item = &str> {
-    text.split(['"', '“', '”']).skip(1).step_by(2)
+/// The wordings that a message suggests: whatever it quotes, except for `MENTIONS` and the author's own words.
+fn suggested_wordings(message: &str) -> impl Iterator<Item = &str> {
+    let quotations = message.split(['"', '“', '”']).skip(1).step_by(2);
+    quotations.filter(|quotation| !is_placeholder(quotation) && !MENTIONS.contains(quotation))
 }
 
+/// Whether a quotation is a single placeholder, like `{0}`, and so only repeats what the author wrote.
+fn is_placeholder(quotation: &str) -> bool {
+    quotation.starts_with('{') && quotation.find('}') == Some(quotation.len() - 1)
+}
+
+fn fill_placeholders(wording: &str, sample: &str) -> String {
+    wording
+        .replace("{0}", sample)
+        .replace("{0:name}", sample)
+        .replace("{1}", sample)
+}
+
+/// Whether the wording parses in at least one of the `LINE_TEMPLATES`.
 fn is_accepted(wording: &str) -> bool {
     LINE_TEMPLATES.iter().any(|template| {
         let text = template.replace('_', wording);
@@ -68,16 +83,12 @@ fn every_suggested_wording_parses() {
         let catalog = playground_text::all(lang).filter(|(topic, ..)| TOPICS.contains(topic));
         let advice = ADVICE.iter().map(|(_, advice)| advice().text(lang));
         for text in catalog.map(|(.., text)| text).chain(advice) {
-            // A quotation that is nothing but an argument repeats what the author wrote.
-            let is_echo = |wording: &str| wording.starts_with('{') && wording.find('}') == Some(wording.len() - 1);
-            for wording in quotations(&text).filter(|quote| !is_echo(quote) && !MENTIONS.contains(quote)) {
-                let filled = |sample| {
-                    ["{0}", "{0:name}", "{1}"]
-                        .iter()
-                        .fold(wording.to_owned(), |text, arg| text.replace(arg, sample))
-                };
+            for wording in suggested_wordings(&text) {
                 count += 1;
-                if !SAMPLES.into_iter().any(|sample| is_accepted(&filled(sample))) {
+                if !SAMPLES
+                    .into_iter()
+                    .any(|sample| is_accepted(&fill_placeholders(wording, sample)))
+                {
                     refused.push(wording.to_owned());
                 }
             }
@@ -90,21 +101,23 @@ fn every_suggested_wording_parses() {
     assert!(!is_accepted("set heartbeat: to 75 ms"));
 }
 
-/// A wording that any other file passed to a hint would escape both the test above and the check in `repair`.
+/// `hints::write` and `hints::try_like` suggest whatever wording they are given. The test above checks the wordings in
+/// `advice.rs`, and `repair.rs` checks its own at run time. A call from any other file would go unchecked.
 #[test]
 fn only_advice_and_repairs_pass_wordings_to_hints() {
-    fn check(path: &Path) {
-        if path.is_dir() {
-            let files = fs::read_dir(path).unwrap();
-            files.for_each(|file| check(&file.unwrap().path()));
-        } else if !["advice.rs", "advice/tests.rs", "repair.rs"]
-            .iter()
-            .any(|file| path.ends_with(file))
-        {
-            let source = fs::read_to_string(path).unwrap();
-            let passes_wording = source.contains("hints::write(") || source.contains("hints::try_like(");
-            assert!(!passes_wording, "{}", path.display());
+    assert_no_unchecked_hints(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
+}
+
+/// Searches a source file, or all files below a directory, for calls to those two hints.
+fn assert_no_unchecked_hints(path: &Path) {
+    const EXEMPT_FILES: [&str; 3] = ["advice.rs", "advice/tests.rs", "repair.rs"];
+    if path.is_dir() {
+        for entry in fs::read_dir(path).unwrap() {
+            assert_no_unchecked_hints(&entry.unwrap().path());
         }
+    } else if !EXEMPT_FILES.iter().any(|file| path.ends_with(file)) {
+        let source = fs::read_to_string(path).unwrap();
+        let passes_wording = source.contains("hints::write(") || source.contains("hints::try_like(");
+        assert!(!passes_wording, "{}", path.display());
     }
-    check(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
 }

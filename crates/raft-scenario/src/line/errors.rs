@@ -1,4 +1,13 @@
 //! Builds the errors and warnings for a cursor's position, with hints on what to write instead.
+//!
+//! An error can carry three kinds of help:
+//!
+//! - A *hint* is a sentence for the author, such as 'did you mean "crash"?'.
+//! - A *repair* is the whole line with the hint applied, so that the parser can test the hint before giving it.
+//! - An *example* is a valid line that begins like the author's.
+//!
+//! The parser reads `source.ascii`, a normalized copy of the line, while columns and quotations refer to the original,
+//! `source.written`. When `source.hides_errors` is set, the caller will discard the error, so it needs no help.
 
 use playground_text::{Text, hints};
 
@@ -16,21 +25,24 @@ impl Line<'_> {
         }
     }
 
-    /// Warns the author about this line, unless the cursor is only a [quiet copy](Line::quiet_copy).
+    /// Warns the author about this line, unless the cursor is only a [quiet copy](Line::quiet_copy). A line keeps
+    /// only its first warning.
     pub(crate) fn warn(&self, message: Text) {
         if self.offer != Offer::Never {
             self.source.warning.get_or_init(|| message);
         }
     }
 
-    /// Adds a hint to replace everything from here to `end` with `wording`, unless the line is too long to quote.
+    /// Adds `hint` to the error, with a repair that replaces the text from this cursor to `end` with `wording`. In
+    /// "5 ms: crash S1", for example, "5 ms:" is replaced with "at 5 ms:". Adds nothing if the line is very long.
     pub(crate) fn suggest(&self, error: ParseError, end: &Line<'_>, wording: &str, hint: Text) -> ParseError {
         let source = self.source;
         if source.hides_errors.get() || source.written.chars().nth(QUOTED_CHARS_MAX).is_some() {
             return error;
         }
         let before: String = source.written.chars().take(self.column() - 1).collect();
-        let after = &source.written[before.len() + end.written_since(self).len()..];
+        let replaced = end.written_since(self);
+        let after = &source.written[before.len() + replaced.len()..];
         let repair = Repair {
             line: [&before, wording, after.trim_end()].concat(),
             end_column: self.column() + wording.chars().count(),
@@ -61,16 +73,12 @@ impl Line<'_> {
 
     /// The error for a line that does not continue with `what`.
     pub(crate) fn expected(&self, what: Text) -> ParseError {
-        // The caller will discard the error, so skip the slow search for a hint.
+        // Skip the slow search for a hint.
         if self.source.hides_errors.get() {
             let found = String::new();
             return self.error(ParseErrorKind::Expected { what, found });
         }
-        let found = match self.peek() {
-            _ if self.is_at_end() => String::new(),
-            "" => self.rest_as_written().chars().take(1).collect(),
-            word => self.source.original(self.at, self.at + word.len()).to_string(),
-        };
+        let found = self.next_token_as_written();
         let is_chinese = found.chars().any(|char| is_cjk(char) && char.is_alphabetic());
         let error = self.error(ParseErrorKind::Expected { what, found });
         match self.hint() {
@@ -80,7 +88,19 @@ impl Line<'_> {
         }
     }
 
-    /// The error for a next word that is not the name of a `what`.
+    /// The next word or, if no word follows, the next character. Empty at the end of the line.
+    fn next_token_as_written(&self) -> String {
+        let word = self.peek();
+        if self.is_at_end() {
+            String::new()
+        } else if word.is_empty() {
+            self.rest_as_written().chars().take(1).collect()
+        } else {
+            self.source.original(self.at, self.at + word.len()).to_string()
+        }
+    }
+
+    /// The error for a next word that should name a rule, a property or a kind of message, but does not.
     pub(crate) fn unknown(&self, what: NameKind) -> ParseError {
         match self.peek() {
             "" => self.expected(what.text()),
@@ -94,14 +114,15 @@ impl Line<'_> {
         }
     }
 
-    /// Suggests what to write instead of the next word.
+    /// Suggests what to write instead of the next word: advice for a known mistake, or a spelling correction.
     fn hint(&self) -> Option<Text> {
         let advice = advice(&self.source.ascii[..self.at], self.rest());
-        advice.or_else(|| self.suggestion().map(|meant| hints::did_you_mean(&meant)))
+        advice.or_else(|| self.nearest_keyword().map(|meant| hints::did_you_mean(&meant)))
     }
 
-    /// The valid keyword that the writer probably meant here.
-    fn suggestion(&self) -> Option<String> {
+    /// Of the keywords that the parser has tried at this position, the one that the author has probably misspelled.
+    fn nearest_keyword(&self) -> Option<String> {
+        /// Keywords are short, so only this much of the remaining text is compared.
         const CHARS_MAX: usize = 100;
         let rest = self.rest();
         let end = rest
@@ -109,7 +130,7 @@ impl Line<'_> {
             .nth(CHARS_MAX)
             .map_or(rest.len(), |(offset, _)| offset);
         let tried = self.source.tried.borrow();
-        let here = tried.get(&self.at).into_iter().flatten();
-        nearest(&rest[..end], here.map(|(words, _)| *words))
+        let tried_here = tried.get(&self.at).into_iter().flatten();
+        nearest(&rest[..end], tried_here.map(|(keyword, _offer)| *keyword))
     }
 }

@@ -1,9 +1,17 @@
-//! Scores a new wording by how many of the author's words it keeps, in which order, and how many it adds.
+//! Builds and scores the candidates in the beam search for "did you mean" suggestions.
+//!
+//! The parser has refused a *clause*, a part of a line like "crsh S1". The search looks for a valid wording that keeps
+//! as many of the author's words as possible, in the same order, and adds few others.
 //!
 //! A [`Draft`] grows one phrase at a time, from the phrases that the grammar offers and the author's own values. Each
 //! of the author's [`Words`] can be used once, and adds its worth to the score. Respelling, reordering and adding words
 //! cost penalties. A draft can therefore gain at most the worth of the unused words, which lets the search drop it
 //! early.
+//!
+//! For "crsh S1", the draft "crash S1" scores 21: it uses two words worth 12 each, and pays 3 for respelling one. The
+//! draft "pause S1" scores 6: it uses one word, and pays 5 for adding "pause" and 1 for skipping "crsh".
+//!
+//! The *offers* are the phrases that the grammar accepts after a draft, the same ones that the editor would complete.
 
 use std::cmp::Ordering;
 use std::collections::HashMap;
@@ -45,6 +53,8 @@ const FILLERS: &[&str] = &[
 const NEGATIONS: &[&str] = &[
     "not", "no", "never", "nobody", "nothing", "cannot", "lacks", "neither", "none", "except",
 ];
+/// Phrases that a draft only contains if the author wrote them, because adding one could change the meaning.
+const NEVER_ADDED: &[&str] = &["or", "that", "still", "zone", "in zone", "at", "us"];
 /// Signs and sample values that the parser accepts but never offers as completions.
 const UNOFFERED_TOKENS: [&str; 5] = [":", "1", "x=1", "%", "|"];
 
@@ -53,11 +63,13 @@ const UNOFFERED_TOKENS: [&str; 5] = [":", "1", "x=1", "%", "|"];
 pub(super) struct Draft {
     pub(super) text: String,
     pub(super) score: i32,
+    /// The sum of the penalties, which `score` already accounts for.
     penalty: i32,
     /// One bit for each of the author's words that the draft has used.
     used: u32,
     /// The position after the word that was used last.
     next: usize,
+    /// How many [`NEGATIONS`] the draft has. A suggestion must have as many as the clause.
     negations: usize,
     /// Whether the last phrase has none of the author's words.
     ends_with_addition: bool,
@@ -69,7 +81,7 @@ pub(super) struct Draft {
 pub(super) struct Words {
     words: Vec<Word>,
     names: ServerNames,
-    /// For each keyword so far, the words that it can stand for.
+    /// A cache of the author's words that each keyword can stand for.
     matches: HashMap<&'static str, Vec<Match>>,
 }
 
@@ -85,6 +97,7 @@ struct Word {
 }
 
 impl Words {
+    /// Splits a clause into words and signs, expanding "n't" and dropping brackets. `None` if there are too many.
     pub(super) fn of(clause: &str, names: ServerNames) -> Option<Words> {
         let mut text = in_ascii(clause)
             .replace('’', "'")
@@ -113,7 +126,8 @@ impl Words {
     fn with_own_words(&self, draft: &Draft, offers: &[(&'static str, Offer)]) -> Vec<Draft> {
         let mut drafts = Vec::new();
         for (position, word) in self.unused(draft) {
-            // Any word can be a key or a zone, but only where the author has put it.
+            // Keys and zones have arbitrary names, so any stray word would parse as one. A plain word is therefore only
+            // copied to where the author put it. Values like "S1" or "x=1" and single letters can move anywhere.
             let is_in_place = position == draft.next
                 && !draft.ends_with_addition
                 && offers.iter().all(|(phrase, _)| !is_keyword(&word.text, phrase));
@@ -130,7 +144,8 @@ impl Words {
 
     /// Continues a draft with each offered phrase that uses one of the author's words, or that may be added.
     fn with_offered_phrases(&mut self, draft: &Draft, offers: &[(&'static str, Offer)]) -> Vec<Draft> {
-        // A further instruction must begin with the author's own verb.
+        // The grammar offers "expect" where an instruction can begin. After a separator, that would be a further
+        // instruction, whose verb must come from the author.
         let needs_verb = draft.ends_with_separator() && offers.iter().any(|(phrase, _)| *phrase == "expect");
         let mut drafts = Vec::new();
         let unoffered = UNOFFERED_TOKENS.map(|token| (token, Offer::Preferred));
@@ -162,18 +177,19 @@ impl Words {
     }
 
     /// Whether a phrase that the author did not write can be added. Only one server and one client are tried, because
-    /// any other would score the same. Words like "or" are excluded because they would change the meaning.
+    /// any other would score the same.
     fn may_add(&self, phrase: &str, draft: &Draft) -> bool {
         let is_numbered_name = phrase.starts_with(['S', 'c']) && phrase[1..].parse::<u8>().is_ok();
         if is_numbered_name || self.names.given().iter().any(|name| name == phrase) {
             let example = if draft.text.contains("S1") { "S2" } else { "S1" };
             phrase == example || phrase == "c1"
         } else {
-            !["or", "that", "still", "zone", "in zone", "at", "us"].contains(&phrase)
+            !NEVER_ADDED.contains(&phrase)
         }
     }
 
-    /// Lets a keyword use up the closest unused word, preferably one that lies ahead. Otherwise, it is an addition.
+    /// Matches a keyword with the most similar unused word, preferring one that keeps the author's order. If there is
+    /// none, the draft pays for adding the keyword.
     fn score_keyword(&mut self, keyword: &'static str, draft: &mut Draft) {
         let matches = self.matches.entry(keyword).or_insert_with(|| {
             let words = self.words.iter().enumerate();
@@ -227,6 +243,7 @@ impl Word {
         if is_keyword(&self.text, keyword) || self.text.strip_suffix("es") == Some(keyword) {
             return Some(0);
         }
+        // One negation can replace another, except for "never", which would turn a state into a claim about the past.
         let both_negate = keyword != "never" && NEGATIONS.contains(&keyword) && is_among(&self.text, NEGATIONS);
         (both_negate || resembles(&self.text, keyword)).then_some(RESPELLED_PENALTY)
     }
@@ -245,10 +262,8 @@ impl Draft {
 
     /// Whether the draft probably means something else: it drops a value, or swaps a word for an unrelated one.
     pub(super) fn may_change_meaning(&self, words: &Words) -> bool {
-        let is_missed = |word: &Word| self.has_new_word || word.text.contains(char::is_numeric);
-        words
-            .unused(self)
-            .any(|(_, word)| word.is_significant() && is_missed(word))
+        let mut omitted = words.unused(self).filter(|(_, word)| word.is_significant());
+        omitted.any(|(_, word)| self.has_new_word || word.text.contains(char::is_numeric))
     }
 
     /// The author's words that the draft leaves out, apart from fillers.
@@ -257,6 +272,7 @@ impl Draft {
         omitted.map(|(_, word)| &*word.text).collect::<Vec<_>>().join(" ")
     }
 
+    /// Whether the draft ends with a comma, a colon or an "and" that the author did not write.
     pub(super) fn adds_separator(&self) -> bool {
         self.ends_with_addition && self.ends_with_separator()
     }

@@ -1,9 +1,12 @@
 //! A server's role diagram, with its last change of role and the reason for it.
 //!
+//! The diagram shows the *stages* from follower to leader. Two of them depend on the settings: `PreCandidate` for the
+//! pre-vote, and `Waiting` for a two-stage election, in which a server that times out waits again before it campaigns.
+//!
 //! Wherever a role is an `Option<RoleState>`, `None` means that the server is down.
 
 use playground_text::{Text, reasons, server as words};
-use raft_core::{Node, NodeId, Reason, Role as CoreRole};
+use raft_core::{Node, NodeId, Reason, Role as CoreRole, Settings};
 use raft_sim::{Timeline, World};
 
 use super::role_history::{RoleMilestone, last_role_change};
@@ -17,25 +20,7 @@ use crate::view::majorities::members_for;
 impl RoleDiagram {
     pub(super) fn of(timeline: &Timeline, server: &raft_sim::Server) -> RoleDiagram {
         let settings = server.node().map_or(timeline.world().settings(), Node::settings);
-        let current = match server.node().map(Node::role) {
-            None => None,
-            Some(CoreRole::Follower(follower)) if follower.waits_to_stand => Some(RoleState::Waiting),
-            Some(CoreRole::Follower(_)) => Some(RoleState::Follower),
-            Some(CoreRole::PreCandidate(_)) => Some(RoleState::PreCandidate),
-            Some(CoreRole::Candidate(_)) => Some(RoleState::Candidate),
-            Some(CoreRole::Leader(_)) => Some(RoleState::Leader),
-        };
-        let is_two_stage = settings.election_style != raft_core::ElectionStyle::Standard;
-        // Always include the current state, because the settings may have changed since the server entered it.
-        let optional_stage = |stage, is_set| (is_set || current == Some(stage)).then_some(stage);
-        let stages = [
-            Some(RoleState::Follower),
-            optional_stage(RoleState::Waiting, is_two_stage),
-            optional_stage(RoleState::PreCandidate, settings.pre_vote),
-            Some(RoleState::Candidate),
-            Some(RoleState::Leader),
-        ];
-
+        let current = current_role(server);
         let membership = match current {
             Some(RoleState::Follower | RoleState::Waiting) => why_not_a_voter(timeline.world(), server),
             _ => None,
@@ -46,7 +31,7 @@ impl RoleDiagram {
             None => last_role_change(timeline, server.id(), current),
         };
         RoleDiagram {
-            stages: stages.into_iter().flatten().collect(),
+            stages: stages(settings, current).collect(),
             now: current,
             last: last.map(|(from, change)| describe_change(server, from, change)),
             membership,
@@ -54,7 +39,31 @@ impl RoleDiagram {
     }
 }
 
-/// Explains the titles "learner" and "not a member".
+fn current_role(server: &raft_sim::Server) -> Option<RoleState> {
+    match server.node().map(Node::role) {
+        None => None,
+        Some(CoreRole::Follower(follower)) if follower.waits_to_stand => Some(RoleState::Waiting),
+        Some(CoreRole::Follower(_)) => Some(RoleState::Follower),
+        Some(CoreRole::PreCandidate(_)) => Some(RoleState::PreCandidate),
+        Some(CoreRole::Candidate(_)) => Some(RoleState::Candidate),
+        Some(CoreRole::Leader(_)) => Some(RoleState::Leader),
+    }
+}
+
+/// The stages to draw, in order. They include the current one even if the settings have disabled it in the meantime.
+fn stages(settings: &Settings, current: Option<RoleState>) -> impl Iterator<Item = RoleState> {
+    use RoleState::{Candidate, Follower, Leader, PreCandidate, Waiting};
+    let is_enabled = move |stage| match stage {
+        Waiting => settings.election_style != raft_core::ElectionStyle::Standard,
+        PreCandidate => settings.pre_vote,
+        Follower | Candidate | Leader => true,
+    };
+    [Follower, Waiting, PreCandidate, Candidate, Leader]
+        .into_iter()
+        .filter(move |&stage| is_enabled(stage) || current == Some(stage))
+}
+
+/// Explains why the page labels a server "learner" or "not a member", and says so if the server's own log disagrees.
 fn why_not_a_voter(world: &World, server: &raft_sim::Server) -> Option<Text> {
     let shown = Membership::of(server.id(), &members_for(world, server));
     let why = match shown {
@@ -67,33 +76,54 @@ fn why_not_a_voter(world: &World, server: &raft_sim::Server) -> Option<Text> {
 }
 
 fn describe_change(server: &raft_sim::Server, from: Option<RoleState>, change: RoleMilestone) -> RoleChange {
-    let won_jointly = server.victory().is_some_and(|victory| victory.configuration.is_joint());
-    let (why, section) = match change.reason {
-        None if change.to.is_none() => (words::crashed(), None),
-        None if from.is_none() => (words::started(), Some(Paper("5.2"))),
-        None => (words::long_ago(), None),
-        Some(_) if change.won_pre_vote => (words::majority_would_vote(), Some(Dissertation("9.6"))),
-        Some(reason) if change.is_by_hand => (reasons::made_to_time_out(), explain_reason(from, &reason).1),
-        Some(Reason::Elected { .. }) if won_jointly => (reasons::both_majorities_voted(), Some(Paper("6"))),
-        Some(reason) => explain_reason(from, &reason),
-    };
-    let why = match change.missing_rule {
-        Some(rule) => why_without(rule, Some(why)),
-        None => why,
-    };
+    let (mut why, section) = explain_change(server, from, &change);
+    if let Some(disabled_rule) = change.missing_rule {
+        why = why_without(disabled_rule, Some(why));
+    }
+    // A follower keeps its role when the term rises, so the explanation can be about an earlier term.
+    if let Some(term) = change.follows_since
+        && server.node().is_some_and(|node| term < node.current_term())
+    {
+        why = words::in_earlier_term(term.0, why);
+    }
     RoleChange {
         from,
         to: change.to,
         at_us: change.at.0,
         event: change.event,
-        why: match change.follows_since.zip(server.node()) {
-            Some((term, node)) if term < node.current_term() => words::in_earlier_term(term.0, why),
-            _ => why,
-        },
+        why,
         section,
     }
 }
 
+/// Why the server left the role `from`, and the section of the paper or dissertation that covers the change.
+fn explain_change(
+    server: &raft_sim::Server,
+    from: Option<RoleState>,
+    change: &RoleMilestone,
+) -> (Text, Option<Section>) {
+    let Some(reason) = change.reason else {
+        // Crashes and starts have no reason. For any other change, the timeline has already discarded the event.
+        return match (from, change.to) {
+            (_, None) => (words::crashed(), None),
+            (None, Some(_)) => (words::started(), Some(Paper("5.2"))),
+            (Some(_), Some(_)) => (words::long_ago(), None),
+        };
+    };
+    let won_in_joint_consensus = server.victory().is_some_and(|victory| victory.configuration.is_joint());
+    if change.won_pre_vote {
+        (words::majority_would_vote(), Some(Dissertation("9.6")))
+    } else if change.is_by_hand {
+        let (_, section) = explain_reason(from, &reason);
+        (reasons::made_to_time_out(), section)
+    } else if won_in_joint_consensus && matches!(reason, Reason::Elected { .. }) {
+        (reasons::both_majorities_voted(), Some(Paper("6")))
+    } else {
+        explain_reason(from, &reason)
+    }
+}
+
+/// Words a server's decision as the cause of a role change. Most decisions keep their usual text from [`Decision`].
 fn explain_reason(from: Option<RoleState>, reason: &Reason) -> (Text, Option<Section>) {
     let (why, section) = match *reason {
         Reason::ElectionTimedOut { waited_us, .. } if from == Some(RoleState::Candidate) => {

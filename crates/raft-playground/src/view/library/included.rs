@@ -3,6 +3,8 @@
 //! Each scenario is played once and then worded in every language. A scenario has English and Chinese texts; any other
 //! language starts from the English ones and replaces those that it has translated. A scenario that switches a rule
 //! off, unless it is a puzzle, is played again with all rules on, and that twin becomes the example's `with_rule`.
+//!
+//! A *stop* is a moment at which an example pauses to show a caption. A *code* is an encoded recording, as in a link.
 
 use std::rc::Rc;
 use std::sync::OnceLock;
@@ -37,28 +39,36 @@ pub fn library(lang: Lang) -> Library {
 
 /// Plays each scenario once and builds the library for every language.
 fn libraries() -> [Library; Lang::ALL.len()] {
-    let played = CHAPTERS
-        .iter()
-        .map(|chapter| chapter.scenarios.iter().map(example_per_language).collect());
-    let played: Vec<Vec<_>> = played.collect();
-    Lang::ALL.map(|lang| {
-        let [_texts, mut translation] = lang.translations();
-        let chapters = CHAPTERS.iter().zip(&played).map(|(chapter, played)| {
-            let title = if lang == Lang::Zh { chapter.zh } else { chapter.en };
-            let examples = played.iter().map(|per_language| per_language[lang.index()].clone());
-            Chapter {
-                title: translation.get(chapter.en).unwrap_or(title).into(),
-                is_course: chapter.is_course,
-                examples: examples.map(|example| translated(example, &mut translation)).collect(),
-            }
-        });
-        let library = Library::new(chapters.collect(), SYNONYMS);
-        translation.assert_all_used();
-        library
-    })
+    let mut examples_by_chapter: Vec<Vec<ExamplePerLanguage>> = Vec::new();
+    for chapter in CHAPTERS {
+        examples_by_chapter.push(chapter.scenarios.iter().map(example_per_language).collect());
+    }
+    Lang::ALL.map(|lang| build_library(&examples_by_chapter, lang))
 }
 
-/// Replaces each text for which an added language's `examples.txt` has a translation.
+/// The same example in every language, indexed by `Lang::index`.
+type ExamplePerLanguage = [Example; Lang::ALL.len()];
+
+/// Builds one language's library. `examples_by_chapter` is in the order of `CHAPTERS`.
+fn build_library(examples_by_chapter: &[Vec<ExamplePerLanguage>], lang: Lang) -> Library {
+    // The translation is empty for English and Chinese.
+    let [_page_texts, mut translation] = lang.translations();
+    let chapters = CHAPTERS.iter().zip(examples_by_chapter).map(|(chapter, examples)| {
+        let title = if lang == Lang::Zh { chapter.zh } else { chapter.en };
+        let examples = examples.iter().map(|per_language| per_language[lang.index()].clone());
+        Chapter {
+            title: translation.get(chapter.en).unwrap_or(title).into(),
+            is_course: chapter.is_course,
+            examples: examples.map(|example| translated(example, &mut translation)).collect(),
+        }
+    });
+    let library = Library::new(chapters.collect(), SYNONYMS);
+    translation.assert_all_used();
+    library
+}
+
+/// Replaces each text for which the language's `examples.txt` has a translation. The keys in that file begin with the
+/// example's id: `ID.title` is its title, and `ID.choice.2.1` is the first choice at its second stop.
 fn translated(mut example: Example, translation: &mut Translation<'_>) -> Rc<Example> {
     let mut replace = |name: &str, text: &mut Rc<str>| {
         if let Some(words) = translation.get(&format!("{}.{name}", example.id)) {
@@ -75,22 +85,9 @@ fn translated(mut example: Example, translation: &mut Translation<'_>) -> Rc<Exa
         for (server, note) in &mut stop.notes {
             replace(&format!("note.{number}.{server}"), note);
         }
-        let Some(mut exercise) = stop.exercise.as_ref().cloned() else {
-            continue;
-        };
-        let (key, texts) = match &mut exercise {
-            Exercise::Choices { words, .. } => ("choice", words),
-            Exercise::Goals { words, puzzle, .. } => {
-                if let Some(puzzle) = puzzle {
-                    replace("hint", &mut puzzle.hint);
-                }
-                ("goal", words)
-            }
-        };
-        for (nth, text) in (1..).zip(texts) {
-            replace(&format!("{key}.{number}.{nth}"), text);
+        if let Some(exercise) = &mut stop.exercise {
+            translate_exercise(exercise, number, &mut replace);
         }
-        stop.exercise = Some(exercise);
     }
     for (number, (question, answer)) in (1..).zip(&mut example.questions) {
         replace(&format!("question.{number}"), question);
@@ -99,7 +96,24 @@ fn translated(mut example: Example, translation: &mut Translation<'_>) -> Rc<Exa
     Rc::new(example)
 }
 
-fn example_per_language(included: &Included) -> [Example; Lang::ALL.len()] {
+/// Calls `replace` with the key and the text of each choice, goal and hint in an exercise.
+fn translate_exercise(exercise: &mut Exercise, stop_number: usize, mut replace: impl FnMut(&str, &mut Rc<str>)) {
+    let (key, texts) = match exercise {
+        Exercise::Choices { words, .. } => ("choice", words),
+        Exercise::Goals { words, puzzle, .. } => {
+            if let Some(puzzle) = puzzle {
+                replace("hint", &mut puzzle.hint);
+            }
+            ("goal", words)
+        }
+    };
+    for (nth, text) in (1..).zip(texts) {
+        replace(&format!("{key}.{stop_number}.{nth}"), text);
+    }
+}
+
+/// Plays a built-in scenario, and its twin if it has one. Panics if the scenario fails.
+fn example_per_language(included: &Included) -> ExamplePerLanguage {
     let scenario = included.scenario();
     let history = PlayedScenario::of(&scenario);
     if let Some(failure) = history.play.failures.first() {
@@ -108,15 +122,15 @@ fn example_per_language(included: &Included) -> [Example; Lang::ALL.len()] {
 
     let rules = scenario.config.raft.rules;
     let disabled_rule = Rule::ALL.iter().find(|rule| !rules.has(**rule));
-    let with_rule = match disabled_rule {
-        Some(rule) if scenario.puzzle.is_none() => Some(Twin::of(*rule, &scenario, &history)),
+    let twin = match disabled_rule {
+        Some(rule) if scenario.puzzle.is_none() => Some(Twin::play(*rule, &scenario, &history)),
         _ => None,
     };
     Lang::ALL.map(|lang| {
         let mut example = history.to_example(&scenario, lang);
         example.id = included.name.into();
-        if let Some(with_rule) = &with_rule {
-            with_rule.add_to(&mut example, lang);
+        if let Some(twin) = &twin {
+            twin.add_to(&mut example, lang);
         }
         example
     })
@@ -143,6 +157,7 @@ impl PlayedScenario {
     }
 }
 
+/// Encodes a recording so that it opens at `moment`. This takes a replay, because a code includes the trace hash.
 fn code_at(play: &Play, moment: Moment) -> Rc<str> {
     let mut timeline = Timeline::replay(play.recording.clone());
     timeline.seek(moment);
@@ -153,15 +168,18 @@ fn code_at(play: &Play, moment: Moment) -> Rc<str> {
 
 /// The same script played for the same time with all rules on, to show that the rule prevents the failure.
 struct Twin {
+    /// The rule that the original scenario switches off.
     rule: Rule,
+    /// The twin's only stop, at its end. `add_to` fills in the caption.
     stop: Stop,
     cast: Cast,
     code: Rc<str>,
+    /// How the history ends with the rule off and with the rule on.
     ends: Endings,
 }
 
 impl Twin {
-    fn of(rule: Rule, scenario: &Scenario, history: &PlayedScenario) -> Twin {
+    fn play(rule: Rule, scenario: &Scenario, history: &PlayedScenario) -> Twin {
         let last_stop = history.play.stops.last();
         let end = last_stop.map_or(history.play.end, |stop| stop.moment).at;
         let play = scenario.clone().with_all_rules().play();
@@ -182,7 +200,7 @@ impl Twin {
 
     /// Gives the example its twin, and gives both the table that compares their outcomes.
     fn add_to(&self, example: &mut Example, lang: Lang) {
-        let [statement, _] = rule_texts(self.rule);
+        let [statement, _consequence] = rule_texts(self.rule);
         let Outcomes { cells, clients } = outcomes(&self.ends, lang);
         example.outcomes = cells;
         example.with_rule = Some(Rc::new(Example {
