@@ -1,10 +1,11 @@
-//! What an editor offers at the cursor.
+//! Tests autocompletion in the scenario editor. Each input is the text before the cursor.
 
 use std::collections::BTreeSet;
 
 use raft_scenario::{completions, included};
 
-const STEP: &str = "title: t\nat 0 ms: crash S1\n";
+/// A header and a first step, so that whatever follows is part of the script.
+const SCRIPT_START: &str = "title: t\nat 0 ms: crash S1\n";
 
 fn options(text: &str) -> Vec<String> {
     completions(text).options
@@ -19,7 +20,7 @@ fn assert_offers(text: &str, offered: &[&str], not_offered: &[&str]) {
 }
 
 #[test]
-fn the_head_and_the_script_have_their_own_words() {
+fn the_header_offers_settings_but_no_actions() {
     let head = [
         "title:",
         "标题:",
@@ -31,13 +32,29 @@ fn the_head_and_the_script_have_their_own_words() {
         "when",
     ];
     assert_offers("", &head, &["crash", "expect", "description:"]);
+}
+
+#[test]
+fn the_script_offers_steps_and_actions_but_no_header_lines() {
     assert_offers(
-        STEP,
+        SCRIPT_START,
         &["at", "when", "crash", "expect", "say:", "latency"],
         &["servers:", "servers", "title", "kill"],
     );
-    assert_offers(&format!("{STEP}    "), &["crash", "look at", "说:"], &["when", "at"]);
-    assert_offers(&format!("{STEP}at 5 ms "), &[], &["crash"]);
+}
+
+#[test]
+fn an_indented_line_offers_actions_but_no_new_step() {
+    assert_offers(
+        &format!("{SCRIPT_START}    "),
+        &["crash", "look at", "说:"],
+        &["when", "at"],
+    );
+}
+
+#[test]
+fn no_action_is_offered_before_the_colon_of_a_step() {
+    assert_offers(&format!("{SCRIPT_START}at 5 ms "), &[], &["crash"]);
 }
 
 #[test]
@@ -66,10 +83,14 @@ fn a_partly_typed_word_or_phrase_is_completed() {
         ("+10", 0, &[]),
         ("then: ask: Who?\n  choice: nob", 3, &["nobody"]),
     ] {
-        let found = completions(&format!("{STEP}{typed}"));
+        let found = completions(&format!("{SCRIPT_START}{typed}"));
         assert_eq!(found.options, expected, "{typed}");
         assert_eq!(found.replaces, replaces, "{typed}");
     }
+}
+
+#[test]
+fn the_replaced_length_counts_characters_not_bytes() {
     assert_eq!(completions("标").replaces, 1);
     assert_eq!(options("标"), vec!["标题:".to_string()]);
 }
@@ -77,11 +98,11 @@ fn a_partly_typed_word_or_phrase_is_completed() {
 #[test]
 fn the_arguments_of_an_instruction_are_offered() {
     assert_offers(
-        &format!("{STEP}then: crash "),
+        &format!("{SCRIPT_START}then: crash "),
         &["S1", "S9", "the leader"],
         &["c1", "leader"],
     );
-    assert_offers(&format!("{STEP}then: cut S1 "), &["->", "<->"], &[]);
+    assert_offers(&format!("{SCRIPT_START}then: cut S1 "), &["->", "<->"], &[]);
     assert_offers("title: t\nmay: crash, ", &["restart", "cut links"], &[]);
 }
 
@@ -117,6 +138,7 @@ fn earlier_errors_are_ignored() {
     assert_eq!(options("title: t\nhnt: a\n  b\nserv"), ["servers:"]);
 }
 
+/// The first word of a `when` condition in the built-in scenarios, such as "S1" or "nobody", must be a completion.
 #[test]
 fn the_subjects_of_included_conditions_are_offered() {
     let mut seen = BTreeSet::new();
@@ -124,7 +146,13 @@ fn the_subjects_of_included_conditions_are_offered() {
         let Some(condition) = line.strip_prefix("when ") else {
             continue;
         };
-        if condition.contains(['=', '#', ':']) || !seen.insert(line.replace(char::is_numeric, "")) {
+        // Skip lines with a value, a comment or an action.
+        if condition.contains(['=', '#', ':']) {
+            continue;
+        }
+        // Lines that differ only in their numbers are tested once.
+        let shape = line.replace(char::is_numeric, "");
+        if !seen.insert(shape) {
             continue;
         }
         let first = condition.split(' ').next().unwrap().trim_end_matches(',');
@@ -134,13 +162,17 @@ fn the_subjects_of_included_conditions_are_offered() {
             "{line}: {found:?}"
         );
     }
+    // Guard against the loop skipping nearly everything.
     assert!(seen.len() > 30);
 }
 
+/// Puts the cursor before each character of a malformed text and of a real scenario. No option may be listed twice, and
+/// a completion may not overwrite more than has been typed.
 #[test]
 fn any_text_has_distinct_completions() {
-    let odd = "\u{feff}\0:\r\n ｔitle：“é\u{2028}\t-_ 1-\u{200b}at １０ms：cut S1→\rwhen S1 is not \0\n  say\n```";
-    for text in [odd, included::named("a-tie").unwrap().source] {
+    let malformed =
+        "\u{feff}\0:\r\n ｔitle：“é\u{2028}\t-_ 1-\u{200b}at １０ms：cut S1→\rwhen S1 is not \0\n  say\n```";
+    for text in [malformed, included::named("a-tie").unwrap().source] {
         for (end, _) in text.char_indices() {
             let found = completions(&text[..end]);
             assert_eq!(found.options.iter().collect::<BTreeSet<_>>().len(), found.options.len());

@@ -1,7 +1,13 @@
-//! No client, follower or leader waits for something that it could have now. Each script is played with many seeds.
+//! Liveness tests: a client, follower or leader must not be kept waiting when the cluster could make progress.
+//!
+//! Each test is a scenario script, which `assert_passes` plays with many seeds. A `when` fails if its condition does
+//! not come true in time, so it is an assertion too. "time out S1" makes S1 the first leader, and "S1 has all matched"
+//! means that every follower has acknowledged S1's whole log. A workload's clients are numbered from c1, so a script
+//! with a workload uses c16 for its own write.
 
 use crate::support::assert_passes;
 
+/// The leader must resend entries that the follower had already acknowledged, without a new election.
 #[test]
 fn an_erased_follower_catches_up_under_the_same_leader() {
     for settings in [
@@ -26,6 +32,7 @@ fn an_erased_follower_catches_up_under_the_same_leader() {
     }
 }
 
+/// So many followers are slow that every majority includes one. Check-quorum must still count them as reachable.
 #[test]
 fn slow_disks_and_lost_entries_do_not_depose_the_leader() {
     for (servers, followers) in [(2, &[2][..]), (3, &[2, 3]), (5, &[2, 3, 4])] {
@@ -40,14 +47,17 @@ fn slow_disks_and_lost_entries_do_not_depose_the_leader() {
     }
 }
 
+/// A leader that steps down refuses its pending write at once, instead of leaving the client to its 4 s timeout.
 #[test]
 fn a_former_leader_answers_its_writers() {
     let write = "write x=1 by c1 to S1";
     for (options, script) in [
+        // S1 notices that it has lost its majority.
         (
             "pre-vote, check-quorum",
             format!("isolate S1; {write}\nwhen S1 lost its quorum"),
         ),
+        // S1 learns of a higher term.
         (
             "none",
             format!(
@@ -56,6 +66,7 @@ fn a_former_leader_answers_its_writers() {
                  when S1 is a follower"
             ),
         ),
+        // S1 is removed from the cluster.
         ("none", format!("remove S1; {write}\nwhen S1 is a follower")),
     ] {
         assert_passes(&format!(
@@ -83,9 +94,10 @@ fn a_write_with_an_unknown_outcome_can_still_commit() {
     );
 }
 
+/// The leader limits its uncommitted bytes, and a stream of small writes keeps using up that allowance.
 #[test]
 fn small_writes_do_not_starve_a_large_one() {
-    // Depending on its size, the write fits under the limit if almost nothing is uncommitted, or only if nothing is.
+    // The shorter value is accepted only if almost nothing is uncommitted, and the longer one only if nothing is.
     for letters in [52, 200] {
         let value = "z".repeat(letters);
         assert_passes(&format!(
@@ -99,10 +111,11 @@ fn small_writes_do_not_starve_a_large_one() {
     }
 }
 
+/// S3 lags behind only because it is slow. Despite frequent snapshots, the new leader must catch it up from the log.
 #[test]
 fn a_new_leader_sends_no_snapshot_to_a_distant_follower() {
     for change in ["transfer leadership to S2", "crash S1; time out S2"] {
-        for (servers, distance) in [
+        for (servers, slow_down_s3) in [
             (3, "latency S3 <-> everybody 60 ms"),
             (5, "latency S3 <-> everybody 160 ms"),
             (3, "latency S3 <-> S1 60 ms"),
@@ -116,7 +129,7 @@ fn a_new_leader_sends_no_snapshot_to_a_distant_follower() {
                  options: pre-vote\n\
                  workload: 8 clients every 10 ms\n\
                  at 0 ms: time out S1\n\
-                 at 300 ms: {distance}\n\
+                 at 300 ms: {slow_down_s3}\n\
                  at 800 ms: {change}\n\
                  +600 ms: expect S3 installed a snapshot at most 0 times\n"
             ));
@@ -139,6 +152,7 @@ fn a_learner_asks_for_no_votes() {
     }
 }
 
+/// Entry 1 is the leader's no-op, entry 2 adds S4, and entry 3 removes it.
 #[test]
 fn a_learner_that_was_away_learns_of_its_removal() {
     assert_passes(

@@ -1,4 +1,5 @@
-//! Builds the failure table by listing the outages and simulating each one.
+//! Builds the failure table, which shows what outages a cluster survives when its servers are spread over zones (data
+//! centers). A zone is identified by its index in `Zones::list`.
 //!
 //! Each row is one outage. Whether writes still succeed is decided by the worst case, a run in which the leader is
 //! among the servers that fail. How long a write takes is measured in further runs, one with the leader in each zone.
@@ -46,25 +47,15 @@ impl FailureTable {
         let last = last.filter(|last| last.config == config).cloned();
         Some(FailureTable {
             has_other_members: has_other_members(world),
-            ..last.unwrap_or_else(|| FailureTable::run(config))
+            ..last.unwrap_or_else(|| FailureTable::simulate(config))
         })
     }
 
-    fn run(config: Config) -> FailureTable {
-        let mut rows = vec![row(&config, None)];
-        if let [only_zone] = &*config.zones.list {
-            // With a single zone, only servers can fail.
-            rows.extend((1..=only_zone.voters).map(|count| row(&config, Some(Outage::Servers(count)))));
-        } else {
-            rows.push(row(&config, Some(Outage::Servers(1))));
-            for zone in 0..config.zones.list.len() {
-                for fault in [ZoneFault::Down, ZoneFault::CutOff] {
-                    // Each fault gets two rows: one by itself, and one with a further server down.
-                    for server in [None, Some(one_more_server(&config.zones, zone, fault).0)] {
-                        rows.push(row(&config, Some(Outage::Zone { zone, fault, server })));
-                    }
-                }
-            }
+    fn simulate(config: Config) -> FailureTable {
+        // The first row is the healthy cluster.
+        let mut rows = vec![simulate_row(&config, None)];
+        for outage in outages(&config.zones) {
+            rows.push(simulate_row(&config, Some(outage)));
         }
         FailureTable {
             rows,
@@ -77,15 +68,35 @@ impl FailureTable {
 
 /// The run that decides a row's verdict, and the moment at which its outcome becomes visible.
 pub(crate) fn recording_of(config: &Config, outage: Option<Outage>) -> (Recording, Moment) {
-    let mut run = worst_run(config, outage);
+    let mut run = run_worst_case(config, outage);
     let (_, moment) = run.try_to_write();
     (run.into_recording(), moment)
 }
 
-fn row(config: &Config, outage: Option<Outage>) -> FailureRow {
+/// The outages to simulate, in the order of the table's rows.
+fn outages(zones: &Zones) -> Vec<Outage> {
+    // With a single zone, only servers can fail.
+    if let [only_zone] = &*zones.list {
+        return (1..=only_zone.voters).map(Outage::Servers).collect();
+    }
+
+    let mut outages = vec![Outage::Servers(1)];
+    for zone in 0..zones.list.len() {
+        for fault in [ZoneFault::Down, ZoneFault::CutOff] {
+            // Each fault gets two rows: one by itself, and one with a further server down.
+            for server in [None, Some(worst_server_to_lose(zones, zone, fault).0)] {
+                outages.push(Outage::Zone { zone, fault, server });
+            }
+        }
+    }
+    outages
+}
+
+/// Finds out whether writes succeed during an outage and, if so, how long they take.
+fn simulate_row(config: &Config, outage: Option<Outage>) -> FailureRow {
     let zones = &config.zones;
     let voters = voters_left(zones, outage);
-    let (writing_leader, _) = worst_run(config, outage).try_to_write();
+    let (writing_leader, _) = run_worst_case(config, outage).try_to_write();
     let has_majority = 2 * voters > voters_left(zones, None);
     let writes = match writing_leader {
         Some(leader) => match zones.zone_of(leader) {
@@ -96,19 +107,26 @@ fn row(config: &Config, outage: Option<Outage>) -> FailureRow {
         None => Writes::No,
     };
 
-    let write_us = |zone| {
-        if !matches!(writes, Writes::Yes | Writes::OnlyIn(_)) {
-            return None;
-        }
-        let leader = zones.voters_of(zone).next()?;
-        Run::until(outage, &with_steady_leader(config), leader, Victims::Followers).median_write_us(leader)
+    let zone_count = zones.list.len();
+    let write_us = match writes {
+        Writes::Yes | Writes::OnlyIn(_) => (0..zone_count)
+            .map(|zone| measure_write_us(config, outage, zone))
+            .collect(),
+        Writes::No | Writes::NoStableLeader => vec![None; zone_count],
     };
     FailureRow {
         outage,
         voters,
         writes,
-        write_us: (0..zones.list.len()).map(write_us).collect(),
+        write_us,
     }
+}
+
+/// The median write time with the leader in `zone`. Returns `None` if the zone has no voter, or if a leader there
+/// cannot commit during the outage.
+fn measure_write_us(config: &Config, outage: Option<Outage>, zone: usize) -> Option<u64> {
+    let leader = config.zones.voters_of(zone).next()?;
+    Run::until(outage, &with_steady_leader(config), leader, Victims::Followers).median_write_us(leader)
 }
 
 /// Whether an outage cuts a zone off from all others. Of two zones, cutting off either one isolates both.
@@ -127,7 +145,7 @@ fn is_cut_off(zones: &Zones, zone: usize, outage: Option<Outage>) -> bool {
 /// how long a write takes.
 fn with_steady_leader(config: &Config) -> Config {
     let mut config = config.clone();
-    let steady_us = ROUND_TRIPS_PER_TIMEOUT.saturating_mul(slowest_us(&config));
+    let steady_us = ROUND_TRIPS_PER_TIMEOUT.saturating_mul(longest_delay_us(&config));
     let raft = &mut config.raft;
     raft.election_timeout_us_min = raft.election_timeout_us_min.max(steady_us);
     raft.election_timeout_us_max = raft.election_timeout_us_min.saturating_mul(2);
@@ -136,8 +154,9 @@ fn with_steady_leader(config: &Config) -> Config {
     config
 }
 
-/// A run whose leader is among the servers that fail, if any of them is a voter.
-fn worst_run(config: &Config, outage: Option<Outage>) -> Run {
+/// Runs the cluster until the outage has struck. To make the outage hit the leader, the leader is chosen from the
+/// failing zone if that has a voter. Otherwise it is the cluster's first voter.
+fn run_worst_case(config: &Config, outage: Option<Outage>) -> Run {
     let failing = match outage {
         Some(Outage::Zone { zone, .. }) => Some(zone),
         _ => None,
@@ -152,7 +171,8 @@ fn worst_run(config: &Config, outage: Option<Outage>) -> Run {
     )
 }
 
-/// The zones on the side that has the best chance of a majority after a fault.
+/// A fault splits the cluster into two sides: `zone` and all other zones. Returns the zones on the side that has the
+/// best chance of a majority.
 fn larger_side(zones: &Zones, zone: usize, fault: ZoneFault) -> Vec<usize> {
     let all: u64 = zones.list.iter().map(|zone| zone.voters).sum();
     let zone_keeps_majority = fault == ZoneFault::CutOff && 2 * zones.list[zone].voters > all;
@@ -165,7 +185,7 @@ fn larger_side(zones: &Zones, zone: usize, fault: ZoneFault) -> Vec<usize> {
 
 /// The server whose crash hurts most: a voter on the larger side. It comes from that side's largest zone, so that the
 /// zone can still host a leader.
-fn one_more_server(zones: &Zones, zone: usize, fault: ZoneFault) -> NodeId {
+fn worst_server_to_lose(zones: &Zones, zone: usize, fault: ZoneFault) -> NodeId {
     let side = larger_side(zones, zone, fault).into_iter();
     let largest = side
         .max_by_key(|&zone| zones.list[zone].voters)
@@ -176,26 +196,29 @@ fn one_more_server(zones: &Zones, zone: usize, fault: ZoneFault) -> NodeId {
 
 /// The size of the largest group of voters that are up and can reach each other during an outage.
 fn voters_left(zones: &Zones, outage: Option<Outage>) -> u64 {
-    let voters = (0..zones.list.len()).flat_map(|zone| zones.voters_of(zone).map(move |id| (zone, id.0)));
-    let mut in_cut_off_zone = 0;
-    let mut elsewhere = 0;
-    for (nth, (home_zone, id)) in (0..).zip(voters) {
-        match outage {
-            // In the first two cases, the voter has crashed.
-            Some(Outage::Servers(count)) if nth < count => {}
-            Some(Outage::Zone { server, .. }) if server == Some(id) => {}
-            Some(Outage::Zone { zone, fault, .. }) if zone == home_zone => {
-                in_cut_off_zone += u64::from(fault == ZoneFault::CutOff);
+    let all_zones = 0..zones.list.len();
+    let total = all_zones.clone().flat_map(|zone| zones.voters_of(zone)).count() as u64;
+    match outage {
+        None => total,
+        Some(Outage::Servers(crashed)) => total.saturating_sub(crashed),
+        Some(Outage::Zone {
+            zone,
+            fault,
+            server: crashed,
+        }) => {
+            let running_in = |zone: usize| zones.voters_of(zone).filter(|id| Some(id.0) != crashed).count() as u64;
+            let elsewhere: u64 = all_zones.filter(|&other| other != zone).map(running_in).sum();
+            match fault {
+                ZoneFault::Down => elsewhere,
+                ZoneFault::CutOff => elsewhere.max(running_in(zone)),
             }
-            _ => elsewhere += 1,
         }
     }
-    in_cut_off_zone.max(elsewhere)
 }
 
 /// Suggests a longer election timeout, if the cluster's is too short and one of the page's choices is long enough.
 fn short_timeout(config: &Config) -> Option<ShortTimeout> {
-    let slowest_us = slowest_us(config);
+    let slowest_us = longest_delay_us(config);
     let needed_us = ROUND_TRIPS_PER_TIMEOUT.saturating_mul(slowest_us);
     let better_ms = ELECTION_TIMEOUTS_MS.into_iter().find(|ms| ms * 1_000 >= needed_us)?;
     (config.raft.election_timeout_us_min < needed_us).then_some(ShortTimeout {
@@ -205,8 +228,12 @@ fn short_timeout(config: &Config) -> Option<ShortTimeout> {
 }
 
 /// The longest round trip or disk write that an election waits for. Elections never wait for learners.
-fn slowest_us(Config { zones, disk, .. }: &Config) -> u64 {
-    let pairs = zones.pairs().zip(&zones.round_trips_us);
-    let of_voters = pairs.filter(|((one, other), _)| zones.list[*one].voters > 0 && zones.list[*other].voters > 0);
-    of_voters.map(|(_, &us)| us).fold(disk.write_us_max, u64::max)
+fn longest_delay_us(Config { zones, disk, .. }: &Config) -> u64 {
+    let mut longest_us = disk.write_us_max;
+    for ((one, other), &round_trip_us) in zones.pairs().zip(&zones.round_trips_us) {
+        if zones.list[one].voters > 0 && zones.list[other].voters > 0 {
+            longest_us = longest_us.max(round_trip_us);
+        }
+    }
+    longest_us
 }

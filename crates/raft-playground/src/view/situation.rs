@@ -2,6 +2,9 @@
 //!
 //! The situation is what an observer of the whole cluster knows: it is read from the links and from every server's
 //! state. A leader therefore counts as cut off as soon as its links are cut, before it could notice that itself.
+//!
+//! A *campaign* is a server's attempt to get elected. A *shortage* is the reason why no majority is left. An *errand*
+//! is a request by the user other than a write. The *cursor* is the moment of the timeline that the page shows.
 
 mod leaders;
 mod writes;
@@ -26,6 +29,8 @@ impl Situation {
             .filter_map(|node| describe_leader(timeline, node))
             .collect();
         leaders.sort_by_key(|leader| Reverse(leader.term));
+
+        // `running_nodes` includes paused servers, which cannot campaign.
         let active = running_nodes(world).filter(|node| is_running(world, node.id()));
         let quorum = quorum(world, &leaders);
         let lacks_majority = quorum.is_some_and(|quorum| !quorum.is_met());
@@ -52,6 +57,7 @@ fn has_violation(world: &World) -> bool {
 
 /// Whether a server is neither down nor paused.
 fn is_running(world: &World, server: NodeId) -> bool {
+    // No link lies between a server and itself, so this tests only the server's own state.
     can_answer(world, server, server)
 }
 
@@ -70,7 +76,8 @@ fn stalled_voters(world: &World) -> Vec<u64> {
 /// Why there is no majority: whether healing the links would be enough, or too few servers are running.
 fn shortage(world: &World) -> Shortage {
     let running = electorate(&current_members(world), world.rules()).count(|voter| is_running(world, NodeId(voter)));
-    // A server that has missed an uncommitted membership change counts other voters.
+    // A server that has missed an uncommitted membership change still uses the old configuration, in which the running
+    // servers may be a majority.
     let could_win_once_healed = |node: &Node<_>| {
         node.may_campaign() && supporters_among(world, node, |voter| is_running(world, voter)).is_met()
     };
@@ -92,31 +99,34 @@ fn election(timeline: &Timeline, term: Term) -> Option<&Milestone> {
 }
 
 /// How a candidate's election is going, judged by the best and the worst case for the votes that are still missing.
+/// Returns `None` for a follower or a leader.
 fn campaign(node: &Node<kv::Command>) -> Option<Campaign> {
-    let (votes, own_vote, asking) = match node.role() {
+    let (votes, own_vote, while_undecided) = match node.role() {
         Role::PreCandidate(role) => (&role.votes, true, Campaign::AsksForPreVotes),
         Role::Candidate(role) if role.transfer => (&role.votes, role.own_vote, Campaign::TakesOver),
         Role::Candidate(role) => (&role.votes, role.own_vote, Campaign::AsksForVotes),
         Role::Follower(_) | Role::Leader(_) => return None,
     };
-    let wins_if_rest_votes = |granted| {
-        let vote = |id| {
-            if id == node.id() {
-                own_vote
-            } else {
-                votes.get(id).copied().unwrap_or(granted)
-            }
-        };
-        node.configuration().is_quorum(node.settings().rules, vote)
+    let vote_of = |id: NodeId| {
+        if id == node.id() {
+            Some(own_vote)
+        } else {
+            votes.get(id).copied()
+        }
     };
-    Some(if !wins_if_rest_votes(true) {
-        Campaign::Refused
-    } else if wins_if_rest_votes(false) {
+    let members = node.configuration();
+    let rules = node.settings().rules;
+
+    let can_still_win = members.is_quorum(rules, |id| vote_of(id) != Some(false));
+    if !can_still_win {
+        return Some(Campaign::Refused);
+    }
+    let has_enough_votes = members.is_quorum(rules, |id| vote_of(id) == Some(true));
+    if has_enough_votes {
         // The candidate needs no further votes, but its own counts only once it is on disk.
-        Campaign::SavesOwnVote
-    } else {
-        asking
-    })
+        return Some(Campaign::SavesOwnVote);
+    }
+    Some(while_undecided)
 }
 
 /// Whether one of the user's clients is waiting for the value of `key`.
@@ -161,7 +171,7 @@ fn is_request(command: &Command) -> bool {
     )
 }
 
-/// `None` if the server is down or has no snapshot.
+/// The result of asking a server to take a snapshot. Returns `None` if the server is down or has no snapshot.
 fn snapshot_errand(world: &World, server: NodeId) -> Option<Errand> {
     let node = world.node_of(server)?;
     let index = node.snapshot().last.index.0;

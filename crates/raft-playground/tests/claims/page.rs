@@ -1,8 +1,11 @@
-//! Collects what the page says, with what each text is about.
+//! Collects the texts that the page shows, so that the tests can check each one against the real cluster.
+//!
+//! A text often says "it" for the server, client or entry next to which it appears, so each text is paired with that
+//! `Subject`. `overview` covers the picture of the cluster, and `inspector` the panel with the selection's details.
 
 use playground_text::{Text, picture as words};
 use raft_core::{Index, Position, Term};
-use raft_playground::model::details::Details;
+use raft_playground::model::details::{Details, EntryDetails, MessageDetails, ServerDetails};
 use raft_playground::model::lag::Lag;
 use raft_playground::model::{AnswerView, Cargo, Scene};
 use raft_playground::picture::{Clock, Picture};
@@ -11,7 +14,8 @@ use raft_sim::{Command, Event, EventKind};
 
 use super::claim::Subject;
 
-/// The reasons for a server's role that a reader could take for statements about the present.
+/// The names of the texts that explain a server's last role change and read like statements about the present. They
+/// must stay true for as long as they are shown.
 const LASTING_REASONS: &[&str] = &[
     "leader_heard",
     "in_earlier_term",
@@ -43,38 +47,48 @@ pub(super) fn overview(scene: &Scene, picture: &Picture, now_us: u64) -> Vec<(Te
 }
 
 fn cluster_texts(scene: &Scene, picture: &Picture) -> Vec<Text> {
-    let mut texts = [Layers::DEFAULT, without_clients()]
-        .map(|layers| sentences(scene, layers))
-        .concat();
+    // The headline can be worded differently when clients are hidden, so check both versions.
+    let mut texts = sentences(scene, Layers::DEFAULT);
+    texts.extend(sentences(scene, without_clients()));
     texts.dedup();
     texts.extend(picture.voters_line(scene));
 
-    let lacking = scene.situation.quorum.filter(|quorum| !quorum.is_met());
-    texts.extend(lacking.map(|quorum| words::connected(quorum.connected, quorum.needed)));
-    texts.extend(lacking.map(|quorum| quorum.warning()[0].clone()));
-    texts.extend(scene.requests.iter().filter_map(|reply| match &reply.cargo {
-        Cargo::Answer(AnswerView::Written(write)) if scene.situation.is_raft => Some(words::written(write)),
-        _ => None,
-    }));
+    if let Some(quorum) = scene.situation.quorum
+        && !quorum.is_met()
+    {
+        texts.push(words::connected(quorum.connected, quorum.needed));
+        let [long_warning, _] = quorum.warning();
+        texts.push(long_warning);
+    }
+
+    // An answer that says "written" only has to be true while Raft's guarantees hold.
+    if scene.situation.is_raft {
+        texts.extend(scene.requests.iter().filter_map(|reply| match &reply.cargo {
+            Cargo::Answer(AnswerView::Written(write)) => Some(words::written(write)),
+            _ => None,
+        }));
+    }
     texts
 }
 
 fn server_texts(scene: &Scene, picture: &Picture, now_us: u64) -> Vec<(Text, Subject)> {
-    let mut said = Vec::new();
+    let mut texts = Vec::new();
     for server in scene.servers.iter() {
+        // The label of a tally, such as a vote count, comes in several lengths. The first is the longest.
         let longest = picture
             .tally_wordings(scene, server, Clock::at(now_us))
             .into_iter()
             .next();
-        said.extend(longest.map(|text| (text, Subject::server(server.id))));
-        said.push((server.title(), Subject::server(server.id)));
-        said.push((Lag::of(scene, server.id).text(), Subject::server(server.id)));
+        texts.extend(longest.map(|text| (text, Subject::server(server.id))));
+        texts.push((server.title(), Subject::server(server.id)));
+        texts.push((Lag::of(scene, server.id).text(), Subject::server(server.id)));
     }
-    said
+    texts
 }
 
+/// The status of each client that was refused or has read a key.
 fn client_texts(scene: &Scene) -> Vec<(Text, Subject)> {
-    let mut said = Vec::new();
+    let mut texts = Vec::new();
     for client in &scene.activity.clients {
         let status = match (client.refused_by, client.shown_answer()) {
             (Some(server), _) => words::refused_by(server),
@@ -88,9 +102,9 @@ fn client_texts(scene: &Scene) -> Vec<(Text, Subject)> {
             client: client.id,
             ..Subject::default()
         };
-        said.push((status, subject));
+        texts.push((status, subject));
     }
-    said
+    texts
 }
 
 /// The texts in the details of the selected server, entry, message or event. `step` holds the last step's events.
@@ -98,48 +112,64 @@ fn client_texts(scene: &Scene) -> Vec<(Text, Subject)> {
 /// A reason can only be checked right after its decision, so older ones are left out, except for `LASTING_REASONS`.
 pub(super) fn inspector(scene: &Scene, step: &[Event]) -> Vec<(Text, Subject)> {
     match scene.details.as_deref() {
-        Some(Details::Server(details)) => {
-            let change = details.diagram.last.iter().filter(|change| {
-                step.iter().any(|event| event.id.0 == change.event) || LASTING_REASONS.contains(&change.why.name())
-            });
-            let fields = details.sections.iter().flat_map(|section| &section.fields);
-            let texts = fields
-                .flat_map(|field| &field.values)
-                .chain(change.map(|change| &change.why))
-                .chain(&details.diagram.membership);
-            texts.map(|text| (text.clone(), Subject::server(details.id))).collect()
-        }
-        Some(Details::Entry(details)) => {
-            let entry = Position {
-                index: Index(details.index),
-                term: Term(details.term),
-            };
-            let about = |server| Subject {
-                entry,
-                ..Subject::server(server)
-            };
-            let mut said = Vec::new();
-            for (server, text) in details.replicas.iter() {
-                said.push((text.clone(), about(*server)));
-            }
-            said.push((details.verdict.clone(), about(details.server)));
-            said
-        }
+        Some(Details::Server(details)) => server_panel_texts(details, step),
+        Some(Details::Entry(details)) => entry_panel_texts(details),
+        Some(Details::Message(details)) => message_panel_texts(details, step),
         Some(Details::Event(details)) => {
             let event = step.iter().find(|event| event.id.0 == details.event);
-            Vec::from_iter(details.why.clone().zip(event.map(subject_of)))
-        }
-        Some(Details::Message(details)) => {
-            let is_fresh = step
-                .iter()
-                .any(|event| event.id.0 == details.sent && event.reason.is_some_and(|reason| reason >= step[0].id));
-            match &details.why {
-                Some((why, _)) if is_fresh => vec![(why.clone(), Subject::server(details.message.from))],
+            match (&details.why, event) {
+                (Some(why), Some(event)) => vec![(why.clone(), subject_of(event))],
                 _ => Vec::new(),
             }
         }
         _ => Vec::new(),
     }
+}
+
+/// The values of a server's fields, the reason for its last role change, and the note on its membership.
+fn server_panel_texts(details: &ServerDetails, step: &[Event]) -> Vec<(Text, Subject)> {
+    let fields = details.sections.iter().flat_map(|section| &section.fields);
+    let mut texts: Vec<&Text> = fields.flat_map(|field| &field.values).collect();
+    if let Some(change) = &details.diagram.last {
+        let is_from_this_step = step.iter().any(|event| event.id.0 == change.event);
+        if is_from_this_step || LASTING_REASONS.contains(&change.why.name()) {
+            texts.push(&change.why);
+        }
+    }
+    texts.extend(&details.diagram.membership);
+
+    let subject = Subject::server(details.id);
+    texts.into_iter().map(|text| (text.clone(), subject)).collect()
+}
+
+/// What each server has at the entry's index, and whether the entry is committed.
+fn entry_panel_texts(details: &EntryDetails) -> Vec<(Text, Subject)> {
+    let entry = Position {
+        index: Index(details.index),
+        term: Term(details.term),
+    };
+    let entry_on = |server| Subject {
+        entry,
+        ..Subject::server(server)
+    };
+    let mut texts = Vec::new();
+    for (server, text) in details.replicas.iter() {
+        texts.push((text.clone(), entry_on(*server)));
+    }
+    texts.push((details.verdict.clone(), entry_on(details.server)));
+    texts
+}
+
+/// Why a message was sent, if it was both decided on and sent in this step. The decision can be older, because a
+/// message may have to wait for a disk write.
+fn message_panel_texts(details: &MessageDetails, step: &[Event]) -> Vec<(Text, Subject)> {
+    if let Some(sent) = step.iter().find(|event| event.id.0 == details.sent)
+        && sent.reason.is_some_and(|decision| decision >= step[0].id)
+        && let Some((why, _)) = &details.why
+    {
+        return vec![(why.clone(), Subject::server(details.message.from))];
+    }
+    Vec::new()
 }
 
 /// The server and the client that an event is about. Either is 0 if there is none.

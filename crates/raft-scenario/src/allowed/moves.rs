@@ -1,4 +1,10 @@
 //! Groups a reader's commands into moves, and checks each move against what the puzzle allows.
+//!
+//! A *move* is one click by the reader who solves a puzzle, and can issue several simulator commands. Only the commands
+//! are recorded, so the moves have to be reconstructed: cutting S1 → S2 and then at once S2 → S1 is a single move.
+//!
+//! A [`Tool`] is a kind of move, such as a crash. A puzzle has a *permit* for each tool that it allows, which can limit
+//! the number of uses and protect certain servers. An [`Objection`] says why a move is not allowed.
 
 use raft_core::{Change, NodeId};
 use raft_sim::{Command, Links, Moment};
@@ -14,7 +20,7 @@ impl Allowed {
     ///
     /// # Errors
     ///
-    /// The first move that is not allowed.
+    /// Returns the objection to the first move that is not allowed.
     pub fn count_moves(&self, commands: &[(Moment, Command)]) -> Result<u64, Objection> {
         let has_partitions = self.permit(Tool::Partition).is_some();
         let mut moves: Vec<Tool> = Vec::new();
@@ -28,22 +34,34 @@ impl Allowed {
             if !continues_move {
                 moves.push(tool);
             }
-
-            let objection = |limit| Objection {
-                nth: moves.len() as u64,
-                tool,
-                limit,
-            };
-            let permit = self.permit(tool).ok_or_else(|| objection(None))?;
-            if let Some(&server) = permit.except.iter().find(|&&server| affects_server(command, server)) {
-                return Err(objection(Some(Limit::Server(server))));
-            }
-            let is_exceeded = |&max: &u64| moves.iter().filter(|&&other| other == tool).count() as u64 > max;
-            if let Some(max) = permit.times_max.filter(is_exceeded) {
-                return Err(objection(Some(Limit::Times(max))));
-            }
+            self.check_latest_move(command, tool, &moves)?;
         }
         Ok(moves.len() as u64)
+    }
+
+    /// Checks a command against its tool's permit. `moves` lists the moves so far, including the command's own.
+    fn check_latest_move(&self, command: &Command, tool: Tool, moves: &[Tool]) -> Result<(), Objection> {
+        let objection = |limit| Objection {
+            nth: moves.len() as u64,
+            tool,
+            limit,
+        };
+        let Some(permit) = self.permit(tool) else {
+            // The tool is not allowed at all.
+            return Err(objection(None));
+        };
+        for &protected in &permit.except {
+            if affects_server(command, protected) {
+                return Err(objection(Some(Limit::Server(protected))));
+            }
+        }
+        if let Some(times_max) = permit.times_max {
+            let times_used = moves.iter().filter(|&&used| used == tool).count() as u64;
+            if times_used > times_max {
+                return Err(objection(Some(Limit::Times(times_max))));
+            }
+        }
+        Ok(())
     }
 }
 
@@ -94,7 +112,7 @@ fn changed_link(command: &Command) -> Option<(NodeId, NodeId)> {
     }
 }
 
-/// Whether one click sends both commands.
+/// Whether one click sends both commands: it unstalls a disk and sets its speed, or changes a link in both directions.
 fn is_other_half(first: &Command, second: &Command) -> bool {
     match (first, second) {
         (Command::UnstallDisk { .. }, Command::SetDisk { .. }) => first.server() == second.server(),
@@ -107,13 +125,15 @@ fn is_other_half(first: &Command, second: &Command) -> bool {
 
 /// Whether a command can affect a server or one of its links. A command that names no server can affect any.
 fn affects_server(command: &Command, server: NodeId) -> bool {
-    match (command, changed_link(command)) {
-        (_, Some((from, to))) => from == server || to == server,
-        (Command::ChangeMembers { change } | Command::ChangeMembersAt { change, .. }, _) => match change {
+    if let Some((from, to)) = changed_link(command) {
+        return from == server || to == server;
+    }
+    match command {
+        Command::ChangeMembers { change } | Command::ChangeMembersAt { change, .. } => match change {
             Change::AddVoter(id) | Change::AddLearner(id) | Change::Remove(id) => *id == server,
             _ => true,
         },
-        (Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. }, _) => *to == server,
+        Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. } => *to == server,
         _ => command.server().is_none_or(|id| id == server),
     }
 }

@@ -1,8 +1,18 @@
-//! Continues an author's texts, and keeps them from swallowing the script around them.
+//! Joins the lines of a free-form text, such as a caption, and detects script lines that ended up in it by mistake.
 //!
 //! A text can contain any words, so a wrongly indented "crash S1" would silently become part of a caption. Such lines
 //! are therefore also parsed as actions. Depending on its [`ActionLikeness`] and on how the text before it ends, a line
-//! is rejected, accepted with a warning, or accepted as prose.
+//! is rejected, accepted with a warning, or accepted as prose:
+//!
+//! ```text
+//! say: Now try to
+//!     crash S1        <- prose, because it completes the sentence
+//! say: S1 leads.
+//!     crash S1        <- rejected
+//! ```
+//!
+//! A `Line` is a cursor. Trial parses run on a `quiet_copy`, which neither moves the original cursor nor adds to the
+//! editor's completions.
 
 use playground_text::mistakes;
 
@@ -29,12 +39,15 @@ pub(super) enum ActionLikeness {
 }
 
 impl ActionLikeness {
-    /// Returns `None` for prose. Words that end with a period are a sentence.
+    /// Classifies the rest of a line by trying to parse it. Returns `None` if it can only be prose.
     pub(super) fn of(line: Line<'_>) -> Option<ActionLikeness> {
         // A sentence can wrap before these words, as in "the followers say: no".
         let is_common_word = line.quiet_copy().accept_any(&["say", "ask", "goal", "choice"]);
-        let caption_line = line.quiet_copy().optional(|line| CaptionLine::parse(line, true));
+        // Also recognize the caption lines that only a sequence diagram allows.
+        let is_sequence = true;
+        let caption_line = line.quiet_copy().optional(|line| CaptionLine::parse(line, is_sequence));
         match caption_line.flatten() {
+            // "look at S1." parses as a highlight, but its period marks it as a sentence.
             Some(CaptionLine::Annotation(Annotation::Highlights(_))) => {
                 (!line.rest_as_written().ends_with(SENTENCE_ENDS)).then_some(ActionLikeness::Instruction)
             }
@@ -52,15 +65,15 @@ impl ActionLikeness {
             ScriptAction::Do(_) => ActionLikeness::Instruction,
             _ => ActionLikeness::Unmistakable,
         };
-        let goes_on = ahead.accept_sign(";") && !line.rest_as_written().ends_with(SENTENCE_ENDS);
-        (goes_on || ahead.is_at_end()).then_some(kind)
+        let has_more_actions = ahead.accept_sign(";") && !line.rest_as_written().ends_with(SENTENCE_ENDS);
+        (has_more_actions || ahead.is_at_end()).then_some(kind)
     }
 
     /// Whether a line of this likeness must be an action, given the `text` that it would continue.
     fn cannot_continue(self, text: &str) -> bool {
         match self {
             ActionLikeness::Instruction => text.ends_with(SENTENCE_ENDS),
-            ActionLikeness::NamesServer => !leads_up_to_verb(text),
+            ActionLikeness::NamesServer => !ends_mid_sentence(text),
             ActionLikeness::Unmistakable => true,
         }
     }
@@ -78,7 +91,7 @@ fn names_server(start: Line<'_>, end: Line<'_>) -> bool {
 }
 
 /// Whether a text breaks off in the middle of a sentence, as "Now try to" does.
-fn leads_up_to_verb(text: &str) -> bool {
+fn ends_mid_sentence(text: &str) -> bool {
     const WORDS: &[&str] = &[
         "to", "and", "or", "then", "now", "we", "you", "can", "will", "must", "not", "let's",
     ];
@@ -87,16 +100,17 @@ fn leads_up_to_verb(text: &str) -> bool {
 }
 
 /// Refuses a line that would continue a text although it is an action. If it could be either, this only warns.
-/// `is_clearly_indented` is false if the line is only deeper than the text with some tab widths.
+///
+/// `is_clearly_indented` says whether the line is indented more than the text no matter how wide a tab is.
 pub(super) fn check_continuation(text: &str, line: Line<'_>, is_clearly_indented: bool) -> Result<(), ParseError> {
     let may_be_action = match ActionLikeness::of(line) {
         Some(kind) if kind.cannot_continue(text) => return Err(swallowed_action_error(line)),
         Some(_) => true,
-        // An action with a mistake in it does not parse.
+        // The line does not parse, but it could still be an action with a typo.
         None => line.peek().eq_ignore_ascii_case("expect") || (!is_clearly_indented && begins_like_action(line)),
     };
     let words = line.rest_as_written();
-    if may_be_action && !leads_up_to_verb(text) && !words.ends_with(SENTENCE_ENDS) {
+    if may_be_action && !ends_mid_sentence(text) && !words.ends_with(SENTENCE_ENDS) {
         line.warn(mistakes::indented_as_text(words));
     }
     Ok(())
@@ -107,20 +121,21 @@ fn begins_like_action(line: Line<'_>) -> bool {
     let mut rest = line.quiet_copy();
     rest.token();
     let error = parse_action(&mut line.quiet_copy()).err();
-    error.is_none_or(|error| error.column > line.column()) || rest.is_at_server()
+    let knows_first_word = error.is_none_or(|error| error.column > line.column());
+    knows_first_word || rest.is_at_server()
 }
 
 /// Refuses a text that has an action after a semicolon, as in "say: S1 leads; crash S1". An action that is less clear
-/// than `weakest` only gets a warning.
-pub(super) fn check_no_action(mut text: Line<'_>, weakest: ActionLikeness) -> Result<(), ParseError> {
-    /// Keeps the time for a very long line linear.
+/// than `error_threshold` only gets a warning.
+pub(super) fn check_no_action(mut text: Line<'_>, error_threshold: ActionLikeness) -> Result<(), ParseError> {
+    /// Each semicolon starts a new parse of the rest of the line, which would take quadratic time without a limit.
     const SEMICOLONS_MAX: usize = 10;
     for _ in 0..SEMICOLONS_MAX {
         if !text.skip_past_semicolon() {
             break;
         }
         match ActionLikeness::of(text) {
-            Some(kind) if kind >= weakest => return Err(swallowed_action_error(text)),
+            Some(kind) if kind >= error_threshold => return Err(swallowed_action_error(text)),
             Some(_) => warn_of_action(text),
             None => {}
         }
@@ -143,24 +158,44 @@ fn swallowed_action_error(action: Line<'_>) -> ParseError {
 
 /// Whether an indented line is a complete header line or step, so that it cannot be meant to continue a header's text.
 pub(super) fn is_certainly_script(line: Line<'_>) -> bool {
-    let mut setting = line.quiet_copy();
-    let is_setting = matches!(Setting::parse(&mut setting), Ok(Some(_))) && setting.is_at_end();
-
-    let mut title = line.quiet_copy();
-    let is_title = title.accept_any(&["title", "标题"]) && title.accept_sign(":");
-
-    let header = line
-        .quiet_copy()
-        .optional(|line| Head::default().parse(line, Continuation::Nothing));
-    let is_header = matches!(header, Some(Continuation::Nothing)) && !line.rest_as_written().contains(SENTENCE_ENDS);
-
-    let mut step = line.quiet_copy();
-    let is_step = matches!(When::parse(&mut step), Ok(Some(_))) && step.accept_sign(":");
-    let has_action =
-        || step.is_at_end() || ActionLikeness::of(step).is_some() || parse_action(&mut step.quiet_copy()).is_ok();
-    is_setting || is_title || is_header || (is_step && has_action())
+    let is_setting = is_whole_setting(line);
+    let is_title = begins_title(line);
+    let is_header = is_single_line_header(line);
+    let step_body = after_step_trigger(line);
+    is_setting || is_title || is_header || step_body.is_some_and(is_empty_or_action)
 }
 
+/// Whether the line is a setting like "servers: 3", with nothing after it.
+fn is_whole_setting(line: Line<'_>) -> bool {
+    let mut ahead = line.quiet_copy();
+    matches!(Setting::parse(&mut ahead), Ok(Some(_))) && ahead.is_at_end()
+}
+
+fn begins_title(line: Line<'_>) -> bool {
+    let mut ahead = line.quiet_copy();
+    ahead.accept_any(&["title", "标题"]) && ahead.accept_sign(":")
+}
+
+/// Whether the line is a header line that cannot be continued, like "leader: S1", and contains no end of a sentence.
+fn is_single_line_header(line: Line<'_>) -> bool {
+    let continuation = line
+        .quiet_copy()
+        .optional(|line| Head::default().parse(line, Continuation::Nothing));
+    matches!(continuation, Some(Continuation::Nothing)) && !line.rest_as_written().contains(SENTENCE_ENDS)
+}
+
+/// If the line begins like a step, as in "at 5 ms:", returns a cursor after the colon.
+fn after_step_trigger(line: Line<'_>) -> Option<Line<'_>> {
+    let mut ahead = line.quiet_copy();
+    let has_trigger = matches!(When::parse(&mut ahead), Ok(Some(_))) && ahead.accept_sign(":");
+    has_trigger.then_some(ahead)
+}
+
+fn is_empty_or_action(rest: Line<'_>) -> bool {
+    rest.is_at_end() || ActionLikeness::of(rest).is_some() || parse_action(&mut rest.quiet_copy()).is_ok()
+}
+
+/// Appends a continuation line to a text.
 pub(super) fn continue_text(text: &mut String, more: &str) {
     if needs_space_between(text, more) {
         text.push(' ');
@@ -170,12 +205,13 @@ pub(super) fn continue_text(text: &mut String, more: &str) {
 
 /// Words need a space between them; Chinese characters and punctuation do not.
 fn needs_space_between(text: &str, more: &str) -> bool {
-    let is_mark = |char: char| "，。；：？！、（）“”".contains(char);
+    let is_chinese_punctuation = |char: char| "，。；：？！、（）“”".contains(char);
     match (text.chars().last(), more.chars().next()) {
         (Some('\n') | None, _) => false,
         (Some(_), None) => true,
         (Some(last), Some(first)) => {
-            let is_chinese = is_mark(last) || is_mark(first) || (is_cjk(last) && is_cjk(first));
+            let is_chinese =
+                is_chinese_punctuation(last) || is_chinese_punctuation(first) || (is_cjk(last) && is_cjk(first));
             !is_chinese
         }
     }

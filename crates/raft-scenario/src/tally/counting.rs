@@ -3,6 +3,10 @@
 //! One event can count several times: an election is both "was elected" and "was elected in term 2". Counts that no
 //! condition has asked for are discarded. Throughout, `on` is the server on which the event happened, and `peer` is the
 //! other server involved.
+//!
+//! Besides counting, this keeps track of what later events and queries need: the messages in flight, each client's
+//! latest request and answer, and where writes are in the logs. *Work* measures the cost of all this in a way that is
+//! the same on every machine. An *epoch* is a section of the history; see the parent module.
 
 use raft_core::aliases::TimeoutNowReceived;
 use raft_core::session::{ClientId, Serial};
@@ -19,12 +23,7 @@ impl EventTally {
     /// messages.
     pub(crate) fn count(&mut self, events: &[Event], sent: &[InFlight], world: &World) {
         self.add_work(events.len() as u64);
-        if !self.has_read_initial_logs {
-            self.has_read_initial_logs = true;
-            for server in world.servers() {
-                self.record_written(Some(server), Index(1), server.log().last_index());
-            }
-        }
+        self.read_initial_logs_once(world);
         if self.needs_messages() {
             let sent = sent.iter().map(|in_flight| (in_flight.id, in_flight.clone()));
             self.latest.in_flight.extend(sent);
@@ -34,6 +33,17 @@ impl EventTally {
         }
         if let Some((Some(by), request)) = refused_request(events) {
             self.add_event(ServerEvent::RefusedTo(request), Some(by));
+        }
+    }
+
+    /// Records the writes that the servers start with, for which there are no events.
+    fn read_initial_logs_once(&mut self, world: &World) {
+        if self.has_read_initial_logs {
+            return;
+        }
+        self.has_read_initial_logs = true;
+        for server in world.servers() {
+            self.record_write_positions(Some(server), Index(1), server.log().last_index());
         }
     }
 
@@ -67,14 +77,14 @@ impl EventTally {
             }
             EventKind::Crashed { kept, .. } => {
                 self.add_event(ServerEvent::Crashed, on);
-                self.record_log_change(on, *kept);
+                self.invalidate_log_comparisons(on, *kept);
             }
             EventKind::WriteIssued {
                 entries: Some((first, last)),
                 ..
             } => {
-                self.record_log_change(on, first.previous());
-                self.record_written(on.and_then(|id| world.server(id)), *first, *last);
+                self.invalidate_log_comparisons(on, first.previous());
+                self.record_write_positions(on.and_then(|id| world.server(id)), *first, *last);
             }
             EventKind::Sent { message, .. } | EventKind::Answered { message, .. } => {
                 self.count_message(MessageFate::Sent, on, *message, world);
@@ -110,19 +120,7 @@ impl EventTally {
                 stale,
                 ..
             } => self.count_answer(*client, *serial, answer, *stale),
-            EventKind::TurnedAway { client, from, why, .. } => {
-                let redirected_to = match why {
-                    RetryReason::Refused(Refusal::Transferring { to }) => Some(*to),
-                    _ => why.leader(),
-                };
-                self.add(
-                    &CountKey::TurnedAway(*client),
-                    EventServers {
-                        on: Some(*from),
-                        peer: redirected_to,
-                    },
-                );
-            }
+            EventKind::TurnedAway { client, from, why, .. } => self.count_refusal(*client, *from, *why),
             EventKind::ClientTimedOut { client, .. } => self.add(&CountKey::AskedAgain(*client), EventServers::NONE),
             _ => {}
         }
@@ -178,10 +176,21 @@ impl EventTally {
         self.add_event_with_peer(event, on, peer);
     }
 
+    /// Counts a refusal that a client received. The peer is the server to which the client was redirected, if any.
+    fn count_refusal(&mut self, client: ClientId, from: NodeId, why: RetryReason) {
+        let peer = match why {
+            RetryReason::Refused(Refusal::Transferring { to }) => Some(to),
+            _ => why.leader(),
+        };
+        self.add(&CountKey::TurnedAway(client), EventServers { on: Some(from), peer });
+    }
+
+    /// Counts an answer for conditions like "c1 was told x=1", and remembers it as the client's latest.
     fn count_answer(&mut self, client: ClientId, serial: Serial, answer: &kv::Answer, is_stale: bool) {
         let call = self.latest.calls.get(&client).filter(|(number, _)| *number == serial);
         let reported = call.and_then(|(_, operation)| reported_value(operation, answer));
         if let Some((key, value)) = &reported {
+            // `None` is the key for conditions that do not care whether the answer was stale.
             for stale in [None, Some(is_stale)] {
                 let key = key.clone();
                 let value = value.clone();
@@ -195,25 +204,28 @@ impl EventTally {
                 self.add(&CountKey::ToldAnyValue(client, stale), EventServers::NONE);
             }
         }
+        // A compare-and-set has failed.
         if *answer == kv::Answer::NotAsExpected {
             self.add(&CountKey::NotAsExpected(client), EventServers::NONE);
         }
         self.latest.answers.insert(client, ClientAnswer { reported, is_stale });
     }
 
+    /// Counts a message that was sent, received or missed, once for each watched filter that matches it.
     fn count_message(&mut self, fate: MessageFate, on: Option<NodeId>, message: MessageId, world: &World) {
         let (Some(on), Some(in_flight)) = (on, self.latest.in_flight.get(&message)) else {
             return;
         };
+        // `None` stands for a client.
         let (from, to) = match &in_flight.packet {
             Packet::Raft(message) => (Some(message.from), Some(message.to)),
             Packet::Request(request) => (None, Some(request.to)),
             Packet::Reply(reply) => (Some(reply.from), None),
         };
-        for messages in self.messages.iter_mut().filter(|messages| messages.fate == fate) {
+        for watched in self.messages.iter_mut().filter(|watched| watched.fate == fate) {
             // Match only the content here, by overriding the filter's servers with the message's own. Roles like "the
             // leader" are resolved later, when the condition is evaluated.
-            let mut filter = messages.filter.clone();
+            let mut filter = watched.filter.clone();
             if let Some(id) = from {
                 filter = filter.sent_by(ServerSelector::Server(id));
             }
@@ -224,7 +236,7 @@ impl EventTally {
             if filter.matches(in_flight, world) {
                 let peer = if fate == MessageFate::Sent { to } else { from };
                 let servers = EventServers { on: Some(on), peer };
-                let counted = messages.counts.entry(servers).or_insert_with(|| MessageCount {
+                let counted = watched.counts.entry(servers).or_insert_with(|| MessageCount {
                     first: in_flight.clone(),
                     count: Count::default(),
                 });
@@ -233,8 +245,9 @@ impl EventTally {
         }
     }
 
-    /// Invalidates the cached comparisons of a server's log beyond `last_unchanged`.
-    fn record_log_change(&mut self, server: Option<NodeId>, last_unchanged: Index) {
+    /// The tally caches up to which index two servers' logs match. When a server's log changes after `last_unchanged`,
+    /// this lowers the cached index for every pair that includes the server.
+    fn invalidate_log_comparisons(&mut self, server: Option<NodeId>, last_unchanged: Index) {
         for ((one, other), logs_match_until) in self.logs_match_until.get_mut() {
             if server == Some(*one) || server == Some(*other) {
                 *logs_match_until = last_unchanged.min(*logs_match_until);
@@ -243,7 +256,7 @@ impl EventTally {
     }
 
     /// Notes the positions of the writes that conditions ask about, among a server's entries `first..=last`.
-    fn record_written(&mut self, server: Option<&Server>, first: Index, last: Index) {
+    fn record_write_positions(&mut self, server: Option<&Server>, first: Index, last: Index) {
         let Some(node) = server.and_then(Server::node) else {
             return;
         };
@@ -251,10 +264,12 @@ impl EventTally {
             return;
         }
         for (index, entry) in node.log().iter_from(first).take_while(|(index, _)| *index <= last) {
-            self.work.set(self.work.get() + 1);
+            self.add_work(1);
+            // A condition that asks whether any write has vanished needs the positions of all writes.
             if let (Some(writes), Payload::Command(_)) = (&mut self.latest.writes, &entry.payload) {
                 writes.insert((index, entry.term));
             }
+            // A condition that names a write, like x=1, needs only the positions of that write.
             if let Some((key, value)) = key_and_value(&entry.payload)
                 && let Some(locations) = self.write_positions.get_mut(&(key.clone(), value.clone()))
             {

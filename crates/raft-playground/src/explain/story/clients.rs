@@ -6,6 +6,10 @@
 //!
 //! The user's own clients get a line at each stage. The automatic clients would flood the story, so they get lines only
 //! for trouble: a message that the user has dropped, a retry or an outdated read.
+//!
+//! A line says what happened. `because` sets its reason, `and` adds a sentence to the reason, `without` blames a rule
+//! of Raft that the user has switched off, and `see` cites a section of the paper or the dissertation. A method
+//! returns `None` if its event gets no line.
 
 use playground_text::{Text, reasons, story};
 use raft_core::{Index, NodeId, ReadId, ReadMode, Reason, Refusal, Rule};
@@ -21,7 +25,7 @@ use crate::model::{Actor, AnswerView, Role, Story, label};
 impl StepContext<'_> {
     /// The request that a client was waiting on before the step.
     pub(super) fn operation(&self, client: ClientId, serial: Serial) -> Option<&Operation> {
-        let calls = &mut self.before.calls.iter();
+        let mut calls = self.before.calls.iter();
         let call = calls.find(|(caller, number, _)| (*caller, *number) == (client, serial));
         call.map(|(.., operation)| operation)
     }
@@ -34,6 +38,7 @@ impl StepContext<'_> {
         })
     }
 
+    /// The line about a new request. Its reason says how the server that is asked handles such a request.
     pub(super) fn request_line(&self, event: &Event, client: ClientId, operation: &Operation) -> Option<Story> {
         if !self.timeline.is_own(client) {
             return None;
@@ -51,6 +56,7 @@ impl StepContext<'_> {
             }
         );
         let role = self.role(to);
+        // None of the reasons below applies if the server is down or does not offer this kind of read.
         if role == Some(Role::Crashed) || (wants_lease && !has_leases) {
             return Some(line);
         }
@@ -78,8 +84,8 @@ impl StepContext<'_> {
             Operation::Write(_) => story::client_queued_write(client.0, &label),
             Operation::Read { .. } => story::client_queued_read(client.0, &label),
         };
-        let story = Story::new(event, Actor::Client(client.0), what).because(reasons::one_request_at_a_time());
-        self.world().has_queued(client).then_some(story)
+        let line = Story::new(event, Actor::Client(client.0), what).because(reasons::one_request_at_a_time());
+        self.world().has_queued(client).then_some(line)
     }
 
     pub(super) fn lost_request_line(
@@ -106,6 +112,7 @@ impl StepContext<'_> {
         Some(line.because(why).see(Paper("8")))
     }
 
+    /// The line about a server replying to a client: with a result, with "outcome unknown" or with a refusal.
     pub(super) fn answer_line(
         &self,
         event: &Event,
@@ -127,14 +134,14 @@ impl StepContext<'_> {
                     kv::Answer::NotAsExpected => (reasons::not_as_expected(), Paper("5.3")),
                     kv::Answer::Value(_) => self.why_read(event, NodeId(server)),
                 };
-                let is_cause = |other: &&Event| [event.cause, event.reason].contains(&Some(other.id));
-                let missing_rule = self.events.iter().filter(is_cause).find_map(|cause| cause.missing_rule);
+                let missing_rule = self.disabled_rule_behind(event);
                 Some(new_line(what).because(why).without(missing_rule).see(section))
             }
             Err(RetryReason::OutcomeUnknown { .. }) => {
                 let line = new_line(story::outcome_unknown(server, client.0)).because(reasons::may_still_commit());
                 Some(self.with_retry_effect(line, operation).see(Dissertation("6.2")))
             }
+            // The server accepted the read as leader, but stepped down before it could answer.
             Err(RetryReason::Refused(Refusal::NotLeader { .. }))
                 if matches!(operation, Operation::Read { .. }) && self.role_before(NodeId(server)) == Role::Leader =>
             {
@@ -147,33 +154,48 @@ impl StepContext<'_> {
                     Operation::Read { .. } => story::rejected_read(server),
                 };
                 let (why, section) = refusal(*why);
-                let story = new_line(what).because(why);
-                Some(Story { section, ..story })
+                let line = new_line(what).because(why);
+                Some(Story { section, ..line })
             }
         }
     }
 
-    /// Why the server may answer a read, according to its decision in the same step.
+    /// The switched-off rule, if any, that affected one of the event's direct causes in this step.
+    fn disabled_rule_behind(&self, event: &Event) -> Option<Rule> {
+        let is_cause = |other: &&Event| event.cause == Some(other.id) || event.reason == Some(other.id);
+        self.events.iter().filter(is_cause).find_map(|cause| cause.missing_rule)
+    }
+
+    /// Why the server may answer a read: it has confirmed its leadership, or it holds a lease. If it made neither
+    /// decision about this read in this step, the read is a local one.
     fn why_read(&self, answered: &Event, server: NodeId) -> (Text, Section) {
-        let ready = self.events.iter().find(|event| Some(event.id) == answered.cause);
-        let read = ready.and_then(|event| match event.kind {
+        let read = self.answered_read_id(answered);
+        for reason in self.reasons(server) {
+            match *reason {
+                Reason::ReadConfirmed { id, .. } if read == Some(id) => {
+                    let why = if self.is_sole_voter(server) {
+                        reasons::sole_voter()
+                    } else {
+                        reasons::leadership_confirmed()
+                    };
+                    return (why, Paper("8"));
+                }
+                Reason::LeaseHolds { id, left_us } if read == Some(id) => {
+                    return (reasons::lease_valid(left_us / 1_000), Dissertation("6.4.1"));
+                }
+                _ => {}
+            }
+        }
+        (reasons::local_read(), Paper("8"))
+    }
+
+    /// The node's ID for the read that an event answers, taken from the `ReadReady` event that caused the answer.
+    fn answered_read_id(&self, answered: &Event) -> Option<ReadId> {
+        let cause = self.events.iter().find(|event| Some(event.id) == answered.cause)?;
+        match cause.kind {
             EventKind::ReadReady { id, .. } => Some(id),
             _ => None,
-        });
-        let is_this_read = |id: ReadId| read == Some(id);
-        let mut explanations = self.reasons(server).filter_map(|reason| match *reason {
-            Reason::ReadConfirmed { id, .. } if is_this_read(id) && self.is_sole_voter(server) => {
-                Some((reasons::sole_voter(), Paper("8")))
-            }
-            Reason::ReadConfirmed { id, .. } if is_this_read(id) => Some((reasons::leadership_confirmed(), Paper("8"))),
-            Reason::LeaseHolds { id, left_us } if is_this_read(id) => {
-                Some((reasons::lease_valid(left_us / 1_000), Dissertation("6.4.1")))
-            }
-            _ => None,
-        });
-        explanations
-            .next()
-            .unwrap_or_else(|| (reasons::local_read(), Paper("8")))
+        }
     }
 
     pub(super) fn lost_answer_line(
@@ -198,12 +220,15 @@ impl StepContext<'_> {
 
     /// Extends a retry's reason with a sentence on whether the write can take effect twice. A read needs no such
     /// sentence.
-    fn with_retry_effect(&self, story: Story, operation: &Operation) -> Story {
-        let story = story.see(Paper("8"));
-        match (operation, self.if_disabled(Rule::DeduplicateRetries)) {
-            (Operation::Read { .. }, _) => story,
-            (Operation::Write(_), None) => story.and(reasons::executed_once()),
-            (Operation::Write(_), missing_rule @ Some(rule)) => Story { missing_rule, ..story }.and(rule_is_off(rule)),
+    fn with_retry_effect(&self, line: Story, operation: &Operation) -> Story {
+        let line = line.see(Paper("8"));
+        if matches!(operation, Operation::Read { .. }) {
+            return line;
+        }
+        let missing_rule = self.if_disabled(Rule::DeduplicateRetries);
+        match missing_rule {
+            None => line.and(reasons::executed_once()),
+            Some(rule) => Story { missing_rule, ..line }.and(rule_is_off(rule)),
         }
     }
 
@@ -241,14 +266,15 @@ impl StepContext<'_> {
     ) -> Option<Story> {
         let new_line = |what: Text| Story::new(event, Actor::Client(client.0), what).of_kind(Notable);
         if is_outdated {
-            let story = new_line(story::client_read_outdated(client.0, answer.text()));
-            return Some(story.because(reasons::server_behind(from.0)).see(Paper("8")));
+            let line = new_line(story::client_read_outdated(client.0, answer.text()));
+            return Some(line.because(reasons::server_behind(from.0)).see(Paper("8")));
         }
         self.timeline
             .is_own(client)
             .then(|| new_line(story::client_received(client.0, from.0, answer.text())))
     }
 
+    /// The line about a client receiving a refusal. It either turns at once to the leader that `from` named, or waits.
     pub(super) fn received_refusal_line(
         &self,
         event: &Event,
@@ -266,19 +292,21 @@ impl StepContext<'_> {
             }
             (None, _) => (story::client_waits(client.0), reasons::no_leader_named(from.0)),
         };
-        let story = Story::new(event, Actor::Client(client.0), what);
-        self.timeline.is_own(client).then(|| story.because(why).see(Paper("8")))
+        let line = Story::new(event, Actor::Client(client.0), what);
+        self.timeline.is_own(client).then(|| line.because(why).see(Paper("8")))
     }
 
+    /// The line about a client resending its request. `turned_away_by` is the server that refused the last attempt,
+    /// or `None` if no answer came in time.
     pub(super) fn retry_line(&self, event: &Event, client: ClientId, turned_away_by: Option<NodeId>) -> Option<Story> {
         let call = self.world().client(client)?.call()?;
-        let story = Story::new(
+        let line = Story::new(
             event,
             Actor::Client(client.0),
             story::client_retried(client.0, call.asked.0),
         );
         let why = turned_away_by.map_or_else(reasons::no_answer_in_time, |from| reasons::told_to_retry(from.0));
-        Some(self.with_retry_effect(story.because(why), &call.operation))
+        Some(self.with_retry_effect(line.because(why), &call.operation))
     }
 
     /// The line about a rejected user command, such as a membership change. A client's rejected request gets its line
@@ -288,6 +316,7 @@ impl StepContext<'_> {
         let EventKind::Commanded(command) = &cause.kind else {
             return None;
         };
+        // The command was meant for the leader, but no leader was there to take it.
         let Some(NodeId(server)) = server else {
             let what = match self.world().leader() {
                 Some(leader) => story::leader_is_paused(leader.0),
@@ -295,21 +324,26 @@ impl StepContext<'_> {
             };
             return Some(Story::new(event, Actor::Cluster, what));
         };
-        let (why, section) = if matches!(why, Refusal::NotAVoter)
-            && let Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. } = command
-            && to.0 != server
-            && let Some(joint) = self.joint_before(NodeId(server))
-            && joint.is_voter(*to)
-        {
-            (reasons::successor_is_leaving(to.0), Some(Paper("6")))
-        } else {
-            refusal(why)
-        };
+        let (why, section) = self.why_command_refused(NodeId(server), command, why);
         let what = match label::request_to_leader(command) {
             Some(request) => story::refused(server, request),
             None => story::rejected_request(server),
         };
-        let story = Story::new(event, Actor::Server(server), what).because(why);
-        Some(Story { section, ..story })
+        let line = Story::new(event, Actor::Server(server), what).because(why);
+        Some(Story { section, ..line })
+    }
+
+    /// Explains a refusal. During joint consensus, a leader refuses to transfer leadership to a voter that is on its
+    /// way out. The usual "not a voter" would be untrue there, so that case has its own wording.
+    fn why_command_refused(&self, server: NodeId, command: &Command, why: Refusal) -> (Text, Option<Section>) {
+        if matches!(why, Refusal::NotAVoter)
+            && let Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. } = command
+            && *to != server
+            && let Some(joint) = self.joint_before(server)
+            && joint.is_voter(*to)
+        {
+            return (reasons::successor_is_leaving(to.0), Some(Paper("6")));
+        }
+        refusal(why)
     }
 }

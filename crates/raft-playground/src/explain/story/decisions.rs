@@ -3,6 +3,9 @@
 //! A node reports each decision as a `Reason`. A routine decision gets no line. Any other starts as a plain line, which
 //! says what happened and why. That line is then refined with what the reason alone does not tell, such as the server's
 //! earlier role and the step's other events. The longer cases are in `elections`, `replication` and `majorities`.
+//!
+//! On a line, `because` replaces the reason, `see` cites a section of the paper or the dissertation, and `of_kind`
+//! classifies the event, which decides how prominently the page shows it.
 
 use playground_text::{Text, reasons, story};
 use raft_core::aliases::{InvalidMessage, ReadIndexStarted, SnapshotChunkReceived, StaleMessage, TimeoutNowReceived};
@@ -17,66 +20,72 @@ use crate::model::{Actor, Role, Story};
 
 impl StepContext<'_> {
     /// The line about a decision, made more precise by what else is known about the step.
-    pub(super) fn refined_decision_line(&self, event: &Event, id: NodeId, reason: &Reason) -> Option<Story> {
-        let server = id.0;
-        // A heartbeat gets a line only if its sender has since fallen silent.
+    pub(super) fn refined_decision_line(&self, event: &Event, server: NodeId, reason: &Reason) -> Option<Story> {
+        // A request that appends nothing counts as a heartbeat, unless a switched-off rule affected its acceptance.
         if let Reason::EntriesAccepted { from, appended: 0, .. } = *reason
             && event.missing_rule.is_none()
         {
-            let what = story::restarted_timer(server, self.timeout_after_last_heartbeat_ms(id, from)?);
-            let line = Story::new(event, Actor::Server(server), what).of_kind(Consequence);
-            return Some(line.because(reasons::late_heartbeat(from.0)).see(Paper("5.2")));
+            return self.late_heartbeat_line(event, server, from);
         }
         if is_routine(reason) {
             return None;
         }
-        let mut line = self.plain_line(event, id, reason);
+        let mut line = self.plain_line(event, server, reason);
         // A server that has just restarted knows no leader, but withholds its vote in case a lease still depends on it.
-        if defends_leader(reason) && !self.world().server(id).is_some_and(Server::has_known_leader) {
+        if defends_leader(reason) && !self.world().server(server).is_some_and(Server::has_known_leader) {
             line = line.because(reasons::may_owe_lease()).see(Dissertation("6.4.1"));
         }
+        self.refine_plain_line(server, reason, line)
+    }
 
+    /// The line about a heartbeat whose sender is now paused or no longer leads. Such a heartbeat matters because it
+    /// postpones the next election. Other heartbeats get no line.
+    fn late_heartbeat_line(&self, event: &Event, follower: NodeId, from: NodeId) -> Option<Story> {
+        let timeout_ms = self.timeout_after_last_heartbeat_ms(follower, from)?;
+        let what = story::restarted_timer(follower.0, timeout_ms);
+        let line = Story::new(event, Actor::Server(follower.0), what).of_kind(Consequence);
+        Some(line.because(reasons::late_heartbeat(from.0)).see(Paper("5.2")))
+    }
+
+    /// Adjusts the wording and kind of a decision's plain line. Returns `None` if it turns out not to be worth showing.
+    fn refine_plain_line(&self, server: NodeId, reason: &Reason, line: Story) -> Option<Story> {
         Some(match *reason {
-            Reason::ElectionTimedOut { waited_us, .. } => {
-                self.with_election_reason(id, waited_us, line).of_kind(StartedElection)
-            }
+            // Timeouts and stepping down. `with_forced_timeout` replaces the reason if the user triggered the timeout.
+            Reason::ElectionTimedOut { waited_us, .. } => self
+                .with_election_reason(server, waited_us, line)
+                .of_kind(StartedElection),
             Reason::PreVoteBegan { .. } | Reason::HeartbeatTimedOut { .. } => {
-                let line = match self.role_before(id) {
+                let line = match self.role_before(server) {
                     Role::PreCandidate | Role::Candidate => line.because(reasons::attempt_failed()),
-                    _ => self.with_drift_note(id, line),
+                    _ => self.with_drift_note(server, line),
                 };
-                self.with_forced_timeout(id, line)
+                self.with_forced_timeout(server, line)
             }
-            Reason::QuorumLost { .. } => self.with_forced_timeout(id, line).of_kind(Notable),
+            Reason::QuorumLost { .. } => self.with_forced_timeout(server, line).of_kind(Notable),
             Reason::Removed { .. } => line.of_kind(Notable),
             Reason::RemovalReported { .. } => line.of_kind(MinorNews),
             Reason::ElectionDelayEnded { own_vote, .. } => {
-                let line = match self.world().voted_for(id) {
+                let line = match self.world().voted_for(server) {
                     Some(to) if !own_vote => line.because(reasons::wait_ended_after_vote(to.0)),
                     _ => line,
                 };
-                self.with_forced_timeout(id, line).of_kind(StartedElection)
+                self.with_forced_timeout(server, line).of_kind(StartedElection)
             }
             TimeoutNowReceived { .. } => line.of_kind(StartedElection),
             Reason::VotesAskedAgain { .. } => {
-                let what = match self.role_before(id) {
-                    Role::PreCandidate => story::requested_pre_votes_again(server, self.sent_to(id)),
-                    _ => story::requested_votes_again(server, self.sent_to(id)),
+                let what = match self.role_before(server) {
+                    Role::PreCandidate => story::requested_pre_votes_again(server.0, self.sent_to(server)),
+                    _ => story::requested_votes_again(server.0, self.sent_to(server)),
                 };
-                self.with_forced_timeout(id, Story { what, ..line })
+                self.with_forced_timeout(server, Story { what, ..line })
                     .of_kind(Consequence)
             }
-            Reason::HigherTerm { theirs, .. } => self.new_term_line(id, theirs, line)?,
-            // A repeated vote writes nothing to disk and gets no line.
-            Reason::VoteGranted { .. } if !self.has_written(id) => return None,
-            // A vote does not restart the random wait of a two-stage election.
-            Reason::VoteGranted { to, .. } if self.world().waits_to_campaign(id) || !self.shows_election_timer(id) => {
-                line.because(reasons::vote_free(to.0)).of_kind(Consequence)
-            }
-            Reason::VoteGranted { to, .. } => line
-                .because(reasons::vote_restarts_timer(reasons::vote_free(to.0)))
-                .of_kind(Consequence),
-            // A removed server's membership query only looks like a pre-vote request; see the core's `removal.rs`.
+
+            // Terms, votes and the outcome of an election.
+            Reason::HigherTerm { theirs, .. } => self.new_term_line(server, theirs, line)?,
+            Reason::VoteGranted { to, .. } => self.granted_vote_line(server, to, line)?,
+            // A server that may not campaign sends a pre-vote request only to learn whether it has been removed (see
+            // the core's `removal.rs`), so the reply is not part of an election.
             Reason::PreVoteGranted { to, .. } | Reason::PreVoteDenied { to, .. }
                 if self.world().node_of(to).is_some_and(|asker| !asker.may_campaign()) =>
             {
@@ -85,12 +94,14 @@ impl StepContext<'_> {
             Reason::VoteDenied { .. } | Reason::PreVoteGranted { .. } | Reason::PreVoteDenied { .. } => {
                 line.of_kind(Consequence)
             }
-            Reason::Elected { votes, .. } => self.with_victory_reason(id, votes, line).of_kind(Elected),
-            Reason::LeaderHeard { leader, term, .. } if self.role_before(id) == Role::PreCandidate => {
-                let what = story::ended_pre_vote(server, leader.0);
+            Reason::Elected { votes, .. } => self.with_victory_reason(server, votes, line).of_kind(Elected),
+            Reason::LeaderHeard { leader, term, .. } if self.role_before(server) == Role::PreCandidate => {
+                let what = story::ended_pre_vote(server.0, leader.0);
                 Story { what, ..line }.because(reasons::leader_heard(leader.0, term.0))
             }
             Reason::LeaderHeard { .. } => line.of_kind(LostElection),
+
+            // Replication, reads and snapshots.
             Reason::EntriesAccepted {
                 from,
                 matched,
@@ -98,16 +109,30 @@ impl StepContext<'_> {
                 truncated,
             } => {
                 let first = Index(matched.0 + 1 - appended);
-                self.accepted_line(id, from, EntryRange { first, last: matched }, truncated, &line)
+                self.accepted_line(server, from, EntryRange { first, last: matched }, truncated, &line)
             }
-            Reason::MajorityMatched { index, .. } => self.committed_line(id, index, line)?,
-            Reason::CommitLearned { .. } => self.commit_learned_line(id, line)?,
-            Reason::Appended { index, .. } => self.appended_line(id, index, line)?,
-            Reason::ConfigurationInForce { index, joint, .. } => self.configuration_line(id, index, joint, line),
-            ReadIndexStarted { .. } if self.is_sole_voter(id) => line.because(reasons::sole_voter()),
+            Reason::MajorityMatched { index, .. } => self.committed_line(server, index, line)?,
+            Reason::CommitLearned { .. } => self.commit_learned_line(server, line)?,
+            Reason::Appended { index, .. } => self.appended_line(server, index, line)?,
+            Reason::ConfigurationInForce { index, joint, .. } => self.configuration_line(server, index, joint, line),
+            ReadIndexStarted { .. } if self.is_sole_voter(server) => line.because(reasons::sole_voter()),
             Reason::Compacted { .. } | Reason::SnapshotInstalled { .. } => line.of_kind(MinorNews),
             _ => line,
         })
+    }
+
+    /// The line about a vote, which also says so if the vote visibly restarted the voter's election timer.
+    fn granted_vote_line(&self, voter: NodeId, candidate: NodeId, line: Story) -> Option<Story> {
+        // A repeated vote writes nothing to disk and gets no line.
+        if !self.has_written(voter) {
+            return None;
+        }
+        let mut why = reasons::vote_free(candidate.0);
+        // In a two-stage election, a server waits a random time before it campaigns. A vote does not restart that wait.
+        if !self.world().waits_to_campaign(voter) && self.shows_election_timer(voter) {
+            why = reasons::vote_restarts_timer(why);
+        }
+        Some(line.because(why).of_kind(Consequence))
     }
 
     /// The servers to which a server sent a message in this step.

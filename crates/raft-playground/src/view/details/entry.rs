@@ -3,6 +3,9 @@
 //! An entry is identified by its index and term (§5.3), so the details can follow it after the selected server has lost
 //! it. They use what the simulator knows, which can be more than any running server knows. Throughout this file, `at`
 //! is the entry's index.
+//!
+//! The user can switch off Raft's rules. `World::is_sound` says whether Raft's guarantees still hold, and explanations
+//! that rely on those guarantees are given only then.
 
 mod history;
 
@@ -17,7 +20,7 @@ use crate::view::majorities::{current_members, electorate};
 use crate::view::queries::{leader_node, running_nodes};
 
 impl EntryDetails {
-    /// `None` if there is no such server.
+    /// The details of the entry that the user selected in `server`'s log. Returns `None` if there is no such server.
     pub(super) fn of<'a>(timeline: &'a Timeline, server: u64, at: Index, term: Term) -> Option<EntryDetails> {
         let world = timeline.world();
         let selected = world.server(NodeId(server))?;
@@ -33,23 +36,11 @@ impl EntryDetails {
             let Index(index) = index;
             Some(Selection::Entry { server, index, term })
         };
-        let (purpose, write) = match entry.map(|entry| &entry.payload) {
-            Some(Payload::NoOp) => (Some(logs::no_op()), None),
-            Some(Payload::Command(command)) if command.client == InitialDisk::CLIENT => {
-                (Some(logs::initial_entry()), None)
-            }
-            Some(Payload::Command(command)) => (None, Some((command.client.0, command.serial.0))),
-            Some(Payload::Configuration(_)) | None => (None, None),
-        };
-        let original = label::original(at, |index| selected.log().get(index));
-        let verdict = if !is_there {
-            why_missing(timeline, selected, at, term)
-        } else if let Some(first) = original
-            && world.rules().has(Rule::DeduplicateRetries)
-        {
-            logs::copy_of(commit_verdict(world, at, term), first.0)
+        let payload = entry.map(|entry| &entry.payload);
+        let verdict = if is_there {
+            describe_present_entry(world, selected, at, term)
         } else {
-            commit_verdict(world, at, term)
+            why_missing(timeline, selected, at, term)
         };
 
         Some(EntryDetails {
@@ -57,14 +48,44 @@ impl EntryDetails {
             index: at.0,
             term: term.0,
             label: entry.map(label::entry).unwrap_or_default(),
-            purpose,
+            purpose: payload.and_then(purpose),
             replicas: replicas.collect(),
             verdict,
             is_there,
-            write,
+            write: payload.and_then(client_and_serial),
             origin: append_line(timeline, at, term).or_else(|| commit_line(timeline, at, term)),
             neighbours: [at.previous(), at.next()].map(neighbour),
         })
+    }
+}
+
+/// Explains an entry that nobody requested: a new leader's no-op, or an entry that the cluster started with.
+fn purpose(payload: &Payload<kv::Command>) -> Option<Text> {
+    match payload {
+        Payload::NoOp => Some(logs::no_op()),
+        Payload::Command(command) if command.client == InitialDisk::CLIENT => Some(logs::initial_entry()),
+        Payload::Command(_) | Payload::Configuration(_) => None,
+    }
+}
+
+/// Identifies the client's write in an entry. The entries that a cluster starts with have only a placeholder client.
+fn client_and_serial(payload: &Payload<kv::Command>) -> Option<(u64, u64)> {
+    match payload {
+        Payload::Command(command) if command.client != InitialDisk::CLIENT => {
+            Some((command.client.0, command.serial.0))
+        }
+        _ => None,
+    }
+}
+
+/// Says whether an entry in the server's log is committed. If the entry is a retry that deduplication skips, the text
+/// also names the original entry.
+fn describe_present_entry(world: &World, server: &Server, at: Index, term: Term) -> Text {
+    let original = label::original(at, |index| server.log().get(index));
+    let verdict = commit_verdict(world, at, term);
+    match original {
+        Some(original) if world.rules().has(Rule::DeduplicateRetries) => logs::copy_of(verdict, original.0),
+        _ => verdict,
     }
 }
 
@@ -72,7 +93,9 @@ impl EntryDetails {
 #[derive(Clone, Copy)]
 enum Replica {
     Durable,
+    /// On the disk of a crashed server.
     DurableAndDown,
+    /// Only in memory so far.
     Volatile,
     /// A different entry, from this term.
     Other(Term),
@@ -148,6 +171,7 @@ fn commit_verdict(world: &World, at: Index, term: Term) -> Text {
     let voters = || members.members().filter(|&id| members.is_voter(id));
     let stored = voters().filter(|&id| stores(id)).count() as u64;
 
+    // A scenario's initial logs can contain entries that are already committed although no server knows it yet.
     let has_committed = |node: &Node<kv::Command>| at <= node.commit_index() && node.log().term_at(at) == Some(term);
     let is_known_committed = committed_term(world, at) == Some(term) || running_nodes(world).any(has_committed);
     let is_committed = is_known_committed || world.config().is_committed_at_start(Position { term, index: at });
@@ -164,8 +188,9 @@ fn commit_verdict(world: &World, at: Index, term: Term) -> Text {
     } else if is_on_majority {
         logs::stored_on_majority(stored, voter_count)
     } else if world.is_sound() {
+        // A majority had the entry when it was committed, even though no majority of the current voters has it now.
         logs::committed_before()
-    } else if precedes_change(world, at, term) {
+    } else if precedes_membership_change(world, at, term) {
         logs::committed_before_change()
     } else {
         logs::committed_on_too_few(stored, voter_count)
@@ -195,9 +220,10 @@ fn why_uncommitted(
     } else if !tally.is_met() {
         why_too_few(&tally, world.rules())
     } else if !members.is_quorum(Rules::ALL, stores) {
-        // With a rule off, enough copies for the leader need not be a majority.
+        // A switched-off rule lets the leader settle for these copies, but they are not a real majority.
         logs::not_committed()
     } else if term < leader.current_term() && world.rules().has(Rule::CommitOwnTermOnly) {
+        // A leader never commits an earlier term's entry by counting replicas (§5.4.2).
         logs::of_earlier_term(leader.current_term().0)
     } else {
         logs::not_acknowledged()
@@ -216,7 +242,7 @@ fn why_too_few(tally: &Tally, rules: Rules) -> Text {
 }
 
 /// Whether a membership change follows the entry in some log, so that other voters may have committed the entry.
-fn precedes_change(world: &World, at: Index, term: Term) -> bool {
+fn precedes_membership_change(world: &World, at: Index, term: Term) -> bool {
     let logs = world.servers().iter().map(Server::log);
     logs.filter(|log| log.term_at(at) == Some(term))
         .flat_map(|log| log.iter_from(log.first_index()))
@@ -239,9 +265,10 @@ mod tests {
     #[test]
     fn an_entry_stays_committed_when_only_a_crashed_leader_knew_it() {
         let mut world = Timeline::new(Config::default(), 7).world().clone();
-        let mut rounds = 0..20_000;
+        let mut steps = 0;
         while world.properties().unwrap().committed().last_index() == Index(0) {
-            rounds.next().expect("too many iterations");
+            assert!(steps < 20_000, "too many iterations");
+            steps += 1;
             world.step(&mut ());
         }
         let term = world.properties().unwrap().committed().last_position().term;

@@ -20,7 +20,7 @@ const COMMITTED_ENTRIES_SEARCHED: u64 = 32;
 pub(super) fn writes(timeline: &Timeline, leaders: &[Leader]) -> Vec<Write> {
     let world = timeline.world();
     let mut request_counts = BTreeMap::new();
-    // Keyed by client and by whether the write is under way, so a finished write replaces the client's earlier ones.
+    // Each client has two slots: one for its write in progress and one for its last finished write.
     let mut latest = BTreeMap::new();
     for (position, (_, command)) in past_commands(timeline).iter().enumerate() {
         let Command::Ask { client, to, operation } = command else {
@@ -45,9 +45,10 @@ pub(super) fn writes(timeline: &Timeline, leaders: &[Leader]) -> Vec<Write> {
             write,
             client,
             serial,
-            to: *to,
+            first_asked: *to,
         };
-        latest.insert((client.id(), request.call().is_some()), request);
+        let is_in_progress = request.call().is_some();
+        latest.insert((client.id(), is_in_progress), request);
     }
 
     let mut writes: Vec<Write> = latest.values().map(|request| request.describe(leaders)).collect();
@@ -55,6 +56,7 @@ pub(super) fn writes(timeline: &Timeline, leaders: &[Leader]) -> Vec<Write> {
     writes
 }
 
+/// A write that one of the user's clients has sent, with everything needed to find it in the cluster.
 struct WriteRequest<'a> {
     timeline: &'a Timeline,
     /// The position of the write's command in the recording.
@@ -63,7 +65,7 @@ struct WriteRequest<'a> {
     client: &'a Client,
     serial: Serial,
     /// The server that was asked first, if the command says so.
-    to: Option<NodeId>,
+    first_asked: Option<NodeId>,
 }
 
 impl WriteRequest<'_> {
@@ -74,7 +76,7 @@ impl WriteRequest<'_> {
             asked: self.call().map(|call| call.asked.0),
             fate: self.committed_fate().unwrap_or_else(|| self.pending_fate(leaders)),
             is_retry: self.is_retry(),
-            doubled_on: self.doubled_on(),
+            doubled_on: self.leader_that_appended_again(),
         }
     }
 
@@ -86,8 +88,9 @@ impl WriteRequest<'_> {
     /// Where a server's log has the write. A retry can add a second entry.
     fn entries(&self, server: &Server) -> impl Iterator<Item = (Index, Term)> {
         let log = server.log();
-        let settled = server.node().map_or(log.last_index(), Node::commit_index);
-        let first = Index(settled.0.saturating_sub(COMMITTED_ENTRIES_SEARCHED)).max(log.first_index());
+        // A crashed server has no commit index, so count back from the end of its log.
+        let reference_index = server.node().map_or(log.last_index(), Node::commit_index);
+        let first = Index(reference_index.0.saturating_sub(COMMITTED_ENTRIES_SEARCHED)).max(log.first_index());
         log.iter_from(first).filter_map(|(index, entry)| match &entry.payload {
             Payload::Command(command) if (command.client, command.serial) == (self.client.id(), self.serial) => {
                 Some((index, entry.term))
@@ -101,14 +104,21 @@ impl WriteRequest<'_> {
     }
 
     /// The server that appended the write a second time as leader. Its followers only copied that entry.
-    fn doubled_on(&self) -> Option<u64> {
-        self.timeline.world().servers().iter().find_map(|server| {
-            let (_, term) = self.entries(server).skip(1).last()?;
-            (election(self.timeline, term)?.server == Some(server.id())).then_some(server.id().0)
-        })
+    fn leader_that_appended_again(&self) -> Option<u64> {
+        for server in self.timeline.world().servers() {
+            let last_duplicate = self.entries(server).skip(1).last();
+            if let Some((_, term)) = last_duplicate
+                && let Some(elected) = election(self.timeline, term)
+                && elected.server == Some(server.id())
+            {
+                return Some(server.id().0);
+            }
+        }
+        None
     }
 
-    /// `None` unless a server has committed or applied the write, or the client has its answer.
+    /// Returns `Fate::Committed` if the write is committed. An old or compacted entry is not found in the logs, so it
+    /// is also enough that a server has applied the write or that the client has its answer.
     fn committed_fate(&self) -> Option<Fate> {
         let servers = self.timeline.world().servers();
         let committed_on = |server: &Server| {
@@ -117,15 +127,16 @@ impl WriteRequest<'_> {
         };
         let entry = servers.iter().find_map(committed_on);
 
-        if entry.is_none() && !self.is_applied() && self.call().is_some() {
+        let is_committed = entry.is_some() || self.is_applied() || self.call().is_none();
+        if !is_committed {
             return None;
         }
+        let is_compacted = |index: Index| servers.iter().any(|server| index <= server.log().base().index);
         Some(Fate::Committed {
             entry: entry.map(|(index, term)| (index.0, term.0)),
             is_everywhere: servers.iter().all(|server| committed_on(server).is_some()),
-            is_compacted: entry
-                .is_some_and(|(index, _)| servers.iter().any(|server| index <= server.log().base().index)),
-            failed_at: entry.and_then(|(_, term)| self.failed_at(term)),
+            is_compacted: entry.is_some_and(|(index, _)| is_compacted(index)),
+            failed_at: entry.and_then(|(_, term)| self.failed_first_server(term)),
         })
     }
 
@@ -136,14 +147,15 @@ impl WriteRequest<'_> {
         sessions.any(|(client, serial, _)| client == self.client.id() && serial >= self.serial)
     }
 
-    /// The server at which the first attempt failed: the one that was asked first, unless it led `term`, the term of
-    /// the committed entry.
-    fn failed_at(&self, term: Term) -> Option<u64> {
-        let election = election(self.timeline, term)?;
-        self.to.filter(|&to| election.server != Some(to)).map(|to| to.0)
+    /// The server that the client asked first, if the committed entry came from a different leader.
+    fn failed_first_server(&self, entry_term: Term) -> Option<u64> {
+        let leader = election(self.timeline, entry_term)?.server;
+        let first_asked = self.first_asked?;
+        (leader != Some(first_asked)).then_some(first_asked.0)
     }
 
-    /// The fate of an uncommitted write. `leaders` are sorted newest first, and the first one that is involved decides.
+    /// The fate of an uncommitted write. Several servers can believe that they lead; `leaders` has the highest term
+    /// first, so the newest leader that is handling the write determines its fate.
     fn pending_fate(&self, leaders: &[Leader]) -> Fate {
         let world = self.timeline.world();
         let holders = world
@@ -160,13 +172,17 @@ impl WriteRequest<'_> {
             let configuration = world.configuration(NodeId(leader));
             let is_alone = configuration.is_some_and(|configuration| configuration.members().eq([NodeId(leader)]));
             match state.standing {
+                // The leader can reach a majority. If it is the only member, it just waits for its own disk.
                 Standing::Sound if has_write && is_alone => return Fate::Saving { leader },
                 Standing::Sound if has_write => return Fate::Copying { leader },
                 Standing::Sound if sent_to == Some(leader) => return Fate::Sent { to: leader },
+                // Either the leader's messages or the replies to them do not get through.
                 Standing::CutOff | Standing::Deaf if has_write => return Fate::Stuck { leader, copies },
                 _ => {}
             }
         }
+
+        // No leader is handling the write.
         if copies > 0 {
             Fate::Unconfirmed { copies }
         } else if let Some(to) = sent_to

@@ -1,4 +1,4 @@
-//! Finds a write and the events about it.
+//! Finds the write whose progress the details panel follows, and the events about that write.
 //!
 //! A write is identified by its client and serial number. The timeline remembers only its latest events, so a write is
 //! looked up in three places: those events, the recording's commands and the servers' logs.
@@ -18,7 +18,7 @@ const REPLAYED_US_MAX: u64 = 10_000_000;
 /// The selected write. For any other selection, the user's latest write, or else the latest one that can be found.
 pub(crate) fn followed(timeline: &Timeline, selection: Selection) -> Option<FollowedWrite> {
     let events = timeline.events().iter().rev();
-    let mut called = events.filter_map(|event| match &event.kind {
+    let mut recent_newest_first = events.filter_map(|event| match &event.kind {
         EventKind::Called {
             client,
             serial,
@@ -26,14 +26,17 @@ pub(crate) fn followed(timeline: &Timeline, selection: Selection) -> Option<Foll
         } => Some(FollowedWrite::new(*client, *serial, operation.clone())),
         _ => None,
     });
-    let mut own = user_writes(timeline).into_iter().map(|(_, write)| write);
+    let mut by_user = user_writes(timeline).into_iter().map(|(_, write)| write);
     let in_logs = || logged_writes(timeline.world()).map(|(_, write)| write);
     match selection {
-        Selection::Write { .. } => called
-            .chain(own)
+        Selection::Write { .. } => recent_newest_first
+            .chain(by_user)
             .chain(in_logs())
             .find(|write| write.selection() == selection),
-        _ => own.next_back().or_else(|| called.next()).or_else(|| in_logs().last()),
+        _ => by_user
+            .next_back()
+            .or_else(|| recent_newest_first.next())
+            .or_else(|| in_logs().last()),
     }
 }
 
@@ -41,17 +44,18 @@ pub(crate) fn followed(timeline: &Timeline, selection: Selection) -> Option<Foll
 /// from the recording, so they can be found no matter how old they are.
 fn user_writes(timeline: &Timeline) -> Vec<(Instant, FollowedWrite)> {
     let world = timeline.world();
-    let in_workload = workload_clients(timeline.world());
+    // The automatic clients are numbered first, and the user's come after them.
+    let last_automatic_client = workload_clients(world);
     let mut requests = Vec::new();
-    // The last serial number of each client. Reads take a number too.
-    let mut serials = [0; Config::CLIENTS_MAX as usize + 1];
+    // Commands carry no serial numbers, so recover them by counting each client's requests, including its reads.
+    let mut last_serials = [0; Config::CLIENTS_MAX as usize + 1];
     let commands = timeline.recording().commands.iter();
     for (moment, command) in commands.take_while(|(moment, _)| moment.step < world.steps()) {
         let Command::Ask { client, operation, .. } = command else {
             continue;
         };
-        if client.0 > in_workload
-            && let Some(serial) = serials.get_mut(client.0 as usize)
+        if client.0 > last_automatic_client
+            && let Some(serial) = last_serials.get_mut(client.0 as usize)
         {
             *serial += 1;
             requests.push((
@@ -65,7 +69,7 @@ fn user_writes(timeline: &Timeline) -> Vec<(Instant, FollowedWrite)> {
     requests.retain(|(_, write)| {
         let client = world.clients().iter().find(|client| client.id() == write.client);
         let queued = client.map_or(0, raft_sim::Client::queued) as u64;
-        let has_begun = write.serial.0 + queued <= serials[write.client.0 as usize];
+        let has_begun = write.serial.0 + queued <= last_serials[write.client.0 as usize];
         has_begun && matches!(write.operation, Operation::Write(_))
     });
     requests
@@ -84,23 +88,11 @@ fn logged_writes(world: &World) -> impl Iterator<Item = (Index, FollowedWrite)> 
     })
 }
 
-/// The events about a write that the timeline no longer remembers, followed by the latest events.
+/// Recovers the events of a write that is too old for the timeline to remember, by replaying that part of the history.
+/// Returns all replayed events, followed by the later ones that the timeline still has.
 pub(super) fn replay_old_events(timeline: &Timeline, write: &FollowedWrite) -> Vec<Event> {
-    let mut own = user_writes(timeline).into_iter();
-    let asked = own.find_map(|(at, other)| write.is_request(other.client, other.serial).then_some(at));
-    let mut logged = logged_writes(timeline.world());
-    let index = logged.find_map(|(index, other)| write.is_request(other.client, other.serial).then_some(index));
-    let committed = index.and_then(|index| {
-        let mut milestones = timeline.milestones().iter();
-        let commit =
-            milestones.find(|milestone| matches!(milestone.kind, MilestoneKind::Committed(until) if until >= index))?;
-        Some(commit.moment.at)
-    });
-
     let mut events = Vec::new();
-    if let Some(from) = asked.or(committed.map(|at| Instant(at.0.saturating_sub(AROUND_COMMIT_US)))) {
-        let until = committed.unwrap_or(from).after_us(AROUND_COMMIT_US);
-        let until = until.min(from.after_us(REPLAYED_US_MAX)).min(timeline.world().now());
+    if let Some((from, until)) = replay_window(timeline, write) {
         timeline.advance_cursor(&mut timeline.cursor_before(from), until, |_, event| {
             events.push(event.clone());
         });
@@ -110,4 +102,39 @@ pub(super) fn replay_old_events(timeline: &Timeline, write: &FollowedWrite) -> V
     let not_replayed = latest.filter(|event| last_replayed.is_none_or(|last| event.id > last));
     events.extend(not_replayed.cloned());
     events
+}
+
+/// The start and end of the time to replay: from the request until shortly after the commit. If only one of those two
+/// times is known, the window is placed by that one. Returns `None` if neither is known.
+fn replay_window(timeline: &Timeline, write: &FollowedWrite) -> Option<(Instant, Instant)> {
+    let requested = request_time(timeline, write);
+    let committed = commit_time(timeline, write);
+    let from = match (requested, committed) {
+        (Some(requested), _) => requested,
+        (None, Some(committed)) => Instant(committed.0.saturating_sub(AROUND_COMMIT_US)),
+        (None, None) => return None,
+    };
+    let until = committed.unwrap_or(from).after_us(AROUND_COMMIT_US);
+    let limit = from.after_us(REPLAYED_US_MAX).min(timeline.world().now());
+    Some((from, until.min(limit)))
+}
+
+/// When the user requested the write. Returns `None` for an automatic client's write.
+fn request_time(timeline: &Timeline, write: &FollowedWrite) -> Option<Instant> {
+    let mut writes = user_writes(timeline).into_iter();
+    let (at, _) = writes.find(|(_, other)| write.is_request(other.client, other.serial))?;
+    Some(at)
+}
+
+/// When the commit index first reached the write's index. Returns `None` if it has not, or if no log has the write.
+fn commit_time(timeline: &Timeline, write: &FollowedWrite) -> Option<Instant> {
+    let (index, _) = logged_writes(timeline.world()).find(|(_, other)| write.is_request(other.client, other.serial))?;
+    for milestone in timeline.milestones() {
+        if let MilestoneKind::Committed(commit_index) = milestone.kind
+            && commit_index >= index
+        {
+            return Some(milestone.moment.at);
+        }
+    }
+    None
 }
