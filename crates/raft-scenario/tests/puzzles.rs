@@ -1,20 +1,33 @@
 //! Puzzles: what counts as solved, and whether the included puzzles work as described.
+//!
+//! A puzzle is a scenario that pauses at its first caption, `play.stops[0]`, and gives the reader a task: to reach the
+//! `goal:` lines with the kinds of moves that `may:` allows. The script continues with the author's `solution:`, which
+//! takes `moves:` moves. `idea:` is a condition that every solution should meet if the puzzle teaches what it is meant
+//! to. A [`Judge`] replays the recording of an attempt and gives a [`Verdict`].
+//!
+//! The puzzles that these tests name are in `scenarios/puzzles/`.
 
 use raft_scenario::included::{all, named};
-use raft_scenario::{Judge, Limit, Objection, Scenario, Tool, Verdict};
+use raft_scenario::{Judge, Limit, Objection, Play, Scenario, Tool, Verdict};
 use raft_sim::{Command, Instant, Moment, NodeId, Recording};
 
 /// How many attempts the search makes at each puzzle. `PUZZLE_ATTEMPTS` asks for more.
 const ATTEMPTS: u64 = 600;
 
-/// Plays an included puzzle with these steps in place of its solution, followed by five more seconds.
+fn judge_for(play: &Play) -> Judge {
+    let task_stop = &play.stops[0];
+    Judge::new(&task_stop.task, &play.recording, task_stop.moment)
+}
+
+/// Plays an included puzzle with these steps in place of its solution, followed by five more seconds. Returns the
+/// puzzle's judge, the recording of the attempt, and the moment at which the attempt ends.
 fn play_attempt(name: &str, steps: &str) -> (Judge, Recording, Moment) {
     let included = named(name).unwrap_or_else(|| panic!("there is no puzzle {name}"));
     let (start, _) = included.source.split_once("solution:").unwrap();
     let play = Scenario::parse(&format!("{start}solution:\n{steps}\n+5 s"))
         .unwrap()
         .play();
-    let judge = Judge::new(&play.stops[0].task, &play.recording, play.stops[0].moment);
+    let judge = judge_for(&play);
     (judge, play.recording, play.end)
 }
 
@@ -29,35 +42,52 @@ fn puzzles() -> impl Iterator<Item = (&'static str, Scenario)> {
 }
 
 #[test]
-fn puzzles_need_their_solutions() {
+fn each_solution_reaches_the_goal_at_its_last_caption() {
     assert_eq!(puzzles().count(), 16);
     for (name, scenario) in puzzles() {
-        let puzzle = scenario.puzzle.as_ref().unwrap();
         let play = scenario.play();
-        let task = &play.stops[0];
-        let last = play.stops.last().unwrap();
-        let mut judge = Judge::new(&task.task, &play.recording, task.moment);
-        let at = last.moment;
-        let moves = puzzle.moves.unwrap();
-        assert_eq!(
-            judge.verdict(&play.recording, play.end),
-            Verdict::Solved { at, moves },
-            "{name}"
-        );
-        assert_eq!(judge_attempt(name, "+20 s"), Verdict::Open { moves: 0 }, "{name}");
-        let goals = task.task.goals.iter().map(|goal| &goal.words);
-        let mut texts = goals
-            .chain([&puzzle.hint])
-            .chain(play.stops.iter().map(|stop| &stop.text));
-        assert!(texts.all(|text| text.en != text.zh), "{name} lacks a language");
-        assert!(!puzzle.idea.goals.is_empty(), "{name} names no idea");
+        let expected = Verdict::Solved {
+            at: play.stops.last().unwrap().moment,
+            moves: scenario.puzzle.as_ref().unwrap().moves.unwrap(),
+        };
+        assert_eq!(judge_for(&play).verdict(&play.recording, play.end), expected, "{name}");
     }
 }
 
 #[test]
+fn no_puzzle_is_solved_by_waiting() {
+    for (name, _) in puzzles() {
+        assert_eq!(judge_attempt(name, "+20 s"), Verdict::Open { moves: 0 }, "{name}");
+    }
+}
+
+#[test]
+fn each_puzzle_has_both_languages() {
+    for (name, scenario) in puzzles() {
+        let play = scenario.play();
+        let goals = play.stops[0].task.goals.iter().map(|goal| &goal.words);
+        let hint = &scenario.puzzle.as_ref().unwrap().hint;
+        let captions = play.stops.iter().map(|stop| &stop.text);
+        for text in goals.chain([hint]).chain(captions) {
+            // A text that is given in one language is used for both.
+            assert_ne!(text.en, text.zh, "{name} lacks a language");
+        }
+    }
+}
+
+#[test]
+fn each_puzzle_names_its_idea() {
+    for (name, scenario) in puzzles() {
+        let puzzle = scenario.puzzle.as_ref().unwrap();
+        assert!(!puzzle.idea.goals.is_empty(), "{name} names no idea");
+    }
+}
+
+/// The automatic search must solve each puzzle, but neither in fewer moves than the author nor without the idea.
+#[test]
 fn search_finds_no_shortcut() {
     let attempts = std::env::var("PUZZLE_ATTEMPTS").map_or(ATTEMPTS, |number| number.parse().expect("a number"));
-    let mut wrong = Vec::new();
+    let mut shortcuts = Vec::new();
     for (name, scenario) in puzzles() {
         let findings = scenario
             .search(attempts)
@@ -67,13 +97,14 @@ fn search_finds_no_shortcut() {
         for (what, solution) in found {
             if let Some(solution) = solution {
                 let commands = &solution.recording.commands;
-                wrong.push(format!("{what}: #puzzle={name}&{} {commands:?}", solution.code()));
+                shortcuts.push(format!("{what}: #puzzle={name}&{} {commands:?}", solution.code()));
             }
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(shortcuts.is_empty(), "{}", shortcuts.join("\n"));
 }
 
+/// Crashing S1 takes one move instead of two, and bypasses the idea that S1 learns of a higher term.
 #[test]
 fn the_search_finds_the_flaws_of_a_careless_puzzle() {
     let careless = "title: t\n\
@@ -87,17 +118,11 @@ fn the_search_finds_the_flaws_of_a_careless_puzzle() {
     let findings = Scenario::parse(careless).unwrap().search(100).unwrap();
     assert_eq!(findings.shorter.map(|found| found.moves), Some(1));
     let crash = Command::Crash { server: NodeId(1) };
-    assert!(
-        findings
-            .around
-            .unwrap()
-            .recording
-            .commands
-            .iter()
-            .any(|(_, command)| *command == crash)
-    );
+    let without_idea = findings.around.unwrap().recording;
+    assert!(without_idea.commands.iter().any(|(_, command)| *command == crash));
 }
 
+/// The judge accepts any allowed moves that reach the goal, even if they differ from the author's.
 #[test]
 fn unusual_solutions_are_accepted() {
     for (name, steps, move_count) in [
@@ -184,6 +209,8 @@ fn near_misses_are_not_solutions() {
     }
 }
 
+/// An objection gives the move's number, counted from 1, and its kind (`tool`). If the puzzle allows that kind of move
+/// only with a restriction, `limit` is the restriction that was broken.
 #[test]
 fn moves_that_are_not_allowed_are_named() {
     for (name, steps, expected) in [
@@ -304,23 +331,28 @@ fn goals_must_last_and_follow_in_order() {
             at 900 ms";
         let text = format!("title: t\n{goals}\nmay: everything\nmoves: 3\n{script}");
         let play = Scenario::parse(&text).unwrap().play();
-        let mut judge = Judge::new(&play.stops[0].task, &play.recording, play.stops[0].moment);
+        let mut judge = judge_for(&play);
         match judge.verdict(&play.recording, play.end) {
             Verdict::Solved { at, .. } => Some(at.at.0 / 1_000),
             _ => None,
         }
     };
+
+    // The first outage lasts 50 ms, so a longer goal is only met during the second one.
     assert_eq!(solved_ms("goal: S1 is down for 40 ms"), Some(50));
     assert_eq!(solved_ms("goal: S1 is down for 51 ms"), Some(121));
+
+    // Goals can be met in any order, but after "then" only later events count.
     assert_eq!(solved_ms("goal: S1 restarted\ngoal: S1 crashed"), Some(60));
     assert_eq!(solved_ms("goal: S1 restarted\ngoal: then S1 crashed"), Some(70));
     assert_eq!(solved_ms("goal: S1 crashed twice\ngoal: then S1 restarted"), None);
 }
 
+/// Each case breaks a valid puzzle with one replacement. Some mistakes only show when the puzzle is played.
 #[test]
 fn puzzle_errors_name_the_mistake() {
-    let right = named("next-in-line").unwrap().source;
-    for (written, instead, expected) in [
+    let valid = named("next-in-line").unwrap().source;
+    for (written, replacement, expected) in [
         (
             "moves: 1",
             "moves: 2",
@@ -364,7 +396,7 @@ fn puzzle_errors_name_the_mistake() {
             "exactly one caption, the task, must come before the solution",
         ),
     ] {
-        let message = match Scenario::parse(&right.replace(written, instead)) {
+        let message = match Scenario::parse(&valid.replace(written, replacement)) {
             Ok(scenario) => scenario.play().failures[0].to_string(),
             Err(error) => error.to_string(),
         };

@@ -1,4 +1,8 @@
-//! What a script can do and ask: each part of the language once, in a small cluster where it matters.
+//! Tests each instruction and condition of the scenario language in a small cluster.
+//!
+//! The assertions are mostly in the scripts: a script fails if an `expect` is false or a `when` never comes true. Each
+//! script begins with S1 leading S2 and S3. Entry 1 is S1's no-op, so the first write or membership change is entry 2.
+//! A message takes 10 ms, and a disk write takes 4 ms.
 
 use playground_text::Lang;
 use raft_core::Refusal;
@@ -6,8 +10,8 @@ use raft_scenario::{FailureKind, Play, Scenario};
 
 /// Plays a script in a cluster of three servers in which S1 leads and the others follow it.
 fn play(script: &str) -> Play {
-    let led = "at 10 ms: time out S1\nwhen S1 has all matched and everybody has committed 1";
-    let text = format!("title: t\nservers: 3\nlatency: 10 ms\ndisk: 4 ms\n{led}\n{script}");
+    let elect_s1 = "at 10 ms: time out S1\nwhen S1 has all matched and everybody has committed 1";
+    let text = format!("title: t\nservers: 3\nlatency: 10 ms\ndisk: 4 ms\n{elect_s1}\n{script}");
     let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{text}\n{error}"));
     scenario.play()
 }
@@ -24,7 +28,7 @@ fn assert_passes(script: &str) {
     assert_eq!(failures(script), [""; 0], "{script}");
 }
 
-fn error(line: &str) -> String {
+fn parse_error(line: &str) -> String {
     let error = Scenario::parse(&format!("title: t\n{line}")).expect_err(line);
     error.to_string()
 }
@@ -36,18 +40,22 @@ fn links_can_have_their_own_latency_and_loss() {
     assert_passes(
         "loss S1 -> S2, S3 100 %; write x=1 by c1\n+50 ms: expect S2 missed entries from S1 and S3 lacks entry 2",
     );
+}
 
-    // The header can configure links too.
+#[test]
+fn the_header_can_configure_links() {
     let head = "title: t\n\
         servers: 3\n\
         loss S2, S3 <-> S1: 100 %\n\
         at 10 ms: time out S1\n\
         +200 ms: expect not S1 leads";
     assert_eq!(Scenario::parse(head).unwrap().play().failures, []);
+}
 
-    // A single server is not a link.
-    assert!(error("latency of S1: 5 ms").ends_with("or specify links, like \"latency S1 <-> S2: 10 ms\""));
-    assert!(error("at 0 ms: latency S1 5 ms").contains("expected \"->\" or \"<->\", found \"5\""));
+#[test]
+fn a_link_setting_needs_both_ends() {
+    assert!(parse_error("latency of S1: 5 ms").ends_with("or specify links, like \"latency S1 <-> S2: 10 ms\""));
+    assert!(parse_error("at 0 ms: latency S1 5 ms").contains("expected \"->\" or \"<->\", found \"5\""));
 }
 
 #[test]
@@ -84,14 +92,26 @@ fn members_can_be_replaced_by_voters_and_learners() {
     assert_passes(
         "replace the members by S1, S4, learners S2, S3\n+200 ms: expect the members are S1, S4 and learners S2, S3",
     );
-    // If the expectation lists no learners, it does not distinguish them from voters.
+}
+
+#[test]
+fn a_member_list_without_learners_ignores_roles() {
     assert_passes("add learner S4\n+200 ms: expect the members are S1, S2, S3, S4 and S4 is a learner");
+}
+
+#[test]
+fn a_single_member_can_be_changed() {
     assert_passes("remove a follower\n+200 ms: expect the members are S1, S3");
     assert_passes("add S4\n+200 ms: expect S4 is a voter");
     assert_passes("replace S3 by S4\n+200 ms: expect the members are S1, S2, S4");
     assert_passes("make S3 a learner\n+200 ms: expect the members are S1, S2 and learner S3");
+}
+
+#[test]
+fn removing_two_servers_at_once_is_an_error() {
     assert!(
-        error("at 0 ms: remove S2, S3").contains("a leader can only add or remove one server at a time; to change")
+        parse_error("at 0 ms: remove S2, S3")
+            .contains("a leader can only add or remove one server at a time; to change")
     );
 }
 
@@ -150,6 +170,10 @@ fn a_refused_request_is_a_failure() {
              committed an entry of its term\""
         ]
     );
+}
+
+#[test]
+fn a_request_fails_if_no_server_can_receive_it() {
     assert_eq!(
         failures("crash S1; remove S3"),
         ["there is no leader to remove S3; wait with \"when the leader has committed an entry of its term\""]
@@ -158,6 +182,10 @@ fn a_refused_request_is_a_failure() {
         failures("crash S2; remove S3 at S2"),
         ["S2 is down or paused: remove S3 at S2"]
     );
+}
+
+#[test]
+fn a_failure_carries_the_reason_for_the_refusal() {
     let refused = play("transfer leadership to S3 at S2").failures.remove(0).kind;
     assert!(matches!(
         refused,
@@ -197,15 +225,17 @@ fn a_refused_request_can_be_expected() {
     ] {
         assert_passes(script);
     }
+}
 
-    // Expecting one server's refusal does not excuse another's.
+#[test]
+fn an_expected_refusal_does_not_excuse_another_server() {
     let other = failures("remove S3 at S2; remove S3 at S3\nexpect S3 refused");
     assert_eq!(other.len(), 1, "{other:?}");
     assert!(other[0].starts_with("S2 refused"), "{other:?}");
 }
 
 #[test]
-fn disks_can_fail() {
+fn a_failed_disk_write_crashes_the_server() {
     assert_passes(
         "the next write of S2 fails; write x=1 by c1\n\
          when S2 failed to write\n\
@@ -215,6 +245,10 @@ fn disks_can_fail() {
          +200 ms: expect S2 has x=1",
     );
     assert_passes("the disk of S2 fails; write x=1 by c1\n+50 ms: expect S2 is down and S3 is up");
+}
+
+#[test]
+fn a_crash_can_interrupt_a_disk_write_only_while_one_is_pending() {
     assert_passes(
         "write x=1 by c1 to S1\n\
          when S2 is writing: crash S2 in the middle of a write\n\
@@ -224,19 +258,35 @@ fn disks_can_fail() {
         failures("crash S2 in the middle of a write"),
         ["S2 is not writing; wait with \"when S2 is writing\": crash S2 in the middle of a write"]
     );
+}
+
+#[test]
+fn disks_can_be_stalled_or_slowed() {
     assert_passes("stall the disk of S2\nexpect the disk of S2 is stalled and not the disk of S3 is stalled");
     assert_passes("disk 30 ms; write x=1 by c1 to S1\n+35 ms: expect S1 has entry 2 and not S1 has entry 2 on disk");
 }
 
 #[test]
-fn clocks_can_be_set() {
-    // S2 and S3 wait correspondingly longer for a heartbeat.
+fn setting_a_clock_back_delays_its_timeout() {
+    // S2 and S3 wait one second longer for a heartbeat, so they have not timed out after 900 ms.
     let back = "the clock of S2 jumps back by 1 s; set the clock of S3 back by 1 s; crash S1\n+900 ms:";
     assert_passes(&format!("{back} expect nobody became a candidate twice"));
     assert_passes(&format!("{back} expect S2 follows S1\n+500 ms: expect S2 or S3 leads"));
+}
+
+#[test]
+fn a_clock_can_jump_forward() {
     assert_passes("the clock of S2 jumps forward by 1 s\nwhen S2 is a candidate");
+}
+
+#[test]
+fn a_clock_can_drift() {
     assert_passes("the clock of S2 runs 5 % fast\nexpect the clock of S2 runs 5 % fast and the clock of S1 runs right");
-    assert!(error("at 0 ms: the clock of S1 jumps by 5 ms").contains("expected \"forward\" or \"back\""));
+}
+
+#[test]
+fn a_clock_jump_needs_a_direction() {
+    assert!(parse_error("at 0 ms: the clock of S1 jumps by 5 ms").contains("expected \"forward\" or \"back\""));
 }
 
 #[test]
@@ -259,13 +309,17 @@ fn a_message_must_be_in_flight_to_be_dropped() {
 }
 
 #[test]
-fn conditions_cover_pauses_and_snapshots() {
+fn conditions_cover_pauses() {
     assert_passes(
         "pause S2\n\
          expect S2 is paused and S2 was paused\n\
          resume S2\n\
          expect S2 resumed and not S2 is paused",
     );
+}
+
+#[test]
+fn conditions_cover_snapshots() {
     assert_passes(
         "take a snapshot on S1\nexpect S1 has a snapshot up to 1 and S1 took a snapshot and not S2 has a snapshot",
     );
@@ -281,25 +335,41 @@ fn conditions_cover_links() {
 }
 
 #[test]
-fn conditions_cover_elections_and_leadership() {
+fn conditions_cover_vote_counts() {
     assert_passes("isolate S2; time out S2\n+10 ms: expect S2 has 1 vote");
+}
+
+#[test]
+fn conditions_cover_giving_up_leadership() {
     assert_passes(
         "isolate S3; transfer leadership to S3\n\
          expect S1 began to transfer leadership to S3\n\
          +500 ms: expect S1 gave up the transfer to S3",
     );
     assert_passes("remove S1\nwhen S1 stepped down");
+}
+
+#[test]
+fn conditions_cover_durable_votes() {
     assert_passes(
         "time out S2\n\
          +1 ms: expect not S2 has its vote on disk\n\
          +5 ms: expect S2 has its vote on disk",
     );
+}
+
+#[test]
+fn conditions_cover_leases() {
     let leases = "set options: check-quorum\n\
         +100 ms: set lease drift: 1 %\n\
         +200 ms: expect S1 has a lease";
     assert_passes(&format!(
         "{leases}\nisolate S1\n+140 ms: expect S1 leads and not S1 has a lease"
     ));
+}
+
+#[test]
+fn conditions_cover_pre_votes() {
     assert_passes(
         "set options: pre-vote; crash S1\n\
          when S2 or S3 asks for pre-votes\n\

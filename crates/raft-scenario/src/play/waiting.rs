@@ -1,11 +1,21 @@
-//! Waits for a step's time or condition, and rewinds if the condition turns out to have been met already.
+//! Runs the cluster until a script step is due: at a time ("at 5 ms", "+5 ms") or on a condition ("when S1 leads").
 //!
-//! A wait has three stages: `begin_wait` sets the deadline, `keeps_waiting` is called once before each step of the
-//! cluster, and `end_wait` handles the outcome.
+//! A wait has three stages: `begin_wait` sets the deadline, `keeps_waiting` is called once before each simulator step,
+//! and `end_wait` handles the outcome.
 //!
-//! A `when` counts the events since the previous `when` ended. Its event may have come earlier, while the previous
-//! `when` was still waiting. In that case, the runner saves a checkpoint and waits for the event to happen again. If it
-//! does not, the runner restores the checkpoint, and the step succeeds without any time having passed.
+//! A `when` normally counts only the events since the previous `when` ended. To tell those events apart, the history is
+//! divided into [`Epoch`]s: a new one starts whenever a `when` begins or ends. But the event may have come earlier:
+//!
+//! ```text
+//! when S2 installed a snapshot
+//! when S3 installed a snapshot
+//! ```
+//!
+//! If S3 is faster, its event happens while the first line is still waiting. The second line then saves a checkpoint
+//! and waits for the event to happen again. If it does not, the runner restores the checkpoint, and the line succeeds
+//! without any time having passed.
+//!
+//! The *opening* is the election that a `leader:` line asks for. Its steps run before the author's.
 
 use raft_core::{Instant, NodeId};
 use raft_sim::World;
@@ -65,10 +75,12 @@ struct Checkpoint {
 }
 
 impl ScriptRunner {
+    /// Sets the deadline for a script step. A `when` gives up after `wait_us_max`. An `at` in the past is a failure.
     pub(super) fn begin_wait(&mut self, step: &ScriptStep, wait_us_max: u64) -> Wait {
         let now = self.world.now();
         match &step.when {
             When::At(at) | When::AtStep(at, _) => {
+                // If there was an opening, times count from its end.
                 let at = self.story_start.map_or(*at, |start| start.after_us(at.0));
                 if at < now {
                     self.fail(step.line, &step.text, FailureKind::TimePassed, &[]);
@@ -85,6 +97,7 @@ impl ScriptRunner {
     }
 
     fn begin_wait_for_conditions(&mut self, step: &ScriptStep, conditions: &[Condition], until: Instant) -> Wait {
+        // Remember these servers, to warn about any that never join the cluster.
         for id in conditions.iter().flat_map(Condition::watched_servers) {
             self.watched_servers.entry(id).or_insert(step.line);
         }
@@ -108,6 +121,7 @@ impl ScriptRunner {
         let Some(next) = self.next_step_at().filter(|next| *next <= wait.until) else {
             return false;
         };
+        // Several simulator steps can be due exactly at the deadline. Only those count toward `steps_left`.
         let is_at_deadline = next.max(self.world.now()) >= wait.until;
         match &mut wait.steps_left {
             Some(0) if is_at_deadline => false,
@@ -119,7 +133,8 @@ impl ScriptRunner {
         }
     }
 
-    /// Whether an expectation must wait for another step. If its time runs out, moves the clock to the deadline.
+    /// Whether an "expect … within" needs another simulator step. Unlike a `when`, it counts all events since the
+    /// start. If its time runs out, this moves the clock to the deadline.
     pub(super) fn keeps_expecting(&mut self, conditions: &[Condition], until: Instant) -> bool {
         if self.holds(conditions, Epoch::FIRST) {
             return false;
@@ -131,40 +146,59 @@ impl ScriptRunner {
         has_time
     }
 
-    /// Ends a wait. A timed step moves the clock to its time. A `when` whose condition is still false rewinds to its
-    /// checkpoint, or fails if it has none.
+    /// Completes a wait once no more simulator steps are to run for it.
     pub(super) fn end_wait(&mut self, wait: Wait, step: &ScriptStep) {
-        let (Some(WaitForCondition { epoch, checkpoint }), When::Until(conditions)) = (wait.condition, &step.when)
-        else {
-            // The clock must stop short of a simulator step that is due but was not run.
-            let next = self.next_step_at().filter(|next| *next <= wait.until);
-            let until = next.map_or(wait.until, |next| Instant(next.0.saturating_sub(1)));
-            return self.world.idle_until(until);
-        };
+        match (wait.condition, &step.when) {
+            (Some(condition_wait), When::Until(conditions)) => {
+                self.end_wait_for_conditions(condition_wait, step, conditions, wait.until);
+            }
+            _ => self.end_timed_wait(wait.until),
+        }
+    }
 
+    /// Moves the clock to the deadline, but stops short of a simulator step that is due and was not run.
+    fn end_timed_wait(&mut self, deadline: Instant) {
+        let until = match self.next_step_at() {
+            Some(next) if next <= deadline => Instant(next.0.saturating_sub(1)),
+            _ => deadline,
+        };
+        self.world.idle_until(until);
+    }
+
+    /// Ends a `when`. If its conditions are still false, it rewinds to its checkpoint, or fails if it has none.
+    fn end_wait_for_conditions(
+        &mut self,
+        wait: WaitForCondition,
+        step: &ScriptStep,
+        conditions: &[Condition],
+        deadline: Instant,
+    ) {
+        let WaitForCondition { epoch, checkpoint } = wait;
         self.missed_line = None;
-        // The opening (the election that `leader:` asks for) succeeds once its server leads, even if a follower lags.
-        let is_elected = self
+        // The opening succeeds once its server leads, even if a follower lags.
+        let has_opening_succeeded = self
             .opening
             .as_ref()
             .is_some_and(|opening| self.world.leader() == Some(opening.leader));
-        if !self.holds(conditions, self.last_when_ended) && !is_elected {
+        if !self.holds(conditions, self.last_when_ended) && !has_opening_succeeded {
             if let Some(checkpoint) = checkpoint {
                 self.restore(*checkpoint, epoch);
             } else {
-                self.world.idle_until(wait.until);
+                self.world.idle_until(deadline);
                 self.report_timeout(step, conditions);
             }
         }
 
         self.last_when_began = epoch;
         self.last_when_ended = self.tally.begin_epoch();
-        // The election that `leader:` asks for ends with a `when` that has no actions.
+        // The opening ends with a `when` that has no actions. At any other time, `end_opening` does nothing.
         if step.actions.is_empty() {
             self.end_opening();
         }
     }
 
+    /// Records why a `when` failed. Its conditions are evaluated over the whole history, to distinguish an event that
+    /// came too early from one that never came.
     fn report_timeout(&mut self, step: &ScriptStep, conditions: &[Condition]) {
         let truth = Condition::truth_of_all(conditions, self.context(Epoch::FIRST));
         let kind = match (&self.opening, truth) {

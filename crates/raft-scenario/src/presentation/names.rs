@@ -14,7 +14,7 @@ use crate::spelling::{in_ascii, len_of_name};
 const NAME_COLUMNS_MAX: u64 = 16;
 const COMMAS: [char; 3] = [',', '，', '、'];
 /// These separate or quote things in a script.
-const SIGNS: [&str; 9] = ["|", ";", "=", "\"", "`", "#", "<", ">", "//"];
+const PUNCTUATION: [&str; 9] = ["|", ";", "=", "\"", "`", "#", "<", ">", "//"];
 /// Keywords that can appear in the same position as a server's name. Roles like "the leader" are checked separately.
 const RESERVED: [&str; 16] = [
     "nobody",
@@ -39,50 +39,74 @@ const RESERVED: [&str; 16] = [
 ///
 /// # Errors
 ///
-/// If a name is too long, or is that of a client or of another server.
+/// If there are too many names, or if a name is empty, too long or repeated, contains the script's punctuation, or
+/// could be mistaken for a client or another server.
 pub fn parse_names(text: &str) -> Result<ServerNames, Text> {
-    let names = text.trim().split_terminator(COMMAS);
-    let names: Vec<String> = names
-        .map(|name| name.split_whitespace().collect::<Vec<_>>().join(" "))
-        .collect();
+    let names: Vec<String> = text.trim().split_terminator(COMMAS).map(collapse_whitespace).collect();
     if names.len() as u64 > Config::SERVERS_MAX {
         return Err(mistakes::too_many_names(Config::SERVERS_MAX));
     }
-    for (nth, name) in names.iter().enumerate() {
-        let plain = in_ascii(name).to_ascii_lowercase();
-        check_width(name, NAME_COLUMNS_MAX)?;
-        if name.is_empty() {
-            return Err(mistakes::empty_name());
-        }
-        if let Some(sign) = SIGNS.into_iter().find(|sign| plain.contains(sign)) {
-            return Err(mistakes::sign_in_name(name, sign));
-        }
-        if names[..nth]
-            .iter()
-            .any(|other| len_of_name(other, name) == Some(other.len()))
-        {
-            return Err(mistakes::repeated_name(name));
-        }
-        // Only the second server can be named "S2".
-        if plain != format!("s{}", nth + 1) && is_server_or_client(&plain) {
-            return Err(mistakes::ambiguous_name(name));
-        }
+    for (index, name) in names.iter().enumerate() {
+        check_name(name, &names[..index])?;
     }
     Ok(ServerNames::new(&names))
 }
 
-/// Repairs an invalid list of names for a hint. Each name is shortened, numbered or replaced, as far as necessary.
+fn collapse_whitespace(name: &str) -> String {
+    name.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Checks one server's name, given the names of all servers before it.
+fn check_name(name: &str, earlier_names: &[String]) -> Result<(), Text> {
+    let normalized = in_ascii(name).to_ascii_lowercase();
+    check_width(name, NAME_COLUMNS_MAX)?;
+    if name.is_empty() {
+        return Err(mistakes::empty_name());
+    }
+    if let Some(sign) = PUNCTUATION.into_iter().find(|sign| normalized.contains(sign)) {
+        return Err(mistakes::sign_in_name(name, sign));
+    }
+    if earlier_names.iter().any(|earlier| is_same_name(earlier, name)) {
+        return Err(mistakes::repeated_name(name));
+    }
+    // Only the second server can be named "S2".
+    let default_name = format!("s{}", earlier_names.len() + 1);
+    if normalized != default_name && is_server_or_client(&normalized) {
+        return Err(mistakes::ambiguous_name(name));
+    }
+    Ok(())
+}
+
+/// Whether all of `text` matches `name`, ignoring ASCII case and typographic variants.
+fn is_same_name(text: &str, name: &str) -> bool {
+    len_of_name(text, name) == Some(text.len())
+}
+
+/// Repairs an invalid list of names, so that an error can suggest the result: "a=b, db, db" becomes "a-b, db, db-3".
+///
+/// Punctuation becomes a hyphen, and long names are shortened. A name that is still invalid gets its server's number as
+/// a suffix or, if that does not help, is replaced by the default name.
 pub(super) fn corrected_names(list: &str) -> String {
     let given = list.split(COMMAS).filter(|name| !name.trim().is_empty());
     let mut names: Vec<String> = Vec::new();
     for (number, name) in (1..=Config::SERVERS_MAX).zip(given) {
-        let name = SIGNS.iter().fold(name.to_owned(), |name, sign| name.replace(sign, "-"));
-        let name = cut_to_width(&name, NAME_COLUMNS_MAX);
-        let fits = |name: &String| parse_names(&[&names[..], std::slice::from_ref(name)].concat().join(",")).is_ok();
-        let corrected = [name.to_owned(), format!("{name}-{number}")].into_iter().find(fits);
+        let mut hyphenated = name.to_owned();
+        for sign in PUNCTUATION {
+            hyphenated = hyphenated.replace(sign, "-");
+        }
+        let shortened = cut_to_width(&hyphenated, NAME_COLUMNS_MAX);
+        let candidates = [shortened.to_owned(), format!("{shortened}-{number}")];
+        let corrected = candidates.into_iter().find(|candidate| can_append(&names, candidate));
         names.push(corrected.unwrap_or_else(|| format!("S{number}")));
     }
     names.join(", ")
+}
+
+/// Whether the list still parses with `name` at its end.
+fn can_append(names: &[String], name: &str) -> bool {
+    let mut extended = names.to_vec();
+    extended.push(name.to_owned());
+    parse_names(&extended.join(",")).is_ok()
 }
 
 /// Whether a name in lower case is like `s2` or `c1`.
@@ -95,27 +119,30 @@ fn is_server_or_client(name: &str) -> bool {
 /// it.
 pub(crate) fn is_reserved_name(name: &str) -> bool {
     let source = SourceLine::new(1, name);
-    let is_whole = |accept: fn(&mut Line<'_>) -> bool| {
-        let mut line = source.line();
-        accept(&mut line) && line.is_at_end()
-    };
-    name.parse::<u64>().is_ok()
-        || is_whole(|line| line.accept_any(&RESERVED))
-        || is_whole(|line| {
-            !matches!(
-                line.optional(ServerSelector::parse),
-                None | Some(ServerSelector::Server(_))
-            )
-        })
+    name.parse::<u64>().is_ok() || is_reserved_word(source.line()) || is_role(source.line())
+}
+
+fn is_reserved_word(mut name: Line<'_>) -> bool {
+    name.accept_any(&RESERVED) && name.is_at_end()
+}
+
+/// Whether the whole name is a selector like "the leader" or "everybody", as opposed to a single server like "S2".
+fn is_role(mut name: Line<'_>) -> bool {
+    match name.optional(ServerSelector::parse) {
+        None | Some(ServerSelector::Server(_)) => false,
+        Some(_) => name.is_at_end(),
+    }
 }
 
 /// Spells the names in a list as they were declared: "ALICE" becomes "Alice" after "names: Alice".
 pub(super) fn with_declared_spelling(list: &str, names: ServerNames) -> String {
-    let respell = |item: &str| {
+    let mut respelled = String::new();
+    for item in list.split_inclusive(COMMAS) {
         let written = item.trim_end_matches(COMMAS).trim();
-        let is_meant = |name: &&String| len_of_name(written, name) == Some(written.len());
-        let declared = names.given().iter().find(is_meant);
-        declared.map_or_else(|| item.to_owned(), |name| item.replace(written, name))
-    };
-    list.split_inclusive(COMMAS).map(respell).collect()
+        match names.given().iter().find(|name| is_same_name(written, name)) {
+            Some(declared) => respelled.push_str(&item.replace(written, declared)),
+            None => respelled.push_str(item),
+        }
+    }
+    respelled
 }

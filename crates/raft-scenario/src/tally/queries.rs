@@ -1,14 +1,17 @@
-//! Answers conditions from the counted events.
+//! Answers a script's questions about the past, such as "S1 sent heartbeat to S2", from the [`EventTally`].
 //!
-//! Events are counted for each pair of servers. A query resolves roles like "the leader" in the current world, and adds
-//! up the pairs that match. It reports its cost with `add_work`, so that an expensive script can be stopped.
+//! The tally keeps one count for each kind of event and each pair of servers: the server `on` which the event happened,
+//! and its `peer`, such as a message's other end. A query resolves roles like "the leader" in the current world, and
+//! adds up the pairs that match. It only counts events since the start of an [`Epoch`], a numbered stretch of history.
+//!
+//! Queries report their cost with `add_work`, so that an expensive script can be stopped.
 
 use std::sync::Arc;
 
 use raft_core::session::ClientId;
 use raft_core::{Index, NodeId, Term};
 
-use super::{CountKey, Epoch, EventTally};
+use super::{CountKey, Epoch, EventServers, EventTally};
 use crate::condition::{ClientState, EventFilter, MessageFate};
 use crate::message_filter::MessageFilter;
 use crate::server_selector::ServerSelector;
@@ -20,7 +23,7 @@ impl EventTally {
         self.event_count_with_peer(filter, id, None, since, world)
     }
 
-    /// Like [`EventTally::event_count`], but only counts the events that involve `only_peer`, if that is a server.
+    /// Like [`EventTally::event_count`], but only counts the events that involve `only_peer`, if it is given.
     pub(crate) fn event_count_with_peer(
         &self,
         filter: &EventFilter,
@@ -29,18 +32,18 @@ impl EventTally {
         since: Epoch,
         world: &World,
     ) -> usize {
-        let (event, peer) = match filter {
-            EventFilter::Event(event, peer) => (event, peer),
-            EventFilter::Message(fate, filter) => {
-                return self.message_count(*fate, filter, id, only_peer, since, world);
+        match filter {
+            EventFilter::Event(event, peers) => {
+                let key = CountKey::Server(event.clone());
+                self.sum_counts(&key, since, |servers| {
+                    servers.match_pair(id, only_peer) && selects(peers.as_ref(), servers.peer, world)
+                })
             }
-        };
-        let counts = self.counts.get(&CountKey::Server(event.clone())).into_iter().flatten();
-        let matching = counts
-            .filter(|(servers, _)| servers.match_pair(id, only_peer) && selects(peer.as_ref(), servers.peer, world));
-        self.sum(matching.map(|(_, count)| count.since(since)))
+            EventFilter::Message(fate, filter) => self.message_count(*fate, filter, id, only_peer, since, world),
+        }
     }
 
+    /// How many matching messages the server `id` has sent, received or missed, depending on `fate`.
     fn message_count(
         &self,
         fate: MessageFate,
@@ -54,9 +57,11 @@ impl EventTally {
             MessageFate::Sent => filter.clone().sent_by(ServerSelector::Server(id)),
             MessageFate::Received | MessageFate::Missed => filter.clone().received_by(ServerSelector::Server(id)),
         };
-        let counts = self.messages_of(fate, filter).map(|messages| &messages.counts);
-        let counts = counts.into_iter().flatten();
-        let matching = counts.filter(|(servers, messages)| {
+        let Some(watched) = self.messages_of(fate, filter) else {
+            return 0;
+        };
+        // The messages in one count all have the same sender and receiver, so it is enough to test the first.
+        let matching = watched.counts.iter().filter(|(servers, messages)| {
             servers.match_pair(id, only_peer) && filter_for_server.matches(&messages.first, world)
         });
         self.sum(matching.map(|(_, messages)| messages.count.since(since)))
@@ -70,17 +75,29 @@ impl EventTally {
         since: Epoch,
         world: &World,
     ) -> usize {
-        let counts = CountKey::of_client(client, state).and_then(|count_key| self.counts.get(&count_key));
-        let counts = counts.into_iter().flatten();
-        let matching = counts.filter(|(servers, _)| match state {
+        // A state that is not an event, such as "waits", has no count.
+        let Some(key) = CountKey::of_client(client, state) else {
+            return 0;
+        };
+        self.sum_counts(&key, since, |servers| match state {
+            // Only a refusal involves servers: the one that refused, and the leader that it named.
             ClientState::TurnedAway { by, to } => {
                 selects(by.as_ref(), servers.on, world) && selects(to.as_ref(), servers.peer, world)
             }
             _ => true,
-        });
+        })
+    }
+
+    /// Adds up one kind of event over the pairs of servers that `is_selected` accepts.
+    fn sum_counts(&self, key: &CountKey, since: Epoch, is_selected: impl Fn(EventServers) -> bool) -> usize {
+        let Some(counts) = self.counts.get(key) else {
+            return 0;
+        };
+        let matching = counts.iter().filter(|(servers, _)| is_selected(**servers));
         self.sum(matching.map(|(_, count)| count.since(since)))
     }
 
+    /// Adds up counts and reports one unit of work for each.
     fn sum(&self, counts: impl Iterator<Item = u64>) -> usize {
         let total: u64 = counts.inspect(|_| self.add_work(1)).sum();
         usize::try_from(total).unwrap_or(usize::MAX)
@@ -105,7 +122,8 @@ impl EventTally {
         })
     }
 
-    /// Whether two servers have the same entries in their logs.
+    /// Whether two servers have the same entries in their logs. A waiting script asks this after every step, so the
+    /// index up to which the logs match is cached, and the next call resumes from there.
     pub(crate) fn have_same_log(&self, one: &Server, other: &Server) -> bool {
         let pair = (one.id(), other.id());
         let one = one.log();
@@ -119,13 +137,16 @@ impl EventTally {
         let mut cache = self.logs_match_until.borrow_mut();
         let last_equal = cache.entry(pair).or_default();
         *last_equal = one.base().index.max(other.base().index).max(*last_equal);
-        let mut entries = one.iter_from(last_equal.next()).zip(other.iter_from(last_equal.next()));
-        let first_difference = entries.find(|(mine, theirs)| {
+        let start = last_equal.next();
+        for ((index, entry), (_, other_entry)) in one.iter_from(start).zip(other.iter_from(start)) {
             self.add_work(1);
-            mine != theirs
-        });
-        *last_equal = first_difference.map_or(one.last_index(), |((index, _), _)| index.previous());
-        *last_equal == one.last_index()
+            if entry != other_entry {
+                *last_equal = index.previous();
+                return false;
+            }
+        }
+        *last_equal = one.last_index();
+        true
     }
 }
 

@@ -1,4 +1,11 @@
 //! One simulation behind the failure table: a leader commits a write, the outage happens, and the client writes again.
+//!
+//! The failure table shows, for each outage of some servers or a zone, whether the cluster still accepts writes and how
+//! long they take. [`Run::until`] sets up the cluster and causes the outage. The caller then asks one of the two
+//! questions, with [`Run::try_to_write`] or [`Run::median_write_us`].
+//!
+//! Timeouts vary widely between clusters, so most waits are measured in *attempts*. One attempt is the longest election
+//! timeout plus the client's timeout.
 
 use raft_core::{Node, NodeId, Term};
 use raft_sim::{Client, ClientId, Command, Config, Moment, Recording, World, kv};
@@ -11,11 +18,11 @@ const CLIENT: ClientId = ClientId(1);
 /// How many writes are timed.
 const TIMED_WRITES: usize = 15;
 /// How long the cluster runs between its first write and the outage.
-const CALM_US: u64 = 100_000;
-/// How many elections and retries a run waits for before it gives up on a write.
-const ATTEMPTS: u64 = 30;
-/// This many attempts are enough for the reader to see that a write is stuck.
-const ATTEMPTS_SHOWN: u64 = 2;
+const BEFORE_OUTAGE_US: u64 = 100_000;
+/// How many attempts a run waits for before it gives up on a write.
+const LONG_WAIT_ATTEMPTS: u64 = 30;
+/// How many attempts a run gives a healthy cluster. This is also enough for the reader to see that a write is stuck.
+const SHORT_WAIT_ATTEMPTS: u64 = 2;
 /// A shared link can set the heartbeat interval to one microsecond. This limit keeps such a run from freezing the page.
 const STEPS_MAX: u64 = 50_000;
 
@@ -27,23 +34,24 @@ pub(super) enum Victims {
     Followers,
 }
 
+/// A cluster and a recording of its commands, from which the page can replay the run.
 pub(super) struct Run {
     world: World,
     recording: Recording,
 }
 
 impl Run {
-    /// Runs a cluster up to the outage, with `leader` as its first leader.
+    /// Elects `leader`, writes x=1 and causes the outage, if any. A wait that times out does not stop the setup.
     pub(super) fn until(outage: Option<Outage>, config: &Config, leader: NodeId, victims: Victims) -> Run {
         let mut run = Run {
             world: World::without_properties(config.clone(), SEED),
             recording: Recording::new(config.clone(), SEED),
         };
-        run.command(Command::TimeOut { server: leader });
-        run.run_until(run.attempts_us(ATTEMPTS_SHOWN), &|world| world.leader().is_some());
+        run.issue(Command::TimeOut { server: leader });
+        run.run_until(run.attempts_us(SHORT_WAIT_ATTEMPTS), &|world| world.leader().is_some());
         run.write(leader, "1");
-        run.run_until(run.attempts_us(ATTEMPTS_SHOWN), &is_answered);
-        run.run_until(CALM_US, &|_| false);
+        run.run_until(run.attempts_us(SHORT_WAIT_ATTEMPTS), &is_answered);
+        run.run_until(BEFORE_OUTAGE_US, &|_| false);
 
         match outage {
             Some(Outage::Servers(count)) => run.fail_servers(count, leader, victims),
@@ -57,9 +65,10 @@ impl Run {
         let config = self.world.config();
         let mut voters = config.initial_members().voters().to_vec();
         voters.retain(|&id| id != leader || victims == Victims::LeaderFirst);
+        // The leader sorts first, then the followers by their latency from it.
         voters.sort_by_key(|&id| (id != leader, config.zones.latency_us(leader, id)));
         for server in voters.into_iter().take(count as usize) {
-            self.command(Command::Crash { server });
+            self.issue(Command::Crash { server });
         }
     }
 
@@ -72,31 +81,31 @@ impl Run {
         match fault {
             ZoneFault::Down => {
                 for server in inside {
-                    self.command(Command::Crash { server });
+                    self.issue(Command::Crash { server });
                 }
             }
-            ZoneFault::CutOff => self.command(Command::Partition {
+            ZoneFault::CutOff => self.issue(Command::Partition {
                 groups: vec![inside, outside],
             }),
         }
         if let Some(server) = server {
-            self.command(Command::Crash { server: NodeId(server) });
+            self.issue(Command::Crash { server: NodeId(server) });
         }
     }
 
     /// Attempts a write. Returns the leader that confirmed it, if any, and the moment at which the outcome becomes
     /// visible.
     pub(super) fn try_to_write(&mut self) -> (Option<NodeId>, Moment) {
-        self.command(Command::put(CLIENT, "x", "2"));
-        self.run_until(self.attempts_us(ATTEMPTS_SHOWN), &is_answered);
+        self.issue(Command::put(CLIENT, "x", "2"));
+        self.run_until(self.attempts_us(SHORT_WAIT_ATTEMPTS), &is_answered);
         // If the write never succeeds, the page shows this moment rather than the end of the much longer wait.
-        let stuck = self.world.moment();
-        match self.run_until(self.attempts_us(ATTEMPTS), &is_answered) {
+        let stuck_at = self.world.moment();
+        match self.run_until(self.attempts_us(LONG_WAIT_ATTEMPTS), &is_answered) {
             Some(()) => (
                 self.world.client(CLIENT).and_then(Client::known_leader),
                 self.world.moment(),
             ),
-            None => (None, stuck),
+            None => (None, stuck_at),
         }
     }
 
@@ -108,25 +117,33 @@ impl Run {
             .node_of(leader)
             .filter(|node| node.leader_state().is_some())?
             .current_term();
-        let patience_us = self.world.settings().election_timeout_us_min;
         let mut times_us = Vec::new();
-        for value in 0..TIMED_WRITES {
-            self.run_until(patience_us, &is_answered)?;
-            let index = self.world.node_of(leader)?.log().last_index().next();
-            // The values go on from 2, because the run began by writing 1.
-            self.write(leader, &(value + 2).to_string());
-            self.run_until(patience_us, &|world| {
-                node_in_term(world, leader, term).is_some_and(|node| node.log().last_index() >= index)
-            })?;
-
-            let appended = self.world.now();
-            self.run_until(patience_us, &|world| {
-                node_in_term(world, leader, term).is_some_and(|node| node.commit_index() >= index)
-            })?;
-            times_us.push(self.world.now().since_us(appended));
+        // The values go on from 2, because the run began by writing 1.
+        for value in 2..2 + TIMED_WRITES {
+            times_us.push(self.measure_write_us(leader, term, value)?);
         }
         times_us.sort_unstable();
         Some(times_us[TIMED_WRITES / 2])
+    }
+
+    /// Writes `value` and returns the time from its append to its commit. Returns `None` if the leader leaves `term`,
+    /// or if any phase takes longer than the shortest election timeout.
+    fn measure_write_us(&mut self, leader: NodeId, term: Term, value: usize) -> Option<u64> {
+        let timeout_us = self.world.settings().election_timeout_us_min;
+        // Let the previous write finish first.
+        self.run_until(timeout_us, &is_answered)?;
+
+        let index = self.world.node_of(leader)?.log().last_index().next();
+        let is_appended =
+            |world: &World| node_in_term(world, leader, term).is_some_and(|node| node.log().last_index() >= index);
+        let is_committed =
+            |world: &World| node_in_term(world, leader, term).is_some_and(|node| node.commit_index() >= index);
+
+        self.write(leader, &value.to_string());
+        self.run_until(timeout_us, &is_appended)?;
+        let appended_at = self.world.now();
+        self.run_until(timeout_us, &is_committed)?;
+        Some(self.world.now().since_us(appended_at))
     }
 
     pub(super) fn into_recording(self) -> Recording {
@@ -134,18 +151,18 @@ impl Run {
     }
 
     fn write(&mut self, to: NodeId, value: &str) {
-        self.command(Command::put(CLIENT, "x", value).to(to));
+        self.issue(Command::put(CLIENT, "x", value).to(to));
     }
 
-    fn command(&mut self, command: Command) {
+    fn issue(&mut self, command: Command) {
         let moment = self.world.moment();
         self.world.command(&command, &mut ());
         self.recording.commands.push((moment, command));
     }
 
-    /// Runs until `is_reached` holds. Returns `None` if that takes longer than `us`, or if the run is out of steps.
-    fn run_until(&mut self, us: u64, is_reached: &dyn Fn(&World) -> bool) -> Option<()> {
-        let deadline = self.world.now().after_us(us);
+    /// Runs until `is_reached` holds. Returns `None` if that exceeds `timeout_us` or `STEPS_MAX`.
+    fn run_until(&mut self, timeout_us: u64, is_reached: &dyn Fn(&World) -> bool) -> Option<()> {
+        let deadline = self.world.now().after_us(timeout_us);
         while !is_reached(&self.world) {
             if self.world.next_step_at()? > deadline || self.world.steps() >= STEPS_MAX {
                 return None;

@@ -2,9 +2,14 @@
 //!
 //! Each message becomes a [`Content`]: its kind, the paper's fields, and a *subject*, which is the phrase on its arrow.
 //! Entries are named by what they hold, such as `x=1`, unless there are too many; then their indexes are given.
+//!
+//! Besides servers and clients, a diagram can show the *operator*: the person who asks a server to change the members
+//! or to transfer leadership.
 
 use playground_text::{Text, messages, sequence as words, story, trace};
-use raft_core::{Body, Change, EntriesRejection, Entry, Index, Message, Payload, Position, ReadMode, VoteDenial};
+use raft_core::{
+    Body, Change, EntriesRejection, Entry, Index, Message, NodeId, Payload, Position, ReadMode, Refusal, VoteDenial,
+};
 use raft_sim::{Command, Operation, RetryReason, World, kv};
 
 use crate::explain::flight;
@@ -18,63 +23,69 @@ const NAMED_ENTRIES_MAX: usize = 3;
 
 /// Describes a message between servers. If it refuses a vote or rejects entries, `refusal` is the sender's reason.
 pub(super) fn content(world: &World, message: &Message<kv::Command>, refusal: Option<Text>) -> Content {
-    let plain = Content {
+    let base = Content {
         term: Some(message.term.0),
         ..Content::of_kind(flight::kind(message))
     };
     let with_position = |position: Position| Content {
         index: Some(position.index.0),
         index_term: Some(position.term.0),
-        ..plain.clone()
+        ..base.clone()
     };
     match &message.body {
         Body::RequestVote { last, .. } => with_position(*last),
+        // A pre-vote request shows the term that its sender wants to start.
         Body::RequestPreVote { next_term, last } => Content {
             term: Some(next_term.0),
             ..with_position(*last)
         },
-        Body::AppendEntries(request) => Content {
-            is_no_op: !request.entries.is_empty() && request.entries.iter().all(is_no_op),
-            subject: entries(
-                world,
-                request.previous.index.0 + 1,
-                &request.entries.iter().collect::<Vec<_>>(),
-            ),
-            last_index: Some(request.previous.index.0 + request.entries.len() as u64),
-            commit: Some(request.commit.0),
-            ..with_position(request.previous)
-        },
+        Body::AppendEntries(request) => {
+            let sent: Vec<_> = request.entries.iter().collect();
+            Content {
+                is_no_op: !sent.is_empty() && sent.iter().copied().all(is_no_op),
+                subject: entries(world, request.previous.index.0 + 1, &sent),
+                last_index: Some(request.previous.index.0 + sent.len() as u64),
+                commit: Some(request.commit.0),
+                ..with_position(request.previous)
+            }
+        }
         Body::AppendEntriesReply { match_index, .. } => Content {
-            subject: (match_index.0 > 0).then(|| words::has(entry_at(world, message.from.0, *match_index))),
+            subject: (match_index.0 > 0).then(|| words::has(name_entry_at(world, message.from.0, *match_index))),
             is_no_op: world.entry(message.from, *match_index).is_some_and(is_no_op),
             index: Some(match_index.0),
-            ..plain
+            ..base
         },
         Body::AppendEntriesRejected { previous_index, .. } => Content {
             subject: refusal,
             index: Some(previous_index.0),
-            ..plain
+            ..base
         },
-        Body::InstallSnapshot(piece) if piece.reports_removal() => Content {
+        // This message also serves to tell a server that it has been removed from the cluster.
+        Body::InstallSnapshot(chunk) if chunk.reports_removal() => Content {
             subject: Some(words::removed()),
-            ..plain
+            ..base
         },
-        Body::InstallSnapshot(piece) => Content {
-            subject: Some(match (piece.offset, piece.done) {
-                (0, true) => words::up_to(piece.last.index.0),
-                (offset, _) => words::piece(piece.last.index.0, offset),
-            }),
-            ..with_position(piece.last)
-        },
+        Body::InstallSnapshot(chunk) => {
+            let is_whole_snapshot = chunk.offset == 0 && chunk.done;
+            let subject = if is_whole_snapshot {
+                words::up_to(chunk.last.index.0)
+            } else {
+                words::piece(chunk.last.index.0, chunk.offset)
+            };
+            Content {
+                subject: Some(subject),
+                ..with_position(chunk.last)
+            }
+        }
         Body::InstallSnapshotReply { next_offset, .. } => Content {
             subject: Some(words::bytes(*next_offset)),
-            ..plain
+            ..base
         },
         Body::RequestVoteReply { granted } | Body::RequestPreVoteReply { granted, .. } => Content {
             subject: if *granted { None } else { refusal },
-            ..plain
+            ..base
         },
-        Body::TimeoutNow => plain,
+        Body::TimeoutNow => base,
     }
 }
 
@@ -94,7 +105,7 @@ pub(super) fn operator_request(command: &Command) -> Option<Text> {
     }
 }
 
-/// The operator's request.
+/// Describes the operator's message to a server, given its text from [`operator_request`].
 pub(super) fn command(request: Text) -> Content {
     Content {
         subject: Some(request),
@@ -102,6 +113,7 @@ pub(super) fn command(request: Text) -> Content {
     }
 }
 
+/// Describes a client's request to a server.
 pub(super) fn request(operation: &Operation, is_retry: bool) -> Content {
     let label = label::operation(operation);
     let request = match operation {
@@ -123,10 +135,8 @@ pub(super) fn answer(operation: Option<&Operation>, result: &Result<kv::Answer, 
     let label = operation.map(label::operation);
     let subject = match (result, label.as_deref()) {
         (Err(RetryReason::OutcomeUnknown { .. }), _) => words::outcome_unknown(),
-        (Err(RetryReason::Refused(raft_core::Refusal::NotLeader { leader: Some(leader) })), _) => {
-            words::try_at(leader.0)
-        }
-        (Err(RetryReason::Refused(raft_core::Refusal::NotLeader { leader: None })), _) => words::not_the_leader(),
+        (Err(RetryReason::Refused(Refusal::NotLeader { leader: Some(leader) })), _) => words::try_at(leader.0),
+        (Err(RetryReason::Refused(Refusal::NotLeader { leader: None })), _) => words::not_the_leader(),
         (Err(RetryReason::Refused(_)), _) => words::refused(),
         (Ok(kv::Answer::NotAsExpected), _) => words::not_as_expected(),
         (Ok(_), None) => words::late_answer(),
@@ -145,11 +155,11 @@ pub(super) fn answer(operation: Option<&Operation>, result: &Result<kv::Answer, 
 }
 
 /// A server's refusal of the operator's request.
-pub(super) fn refusal(why: raft_core::Refusal) -> Content {
+pub(super) fn refusal(why: Refusal) -> Content {
     let reason = match why {
-        raft_core::Refusal::NotLeader { leader: Some(leader) } => Some(words::try_at(leader.0)),
-        raft_core::Refusal::NotLeader { leader: None } => Some(words::not_the_leader()),
-        raft_core::Refusal::ChangeUnderWay { .. } => Some(words::change_under_way()),
+        Refusal::NotLeader { leader: Some(leader) } => Some(words::try_at(leader.0)),
+        Refusal::NotLeader { leader: None } => Some(words::not_the_leader()),
+        Refusal::ChangeUnderWay { .. } => Some(words::change_under_way()),
         _ => None,
     };
     let subject = match reason {
@@ -163,8 +173,8 @@ pub(super) fn refusal(why: raft_core::Refusal) -> Content {
 }
 
 /// Why a server denied a vote.
-pub(super) fn denial(by: VoteDenial) -> Text {
-    match by {
+pub(super) fn denial(why: VoteDenial) -> Text {
+    match why {
         VoteDenial::LowerTerm { mine, .. } => words::term_is(mine.0),
         VoteDenial::AlreadyVoted { for_ } => words::voted_for(for_.0),
         VoteDenial::LogBehind { mine, theirs } if mine == theirs => words::logs_equal(),
@@ -174,27 +184,28 @@ pub(super) fn denial(by: VoteDenial) -> Text {
 }
 
 /// Why a follower rejected entries.
-pub(super) fn rejection(by: EntriesRejection) -> Text {
-    match by {
+pub(super) fn rejection(why: EntriesRejection) -> Text {
+    match why {
         EntriesRejection::LowerTerm { mine, .. } => words::term_is(mine.0),
         EntriesRejection::PreviousMissing { previous, .. } => words::lacks_entry(previous.index.0),
         EntriesRejection::PreviousDiffers { mine, previous } => words::entry_differs(previous.index.0, mine.0),
     }
 }
 
-/// Names entries of a server's log, from the first to the last index.
+/// Names entries of a server's log, from `first` to `last` inclusive. Falls back to their indexes if there are too
+/// many, or if the log lacks any of them.
 pub(super) fn entries_of(world: &World, server: u64, first: u64, last: u64) -> Text {
     if last.saturating_sub(first) >= NAMED_ENTRIES_MAX as u64 {
-        return by_index(first, last);
+        return name_by_index(first, last);
     }
     let found: Option<Vec<_>> = (first..=last)
-        .map(|index| world.entry(raft_core::NodeId(server), Index(index)))
+        .map(|index| world.entry(NodeId(server), Index(index)))
         .collect();
     let names = found.and_then(|found| entries(world, first, &found));
-    names.unwrap_or_else(|| by_index(first, last))
+    names.unwrap_or_else(|| name_by_index(first, last))
 }
 
-fn entry_at(world: &World, server: u64, index: Index) -> Text {
+fn name_entry_at(world: &World, server: u64, index: Index) -> Text {
     entries_of(world, server, index.0, index.0)
 }
 
@@ -204,20 +215,29 @@ pub(super) fn is_no_op(entry: &Entry<kv::Command>) -> bool {
 
 /// Names consecutive entries, the first of which is at index `first`. Returns `None` if there are none.
 pub(super) fn entries(world: &World, first: u64, entries: &[&Entry<kv::Command>]) -> Option<Text> {
-    let name = |(index, entry): (u64, &&Entry<kv::Command>)| match &entry.payload {
+    let is_too_long = entries.len() > NAMED_ENTRIES_MAX;
+    // A range reads better than a long list, or than a list whose entries have no content to tell them apart.
+    let prefers_range = is_too_long || shows_only_terms(world) || entries.iter().copied().all(is_no_op);
+    if entries.len() > 1 && prefers_range {
+        return Some(name_by_index(first, first + entries.len() as u64 - 1));
+    }
+    let names = (first..)
+        .zip(entries)
+        .map(|(index, entry)| name_entry(world, index, entry));
+    names.reduce(words::with_comma)
+}
+
+fn name_entry(world: &World, index: u64, entry: &Entry<kv::Command>) -> Text {
+    match &entry.payload {
         Payload::NoOp => words::no_op(),
+        // The example gives its logs as terms without commands, like most of the paper's figures.
         Payload::Command(_) if shows_only_terms(world) => words::entry(index),
         Payload::Command(_) => trace::name(&label::entry(entry)),
         Payload::Configuration(_) => words::in_quotes(member_change(world, Index(index), entry).text()),
-    };
-    let have_names = entries.len() <= NAMED_ENTRIES_MAX && !shows_only_terms(world);
-    if entries.len() > 1 && (!have_names || entries.iter().copied().all(is_no_op)) {
-        return Some(by_index(first, first + entries.len() as u64 - 1));
     }
-    (first..).zip(entries).map(name).reduce(words::with_comma)
 }
 
-fn by_index(first: u64, last: u64) -> Text {
+fn name_by_index(first: u64, last: u64) -> Text {
     if first < last {
         messages::entries(first, last)
     } else {

@@ -1,10 +1,18 @@
 //! Collects the data for a simulation's sequence diagram.
 //!
-//! A diagram covers a [`Window`] of the history. Without a [`Plot`], that is whatever has happened last. With one, the
-//! diagram tells an example's *story*, and begins where the author says: at the story's start, or at a later *break*.
+//! A diagram is a list of *items*, such as messages and changes of role, from a [`Window`] of the history. By default,
+//! the window holds the latest events. An example has a [`Plot`] instead, in which its author says where the diagram
+//! begins. The plot can also have *breaks*: moments at which the diagram is cleared and starts afresh.
 //!
-//! A [`Replay`] plays the window on its own cursor and passes the events to a recorder. The replay is kept from one
-//! diagram to the next, so that playback only has to record the new events.
+//! A [`Replay`] plays the window on its own cursor and passes the events to a [`Recorder`], which turns them into
+//! items. It starts a little early, so that the recorder can tell which messages merely repeat earlier ones:
+//!
+//! ```text
+//! checkpoint ── skipped ──┬── warm-up ──┬── window ──┐
+//!                  recording starts  from_us       until
+//! ```
+//!
+//! The replay is kept from one diagram to the next, so that playback only has to record the new events.
 
 mod events;
 mod folding;
@@ -22,15 +30,16 @@ use self::states::{current_states, states};
 use crate::model::sequence::{Plot, Sequence};
 use crate::model::states::States;
 
-/// A diagram reaches back at most this many milestones, such as elections and commits, and this many items.
+/// By default, a diagram reaches back at most this many milestones, such as elections and commits.
 pub(crate) const MILESTONES_MAX: usize = 60;
+/// By default, a diagram has at most this many items.
 pub(crate) const ITEMS_MAX: usize = 100;
-/// An example's story keeps its beginning, because the picture shortens it in the middle.
-const STORY_MILESTONES_MAX: usize = 1_000;
-/// The replay starts this much earlier, to learn which messages merely repeat others.
+/// An example's diagram reaches back much further, to keep its beginning. It is shortened in the middle when drawn.
+const PLOT_MILESTONES_MAX: usize = 1_000;
+/// How long before the window the recording starts.
 const WARM_UP_US: u64 = 400_000;
 /// If the diagram begins this far beyond what has been replayed, a new replay starts from a checkpoint.
-const SKIP_US: u64 = 2_000_000;
+const CATCH_UP_US_MAX: u64 = 2_000_000;
 /// The most causes that are looked up for a selected event.
 const CAUSES_MAX: usize = 200;
 
@@ -38,8 +47,9 @@ const CAUSES_MAX: usize = 200;
 pub(crate) struct SequenceView {
     replay: Option<Replay>,
     causes: Causes,
-    /// The states at the diagram's end. They stay while the cursor visits a selected message.
-    after: Option<States>,
+    /// The servers' states at the diagram's end. They are only updated while the timeline is at that moment, so they do
+    /// not change when the user selects an earlier message.
+    final_states: Option<States>,
 }
 
 /// The events that have led to the selected one. They are kept until the selection or the history changes.
@@ -54,7 +64,7 @@ struct Causes {
 struct Window {
     from_us: u64,
     /// Where the author wants the diagram to begin. `from_us` is later if that is too many milestones ago.
-    story_us: Option<u64>,
+    plot_start_us: Option<u64>,
     /// The step of the break at which the diagram begins, if it begins at one.
     break_step: Option<u64>,
     items_max: usize,
@@ -68,13 +78,15 @@ struct Replay {
     since_us: u64,
     /// The step of the break at `since_us`, if there is one.
     break_step: Option<u64>,
-    opening: Opening,
+    initial_state: InitialState,
 }
 
 /// The cluster when a diagram begins.
 #[derive(Debug)]
-struct Opening {
+struct InitialState {
+    /// Each server's log, written as the terms of its entries. Empty if these are the same for all servers.
     logs: Vec<Option<playground_text::Text>>,
+    /// The links that are cut, as `(sender, receiver)`.
     cuts: Vec<(u64, u64)>,
     states: States,
 }
@@ -92,9 +104,9 @@ impl SequenceView {
         self.update_causes(timeline, selected);
         if plot.is_some() {
             if until == timeline.moment() {
-                self.after = Some(current_states(timeline));
+                self.final_states = Some(current_states(timeline));
             }
-            sequence.after.clone_from(&self.after);
+            sequence.after.clone_from(&self.final_states);
             sequence.zones = zones(timeline.world());
         }
 
@@ -117,7 +129,7 @@ impl SequenceView {
         let reusable = self
             .replay
             .take()
-            .filter(|replay| replay.can_show(&window, until, captioned_moments));
+            .filter(|replay| replay.is_reusable_for(&window, until, captioned_moments));
         let replay =
             reusable.unwrap_or_else(|| Replay::new(timeline, window.from_us, window.break_step, captioned_moments));
         let replay = self.replay.insert(replay);
@@ -125,13 +137,13 @@ impl SequenceView {
 
         let recorder = &replay.listener.recorder;
         let mut sequence = recorder.sequence(window.from_us, window.break_step, until.step, window.items_max);
-        sequence.has_earlier |= window.from_us > window.story_us.unwrap_or(0);
+        sequence.has_earlier |= window.from_us > window.plot_start_us.unwrap_or(0);
 
-        // The opening describes the top of the diagram only if nothing has been left out in between.
+        // The initial state describes the top of the diagram only if nothing has been left out in between.
         if !sequence.has_earlier {
-            sequence.cuts.clone_from(&replay.opening.cuts);
-            sequence.before = plot.map(|_| replay.opening.states.clone());
-            for (server, log) in sequence.servers.iter_mut().zip(&replay.opening.logs) {
+            sequence.cuts.clone_from(&replay.initial_state.cuts);
+            sequence.before = plot.map(|_| replay.initial_state.states.clone());
+            for (server, log) in sequence.servers.iter_mut().zip(&replay.initial_state.logs) {
                 server.log.clone_from(log);
             }
         }
@@ -143,10 +155,14 @@ impl SequenceView {
         if self.causes.of_event == of_event {
             return;
         }
-        let causes = selected.map(|event| timeline.abridged_causes(EventId(event), CAUSES_MAX));
-        // Include the decision behind each cause, because that is the event that has a badge.
-        let events = causes.iter().flatten().flat_map(|event| [Some(event.id), event.reason]);
-        let events = events.flatten().map(|id| id.0).collect();
+        let mut events = Vec::new();
+        if let Some(selected) = selected {
+            for cause in timeline.abridged_causes(EventId(selected), CAUSES_MAX) {
+                events.push(cause.id.0);
+                // Include the decision behind each cause, because that is the event that the diagram labels.
+                events.extend(cause.reason.map(|decision| decision.0));
+            }
+        }
         self.causes = Causes { of_event, events };
     }
 
@@ -159,30 +175,42 @@ impl SequenceView {
 
 impl Window {
     fn new(timeline: &Timeline, plot: Option<&Plot>, until: Moment) -> Window {
-        let is_long = plot.is_some() && timeline.recording().config.workload.is_none();
-        let milestones_max = if is_long { STORY_MILESTONES_MAX } else { MILESTONES_MAX };
+        // A workload produces events without end, so an example with one gets the default limits.
+        let keeps_beginning = plot.is_some() && timeline.recording().config.workload.is_none();
+        let milestones_max = if keeps_beginning {
+            PLOT_MILESTONES_MAX
+        } else {
+            MILESTONES_MAX
+        };
         let earliest_us = milestones_ago_us(timeline, until, milestones_max);
 
-        // A reader who rewinds to before the story sees what led to it.
+        // A reader who rewinds to before the plot's start sees what led to it.
         let start_us = plot.map(|plot| if plot.from_us <= until.at.0 { plot.from_us } else { 0 });
+
+        // The latest break replaces the plot's start, unless it is too many milestones ago.
         let last_break = plot.and_then(|plot| plot.last_break_before(until.step));
-        let (break_step, break_us) = last_break.filter(|&(_, us)| us >= earliest_us).unzip();
-        let story_us = break_us.or(start_us);
+        let (break_step, plot_start_us) = match last_break {
+            Some((step, break_us)) if break_us >= earliest_us => (Some(step), Some(break_us)),
+            _ => (None, start_us),
+        };
         Window {
-            from_us: earliest_us.max(story_us.unwrap_or(0)),
-            story_us,
+            from_us: earliest_us.max(plot_start_us.unwrap_or(0)),
+            plot_start_us,
             break_step,
-            items_max: if is_long { READ_ITEMS_MAX } else { ITEMS_MAX },
+            items_max: if keeps_beginning { READ_ITEMS_MAX } else { ITEMS_MAX },
         }
     }
 }
 
 impl Replay {
+    /// Replays up to the start of a window and captures the initial state there. `captioned_moments` are the moments
+    /// with a caption or a note, as `(step, time_us)`. The messages that they describe are shown even if routine.
     fn new(timeline: &Timeline, since_us: u64, break_step: Option<u64>, captioned_moments: &[(u64, u64)]) -> Replay {
-        // Skip to the warm-up without recording anything.
-        let warm_us = since_us.saturating_sub(WARM_UP_US);
-        let mut cursor = timeline.cursor_before(Instant(warm_us));
-        if let Some(before_us) = warm_us.checked_sub(1) {
+        // Skip to the warm-up without recording anything. `advance_cursor` includes the time that it is given, so each
+        // phase stops one microsecond early.
+        let warm_up_start_us = since_us.saturating_sub(WARM_UP_US);
+        let mut cursor = timeline.cursor_before(Instant(warm_up_start_us));
+        if let Some(before_us) = warm_up_start_us.checked_sub(1) {
             timeline.advance_cursor(&mut cursor, Instant(before_us), |_, _| {});
         }
 
@@ -195,13 +223,13 @@ impl Replay {
             });
         }
 
-        let mut opening = Opening::of(cursor.world());
+        let mut initial_state = InitialState::of(cursor.world());
         // A break can fall between two steps of the same microsecond.
         if let Some(break_step) = break_step {
             timeline.advance_cursor(&mut cursor, Instant(since_us), |world, event| {
                 listener.observe(timeline, world, event);
                 if event.step <= break_step {
-                    opening = Opening::of(world);
+                    initial_state = InitialState::of(world);
                 }
             });
         }
@@ -210,21 +238,22 @@ impl Replay {
             listener,
             since_us,
             break_step,
-            opening,
+            initial_state,
         }
     }
 
     /// Whether this replay can be continued for a diagram, instead of starting a new one.
-    fn can_show(&self, window: &Window, until: Moment, captioned_moments: &[(u64, u64)]) -> bool {
-        let is_near = window.from_us <= self.cursor.world().now().0 + SKIP_US;
-        // A story shows the opening, so its replay must begin at exactly the same moment.
-        let has_start = if window.story_us == Some(window.from_us) {
+    fn is_reusable_for(&self, window: &Window, until: Moment, captioned_moments: &[(u64, u64)]) -> bool {
+        let is_near = window.from_us <= self.cursor.world().now().0 + CATCH_UP_US_MAX;
+        // A diagram that begins where its plot says shows the initial state, which the replay must have captured at
+        // exactly that moment. For any other diagram, an earlier start will do.
+        let covers_start = if window.plot_start_us == Some(window.from_us) {
             self.since_us == window.from_us && self.break_step == window.break_step
         } else {
             self.since_us <= window.from_us
         };
         let recorder = &self.listener.recorder;
-        has_start && is_near && recorder.remembers(until.step) && recorder.captioned_moments == captioned_moments
+        covers_start && is_near && recorder.remembers(until.step) && recorder.captioned_moments == captioned_moments
     }
 
     fn advance(&mut self, timeline: &Timeline, until: Instant) {
@@ -234,14 +263,14 @@ impl Replay {
     }
 }
 
-impl Opening {
-    fn of(world: &World) -> Opening {
+impl InitialState {
+    fn of(world: &World) -> InitialState {
         let mut logs: Vec<_> = world.servers().iter().map(|server| Some(log_of(server))).collect();
         // The logs are shown only if they differ.
         if logs.iter().all(|log| *log == logs[0]) {
             logs.clear();
         }
-        Opening {
+        InitialState {
             logs,
             cuts: cuts(world),
             states: states(world),
@@ -256,6 +285,7 @@ fn milestones_ago_us(timeline: &Timeline, until: Moment, count: usize) -> u64 {
     passed.checked_sub(count).map_or(0, |nth| milestones[nth].moment.at.0)
 }
 
+/// Each zone's name and the ids of its servers.
 fn zones(world: &World) -> Vec<(String, Vec<u64>)> {
     let zones = &world.config().zones;
     let servers = |nth| world.servers_in_zone(nth).map(|id| id.0).collect();
@@ -266,7 +296,7 @@ fn zones(world: &World) -> Vec<(String, Vec<u64>)> {
 /// The default start of an example's diagram, which skips an election that only sets the stage.
 ///
 /// This is the time of the first command other than a forced timeout, provided that exactly one leader has been elected
-/// by then and no caption comes earlier. Otherwise it is 0.
+/// by then and the first caption, at `first_stop`, does not come earlier. Otherwise it is 0.
 pub(crate) fn story_start_us(recording: &Recording, first_stop: Moment) -> u64 {
     let is_setup = |command: &Command| matches!(command, Command::TimeOut { .. });
     let mut commands = recording.commands.iter();

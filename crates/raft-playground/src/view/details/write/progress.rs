@@ -1,4 +1,10 @@
 //! Looks ahead for the next moment at which a followed write makes progress, so that the reader can jump there.
+//!
+//! The page shows a client's write as a list of *stages*, from sending the request until the other servers learn of the
+//! commit. A stage can have *notes*, such as how many followers have stored the entry so far.
+//!
+//! The search simulates ahead until a summary of that list, the [`WriteProgress`], changes. Building the summary reads
+//! all events, so a cheap [`WriteWatcher`] first rules out the steps that have nothing to do with the write.
 
 use std::rc::Rc;
 
@@ -20,20 +26,17 @@ impl FollowedWrite {
             indexes: self.indexes(timeline.events()),
             pending_disk_writes: Vec::new(),
         };
-        for event in timeline.events() {
-            watcher.observe(event);
-        }
+        // Catch up on the disk writes that are already pending.
+        watcher.observe_all(timeline.events());
 
-        // Deriving the stages reads all events, so do that only after a step that concerns the write.
         timeline.find_ahead(until, |world, events| {
+            // `events` includes the past, which the watcher has already seen.
             let step_start = events.partition_point(|event| event.step < world.steps());
-            let mut concerns_write = false;
-            for event in &events[step_start..] {
-                concerns_write |= watcher.observe(event);
-            }
+            let concerns_write = watcher.observe_all(&events[step_start..]);
             if !concerns_write {
                 return false;
             }
+            // A leader may have appended the write in this step.
             watcher.indexes = self.indexes(events);
             self.progress(world, events) != current
         })
@@ -43,15 +46,16 @@ impl FollowedWrite {
         let stages = write_details(world, events, self).stages;
         let stages_done = stages.iter().filter(|stage| stage.done.is_some()).count();
         let request_notes = stages[..=APPENDED].iter().map(|stage| stage.notes.clone()).collect();
-        let late_notes = [STORED, stages.len() - 1].map(|stage| stages[stage].notes.clone());
+        let last_stage = stages.len() - 1;
+        let catch_up_notes = [STORED, last_stage].map(|stage| stages[stage].notes.clone());
         WriteProgress {
             stages_done,
             request_notes,
-            late_notes: (stages_done == stages.len()).then_some(late_notes),
+            catch_up_notes: (stages_done == stages.len()).then_some(catch_up_notes),
         }
     }
 
-    /// The indexes at which leaders have appended the write.
+    /// The indexes at which leaders have appended the write. A retried write can have several.
     fn indexes(&self, events: &[Event]) -> Vec<Index> {
         let appended_entries = request_history(events, self).appended_entries;
         appended_entries
@@ -68,7 +72,7 @@ struct WriteProgress {
     /// The notes on sending and appending, which change when the client retries.
     request_notes: Vec<Rc<[Text]>>,
     /// Once all stages are done, the notes that change when a lagging server stores the entry or learns of the commit.
-    late_notes: Option<[Rc<[Text]>; 2]>,
+    catch_up_notes: Option<[Rc<[Text]>; 2]>,
 }
 
 /// Picks out the events that concern one write. It must see every event in order, to keep track of the disk writes.
@@ -76,12 +80,21 @@ struct WriteWatcher<'a> {
     write: &'a FollowedWrite,
     /// The indexes at which leaders have appended the write.
     indexes: Vec<Index>,
-    /// Pending disk writes that may contain the entry.
+    /// Pending disk writes that may contain the entry, each as its server and sequence number.
     pending_disk_writes: Vec<(NodeId, Seq)>,
 }
 
 impl WriteWatcher<'_> {
-    /// Returns whether the event concerns the write.
+    /// Observes every one of the events, and returns whether any of them concerns the write.
+    fn observe_all(&mut self, events: &[Event]) -> bool {
+        let mut concerns_write = false;
+        for event in events {
+            concerns_write |= self.observe(event);
+        }
+        concerns_write
+    }
+
+    /// Updates the pending disk writes, and returns whether the event concerns the client's write.
     fn observe(&mut self, event: &Event) -> bool {
         match &event.kind {
             EventKind::Asked { client, serial, .. }
@@ -89,6 +102,7 @@ impl WriteWatcher<'_> {
             | EventKind::TurnedAway { client, serial, .. }
             | EventKind::Returned { client, serial, .. } => self.write.is_request(*client, *serial),
             EventKind::Applied { index, .. } => self.indexes.contains(index),
+            // A server can also get the write as part of a snapshot.
             EventKind::Restored { last } => self.indexes.iter().any(|index| *index <= last.index),
             EventKind::WriteIssued {
                 seq,
