@@ -171,6 +171,32 @@ export const IDENTITIES = {
     ],
     rowsPerStudent: [1, 1, 1, 1],
   },
+  "the same date or class beside several names": {
+    lines: [
+      "王伟 20261230 {link}",
+      "李芳 20261230 {link}",
+      "李芳 20261230 {link}",
+      "Ann 2023211 {link}",
+      "Bo 2023211 {link}",
+    ],
+    rowsPerStudent: [1, 2, 1, 1],
+  },
+  "the same date in several messages": {
+    lines: ["王伟 2026/12/30 10:00", "20261230 {link}", "", "李芳 2026/12/30 10:01", "20261230 {link}"],
+    rowsPerStudent: [1, 1],
+  },
+  "dates in a column without a heading": {
+    lines: ["王伟，20261230，{link}", "李芳，20261230，{link}", "张娜，20261231，{link}"],
+    rowsPerStudent: [1, 1, 1],
+  },
+  "an ID that looks like a date": {
+    lines: ["姓名,学号,链接", "王伟,20230101,{link}", "小王,20230101,{link}"],
+    rowsPerStudent: [2],
+  },
+  "a second attempt typed with Chinese commas": {
+    lines: ["姓名,学号,链接", "王伟,2301,{link}", "李芳,2302,{link}", "王伟，2301，{link}"],
+    rowsPerStudent: [2, 1],
+  },
   "damaged names": {
     lines: ["李芳 {link}", "李芳 {link}", "李? {link}", "李? {link}", "李\ufffd {link}", "李\ufffd {link}"],
     rowsPerStudent: [2, 1, 1, 1, 1],

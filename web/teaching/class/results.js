@@ -85,7 +85,8 @@ function useSignatures(rows, grades) {
 }
 
 /** @type {(row: Row, list: List, identifying: number[], grades: Map<string, Grade>) => Result} */
-function resultOf(row, { kinds, isChat }, identifying, grades) {
+function resultOf(row, list, identifying, grades) {
+  const { kinds, isChat } = list;
   const links = row.isRemark ? [] : row.links;
   const [link] = links.toSorted((one, other) => compareGrades(grades.get(one), grades.get(other)));
   const grade = grades.get(link);
@@ -95,8 +96,8 @@ function resultOf(row, { kinds, isChat }, identifying, grades) {
   const columns = known.length > 0 ? known : columnsOf(kinds, "group", "other");
   const texts = columns.map((column) => row.cells[column].trim()).filter((text) => !isBlank(text));
   const name = texts.join(" ") || signature;
-  const bareName = identityOf(row.cells, kinds, columnsOf(kinds, "name")).name;
-  const identity = identityOf(row.cells, kinds, identifying);
+  const bareName = identityOf(row.cells, list, columnsOf(kinds, "name")).name;
+  const identity = identityOf(row.cells, list, identifying);
   const hasOtherName = namesDiffer(name, signature);
 
   const studentStatus = isChat && !name ? "unclear" : "counted";

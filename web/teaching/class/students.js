@@ -11,6 +11,7 @@ import { isDamaged, namesDiffer, normalizeName } from "./names.js";
  * @property {string[]} ids One for each column of IDs, or "" where the ID is missing.
  * @property {string} name
  * @property {string[]} keys The keys of the IDs, then those of the email addresses.
+ * @property {string[]} certain The IDs and email addresses that cannot be a date or a class's number instead.
  * @property {string} nameKey The key of the name, or "" if the name is missing or a cell is damaged.
  */
 
@@ -18,14 +19,16 @@ import { isDamaged, namesDiffer, normalizeName } from "./names.js";
 const BRACKETED_ID = /\(([a-z]{0,3}\d{5,})\)/i;
 /** Without brackets, as in "王伟 2023001", an ID is longer, and is neither a phone number nor a class (班). */
 const BARE_ID = /(?<!\+[\d -]*)\b[a-z]{0,3}\d{7,}\b(?! ?班)/gi;
+/** A date such as 20261230. Many real IDs have this form too. */
+const DATE = /^20\d\d(0[1-9]|1[0-2])[0-3]\d$/;
 
 /**
  * @param {string[]} cells
- * @param {import("./columns.js").Kind[]} kinds
+ * @param {import("./list.js").List} list
  * @param {number[]} checked
  * @returns {Identity}
  */
-export function identityOf(cells, kinds, checked) {
+export function identityOf(cells, { kinds, headings }, checked) {
   const textsOf = (/** @type {string[]} */ ...wanted) =>
     checked
       .filter((column) => wanted.includes(kinds[column]))
@@ -34,7 +37,8 @@ export function identityOf(cells, kinds, checked) {
 
   const label = textsOf("name").join(" ");
   const bareLabel = label.replace(EMAIL, "").replace("<>", "");
-  const idInName = BRACKETED_ID.exec(bareLabel)?.[1] ?? bareLabel.match(BARE_ID)?.join();
+  const bracketedId = BRACKETED_ID.exec(bareLabel)?.[1];
+  const idInName = bracketedId ?? bareLabel.match(BARE_ID)?.join();
   const ids = [...textsOf("id"), idInName].map(comparable);
   const emails = [...textsOf("email"), label].map((text) => comparable(EMAIL.exec(text)?.[0]));
   const name = bareLabel
@@ -47,10 +51,13 @@ export function identityOf(cells, kinds, checked) {
   const identifiers = [...ids.map((id, column) => id && `${column}:${id}`), ...emails].filter(Boolean);
   const keys = identifiers.map((identifier) => `${identifier}\n${others}`);
 
+  const statedIds = [...textsOf("id"), bracketedId].map(comparable);
+  const certain = [...statedIds, ...emails].filter((text) => text && (headings || !DATE.test(text)));
+
   // If no ID, email address or name is checked, the other columns take the place of the name.
   const matchedName = textsOf("id", "email", "name").length > 0 ? normalizeName(name) : others;
   const isLegible = !checked.some((column) => isDamaged(cells[column]));
-  return { ids, name, keys, nameKey: matchedName && isLegible ? `${matchedName}\n${others}` : "" };
+  return { ids, name, keys, certain, nameKey: matchedName && isLegible ? `${matchedName}\n${others}` : "" };
 }
 
 /**
@@ -86,12 +93,14 @@ export function groupByStudent(rows) {
 }
 
 /**
- * Whether two rows with a common key belong to different people: both an ID and the names differ. Students can share an
- * email address, for example by handing in from a friend's account.
+ * Whether two rows with a common key belong to different people. Students can share an email address, for example by
+ * handing in from a friend's account, and several can write the same date or class beside their names.
  * @param {Identity} one
  * @param {Identity} other
  */
 function areTwoPeople(one, other) {
   const hasOtherId = one.ids.some((id, column) => id && other.ids[column] && id !== other.ids[column]);
-  return hasOtherId && namesDiffer(one.name, other.name);
+  const sharesKey = one.keys.some((key) => other.keys.includes(key));
+  const sharesOnlyGuess = sharesKey && !one.certain.some((text) => other.certain.includes(text));
+  return (hasOtherId || sharesOnlyGuess) && namesDiffer(one.name, other.name);
 }

@@ -61,7 +61,9 @@ export function readTable(text) {
  * @param {string} separator
  */
 function splitAt(text, separator) {
-  const lines = parseCells(text, separator);
+  const parsed = parseCells(text, separator);
+  const isCsv = separator === "," && parsed.some((cells) => cells.length > 1 && cells.some(isOnlyLink));
+  const lines = isCsv ? parsed.map(splitChineseCommas) : parsed;
   const submissions = submissionsIn(lines);
   if (!holdsForMost(submissions, (cells) => cells.length > 1)) return undefined;
   const header = findHeader(lines, submissions[0]);
@@ -88,6 +90,12 @@ function parseCells(text, delimiter) {
   // A stray quotation mark would swallow all the rows below it, so parse again without quoting.
   return errors.some(({ type }) => type === "Quotes") ? Papa.parse(csv, { ...options, quoteChar: "\0" }).data : data;
 }
+
+/**
+ * Someone may have typed a row of a CSV file with Chinese commas.
+ * @param {string[]} cells
+ */
+const splitChineseCommas = (cells) => (cells.length === 1 ? cells[0].split("，") : cells);
 
 /**
  * The index of the line with the most headings above the first submission, or -1.
