@@ -119,6 +119,7 @@ fn a_word_that_is_not_meant_as_a_key_is_reported() {
     assert_all_reported(&[
         ("then: expect S1 has no S2", "is not a key"),
         ("then: expect S1 has no 2", "is not a key"),
+        ("latency: 1h-2s\nthen: crash S1", "expected"),
         ("then: say: It must get votes.\nexpect S1 has no votes", "is not a key"),
         ("then: expect S1 has no quorum", "is not a key"),
         ("then: expect c1 was told no answer", "is not a key"),

@@ -133,11 +133,11 @@ impl Line<'_> {
         }
         // In "10ms-15ms", `peek` treats "ms-15ms" as one word.
         let (token, _) = self.peek().split_once('-')?;
-        let unit = UNITS
+        let (_, us) = UNITS
             .iter()
-            .find(|(names, _)| names.iter().any(|name| is_keyword(token, name)));
+            .find(|(names, _)| names.iter().any(|name| is_keyword(token, name)))?;
         self.skip(token.len());
-        unit.map(|(_, us)| *us)
+        Some(*us)
     }
 
     fn scale_to_us(&self, millionths: u64, unit_us: u64) -> Result<u64, ParseError> {
