@@ -87,7 +87,7 @@ crate::texts! {
     in_no_log(write: &str) = "No log has {write}, so its client keeps trying.", "哪份日志里都没有 {write}，客户端会继续重试。";
     stuck(write: &str, copies, leader) = "{write} is stuck in {copies} {copies|log|logs}: too few replies reach {leader:name}.",
         "{write} 卡在 {copies} 份日志里：{leader:name} 收不到过半确认。";
-    unconfirmed(write: &str, copies) = "{write} is in {copies} {copies|log|logs}, but is not known to be committed.", "{copies} 份日志里有 {write}，但还不能确定它已提交。";
+    unconfirmed(write: &str, copies) = "{write} is in {copies} {copies|log|logs}, but no live server has committed it.", "{copies} 份日志里有 {write}，但存活的节点都没有提交它。";
     copying_again(leader, write: &str) = "The client retries {write}, and {leader:name} must copy it to the others.", "客户端重试 {write}，{leader:name} 要把它复制给其他节点。";
     doubled(write: &str, server) = "{write} is unconfirmed, so its client retried. {server:name} has logged it more than once.",
         "{write} 迟迟没有确认，客户端已重试。{server:name} 记了不止一遍。";

@@ -85,7 +85,7 @@ crate::texts! {
         "It knows of no working leader either, and {to:name}’s log is at least as up-to-date as its own.",
         "它同样认为眼下没有 Leader，而且 {to:name} 的日志至少和它自己的一样新。";
     /// Explains a denied vote.
-    has_leader = "There is a leader, so no election is needed.", "Leader 仍在工作，不需要选举。";
+    has_leader = "It believes that there is a leader, so it sees no need for an election.", "它认为 Leader 仍在工作，不需要选举。";
     /// Explains a denied vote.
     heard_leader(ms) = "It heard from a leader {ms} ms ago, so no election is needed.", "它在 {ms} ms 前收到过 Leader 的消息，不需要选举。";
     may_owe_lease = "It has just started, so it waits until any lease that it may have supported has expired.",

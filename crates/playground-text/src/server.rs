@@ -144,7 +144,7 @@ crate::texts! {
     voters = "voters", "投票成员";
     old_voters = "old voters (joint consensus)", "旧投票成员（联合共识）";
     learners = "learners", "Learner";
-    last_write(serial) = "last write: no. {serial}", "最近一次写入：第 {serial} 次";
+    last_write(serial) = "last write: request {serial}", "最近一次写入：{serial} 号请求";
 
     follower_state = "state", "状态";
     probe = "probe", "探测";

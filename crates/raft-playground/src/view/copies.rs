@@ -20,8 +20,12 @@ pub(super) fn copies(world: &World, leaders: &[Leader]) -> Vec<Copies> {
     let of_leader = |leader: &Leader| {
         let node = world.node_of(NodeId(leader.server))?;
         let index = Index(node.commit_index().0 + 1).min(node.log().last_index());
-        // Index 0 means an empty log, which is possible if the user has stopped new leaders from appending a no-op.
-        copies_of(world, leader, index, node.configuration()).filter(|copies| copies.index > 0)
+        // If the user has stopped new leaders from appending a no-op, a leader may have nothing of its own to count.
+        let is_inherited = node.log().term_at(index) != Some(node.current_term());
+        if is_inherited && index <= node.commit_index() {
+            return None;
+        }
+        copies_of(world, leader, index, node.configuration())
     };
     leaders.iter().filter_map(of_leader).collect()
 }

@@ -49,7 +49,7 @@ fn the_inspector_has_every_field_of_figure_2() {
         );
         assert_eq!(
             inspector_field(&mut session, server, "Client 1").unwrap(),
-            "last write: no. 1"
+            "last write: request 1"
         );
     }
     let peers = inspect(&mut session, leader).peers;

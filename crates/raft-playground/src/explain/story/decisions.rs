@@ -9,7 +9,7 @@
 
 use playground_text::{Text, reasons, story};
 use raft_core::aliases::{InvalidMessage, ReadIndexStarted, SnapshotChunkReceived, StaleMessage, TimeoutNowReceived};
-use raft_core::{IgnoreReason, Index, NodeId, Reason, VoteDenial};
+use raft_core::{EntriesRejection, IgnoreReason, Index, NodeId, Reason, VoteDenial};
 use raft_sim::{Event, EventKind, Server};
 
 use super::replication::EntryRange;
@@ -111,6 +111,12 @@ impl StepContext<'_> {
                 let first = Index(matched.0 + 1 - appended);
                 self.accepted_line(server, from, EntryRange { first, last: matched }, truncated, &line)
             }
+            // A server that knows of its removal accepts committed entries from any term (see the core's `removal.rs`),
+            // so the term need not be why it rejected these.
+            Reason::EntriesRejected {
+                from,
+                by: EntriesRejection::LowerTerm { .. },
+            } if self.may_know_of_removal(server, from) => Story { why: None, ..line },
             Reason::MajorityMatched { index, .. } => self.committed_line(server, index, line)?,
             Reason::CommitLearned { .. } => self.commit_learned_line(server, line)?,
             Reason::Appended { index, .. } => self.appended_line(server, index, line)?,
@@ -133,6 +139,13 @@ impl StepContext<'_> {
             why = reasons::vote_restarts_timer(why);
         }
         Some(line.because(why).of_kind(Consequence))
+    }
+
+    /// Whether `server` is no longer in `leader`'s configuration, and has stopped campaigning.
+    fn may_know_of_removal(&self, server: NodeId, leader: NodeId) -> bool {
+        let members = self.world().configuration(leader);
+        let is_removed = members.is_some_and(|members| !members.contains(server));
+        is_removed && self.world().node_of(server).is_some_and(|node| !node.may_campaign())
     }
 
     /// The servers to which a server sent a message in this step.

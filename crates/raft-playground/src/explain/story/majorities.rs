@@ -102,6 +102,10 @@ impl StepContext<'_> {
         if members.is_joint() {
             return self.with_joint_majorities(index, members, &counted, line);
         }
+        // If learners count too, a majority of the voters is not what the leader waited for.
+        if !members.learners().is_empty() && !world.rules().has(Rule::OnlyVotersCount) {
+            return line;
+        }
         // A leader that the commit has removed no longer knows whom it counted.
         let Some(Majority { names, voters }) = Majority::among(members.voters(), &counted) else {
             return line;

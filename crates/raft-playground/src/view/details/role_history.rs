@@ -44,10 +44,9 @@ pub(super) fn last_role_change(
     let mut last = changes.next()?;
     if last.to != current && current == Some(RoleState::Follower) {
         // There is no milestone for giving up a wait or a campaign within a term.
-        let events = timeline.events().iter().rev();
-        let mut later =
-            events.filter(|event| event.server == Some(server) && (last.event..=until).contains(&event.id.0));
-        if let Some(change) = later.find_map(return_to_follower) {
+        let is_later = |event: &&Event| event.server == Some(server) && (last.event..=until).contains(&event.id.0);
+        let later: Vec<&Event> = timeline.events().iter().filter(is_later).collect();
+        if let Some(change) = return_to_follower(&later, last.to) {
             return Some((last.to, change));
         }
     }
@@ -58,7 +57,7 @@ pub(super) fn last_role_change(
         if (before.to, last.to) == (Some(RoleState::Follower), Some(RoleState::Follower)) {
             last = before;
         } else if (before.to, last.to) == (Some(RoleState::Waiting), Some(RoleState::Waiting)) {
-            // Between two waits the server was a follower, because it heard from a leader or granted a vote.
+            // Between two waits the server was a follower, because it heard from a leader.
             return Some((Some(RoleState::Follower), last));
         } else {
             return Some((before.to, last));
@@ -72,24 +71,33 @@ pub(super) fn last_role_change(
     }
 }
 
-/// The change of role if this event ends a wait or a campaign within a term.
-fn return_to_follower(event: &Event) -> Option<RoleMilestone> {
-    match event.kind {
-        EventKind::Because(
-            reason @ (Reason::LeaderHeard { .. } | Reason::VoteGranted { .. } | Reason::RemovalReported { .. }),
-        ) => Some(RoleMilestone {
-            missing_rule: event.missing_rule,
-            event: event.id.0,
-            at: event.at,
-            to: Some(RoleState::Follower),
-            follows_since: None,
-            is_start: false,
-            is_by_hand: false,
-            won_pre_vote: false,
-            reason: Some(reason),
-        }),
-        _ => None,
-    }
+/// Finds the event that ended a wait or a campaign within a term, among a server's `events` since it took that `role`.
+fn return_to_follower(events: &[&Event], role: Option<RoleState>) -> Option<RoleMilestone> {
+    let first_with = |matches: &dyn Fn(Reason) -> bool| {
+        events.iter().find_map(|event| match event.kind {
+            EventKind::Because(reason) if matches(reason) => Some((event, reason)),
+            _ => None,
+        })
+    };
+    let ended_campaign = |reason| matches!(reason, Reason::LeaderHeard { was_candidate, .. } if was_candidate);
+    let can_end_role = |reason| match reason {
+        Reason::LeaderHeard { .. } | Reason::RemovalReported { .. } => true,
+        // Only a new vote ends a pre-vote, but a repeated one has the same reason. Hence `ended_campaign` goes first.
+        Reason::VoteGranted { .. } => role == Some(RoleState::PreCandidate),
+        _ => false,
+    };
+    let (event, reason) = first_with(&ended_campaign).or_else(|| first_with(&can_end_role))?;
+    Some(RoleMilestone {
+        missing_rule: event.missing_rule,
+        event: event.id.0,
+        at: event.at,
+        to: Some(RoleState::Follower),
+        follows_since: None,
+        is_start: false,
+        is_by_hand: false,
+        won_pre_vote: false,
+        reason: Some(reason),
+    })
 }
 
 /// Combines a milestone with its event, if that is still recorded. `None` if the milestone is not about a role.

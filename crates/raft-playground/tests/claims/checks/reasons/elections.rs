@@ -156,7 +156,7 @@ pub(super) const CHECKS: Table = &[
             oracle.now.term(claim.server()) <= term,
         ]
     }),
-    // "There is a leader, so no election is needed."
+    // "It believes that there is a leader, so it sees no need for an election."
     ("has_leader", |oracle, claim| {
         let server = claim.server();
         vec![oracle.now.leads(server) || oracle.leader_heard_at.contains_key(&server)]
