@@ -56,6 +56,13 @@ struct AcknowledgedWrite {
 }
 
 impl AcknowledgedWrite {
+    fn is_in(self, entry: &Entry<kv::Command>) -> bool {
+        let Payload::Command(command) = &entry.payload else {
+            return false;
+        };
+        command.client == self.client && command.serial == self.serial
+    }
+
     fn fact(self) -> Fact {
         let AcknowledgedWrite { index, client, serial } = self;
         Fact::Told { client, serial, index }
@@ -315,7 +322,7 @@ impl Properties {
         // If an entry has been applied at this index before, this one must be the same.
         if let Some(first_entry) = self.committed.get(index) {
             if first_entry != entry {
-                self.report_conflicting_entry(server, index, first_entry.term, entry.term, found);
+                self.report_conflicting_entry(server, index, first_entry.term, entry, found);
             }
             return;
         }
@@ -352,24 +359,25 @@ impl Properties {
     }
 
     /// Reports that `server` has applied a second, different entry at `index`. This violates State Machine Safety, and
-    /// also Durability if the first entry is the last acknowledged write.
+    /// also Durability if one of the two is the last acknowledged write.
     fn report_conflicting_entry(
         &self,
         server: NodeId,
         index: Index,
         first_term: Term,
-        second_term: Term,
+        second_entry: &Entry<kv::Command>,
         found: &mut Vec<Contradiction>,
     ) {
         let first_server = self.first_applied_at(index).map_or(server, |range| range.server);
         let applied = |server, term| Fact::Applied { server, index, term };
         let first = applied(first_server, first_term);
-        let second = applied(server, second_term);
+        let second = applied(server, second_entry.term);
         found.push((Property::StateMachineSafety, [first, second]));
         if let Some(write) = self.acknowledged
             && write.index == index
         {
-            found.push((Property::Durability, [write.fact(), second]));
+            let rival = if write.is_in(second_entry) { first } else { second };
+            found.push((Property::Durability, [write.fact(), rival]));
         }
     }
 }

@@ -4,12 +4,13 @@
 //! included scenarios that do.
 
 use playground_text::{Lang, events, story};
-use raft_core::Rule;
+use raft_core::{NodeId, Rule};
 use raft_playground::model::network::Preset;
 use raft_playground::model::rules::rule_texts;
 use raft_playground::model::{Role, Scene, Selection, ViolationView};
 use raft_playground::session::{Action, Command, Session};
 use raft_scenario::included::Included;
+use raft_sim::{Fact, Property};
 
 use super::{SECOND_US, cause_chain, english, select_event};
 use crate::controls::Controls;
@@ -235,4 +236,18 @@ fn violation_answers_survive_redraws() {
         with_answers += first.iter().filter(|answers| !answers.is_empty()).count();
     }
     assert!(with_answers > 3, "{with_answers}");
+}
+
+#[test]
+fn a_lost_write_is_blamed_on_its_rival_even_if_that_was_applied_first() {
+    let script = "title: t
+leader: S1
+without: majority
+then: partition S1, S2, S3 | S4, S5; time out S4
+when S4 applied 2: write x=1 to S1
+when violated durability";
+    let play = raft_scenario::Scenario::parse(script).unwrap().play();
+    let mut violations = play.world.properties().unwrap().violations();
+    let lost = violations.find(|violation| violation.property == Property::Durability);
+    assert!(matches!(lost.unwrap().facts[1], Fact::Applied { server: NodeId(4), .. }));
 }
