@@ -247,7 +247,7 @@ crate::texts! {
         "First, {to:name} receives any entries it is missing. Meanwhile, the leader rejects writes.",
         "先让 {to:name} 补齐日志；在此期间 Leader 拒绝写入。";
     successor_has_all(to) = "{to:name} has acknowledged the whole log, so there is nothing left to send it first.", "{to:name} 已确认全部日志，无需再补齐。";
-    successor_silent(to) = "{to:name} did not take over within an election timeout, so the current leader stays in charge.", "{to:name} 没有在一个选举超时内接任：原来的 Leader 继续工作。";
+    successor_silent(to) = "{to:name} did not take over within an election timeout, so the leader stops waiting.", "{to:name} 没有在一个选举超时内接任：Leader 不再等待。";
 
     /// Explains a snapshot.
     entries_compacted(to) = "The entries that {to:name} is missing have been compacted into the leader’s snapshot.",

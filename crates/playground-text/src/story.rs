@@ -186,8 +186,8 @@ crate::texts! {
 
     // What was done to the cluster.
 
-    rule_off(rule: Text) = "A rule was switched off: {rule}", "关闭规则：{rule}";
-    rule_on(rule: Text) = "A rule was switched back on: {rule}", "重新开启规则：{rule}";
+    rule_off(rule: Text) = "The rule “{rule}” was switched off", "规则“{rule}”已关闭";
+    rule_on(rule: Text) = "The rule “{rule}” was switched back on", "规则“{rule}”已重新开启";
     option_on(option: Text) = "All servers: “{option}” was switched on", "所有节点：“{option}”已开启";
     option_off(option: Text) = "All servers: “{option}” was switched off", "所有节点：“{option}”已关闭";
     settings_changed = "All servers were given new settings", "所有节点改用新的设置";

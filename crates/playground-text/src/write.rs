@@ -53,9 +53,9 @@ crate::texts! {
         "它的位置上已提交了任期 {term} 的条目。客户端会重发请求。";
     safe_unanswered =
         "Committed, but the client has not received a reply yet. Even if it retries, the write is applied only once.",
-        "已提交，不会丢失。客户端尚未收到响应；即使它重发请求，这次写入也只执行一次。";
-    safe = "Committed, and the client has received the reply. The write is safe even if a minority of servers crash.",
-        "已提交，客户端也已收到响应：即使少数节点宕机，也不会丢失。";
+        "已提交。客户端尚未收到响应；即使它重发请求，这次写入也只执行一次。";
+    safe = "Committed, and the client has received the reply. The write survives crashes, as long as the servers keep their disks.",
+        "已提交，客户端也已收到响应：只要各节点的磁盘还在，宕机也不会丢失。";
     unprotected = "Treated as committed, but with a rule off, even a committed write can be lost.",
         "已被当作提交。可是少了一条规则，提交过的写入也可能丢。";
     stuck = "There will be no progress in the next 2 s unless you do something.", "接下来 2 秒内不会有进展，除非你做些操作。";

@@ -10,6 +10,7 @@
 //! Drawing means appending [`Mark`]s to a display list. `Mark::stamp` places a [`Glyph`], such as a text, at a point.
 
 use playground_text::{Text, picture as words};
+use raft_core::Rule;
 
 use super::counters::Counter;
 use super::glyph::Glyph;
@@ -177,8 +178,10 @@ fn describe_voters(scene: &Scene) -> Option<Text> {
         .filter_map(|&id| scene.servers.get(id as usize - 1))
         .any(|server| server.membership == Membership::Learner);
     Some(match sizes[..] {
+        [(voters, needed)] if !counts_learners && needed == voters / 2 + 1 => words::voters(voters, needed),
+        // Without this rule, an election always needs a plain majority, so the other counts would only fit commits.
+        _ if scene.cluster.off.contains(&Rule::DistinctVotes) => return None,
         [(members, needed)] if counts_learners => words::members_and_quorum(members, needed),
-        [(voters, needed)] if needed == voters / 2 + 1 => words::voters(voters, needed),
         [(voters, needed)] => words::voters_and_quorum(voters, needed),
         [(old, old_needed), (new, new_needed)] => words::joint_voters(old_needed, old, new_needed, new),
         _ => return None,

@@ -193,15 +193,15 @@ fn switching_a_rule_is_in_the_story() {
     assert_eq!(
         test.run(set(false)),
         [
-            "A rule was switched off: A server votes only for a candidate whose log is at least as up-to-date \
-             as its own. / This bug is deliberate: see which of Raft’s guarantees it breaks."
+            "The rule “A server votes only for a candidate whose log is at least as up-to-date \
+             as its own.” was switched off / This bug is deliberate: see which of Raft’s guarantees it breaks."
         ]
     );
     assert_eq!(
         test.run(set(true)),
         [
-            "A rule was switched back on: A server votes only for a candidate whose log is at least as \
-             up-to-date as its own."
+            "The rule “A server votes only for a candidate whose log is at least as \
+             up-to-date as its own.” was switched back on"
         ]
     );
 }

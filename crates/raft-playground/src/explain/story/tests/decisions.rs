@@ -20,8 +20,8 @@ fn a_transfer_is_in_the_story() {
     );
     assert_line(
         Reason::TransferAbandoned { to: OTHER },
-        "S1 aborted the leadership transfer to S2 / S2 did not take over within an election timeout, so the current \
-         leader stays in charge. / dissertation §3.10",
+        "S1 aborted the leadership transfer to S2 / S2 did not take over within an election timeout, so the leader \
+         stops waiting. / dissertation §3.10",
     );
     let from = OTHER;
     let term = Term(4);
