@@ -17,7 +17,11 @@ test("a write and its answer are announced, and slider and search announcements 
   // K starts playback.
   await press(page, "k");
   await expect(status).toContainText(t("story.client_received", 1, ANY, t("story.written", "x=1")));
+
+  // A log's row is named by its server and one more word.
   await expect(playground.row(1).getByRole("rowheader")).toHaveAccessibleName(/^S1 \S+$/);
+
+  // A search announces only the number of results.
   await playground.button(t("examples.examples")).click();
   await playground.host.getByRole("searchbox").fill("snapshot");
   await expect(playground.host.locator(".examples [aria-live]")).toHaveText(t("controls.results", /\d+/));
@@ -27,11 +31,12 @@ test("the keyboard can drop a message, reach the loss slider of a link, and choo
   page,
 }) => {
   const playground = await Playground.openWithLeader(page);
-  const card = playground.host.locator(".details");
+  const details = playground.host.locator(".details");
   // N selects a message and opens its details.
   await playground.writeButton().press("n");
-  await expect(card).toBeFocused();
+  await expect(details).toBeFocused();
 
+  // Dropping the message returns the focus to where it came from.
   await press(page, "Tab", "Tab");
   await expect(playground.button(t("details.drop"))).toBeFocused();
   await press(page, "Enter");
@@ -40,14 +45,17 @@ test("the keyboard can drop a message, reach the loss slider of a link, and choo
   const link = playground.host.locator('[data-link="1 2"]');
   // M opens the focused link's details.
   await link.press("m");
-  await expect(card).toBeFocused();
-  await expect(card.getByRole("slider", { name: t("cluster.loss") })).toBeVisible();
+  await expect(details).toBeFocused();
+  await expect(details.getByRole("slider", { name: t("cluster.loss") })).toBeVisible();
 
   await press(page, "Escape");
   await expect(link).toBeFocused();
 
-  // In the partition menu, pick S5 and S3 for one side, and confirm.
-  await press(page, "p", "End", "ArrowUp", "Enter", "ArrowUp", "ArrowUp", "Enter", "End", "Enter");
+  // P opens the partition menu. It ends with the servers, followed by the item that confirms the choice.
+  await press(page, "p");
+  await press(page, "End", "ArrowUp", "Enter"); // Pick S5.
+  await press(page, "ArrowUp", "ArrowUp", "Enter"); // Pick S3.
+  await press(page, "End", "Enter"); // Confirm.
   await expect(playground.story().first()).toContainText("S1 S2 S4 | S3 S5");
   await expect(playground.button(t("cluster.partition"))).toBeFocused();
 });
@@ -81,7 +89,9 @@ test("toggling a rule or opening the sequence diagram does not move any button",
 
 test("on the smallest phone the tour keeps the ring in place and its instruction visible", async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 568 });
-  const ring = await (await Playground.openWithLeader(page)).host.locator(".picture").boundingBox();
+  const withoutTour = await Playground.openWithLeader(page);
+  const ring = await withoutTour.host.locator(".picture").boundingBox();
+
   const { host } = await Playground.open(page, "index.html#example=tour&step=6");
   await expect(host.locator(".task")).toBeInViewport({ ratio: 1 });
   expect(await host.locator(".picture").boundingBox()).toEqual(ring);
@@ -91,6 +101,7 @@ isolated("a larger browser font size enlarges the page, which still fits the win
   const devTools = await page.context().newCDPSession(page);
   await devTools.send("Page.setFontSizes", { fontSizes: { standard: 24 } });
   const playground = await Playground.openWithLeader(page);
+  // The font is 1.5 times the default of 16 px, so the button grows from 32 px to 48 px.
   await expect.poll(async () => (await playground.writeButton().boundingBox()).height).toBe(48);
   await expect(playground.slider()).toBeInViewport({ ratio: 1 });
   await playground.shape(3).click({ button: "right" });
@@ -103,11 +114,13 @@ isolated.describe(() => {
   isolated("pinching on the ring zooms in and out", async ({ page }) => {
     await Playground.openPaused(page);
     const devTools = await page.context().newCDPSession(page);
-    // Two fingers start `from` pixels on either side of the screen's middle, and move apart in ten steps.
+    // Two fingers start `from` pixels on either side of the screen's middle (x = 195). They move apart in ten
+    // steps, or together if `perStep` is negative.
     const pinch = async ({ from, perStep }) => {
       for (let step = 0; step <= 10; step++) {
         const touchPoints = [-1, 1].map((side, id) => ({ id, x: 195 + side * (from + step * perStep), y: 240 }));
-        await devTools.send("Input.dispatchTouchEvent", { type: step ? "touchMove" : "touchStart", touchPoints });
+        const type = step === 0 ? "touchStart" : "touchMove";
+        await devTools.send("Input.dispatchTouchEvent", { type, touchPoints });
       }
       await devTools.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
     };

@@ -2,7 +2,13 @@
 //!
 //! A server may report its whole state in every answer. The recorder remembers what the trace already says about each
 //! server, and writes only the changes. Some changes, such as winning an election, are triggers: moments for which a
-//! step of the script can wait.
+//! step of the script can wait. For example, an answer in which only the role has changed becomes:
+//!
+//! ```text
+//! {"us":180000,"server":"S1","role":"leader"}
+//! ```
+//!
+//! Servers are passed as indexes from 0, so server 0 is written as `S1`.
 
 use std::fmt::{self, Write as _};
 
@@ -14,20 +20,22 @@ use crate::script::Trigger;
 use crate::server::{Answer, Entry, Log, name};
 
 pub(crate) struct Recorder {
+    /// The trace so far.
     pub(crate) text: String,
     pub(crate) servers: Vec<TracedState>,
 }
 
-/// A server's state as recorded in the trace so far.
+/// A server's state as recorded in the trace so far. A field is `None` until the server reports it.
 #[derive(Clone, Default)]
 pub(crate) struct TracedState {
     pub(crate) role: Role,
-    /// Until the server reports a role, `role` is the follower that a reader would assume.
+    /// Until the server reports a role, `role` is only what a reader of the trace would assume.
     pub(crate) has_shown_role: bool,
     pub(crate) term: Option<u64>,
     pub(crate) commit: Option<u64>,
     /// `None` if the vote is unknown, and `Some(None)` if the server has not voted.
     vote: Option<Option<String>>,
+    /// The last index that the server's snapshot covers.
     snapshot: Option<u64>,
     log: Option<Log>,
 }
@@ -73,11 +81,13 @@ impl Recorder {
         self.write_note(at_us, server, "crash");
     }
 
-    /// Writes an answer's state after the fields that give its cause. Returns the triggers that the server has fired.
+    /// Writes what an answer has changed in the server's state, and returns the triggers that these changes fire.
+    ///
+    /// `cause` holds the line's leading fields, such as an [`arrival_field`], and may be empty.
     pub(crate) fn write_state(&mut self, at_us: u64, server: usize, cause: String, answer: &Answer) -> Vec<Trigger> {
         let traced = &mut self.servers[server];
-        let starts = traced.role == Role::Down;
-        if starts {
+        let is_starting = traced.role == Role::Down;
+        if is_starting {
             traced.role = Role::Follower;
         }
 
@@ -88,14 +98,14 @@ impl Recorder {
         };
         traced.update_role_and_term(answer, &mut changes);
         traced.update_vote(server, answer, &mut changes);
-        traced.update_log(answer, starts, &mut changes);
+        traced.update_log(answer, is_starting, &mut changes);
         traced.update_commit(answer, &mut changes);
 
         if !changes.fields.is_empty() {
             self.write_line(at_us, server, changes.fields);
         }
         // A server that starts only restores its state, which triggers nothing.
-        if starts { Vec::new() } else { changes.triggers }
+        if is_starting { Vec::new() } else { changes.triggers }
     }
 
     /// Writes a message, keeping only the fields that the trace format defines.
@@ -107,10 +117,13 @@ impl Recorder {
                 push_field(&mut line, key, value);
             }
         }
+        // `entries` is either a count, which the loop has copied, or a list.
         if let Value::Array(entries) = &message["entries"] {
             push_field(&mut line, "entries", &self.entries_or_count(from, entries));
         }
         line.push('}');
+
+        // `sent_at` is not a time, but the position in the server's code that sent the message.
         let source = &message["sent_at"];
         if source.is_string() {
             push_field(&mut line, "source", source);
@@ -179,11 +192,14 @@ impl TracedState {
         };
         match (self.entry(index), leader.entry(index)) {
             (Some(mine), Some(theirs)) => mine.term != theirs.term,
+            // The leader's entry is unknown, so there is nothing to compare with.
             (Some(_), None) => false,
+            // An entry before the known log is not missing: a snapshot may cover it.
             (None, _) => index > log.after,
         }
     }
 
+    /// The entry at a log index, if it is known. `log.entries[0]` has the index `log.after + 1`.
     fn entry(&self, index: u64) -> Option<&Entry> {
         let log = self.log.as_ref()?;
         let offset = index.checked_sub(log.after)?.checked_sub(1)?;
@@ -204,15 +220,18 @@ impl TracedState {
                 changes.triggers.push(Trigger::Elected);
             }
         } else if has_new_term && self.role == Role::Leader {
+            // The server reports no role, but a leadership ends with its term.
             self.role = Role::Follower;
         }
 
         if has_new_term {
+            // Forget the vote, so that `update_vote` writes it again.
             self.vote = None;
             changes.add("term", &json!(self.term));
         }
     }
 
+    /// Records a new vote. A server's vote for itself is not a trigger.
     fn update_vote(&mut self, server: usize, answer: &Answer, changes: &mut Changes) {
         let has_new_vote = update(&mut self.vote, answer.vote.as_ref());
         if !has_new_vote {
@@ -226,15 +245,15 @@ impl TracedState {
         }
     }
 
-    /// After a start or a new snapshot, the whole reported log is written.
-    fn update_log(&mut self, answer: &Answer, starts: bool, changes: &mut Changes) {
+    /// Records the end of the log that has changed. After a start or a new snapshot, records the whole reported log.
+    fn update_log(&mut self, answer: &Answer, is_starting: bool, changes: &mut Changes) {
         let has_new_snapshot = update(&mut self.snapshot, answer.snapshot.as_ref());
         if has_new_snapshot {
             changes.add("snapshot", &json!(self.snapshot));
         }
 
         let Some(log) = &answer.log else { return };
-        if starts || has_new_snapshot {
+        if is_starting || has_new_snapshot {
             self.log = None;
         }
         let Some((after, entries)) = self.merge_log(log) else {
@@ -269,10 +288,12 @@ impl TracedState {
     /// and the entries that follow it, or `None` if the log is unchanged.
     fn merge_log<'a>(&mut self, reported: &'a Log) -> Option<(u64, &'a [Entry])> {
         let (Some(offset), Some(log)) = (self.offset_after(reported.after), &mut self.log) else {
+            // No log is known, or the reported entries do not connect to it. Start over with them.
             self.log = Some(reported.clone());
             return Some((reported.after, &reported.entries));
         };
 
+        // Skip the entries that the trace already has. A log that has only become shorter still counts as changed.
         let pairs = log.entries[offset..].iter().zip(&reported.entries);
         let matching = pairs.take_while(|(known, reported)| known == reported).count();
         let new_entries = &reported.entries[matching..];

@@ -22,7 +22,8 @@ fn read(bytes: impl AsRef<[u8]>) -> Trace {
     trace
 }
 
-/// Both votes are read, a second apart and in these lines, and nothing is left over.
+/// Asserts that both votes are read, a second apart, and that nothing is skipped. `first` and `second` are the numbers
+/// of the lines on which the votes should begin.
 #[track_caller]
 fn check_votes_in_lines(bytes: impl AsRef<[u8]>, [first, second]: [u32; 2]) {
     let trace = read(&bytes);
@@ -51,6 +52,7 @@ fn objects_are_found_in_any_layout() {
     // Several objects in one line.
     check_votes_in_lines(format!("[{VOTE_B}, {VOTE_C}]"), [1, 1]);
     check_votes_in_lines(format!("{VOTE_B}{VOTE_C}"), [1, 1]);
+    // Likewise, with trailing commas.
     check_votes_in_lines(format!("{VOTE_B}{VOTE_C}").replace('}', r#","log":[1,2,],}"#), [1, 1]);
 
     // One object in each line.
@@ -106,14 +108,20 @@ fn timestamps_in_common_formats() {
         "\x1b[2m2027-01-05T08:00:0#Z\x1b[0m \x1b[34mDEBUG\x1b[0m peer{id=2}: {",
         "08:00:0#.000250 raft.go:12: {",
     ] {
-        let line = |second, line: &str| start.replace('#', second) + line.split_once(',').unwrap().1;
-        check_votes_in_lines(line("1", VOTE_B) + "\n" + &line("2", VOTE_C), [1, 2]);
+        let at_second = |second: &str, event: &str| {
+            let (_time, other_fields) = event.split_once(',').unwrap();
+            start.replace('#', second) + other_fields
+        };
+        let text = format!("{}\n{}", at_second("1", VOTE_B), at_second("2", VOTE_C));
+        check_votes_in_lines(text, [1, 2]);
     }
 }
 
 #[test]
 fn a_time_that_is_too_large_for_seconds_is_read_as_milliseconds() {
-    let trace = read(format!("{VOTE_B}\n{VOTE_C}").replace("\"t\":", "\"t\":180000000000"));
+    let first = r#"{"t":1800000000001,"server":"a","term":4,"vote":"b"}"#;
+    let second = r#"{"t":1800000000002,"server":"a","term":4,"vote":"c"}"#;
+    let trace = read(format!("{first}\n{second}"));
     assert_eq!(trace.skipped[0].problem, Problem::OtherUnit("ms"));
     assert_eq!(trace.runs[0].history.events()[1].at_us, 1_000);
 }
@@ -141,7 +149,7 @@ fn skipped_lines_name_their_cause() {
 }
 
 #[test]
-fn truncated_line_spares_the_next() {
+fn a_truncated_event_does_not_hide_the_next_line() {
     let whole = r#"{"t":0,"server":"a","send":{"to":"b"},"log":[{"term":1},{"term":1}]}"#;
     for end in 1..whole.len() {
         let trace = read(format!("{}\n{VOTE_B}\n{VOTE_C}", &whole[..end]));
@@ -154,9 +162,11 @@ fn truncated_line_spares_the_next() {
 fn interleaved_tests_are_separate_runs() {
     let named = |line: &str, run: &str| line.replace('{', &format!("{{\"run\":\"{run}\","));
     for text in [
+        // The markers that `go test -v` prints for parallel tests.
         format!(
             "=== RUN   A\n=== PAUSE A\n=== RUN   B\n=== CONT  A\n{VOTE_B}\n=== NAME  B\n{VOTE_C}\n=== NAME  A\n{VOTE_B}"
         ),
+        // A `run` field in each event.
         [named(VOTE_B, "A"), named(VOTE_C, "B"), named(VOTE_B, "A")].join("\n"),
     ] {
         let trace = read(text);
@@ -181,10 +191,9 @@ fn no_vote_spellings_can_be_server_names() {
     for nobody in ["0", "\"None\"", "\"<nil>\""] {
         let text = format!("{}\n{VOTE_C}\n", VOTE_B.replace("\"b\"", nobody));
         assert_eq!(report(&read(&text)).violations, 0);
-        assert_eq!(
-            report(&read(format!("{text}{{\"t\":3,\"server\":{nobody}}}"))).violations,
-            1
-        );
+
+        let with_namesake = format!(r#"{text}{{"t":3,"server":{nobody}}}"#);
+        assert_eq!(report(&read(with_namesake)).violations, 1);
     }
 }
 
@@ -215,24 +224,27 @@ fn names_that_are_not_utf_8_stay_distinct() {
     assert_eq!(gbk.skipped[0].problem, Problem::NotUtf8);
 }
 
+/// Runs `raft-trace` with one argument, which need not be UTF-8.
+#[cfg(unix)]
+fn run_command(argument: &[u8]) -> std::process::Output {
+    use std::os::unix::ffi::OsStrExt as _;
+    std::process::Command::new(env!("CARGO_BIN_EXE_raft-trace"))
+        .env("LC_ALL", "C")
+        .arg(std::ffi::OsStr::from_bytes(argument))
+        .output()
+        .unwrap()
+}
+
 #[cfg(unix)]
 #[test]
-fn command_file_names_and_usage() {
-    use std::os::unix::ffi::OsStrExt as _;
-    let run = |word: &[u8]| {
-        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_raft-trace"));
-        command
-            .env("LC_ALL", "C")
-            .arg(std::ffi::OsStr::from_bytes(word))
-            .output()
-            .unwrap()
-    };
+fn a_missing_file_whose_name_is_not_utf_8_is_an_ordinary_error() {
+    assert_eq!(run_command(b"missing-\xfc").status.code(), Some(2));
+}
 
-    // A missing file whose name is not UTF-8 is an ordinary error.
-    assert_eq!(run(b"missing-\xfc").status.code(), Some(2));
-
-    // Empty standard input gets a pointer to the help.
-    let text = String::from_utf8(run(b"-").stdout).unwrap();
+#[cfg(unix)]
+#[test]
+fn empty_standard_input_points_to_the_help() {
+    let text = String::from_utf8(run_command(b"-").stdout).unwrap();
     assert!(text.contains("--help") && !text.contains("docs/"), "{text}");
 }
 
@@ -244,7 +256,7 @@ fn quoted_and_nested_events() {
 }
 
 #[test]
-fn torn_line_spares_the_next() {
+fn a_truncated_event_does_not_hide_the_next_event_on_its_line() {
     for len in r#"{"t":"#.len()..VOTE_B.len() {
         let trace = read(format!("{VOTE_B}\n{}{VOTE_C}", &VOTE_B[..len]));
         assert_eq!(trace.skipped.len(), 1, "{len}");
@@ -255,7 +267,9 @@ fn torn_line_spares_the_next() {
 #[test]
 fn verdict_mentions_skipped_events() {
     let utf_16: String = VOTE_C.chars().flat_map(|letter| [letter, '\0']).collect();
-    for lost in [&utf_16, &VOTE_C[1..], r#"{"run":"x","node":"a"}"#] {
+    let without_opening_brace = &VOTE_C[1..];
+    let without_server = r#"{"run":"x","node":"a"}"#;
+    for lost in [&utf_16, without_opening_brace, without_server] {
         let text = report(&read(format!("{VOTE_B}\n {lost}"))).text;
         assert!(text.ends_with("in the readable part.\n"), "{text}");
     }
@@ -269,12 +283,12 @@ fn events_at(server: &str, times: &[u32]) -> String {
 
 #[test]
 fn reversed_file_is_not_checked() {
-    let one_of_two = events_at("a", &[1, 2, 3]) + &events_at("b", &[9, 8, 7, 6, 5, 4, 3, 2, 1]);
-    for (text, reported_line) in [
-        (VOTE_C.replace('4', "5") + "\n" + VOTE_B, 2),
-        (events_at("a", &[3, 2, 1]) + r#"{"run":"x"}"#, 2),
-        (one_of_two, 5),
-    ] {
+    let later_term_first = r#"{"t":2,"server":"a","term":5,"vote":"c"}"#.to_owned() + "\n" + VOTE_B;
+    let header_last = events_at("a", &[3, 2, 1]) + r#"{"run":"x"}"#;
+    let one_server_reversed = events_at("a", &[1, 2, 3]) + &events_at("b", &[9, 8, 7, 6, 5, 4, 3, 2, 1]);
+
+    // The reported line is the first one that goes back in time.
+    for (text, reported_line) in [(later_term_first, 2), (header_last, 2), (one_server_reversed, 5)] {
         let trace = read(text);
         assert_eq!(trace.runs.len(), 0);
         assert_eq!(trace.skipped[0].lines, [reported_line]);

@@ -22,6 +22,7 @@ pub(super) enum Focus {
     Button,
     /// A slider or a scrollable list, which handles the arrow keys itself, but not Space.
     Slider,
+    /// Anything else in the playground.
     Playground,
 }
 
@@ -38,11 +39,12 @@ pub(super) enum KeyCommand {
         columns: i64,
         rows: i64,
     },
+    /// Runs the control that has this key as its shortcut.
     Control(&'static Control),
 }
 
-/// What a key does. The focused element's own keys come first, then the shortcuts, then the servers' numbers.
-/// `by_tab` is whether the element was focused with Tab, in which case Space presses it.
+/// What a key does, or `None` if it is left to the browser. The focused element's own keys come first, then the global
+/// ones. `by_tab` is whether the element was focused with Tab, in which case Space presses it.
 pub(super) fn command_for(key: &str, focus: Focus, by_tab: bool) -> Option<KeyCommand> {
     let is_space_press = key == " " && by_tab;
     let is_press = matches!(key, "Enter" | "x" | "X") || is_space_press;
@@ -55,25 +57,28 @@ pub(super) fn command_for(key: &str, focus: Focus, by_tab: bool) -> Option<KeyCo
 
     match focus {
         // Space presses a server however it was focused.
-        Focus::Server(server) if is_press || key == " " => return Some(KeyCommand::Press(Action::Toggle { server })),
-        Focus::Server(_) if is_arrow => return Some(KeyCommand::FocusNextServer(step)),
-        Focus::Link(a, b) if is_press => return Some(KeyCommand::Press(Action::ToggleLink { a, b })),
+        Focus::Server(server) if is_press || key == " " => Some(KeyCommand::Press(Action::Toggle { server })),
+        Focus::Server(_) if is_arrow => Some(KeyCommand::FocusNextServer(step)),
+        Focus::Link(a, b) if is_press => Some(KeyCommand::Press(Action::ToggleLink { a, b })),
         Focus::Link(a, b) if matches!(key, "m" | "M" | "ContextMenu") => {
-            return Some(KeyCommand::Press(Action::Select(Selection::Link(a, b))));
+            Some(KeyCommand::Press(Action::Select(Selection::Link(a, b))))
         }
-        Focus::Link(..) if is_arrow => return Some(KeyCommand::FocusNextLink(step)),
+        Focus::Link(..) if is_arrow => Some(KeyCommand::FocusNextLink(step)),
         Focus::Entry if matches!(key, "ArrowLeft" | "ArrowRight") => {
-            return Some(KeyCommand::FocusNextEntry { columns: step, rows: 0 });
+            Some(KeyCommand::FocusNextEntry { columns: step, rows: 0 })
         }
-        Focus::Entry if is_arrow => return Some(KeyCommand::FocusNextEntry { columns: 0, rows: step }),
+        Focus::Entry if is_arrow => Some(KeyCommand::FocusNextEntry { columns: 0, rows: step }),
         // Let the browser turn the key press into a click.
-        Focus::Button | Focus::Entry if is_space_press => return None,
-        Focus::Button | Focus::Entry | Focus::Slider if key == "Enter" => return None,
+        Focus::Button | Focus::Entry if is_space_press => None,
+        Focus::Button | Focus::Entry | Focus::Slider if key == "Enter" => None,
         // These keys scroll long text.
-        Focus::Slider if matches!(key, "PageUp" | "PageDown") => return None,
-        _ => {}
+        Focus::Slider if matches!(key, "PageUp" | "PageDown") => None,
+        _ => global_command(key),
     }
+}
 
+/// What a key does wherever the focus is: a shortcut runs its control, and a digit focuses the server with that number.
+fn global_command(key: &str) -> Option<KeyCommand> {
     if let Some(control) = Control::of_key(key) {
         return Some(KeyCommand::Control(control));
     }
@@ -92,13 +97,17 @@ pub(super) fn key_of(event: &KeyboardEvent) -> Option<String> {
     if event.is_composing() {
         return None;
     }
-    if (ctrl || meta) && !alt && !event.shift_key() && matches!(&*key, "z" | "Z") {
+
+    let is_undo = (ctrl || meta) && !alt && !event.shift_key() && matches!(&*key, "z" | "Z");
+    if is_undo {
         return Some("ctrl+z".to_owned());
     }
-    // Some layouts need AltGr (reported as Ctrl+Alt) or Option to type brackets.
-    let is_bracket = matches!(&*key, "[" | "]") && !meta && (alt || !ctrl);
+
+    // Other keys with a modifier belong to the browser. Brackets are an exception, because some keyboard layouts need
+    // Option or AltGr (reported as Ctrl+Alt) to type them.
+    let is_typed_bracket = matches!(&*key, "[" | "]") && alt && !meta;
     let has_modifier = ctrl || alt || meta;
-    (is_bracket || !has_modifier).then_some(key)
+    (is_typed_bracket || !has_modifier).then_some(key)
 }
 
 impl KeyCommand {

@@ -1,5 +1,7 @@
 //! The text below a figure: the open example's current caption, or else a headline about the cluster's state.
 //!
+//! An example is a scripted scenario whose playback pauses at *stops*, each with a caption.
+//!
 //! All captions are rendered on top of each other, so that the box is as tall as the longest one at every step. The
 //! style sheet normally shows only the current caption.
 
@@ -28,22 +30,32 @@ pub(crate) fn view(props: &Props) -> Html {
         .as_ref()
         .map(|open| render_captions(open, props))
         .unwrap_or_default();
-    // `None` if there are no captions, or the reader has taken over the cluster.
+
+    // The example that the cluster follows. If there is none, the headline takes the caption's place: either there are
+    // no captions, or the reader has changed the cluster.
     let followed = open.as_ref().filter(|open| !open.has_left && !captions.is_empty());
-    // Before the first caption is reached, the example's title takes its place.
+    let headline = if followed.is_none() {
+        props.headline.html()
+    } else {
+        // An empty `Part` rather than empty HTML, because Yew needs a component to stay here (see `Part`).
+        Part::default().html()
+    };
+
+    // The current caption belongs to the last stop reached. Before the first stop, the example's title is shown.
     let current_index = followed.and_then(|open| open.reached.checked_sub(1));
-    let is_past = followed.is_some_and(|open| open.is_running);
     let current = followed.map(|open| match current_index {
-        Some(nth) => captions[nth].clone(),
+        Some(index) => captions[index].clone(),
         None => html! { <p>{ prose(&open.example.title, ui.locale) }</p> },
     });
 
     let is_numbered = props.is_numbered && captions.len() > 1;
     let (earlier, later) = match current_index {
-        Some(nth) => (&captions[..nth], &captions[nth + 1..]),
+        Some(index) => (&captions[..index], &captions[index + 1..]),
         None => (&[][..], &captions[..]),
     };
 
+    // A caption is grayed out as `past` while playback moves on to the next stop.
+    let is_past = followed.is_some_and(|open| open.is_running);
     let current_class = classes!(
         "now",
         is_past.then_some("past"),
@@ -53,20 +65,22 @@ pub(crate) fn view(props: &Props) -> Html {
         <div class={classes!("caption", is_numbered.then_some("numbered"))}>
             { for earlier.iter().map(|caption| html! { <div class="other told">{ caption.clone() }</div> }) }
             <div class={current_class} aria-live="polite">{ current }</div>
-            { if followed.is_none() { props.headline.html() } else { Part::default().html() } }
+            { headline }
             // The other captions are invisible, and make the height the same at every step.
             { for later.iter().map(|caption| html! { <div class="other">{ caption.clone() }</div> }) }
         </div>
     }
 }
 
-/// Renders the caption of each [`Stop`], a moment at which the example pauses. A scenario without captions shows its
-/// description instead, and the result is empty if it has neither.
+/// Renders the caption of each [`Stop`]. An example without captions shows its description instead, at a stop that
+/// only marks its end. The result is empty if it has neither.
 fn render_captions(open: &OpenExample, Props { guess, ui, .. }: &Props) -> Vec<Html> {
     let example = &open.example;
     if !example.has_captions() && example.text.is_empty() {
         return Vec::new();
     }
+
+    // A caption can ask a multiple-choice question. The reader's guess is marked only while the answer plays out.
     let pending_guess = if open.is_running { *guess } else { None };
     let caption = |stop: &Stop| {
         let text = if stop.is_end { &example.text } else { &stop.text };

@@ -43,12 +43,14 @@ const EVENTS: [&str; 9] = [
 /// Handles one playground's pointer events.
 pub(crate) struct MessageDrag {
     listener: Closure<dyn FnMut(Event)>,
+    /// The node that the listener is attached to, once started.
     root: Cell<Option<EventTarget>>,
 }
 
 struct DragState {
     canvas: Rc<RefCell<RingCanvas>>,
     ui: Ui,
+    /// The message that the pointer is holding.
     pressed: Option<PressedMessage>,
     /// Whether the last press hit a message. If so, its follow-up events are also kept from the ring's elements.
     was_aimed_at_message: bool,
@@ -62,6 +64,7 @@ struct PressedMessage {
     pointer_id: i32,
     /// Where the press started.
     from: Point,
+    /// The delay being previewed, or 0 if there is none.
     delay_us: u64,
 }
 
@@ -106,46 +109,39 @@ impl Drop for MessageDrag {
 impl DragState {
     fn on_event(&mut self, event: &Event) {
         let target = dom::target(event);
-        let is_consumed = match event.type_().as_str() {
-            "pointerdown" => self.on_pointer_down(event.unchecked_ref()),
-            "pointermove" => self.on_pointer_move(event.unchecked_ref(), target.as_ref()),
-            "pointerout" => {
-                let event: &PointerEvent = event.unchecked_ref();
-                if event.related_target().is_none() {
-                    self.canvas.borrow_mut().set_pointer(None);
-                }
-                false
-            }
-            "pointerup" | "pointercancel" => {
-                self.release_message(event.unchecked_ref());
-                false
-            }
-            // Keep the element below from taking the focus, and a touch from scrolling.
+        let mut should_stop = false;
+        match event.type_().as_str() {
+            "pointerdown" => should_stop = self.on_pointer_down(event.unchecked_ref()),
+            "pointermove" => should_stop = self.on_pointer_move(event.unchecked_ref(), target.as_ref()),
+            "click" | "contextmenu" => should_stop = self.on_click(event, target.as_ref()),
+            "pointerout" => self.on_pointer_out(event.unchecked_ref()),
+            "pointerup" | "pointercancel" => self.release_message(event.unchecked_ref()),
             "mousedown" if self.was_aimed_at_message => {
+                // Focus the stage instead of the element below the message, so that shortcuts work.
                 event.prevent_default();
-                // Focus the stage, so that shortcuts work.
                 dom::closest(event, ".stage").inspect(dom::focus_without_scrolling);
-                false
             }
-            "touchstart" => {
-                if self.pressed.is_some() {
-                    event.prevent_default();
-                }
-                false
-            }
-            "click" | "contextmenu" => self.on_click(event, target.as_ref()),
-            _ => false,
-        };
-        if is_consumed {
+            // A finger that holds a message must not scroll the page.
+            "touchstart" if self.pressed.is_some() => event.prevent_default(),
+            _ => {}
+        }
+        if should_stop {
             event.stop_propagation();
+        }
+    }
+
+    /// Ends the hover if the pointer has left the page, rather than moved on to another element.
+    fn on_pointer_out(&self, event: &PointerEvent) {
+        if event.related_target().is_none() {
+            self.canvas.borrow_mut().set_pointer(None);
         }
     }
 
     /// Notes what was pressed. Returns whether to stop the event.
     fn on_pointer_down(&mut self, event: &PointerEvent) -> bool {
-        let pressed = pressed_element(event);
-        self.pressed_button = pressed.as_ref().and_then(button_of);
-        let can_hit_message = pressed.as_ref().is_some_and(yields_to_messages);
+        let element = pressed_element(event);
+        self.pressed_button = element.as_ref().and_then(button_of);
+        let can_hit_message = element.as_ref().is_some_and(yields_to_messages);
         self.was_aimed_at_message = if can_hit_message {
             self.grab_message(event)
         } else {
@@ -157,8 +153,8 @@ impl DragState {
     /// Updates the hovered or the dragged message. Returns whether to stop the event.
     fn on_pointer_move(&mut self, event: &PointerEvent, target: Option<&Element>) -> bool {
         if self.pressed.is_none() {
-            let is_mouse = event.pointer_type() != "touch" && event.buttons() == 0;
-            let is_hovering = is_mouse && target.is_some_and(yields_to_messages);
+            let can_hover = event.pointer_type() != "touch" && event.buttons() == 0;
+            let is_hovering = can_hover && target.is_some_and(yields_to_messages);
             let pointer = is_hovering.then(|| dom::client_position(event));
             self.canvas.borrow_mut().set_pointer(pointer);
         }
@@ -184,6 +180,7 @@ impl DragState {
         if !event.is_primary() || event.button() != MAIN_BUTTON {
             return false;
         }
+
         let canvas = self.canvas.borrow();
         let (x, y) = dom::client_position(event);
         let message = match canvas.hit_test(x, y) {
@@ -194,6 +191,8 @@ impl DragState {
         let (Some(from), Some(picture)) = (canvas.to_ring_point(x, y), canvas.covered_element()) else {
             return false;
         };
+
+        // Follow the pointer even outside the picture, and tell the style sheets that a message is held.
         let _ = picture.set_pointer_capture(event.pointer_id());
         let _ = picture.set_attribute("data-message", "held");
         let selection = Selection::Message(message.id);
@@ -223,6 +222,7 @@ impl DragState {
         true
     }
 
+    /// Lets go of the message that this pointer holds, and applies or discards the previewed delay.
     fn release_message(&mut self, event: &PointerEvent) {
         let Some(pressed) = self.pressed.take_if(|pressed| pressed.pointer_id == event.pointer_id()) else {
             return;
@@ -266,7 +266,8 @@ fn button_of(element: &Element) -> Option<Element> {
     element.closest(".picture [role=button]").ok()?
 }
 
-/// Whether messages take priority over an element.
+/// Whether messages take priority over an element. They do in the whole picture except on servers and clients, and
+/// not at all while the user is drawing a partition (`.draws`).
 fn yields_to_messages(element: &Element) -> bool {
     let is_in = |selector| matches!(element.closest(selector), Ok(Some(_)));
     is_in(".picture:not(.draws)") && !is_in(".shape, .vote-mark, .client")

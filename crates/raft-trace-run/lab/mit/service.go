@@ -18,7 +18,7 @@ type snapshotter interface {
 	Snapshot(index int, snapshot []byte)
 }
 
-// In 2021 and 2022, the service asks before it installs a snapshot.
+// conditionalInstaller is a Raft from the course of 2021 or 2022, which the service asks before it installs a snapshot.
 type conditionalInstaller interface {
 	CondInstallSnapshot(term, index int, snapshot []byte) bool
 }
@@ -37,14 +37,18 @@ func (n *node) runService(receive func() (sim.Sent, bool)) {
 	}
 }
 
+// handleApplyMsg handles one message from applyCh. It uses reflection, as each solution has its own ApplyMsg type.
 func (n *node) handleApplyMsg(sent sim.Sent) {
 	message := dereference(reflect.ValueOf(sent.Value))
 	field := message.FieldByName
-	// If the saved snapshot could not be read, trust the first entry to follow it.
+
+	// If the index of the saved snapshot is unknown, assume that the snapshot ends just before the first entry.
 	if n.isStartUnknown && isTrue(field("CommandValid")) {
-		n.server.Restore("start", max(asInt(field("CommandIndex"))-1, 0), sim.Sent{})
+		snapshotIndex := max(asInt(field("CommandIndex"))-1, 0)
+		n.server.Restore("start", snapshotIndex, sim.Sent{})
 	}
 	n.isStartUnknown = false
+
 	switch {
 	case isTrue(field("SnapshotValid")):
 		n.installSnapshot(asInt(field("SnapshotTerm")), asInt(field("SnapshotIndex")), field("Snapshot").Bytes(), sent)
@@ -61,6 +65,7 @@ func (n *node) applyEntry(index int, command any, sent sim.Sent) {
 	n.server.Apply(index, command, sent)
 	isNew := n.server.Applied() > before
 
+	// With an interval of 10, snapshots are due at the indexes 9, 19 and so on. An interval of 0 turns them off.
 	interval := sim.Settings.SnapshotInterval
 	isSnapshotDue := interval > 0 && (index+1)%interval == 0
 	if isNew && isSnapshotDue {
@@ -70,7 +75,7 @@ func (n *node) applyEntry(index int, command any, sent sim.Sent) {
 
 // installSnapshot accepts a snapshot only if some service has taken exactly these bytes at this index.
 func (n *node) installSnapshot(term, index int, snapshot []byte, sent sim.Sent) {
-	if installer, asks := n.raft.(conditionalInstaller); asks {
+	if installer, mustAsk := n.raft.(conditionalInstaller); mustAsk {
 		isAccepted := false
 		withTaskName("CondInstallSnapshot", func() { isAccepted = installer.CondInstallSnapshot(term, index, snapshot) })
 		if !isAccepted {
@@ -78,22 +83,24 @@ func (n *node) installSnapshot(term, index int, snapshot []byte, sent sim.Sent) 
 		}
 	}
 
-	actual, isKnown := snapshotIndexes[string(snapshot)]
+	takenAtIndex, isKnown := snapshotIndexes[string(snapshot)]
 	switch {
-	case isKnown && actual == index:
+	case isKnown && takenAtIndex == index:
 		n.server.Restore("snapshot", index, sent)
 	case len(snapshot) == 0 && sim.Settings.Project.TesterYear == 2021:
 		// The tester of 2021 skips an empty snapshot.
 	default:
-		this := host.Delivery{Kind: "snapshot", Index: index}
-		other := host.Delivery{Kind: "snapshot", Index: actual}
+		// Fail the run: the bytes are from another index, or are no snapshot at all (index 0).
+		claimed := host.Delivery{Kind: "snapshot", Index: index}
+		actual := host.Delivery{Kind: "snapshot", Index: takenAtIndex}
 		host.Report(host.Harm{
-			Kind: "snapshot", Server: n.server.Index, At: sent.Site.Lines(), This: &this, Other: &other,
+			Kind: "snapshot", Server: n.server.Index, At: sent.Site.Lines(), This: &claimed, Other: &actual,
 		})
 	}
 }
 
-// restoreService starts the service from the snapshot on the disk.
+// restoreService starts the service from the snapshot on the disk. If the disk has bytes that contain no known
+// snapshot, handleApplyMsg infers the index later.
 func (n *node) restoreService() {
 	index := n.savedSnapshot()
 	n.server.Restore("start", index, sim.Sent{})
@@ -130,9 +137,11 @@ func (n *node) takeSnapshot(index int) {
 	if !canSnapshot {
 		return
 	}
+
+	// Our clients' commands are integers. Anything else, such as a solution's own no-op, stays nil.
 	commands := make([]any, index+1)
 	for i := range commands {
-		if command, isOurs := host.CommandAt(i).(int); isOurs {
+		if command, isFromClient := host.CommandAt(i).(int); isFromClient {
 			commands[i] = command
 		}
 	}

@@ -22,34 +22,34 @@ const SILENCE_US: u64 = 10_000_000;
 /// be near zero even for a solution that campaigns without pause.
 const TIMEOUT_US_MIN: u64 = 10_000;
 
+/// Runs the survey. Fails if the solution cannot be tested at all, or lacks the part that `--part` asks for.
 pub(super) fn take(lab: &Lab) -> Result<Survey, Error> {
     let mut cluster = RunningCluster::new(Subject::Lab(lab));
-    let timeout_us = election_timeout_us(&mut cluster)?;
+    let timeout_us = measure_election_timeout_us(&mut cluster)?;
 
-    // The source only shows whether there is any code for snapshots.
-    let part_in_source = if lab.built.description.has_snapshots {
+    // Exercise the parts up to the requested one. Part D is left out if the source has no code for snapshots.
+    let last_possible_part = if lab.built.description.has_snapshots {
         Part::D
     } else {
         Part::C
     };
     let requested = requested_part(lab)?;
-    let surveyed = requested.unwrap_or(part_in_source).min(part_in_source);
+    let surveyed = requested.unwrap_or(last_possible_part).min(last_possible_part);
     let played = reject_untestable(play(&script(timeout_us, surveyed), &mut cluster))?;
 
+    // Find the last part that works. A failed run cannot tell, so then assume all of them: the search for bugs that
+    // follows the survey will reproduce the failure and report it.
     let has_stopped = matches!(played.halt, Some(Halt::Harm | Halt::Stopped { .. }));
     let summary = played.lab.unwrap_or_default().summary;
     let has_failed = played.counts.elections == 0 || has_stopped || Deadlock::find(&summary.waits).is_some();
-    // After a failure, test everything, so that the search reproduces it.
     let implemented = if has_failed {
-        part_in_source
+        last_possible_part
     } else {
-        last_working_part(&summary.abilities).min(part_in_source)
+        last_working_part(&summary.abilities).min(last_possible_part)
     };
     if requested.is_some_and(|requested| requested > implemented) {
-        return Err(Error(texts::untestable_part(why_next_part_is_untested(
-            lab,
-            implemented,
-        ))));
+        let reason = why_next_part_is_untested(lab, implemented);
+        return Err(Error(texts::untestable_part(reason)));
     }
 
     Ok(Survey {
@@ -59,7 +59,8 @@ pub(super) fn take(lab: &Lab) -> Result<Survey, Error> {
     })
 }
 
-/// The part that `--part` asks for, in 6.5840's letters. TinyKV's 2A covers parts A to C, and its 2C adds part D.
+/// The part that `--part` asks for, in the letters of MIT's course 6.5840. The TinyKV course has its own letters: its
+/// 2A covers parts A to C, and its 2C adds part D.
 fn requested_part(lab: &Lab) -> Result<Option<Part>, Error> {
     if !lab.built.description.is_tinykv {
         return Ok(lab.settings.part);
@@ -84,6 +85,8 @@ fn last_working_part(abilities: &Abilities) -> Part {
     }
 }
 
+/// Returns the run, or an error if it shows that the solution cannot be tested, such as a TinyKV solution whose
+/// `NewRawNode` is not implemented yet.
 fn reject_untestable(played: PlayedRun) -> Result<PlayedRun, Error> {
     let harm = played.lab.as_ref().and_then(|run| run.harm.as_ref());
     if harm.is_some_and(|harm| harm.kind == HarmKind::Unfinished) {
@@ -96,16 +99,19 @@ fn reject_untestable(played: PlayedRun) -> Result<PlayedRun, Error> {
 }
 
 /// The median time between two elections of a server whose messages are all lost. With pre-vote the term never rises,
-/// so the time until the first message counts.
-fn election_timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, Error> {
+/// so the time until the first message counts. If no election is seen, the usual timeout is assumed.
+fn measure_election_timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, Error> {
     let mut silence = script(USUAL_TIMEOUT_US, Part::A);
     silence.steps = Vec::new();
     silence.end_us = SILENCE_US;
     silence.heals = false;
     silence.network.loss_percent = 100;
 
+    // Record every call to a server, with its answer.
     cluster.calls = Some(Vec::new());
     let played = reject_untestable(play(&silence, cluster))?;
+
+    // A solution that sends nothing is still an empty skeleton, unless it has crashed or hangs. Those are bugs to find.
     let is_blocked = played.lab.is_some_and(|run| !run.summary.waits.is_empty());
     if played.counts.messages == 0 && played.halt.is_none() && !is_blocked {
         return Err(Error(texts::nothing_to_test().to_owned()));

@@ -21,14 +21,18 @@ const TICKS: u32 = 500;
 type Node = RawNode<MemStorage>;
 
 struct Server {
+    /// `None` while the server is down.
     node: Option<Node>,
+    /// Shared with the node, and kept across crashes. `rl()` and `wl()` take its read and write locks.
     disk: MemStorage,
-    /// Only servers on the same side reach each other.
+    /// The server's side of a partition. Only servers on the same side reach each other.
     side: bool,
 }
 
 struct Cluster {
+    /// IDs start at 1, so the server with the ID 1 is at position 0.
     servers: Vec<Server>,
+    /// The messages in flight.
     network: Vec<Message>,
     random: Rng,
     has_pre_vote: bool,
@@ -39,7 +43,8 @@ struct Cluster {
 /// Runs three or five servers and returns their trace. `bug` is the rule that the servers are made to break, if any.
 pub(crate) fn run(seed: u64, bug: Option<Rule>) -> Vec<Line> {
     let mut random = Rng::with_seed(seed);
-    let ids = 1..=if random.bool() { 3 } else { 5 };
+    let server_count = if random.bool() { 3 } else { 5 };
+    let ids = 1..=server_count;
     let server = |_| Server {
         node: None,
         disk: MemStorage::new_with_conf_state((ids.clone(), [])),
@@ -53,15 +58,18 @@ pub(crate) fn run(seed: u64, bug: Option<Rule>) -> Vec<Line> {
         bug,
         lines: Vec::new(),
     };
-    ids.for_each(|id| cluster.start(id));
-    let mut run = || (0..TICKS).for_each(|_| cluster.tick());
+    for id in ids {
+        cluster.start(id);
+    }
+
+    let mut run_ticks = || (0..TICKS).for_each(|_| cluster.tick());
     if bug.is_some() {
-        // The library panics when it notices the damage. The run ends there.
+        // The library panics when it notices the damage. The run ends there, without printing the panic.
         panic::set_hook(Box::new(|_| ()));
-        let _ = panic::catch_unwind(AssertUnwindSafe(run));
+        let _ = panic::catch_unwind(AssertUnwindSafe(run_ticks));
         drop(panic::take_hook());
     } else {
-        run();
+        run_ticks();
     }
     cluster.lines
 }
@@ -70,13 +78,14 @@ impl Cluster {
     fn tick(&mut self) {
         let ids = 1..=self.servers.len() as u64;
         let target = self.random.u64(ids.clone());
-        let dice = self.random.u32(0..100);
-        self.inject_fault(target, dice);
+        let roll = self.random.u32(0..100);
+        self.inject_fault(target, roll);
 
-        // A leader proposes a membership change in 3% of the ticks, and a write in 25%.
-        let changes_members = dice >= 97 && self.bug.is_none();
+        // The same roll decides what leaders propose: a membership change in 3% of the ticks, and a write in 25%.
+        let changes_members = roll >= 97 && self.bug.is_none();
+        let writes = roll.is_multiple_of(4);
         for id in ids {
-            // Clocks of different speeds take the place of the library's random timeouts, which have no seed.
+            // The library's random timeouts cannot be seeded. Instead, each clock skips a random quarter of the ticks.
             if self.random.u32(0..4) > 0 {
                 self.act(id, None, |node| _ = node.tick());
             }
@@ -86,7 +95,7 @@ impl Cluster {
                     let change = toggle_voter(node, target);
                     _ = node.propose_conf_change(vec![], change);
                 }
-                StateRole::Leader if dice.is_multiple_of(4) => _ = node.propose(vec![], vec![1]),
+                StateRole::Leader if writes => _ = node.propose(vec![], vec![1]),
                 _ => (),
             });
         }
@@ -94,24 +103,23 @@ impl Cluster {
         self.run_network();
     }
 
-    /// Disturbs the network or the target. `dice` is below 100, so each range's length is its probability in percent.
-    fn inject_fault(&mut self, target: u64, dice: u32) {
+    /// Disturbs the network or the target. `roll` is below 100, so each range's length is its probability in percent.
+    fn inject_fault(&mut self, target: u64, roll: u32) {
         let is_up = self.server(target).node.is_some();
-        match dice {
+        match roll {
             // Partition the network at random, or heal it.
-            0..3 => self
-                .servers
-                .iter_mut()
-                .for_each(|server| server.side = self.random.bool()),
-            3..6 => self.servers.iter_mut().for_each(|server| server.side = false),
+            0..3 => {
+                for server in &mut self.servers {
+                    server.side = self.random.bool();
+                }
+            }
+            3..6 => {
+                for server in &mut self.servers {
+                    server.side = false;
+                }
+            }
             6..16 if is_up => self.crash(target),
-            16..20 => self.act(target, None, |node| {
-                let applied = node.raft.raft_log.applied;
-                node.store()
-                    .wl()
-                    .compact(applied)
-                    .expect("applied entries can be compacted");
-            }),
+            16..20 => self.act(target, None, compact_log),
             _ if !is_up => self.start(target),
             _ => (),
         }
@@ -125,37 +133,51 @@ impl Cluster {
             match self.random.u32(0..20) {
                 0 => self.network.extend([message.clone(), message]),
                 1..6 => self.network.push(message),
-                dice => self.deliver(&message, dice == 6),
+                6 => self.end_snapshot_transfer(&message),
+                _ => {
+                    self.deliver(&message);
+                    self.end_snapshot_transfer(&message);
+                }
             }
         }
     }
 
-    fn deliver(&mut self, message: &Message, is_lost: bool) {
+    /// Hands a message to its receiver, unless a partition separates it from the sender.
+    fn deliver(&mut self, message: &Message) {
         let from = message.from;
         let to = message.to;
         let bug = self.bug;
-        if !is_lost && self.server(from).side == self.server(to).side {
-            // The library refuses replies of servers that are no members.
+        if self.server(from).side == self.server(to).side {
+            // The library refuses replies from servers that are not members.
             self.act(to, Some(message), |node| {
                 let message = bugs::on_receive(bug, node, message.clone());
                 _ = node.step(message);
             });
         }
-        // The leader pauses replication until it is told that the transfer has ended, even if the snapshot was lost.
+    }
+
+    /// If the message is a snapshot, tells its sender that the transfer has ended. The leader pauses replication until
+    /// then, even if the snapshot was lost.
+    fn end_snapshot_transfer(&mut self, message: &Message) {
         if message.msg_type == MessageType::MsgSnapshot {
-            self.act(from, None, |node| node.report_snapshot(to, SnapshotStatus::Finish));
+            self.act(message.from, None, |node| {
+                node.report_snapshot(message.to, SnapshotStatus::Finish);
+            });
         }
     }
 
+    /// Starts or restarts a server from its disk.
     fn start(&mut self, id: u64) {
         let disk = self.server(id).disk.clone();
         let config = Config {
+            // The maximum is exclusive, so the timeout is always 8 ticks.
             election_tick: 8,
             min_election_tick: 8,
             max_election_tick: 9,
             applied: disk.rl().hard_state().commit,
             pre_vote: self.has_pre_vote,
             check_quorum: self.has_pre_vote,
+            // In bytes: a message holds only a few entries.
             max_size_per_msg: 40,
             ..Config::new(id)
         };
@@ -178,6 +200,7 @@ impl Cluster {
             return;
         };
         action(node);
+        // A message's arrival is traced even if it has no effect.
         if received.is_none() && !node.has_ready() {
             return;
         }
@@ -200,6 +223,7 @@ impl Cluster {
 fn handle_ready(node: &mut Node) -> Vec<Message> {
     let mut sent = Vec::new();
     while node.has_ready() {
+        // Save the snapshot and the new entries.
         let mut ready = node.ready();
         let mut disk = node.store().wl();
         if !ready.snapshot().is_empty() {
@@ -209,12 +233,13 @@ fn handle_ready(node: &mut Node) -> Vec<Message> {
         disk.append(ready.entries()).expect("the entries follow on the log");
         drop(disk);
 
+        // Tell the node that they are saved, which can release more messages and commit more entries.
         sent.extend(ready.take_messages().into_iter().chain(ready.take_persisted_messages()));
         let mut committed = ready.take_committed_entries();
-        let mut rest = node.advance_append(ready);
+        let mut after_saving = node.advance_append(ready);
         node.store().wl().set_hardstate(node.raft.hard_state());
-        sent.extend(rest.take_messages());
-        committed.extend(rest.take_committed_entries());
+        sent.extend(after_saving.take_messages());
+        committed.extend(after_saving.take_committed_entries());
 
         // There is no state machine, so only membership changes are applied.
         for entry in committed
@@ -230,7 +255,16 @@ fn handle_ready(node: &mut Node) -> Vec<Message> {
     sent
 }
 
-/// Makes a voter a learner, or a learner a voter.
+/// Discards applied entries, so that a follower that is behind needs a snapshot.
+fn compact_log(node: &mut Node) {
+    let applied = node.raft.raft_log.applied;
+    node.store()
+        .wl()
+        .compact(applied)
+        .expect("applied entries can be compacted");
+}
+
+/// Makes a voter a learner, or a learner a voter. At least two voters remain.
 fn toggle_voter(leader: &Node, node_id: u64) -> ConfChange {
     let voters = leader.raft.prs().conf().to_conf_state().voters;
     let change_type = if voters.contains(&node_id) && voters.len() > 2 {

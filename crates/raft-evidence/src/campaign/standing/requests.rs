@@ -9,40 +9,37 @@ use crate::campaign::{Campaign, MS, PhaseResult};
 use crate::liveness::find_group;
 use crate::swarm::flip_coin;
 
+/// The relative frequency of each kind of request.
+struct Weights {
+    membership_change: u64,
+    transfer: u64,
+    client_call: u64,
+}
+
 impl Campaign {
-    /// Makes the requests that a working cluster must be able to handle at any moment.
+    /// Makes random requests, with random pauses between them, for about one to four simulated seconds.
     pub(super) fn make_requests(&mut self) -> PhaseResult {
-        // Each kind of request is drawn in proportion to its weight.
-        let change_weight = self.draw_weight(4);
-        let transfer_weight = self.draw_weight(4);
-        let call_weight = self.draw_weight(8);
-        let total = change_weight + transfer_weight + call_weight;
+        let weights = Weights {
+            membership_change: self.draw_weight(4),
+            transfer: self.draw_weight(4),
+            client_call: self.draw_weight(8),
+        };
         // From 10 ms to 640 ms, on a logarithmic scale.
         let mean_pause_us = (10 * MS) << self.random.between(0, 6);
-        let ends = self.world.now().after_us(self.random.between(1_000, 4_000) * MS);
+        let ends_at = self.world.now().after_us(self.random.between(1_000, 4_000) * MS);
 
-        while self.world.now() < ends {
+        while self.world.now() < ends_at {
             let pause_us = self.random.between(1, 2 * mean_pause_us);
             self.advance_us(pause_us)?;
 
-            let roll = self.random.between(1, total.max(1));
-            let command = if total == 0 {
-                None
-            } else if roll <= change_weight {
-                Some(self.draw_membership_command()).filter(|command| self.leaves_majority(command))
-            } else if roll <= change_weight + transfer_weight {
-                Some(Command::TransferLeadership {
-                    to: self.random_server(),
-                })
-            } else {
-                Some(self.random_call())
+            let Some(command) = self.draw_weighted_request(&weights) else {
+                continue;
             };
-            let Some(command) = command else { continue };
             let is_change = matches!(command, Command::ChangeMembers { .. });
             self.issue(command);
 
             // A change takes two round trips. Start some transfers during one, which chance alone rarely does.
-            if is_change && transfer_weight > 0 && flip_coin(&mut self.random) {
+            if is_change && weights.transfer > 0 && flip_coin(&mut self.random) {
                 let soon_us = self.random.between(1, 60 * MS);
                 self.advance_us(soon_us)?;
                 let to = self.random_server();
@@ -50,6 +47,25 @@ impl Campaign {
             }
         }
         Ok(())
+    }
+
+    /// Draws a request. Returns `None` if all weights are zero, or if a membership change has to be skipped.
+    fn draw_weighted_request(&mut self, weights: &Weights) -> Option<Command> {
+        let total = weights.membership_change + weights.transfer + weights.client_call;
+        let roll = self.random.between(1, total.max(1));
+        if total == 0 {
+            return None;
+        }
+
+        if roll <= weights.membership_change {
+            let command = self.draw_membership_command();
+            self.leaves_majority(&command).then_some(command)
+        } else if roll <= weights.membership_change + weights.transfer {
+            let to = self.random_server();
+            Some(Command::TransferLeadership { to })
+        } else {
+            Some(self.random_call())
+        }
     }
 
     /// Half of the time the weight is zero, so that a kind of request is left out entirely.
@@ -61,7 +77,7 @@ impl Campaign {
         }
     }
 
-    /// Whether a membership change leaves a majority to servers that work together or do not exist yet.
+    /// Whether the working servers, which run and reach each other, still have a majority after a membership change.
     fn leaves_majority(&self, command: &Command) -> bool {
         let Command::ChangeMembers { change } = command else {
             return true;
@@ -74,17 +90,18 @@ impl Campaign {
             Change::Replace(next) => current.joint_with(next),
         };
 
-        let mut group = find_group(&self.world, &current);
+        let mut working = find_group(&self.world, &current);
         let is_new = |id: &NodeId| self.world.server(*id).is_none();
+        let adds_server = next.members().any(|id| is_new(&id));
+
         // Without PreVote and CheckQuorum, a cut-off server must receive nothing. A new server's links are not cut, so
         // adding one would break that condition.
-        if next.members().any(|id| is_new(&id))
-            && !self.tolerates_any_fault()
-            && self.world.network().cuts().next().is_some()
-        {
+        if adds_server && !self.tolerates_any_fault() && self.world.network().cuts().next().is_some() {
             return false;
         }
-        group.extend(next.members().filter(is_new));
-        has_majority(&next, &group)
+
+        // A server that the change creates has no faults, so it counts as working.
+        working.extend(next.members().filter(is_new));
+        has_majority(&next, &working)
     }
 }

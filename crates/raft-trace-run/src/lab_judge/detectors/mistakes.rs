@@ -2,6 +2,8 @@
 //!
 //! The checker knows the event in which a server broke a rule, and the mistake's `Reach`: whether it affects votes, a
 //! leadership or entries. The journal, which lists every write to a field of the student's Raft, supplies the line.
+//!
+//! Blaming the wrong line is worse than blaming none, so a mistake that is ambiguous or harmless yields no proof.
 
 use raft_core::Rule;
 use raft_trace_check::internal::Reach;
@@ -28,7 +30,8 @@ pub(super) fn traced_mistake(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<
 
     let line = find_line(inquiry, clues, mistake)?;
     let cause = match cause.rule {
-        // In 6.5840, how much a reply acknowledges is only inferred from its request.
+        // In MIT's 6.5840 labs, how much a reply acknowledges is only inferred from its request, so the checker's own
+        // description is not used.
         Some(Rule::AcknowledgeOnlyTheRequest) if !inquiry.run.is_tinykv => Cause::FalseAcknowledgement,
         rule => Cause::Traced(cause.text.clone(), rule),
     };
@@ -39,17 +42,17 @@ pub(super) fn traced_mistake(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<
 fn find_line(inquiry: Inquiry<'_>, clues: &Clues<'_>, mistake: &Mistake) -> Option<Place> {
     let event = mistake.event;
     if let Some(sent) = inquiry.message_sent(event) {
-        return has_effect(inquiry, sent).then(|| inquiry.place_of_message(sent));
+        if !has_effect(inquiry, sent) {
+            return None;
+        }
+        return Some(inquiry.place_of_message(sent));
     }
 
     let write = match mistake.reach {
         Reach::SecondVote(_) => inquiry.last_write(event, Field::Vote)?,
         Reach::Refusals | Reach::Leadership(_) => inquiry.last_write(event, Field::Term)?,
         Reach::Entries(_) => {
-            // The other mistakes about entries are commits, for which the trace can only guess at the reason.
-            let before = inquiry.state_before(event);
-            let resizes_log = before.log.last_index() != inquiry.state_after(event).log.last_index();
-            if before.role == Role::Leader || !resizes_log || is_undone(inquiry, clues, mistake) {
+            if !resizes_follower_log(inquiry, event) || is_truncation_undone(inquiry, clues, event) {
                 return None;
             }
             inquiry.log_write(event)?
@@ -61,28 +64,44 @@ fn find_line(inquiry: Inquiry<'_>, clues: &Clues<'_>, mistake: &Mistake) -> Opti
 /// Whether a mistaken message matters. Some solutions accept any heartbeat, so an `AppendEntries` reply matters only if
 /// the follower changes its log or commit index, or the leader its `matchIndex`.
 fn has_effect(inquiry: Inquiry<'_>, flight: &Flight) -> bool {
-    let changes = |event: u32, kinds: &[Field]| {
-        let mut writes = kinds.iter().filter_map(|&kind| inquiry.last_write(event, kind));
-        writes.any(|write| write.us == inquiry.at_us(event))
-    };
     if flight.message.kind != MessageKind::AppendEntriesReply {
         return true;
     }
     let follower_acts = flight
         .sent
-        .is_some_and(|sent| changes(sent, &[Field::Log, Field::Commit]));
-    let leader_acts = flight.arrived && changes(flight.ended, &[Field::Match]);
+        .is_some_and(|sent| writes_field(inquiry, sent, Field::Log) || writes_field(inquiry, sent, Field::Commit));
+    let leader_acts = flight.arrived && writes_field(inquiry, flight.ended, Field::Match);
     follower_acts || leader_acts
 }
 
-/// Whether the server had got back all the entries that it removed by the time of the violation.
-fn is_undone(inquiry: Inquiry<'_>, clues: &Clues<'_>, mistake: &Mistake) -> bool {
-    let before = inquiry.state_before(mistake.event);
-    let after = inquiry.state_after(mistake.event);
-    let last = before.log.last_index();
-    clues.violation.is_some_and(|violation| {
-        let state = inquiry.history.state(violation.event as usize + 1);
-        after.log.last_index() < last
-            && inquiry.shares_entry(state.server(inquiry.server_id(mistake.event)), &before, last) == Some(true)
-    })
+/// Whether the event's server writes to the field at the same instant as the event.
+fn writes_field(inquiry: Inquiry<'_>, event: u32, field: Field) -> bool {
+    let last_write = inquiry.last_write(event, field);
+    last_write.is_some_and(|write| write.us == inquiry.at_us(event))
+}
+
+/// Whether the event lengthens or shortens the log of a server that is not a leader. The other mistakes about entries
+/// are commits, for which the trace can only guess at the reason.
+fn resizes_follower_log(inquiry: Inquiry<'_>, event: u32) -> bool {
+    let before = inquiry.state_before(event);
+    let after = inquiry.state_after(event);
+    before.role != Role::Leader && before.log.last_index() != after.log.last_index()
+}
+
+/// Whether the event removes entries that the server has got back by the time of the violation. Such a truncation
+/// does not explain the violation.
+fn is_truncation_undone(inquiry: Inquiry<'_>, clues: &Clues<'_>, event: u32) -> bool {
+    let before = inquiry.state_before(event);
+    let after = inquiry.state_after(event);
+    let old_last_index = before.log.last_index();
+    let Some(violation) = clues.violation else { return false };
+    if after.log.last_index() >= old_last_index {
+        return false;
+    }
+
+    // `state(n)` is the cluster before event `n`, so this is the cluster just after the violation.
+    let cluster = inquiry.history.state(violation.event as usize + 1);
+    let server = cluster.server(inquiry.server_id(event));
+    // By Log Matching, a server that has its old last entry again also has all earlier ones.
+    inquiry.shares_entry(server, &before, old_last_index) == Some(true)
 }

@@ -13,9 +13,13 @@ use super::Node;
 #[derive(Default)]
 pub(crate) struct Line {
     server: u64,
+    /// The role, term, vote, commit index and members, and whether the server starts or crashes.
     state: String,
-    entries: String,
-    length: String,
+    /// The log for [`Logs::Entries`]: each entry's term, as in `,"snapshot":0,"after":0,"log":[1,1,2]`.
+    log_entries: String,
+    /// The same log for [`Logs::Lengths`]: only the last index, as in `,"log":3`.
+    log_length: String,
+    /// The message that the server sends or receives.
     message: String,
 }
 
@@ -35,28 +39,41 @@ pub(crate) enum Logs {
 }
 
 impl Detail {
-    pub(crate) const FULL: Detail = Detail::new(Logs::Entries, true);
-    pub(crate) const STATE: Detail = Detail::new(Logs::Entries, false);
-    pub(crate) const LIKE_ETCD: Detail = Detail::new(Logs::Lengths, true);
+    pub(crate) const FULL: Detail = Detail {
+        logs: Logs::Entries,
+        has_messages: true,
+    };
+    pub(crate) const STATE: Detail = Detail {
+        logs: Logs::Entries,
+        has_messages: false,
+    };
+    pub(crate) const LIKE_ETCD: Detail = Detail {
+        logs: Logs::Lengths,
+        has_messages: true,
+    };
     pub(crate) const ALL: [Detail; 5] = [
         Detail::FULL,
         Detail::STATE,
         Detail::LIKE_ETCD,
-        Detail::new(Logs::Lengths, false),
-        Detail::new(Logs::None, true),
+        Detail {
+            logs: Logs::Lengths,
+            has_messages: false,
+        },
+        Detail {
+            logs: Logs::None,
+            has_messages: true,
+        },
     ];
 
-    const fn new(logs: Logs, has_messages: bool) -> Detail {
-        Detail { logs, has_messages }
-    }
-
+    /// Returns the trace's text at this level of detail.
     pub(crate) fn write(self, lines: &[Line]) -> String {
         let mut text = String::from("{\"run\":\"raft\"}\n");
         // The run has no clock, so a line's position serves as its time.
-        for (ms, line @ Line { server, state, .. }) in lines.iter().enumerate() {
+        for (ms, line) in lines.iter().enumerate() {
+            let Line { server, state, .. } = line;
             let log = match self.logs {
-                Logs::Entries => &line.entries,
-                Logs::Lengths => &line.length,
+                Logs::Entries => &line.log_entries,
+                Logs::Lengths => &line.log_length,
                 Logs::None => "",
             };
             let message = if self.has_messages { &line.message } else { "" };
@@ -73,6 +90,7 @@ impl fmt::Display for Detail {
 }
 
 impl Line {
+    /// The node's current state, with the message that it has just received, if any.
     pub(super) fn state(node: &Node, received: Option<&Message>) -> Line {
         let raft = &node.raft;
         let log = &node.raft.raft_log;
@@ -81,6 +99,8 @@ impl Line {
         let vote = raft.vote;
         let commit = log.committed;
         let members = raft.prs().conf().to_conf_state().voters;
+
+        // The entries up to `after` have been compacted.
         let after = log.first_index() - 1;
         let last = log.last_index();
         let terms: Vec<u64> = (after + 1..=last)
@@ -89,10 +109,10 @@ impl Line {
         Line {
             server: raft.id,
             state: format!(r#","role":"{role:?}","term":{term},"vote":{vote},"commit":{commit},"members":{members:?}"#),
-            entries: format!(r#","snapshot":{after},"after":{after},"log":{terms:?}"#),
-            length: format!(r#","log":{last}"#),
+            log_entries: format!(r#","snapshot":{after},"after":{after},"log":{terms:?}"#),
+            log_length: format!(r#","log":{last}"#),
             message: received
-                .map(|received| message("receive", received))
+                .map(|received| message_field("receive", received))
                 .unwrap_or_default(),
         }
     }
@@ -114,31 +134,32 @@ impl Line {
     pub(super) fn send(sent: &Message) -> Line {
         Line {
             server: sent.from,
-            message: message("send", sent),
+            message: message_field("send", sent),
             ..Line::default()
         }
     }
 }
 
-fn message(field: &str, message: &Message) -> String {
+/// Formats a message as the JSON field `send` or `receive`, with a leading comma.
+fn message_field(field: &str, message: &Message) -> String {
     let Message {
         from, to, term, index, ..
     } = *message;
-    let entry = |index: u64, term: u64| format!(r#","index":{index},"index_term":{term}"#);
+    let log_position = |index: u64, term: u64| format!(r#","index":{index},"index_term":{term}"#);
     let ok = format!(r#","ok":{}"#, !message.reject);
     let snapshot = message.get_snapshot().get_metadata();
-    let rest = match message.msg_type {
+    let body = match message.msg_type {
         MessageType::MsgAppend => format!(
             r#"{},"entries":{}"#,
-            entry(index, message.log_term),
+            log_position(index, message.log_term),
             message.entries.len()
         ),
-        MessageType::MsgRequestVote => entry(index, message.log_term),
-        MessageType::MsgSnapshot => entry(snapshot.index, snapshot.term),
+        MessageType::MsgRequestVote => log_position(index, message.log_term),
+        MessageType::MsgSnapshot => log_position(snapshot.index, snapshot.term),
         MessageType::MsgAppendResponse => format!(r#"{ok},"index":{index}"#),
         MessageType::MsgRequestVoteResponse | MessageType::MsgHeartbeatResponse => ok,
         _ => String::new(),
     };
     let kind = format!("{:?}", message.msg_type).replace("Msg", "");
-    format!(r#","{field}":{{"type":"{kind}","from":{from},"to":{to},"term":{term}{rest}}}"#)
+    format!(r#","{field}":{{"type":"{kind}","from":{from},"to":{to},"term":{term}{body}}}"#)
 }
