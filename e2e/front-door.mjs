@@ -24,12 +24,14 @@ const CRASH_US = 820_000;
 const MOMENTS = {
   index(element) {
     element.write("z", "9");
+    // Stop while the write is still in flight.
     element.seek(element.snapshot().nowUs + 19_000);
   },
   learn(element) {
     element.crash(element.snapshot().leader);
     const isCampaigning = () => element.snapshot().servers.some(({ role }) => role === "candidate");
     while (!isCampaigning()) element.seek(element.snapshot().nowUs + 1_000);
+    // Stop while the candidate's requests are in flight.
     element.seek(element.snapshot().nowUs + 7_000);
   },
   compare(element) {
@@ -38,10 +40,12 @@ const MOMENTS = {
       [3, 4, 5],
     ]);
     element.write("z", "9");
+    // Leave the majority time to elect a leader of its own.
     element.seek(element.snapshot().nowUs + 500_000);
   },
 };
 
+/** A preview card: a page's title and description on the left, and the cluster on the right. */
 const cardHtml = (lang) => `<!doctype html>
   <html lang="${lang}">
   <meta charset="utf-8">
@@ -58,23 +62,24 @@ const cardHtml = (lang) => `<!doctype html>
 const server = await serve(repoPath("dist"), 0);
 const browser = await playwright.chromium.launch(chromium.launchOptions);
 
-/** A paused cluster with a leader and two committed values. */
+/** A paused cluster with a leader and two committed values, at `WRITE_US`. */
 async function openCluster(lang) {
   const page = await browser.newPage({ viewport: { width: 1200, height: 630 } });
   await page.route("**/card.html", (route) => route.fulfill({ contentType: "text/html", body: cardHtml(lang) }));
   await page.goto(`http://127.0.0.1:${server.address().port}/card.html`);
   const playground = page.locator("raft-playground");
-  await playground.evaluate(async (element, us) => {
+  await playground.evaluate(async (element, writeUs) => {
     await element.ready;
-    element.seek(us - 300_000);
+    element.seek(writeUs - 300_000);
     element.write("x", "3");
-    element.seek(us - 200_000);
+    element.seek(writeUs - 200_000);
     element.write("y", "1");
-    element.seek(us);
+    element.seek(writeUs);
   }, WRITE_US);
   return { page, playground };
 }
 
+/** Saves the README's clip: a write, the leader's crash and the next election. */
 async function saveClip() {
   const { playground } = await openCluster("en");
   const bytes = await playground.evaluate(
@@ -83,9 +88,11 @@ async function saveClip() {
       element.seek(crashUs);
       const { leader } = element.snapshot();
       element.crash(leader);
-      // Advance until another server leads.
-      while ([null, leader].includes(element.snapshot().leader)) element.seek(element.snapshot().nowUs + 1_000);
+      const hasNewLeader = () => ![null, leader].includes(element.snapshot().leader);
+      while (!hasNewLeader()) element.seek(element.snapshot().nowUs + 1_000);
+      // End a little later, so that the clip shows the new leader at work.
       const gif = await element.toGIF({ fromUs, toUs: element.snapshot().nowUs + 45_000 });
+      // A Blob cannot be returned from the page.
       return [...new Uint8Array(await gif.arrayBuffer())];
     },
     [WRITE_US, CRASH_US],
@@ -94,20 +101,21 @@ async function saveClip() {
   console.log("docs/clip.gif");
 }
 
-/** @param {string} name of a page, such as `learn.zh` */
+/** Copies the title and description from a page's HTML into the card. Runs in the browser. */
+function fillCard(html) {
+  const source = new DOMParser().parseFromString(html, "text/html");
+  document.querySelector("h1").textContent = source.title;
+  document.querySelector("#description").textContent = source.querySelector("[name=description]").content;
+  // The second frame begins after the first has been painted.
+  return new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
+}
+
+/** Saves the preview of the page with this name, such as `learn` or `learn.zh`. */
 async function savePreview(name) {
   const [subject, lang = "en"] = name.split(".");
   const { page, playground } = await openCluster(lang);
   await playground.evaluate(MOMENTS[subject]);
-  await page.evaluate(
-    (html) => {
-      const source = new DOMParser().parseFromString(html, "text/html");
-      document.querySelector("h1").textContent = source.title;
-      document.querySelector("#description").textContent = source.querySelector("[name=description]").content;
-      return new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
-    },
-    readFileSync(repoPath(`dist/${name}.html`), "utf8"),
-  );
+  await page.evaluate(fillCard, readFileSync(repoPath(`dist/${name}.html`), "utf8"));
   await page.screenshot({ path: repoPath(`web/previews/preview-${name}.png`) });
   console.log(`web/previews/preview-${name}.png`);
 }

@@ -1,4 +1,6 @@
 // Examples: searching, stepping through captions, leaving and resuming; and the ways to share a moment.
+//
+// A snapshot's `traceHash` identifies the history up to the moment shown, so equal hashes mean the same moment.
 
 import { readFile } from "node:fs/promises";
 
@@ -16,6 +18,26 @@ async function share(playground, name) {
   await playground.host.locator("#share").getByRole("button", { name }).click();
 }
 
+const readClipboard = (page) => page.evaluate(() => navigator.clipboard.readText());
+
+/** Copies the link to the current moment, and returns it. */
+async function copyLink(page, playground) {
+  await share(playground, t("share.link"));
+  await expect(playground.host.locator("#share .shared")).toHaveText(t("share.copied"));
+  return readClipboard(page);
+}
+
+/** Chooses an item of the Share menu that downloads a file, and returns the file's bytes. */
+async function saveFile(page, playground, item) {
+  const [download] = await Promise.all([page.waitForEvent("download"), share(playground, item)]);
+  return readFile(await download.path());
+}
+
+async function openFile(page, playground, name, buffer) {
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), share(playground, t("share.open"))]);
+  await chooser.setFiles({ name, mimeType: "text/plain", buffer });
+}
+
 test("a question leads to an example, which plays in steps", async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.hurry();
@@ -24,6 +46,7 @@ test("a question leads to an example, which plays in steps", async ({ page }) =>
   const first = playground.host.locator(".examples [role=group] button").first();
   await expect(first).toBeVisible();
 
+  // The arrow key reaches the first result. Back in the search box, Enter opens it, paused at its first caption.
   await page.keyboard.press("ArrowDown");
   await expect(first).toBeFocused();
   await page.keyboard.press("Shift+Tab");
@@ -32,12 +55,14 @@ test("a question leads to an example, which plays in steps", async ({ page }) =>
   await expect(playground.button(t("controls.play"))).toBeVisible();
   await expect(playground.host.locator(".highlights > [stroke]")).toHaveCount(1);
 
+  // The second step has a leader on each side of the partition, and the URL follows it.
   await guideButton(playground, t("examples.next")).click();
   await expect(guide(playground)).toContainText("which entry will stay");
   const { nowUs, servers } = await playground.snapshot();
   expect(servers.filter(({ role }) => role === "leader").map(({ id }) => id)).toEqual([1, 3]);
   await expect(page).toHaveURL(/index\.html#example=partition&step=2$|\/#example=partition&step=2$/);
 
+  // The reader can go back, or jump to the last step, which answers the question from the search.
   await guideButton(playground, t("examples.back")).click();
   await expect(guide(playground)).toContainText("The network splits");
   await guideButton(playground, t("examples.step_of", 4, 4)).click();
@@ -67,13 +92,7 @@ isolated("a link to a moment between captions keeps the step and the time", asyn
   const playground = await Playground.openPaused(page, "index.html#example=partition&step=2");
   await playground.call("seek", 500_000);
   const { traceHash } = await playground.snapshot();
-  await playground.button(t("share.share")).click();
-  await playground.host
-    .locator("#share")
-    .getByRole("button", { name: t("share.link") })
-    .click();
-  await expect(playground.host.locator("#share .shared")).toHaveText(t("share.copied"));
-  const link = await page.evaluate(() => navigator.clipboard.readText());
+  const link = await copyLink(page, playground);
   expect(link).toMatch(/#example=partition&step=2&at=500000$/);
 
   await page.goto("about:blank");
@@ -114,6 +133,7 @@ test("a rule example shows a violation with the rule off and none with it on", a
     .click();
   await expect(guide(playground)).toBeVisible();
 
+  // The last step compares the outcomes without and with the rule.
   await guideButton(playground, t("examples.step_of", /\d+/, /\d+/))
     .last()
     .click();
@@ -150,36 +170,28 @@ isolated("a moment can be shared as a link, a picture and a file", async ({ page
   const playground = await Playground.openPaused(page);
   await playground.call("seek", 2_000_000);
   const { traceHash } = await playground.snapshot();
-  const readClipboard = () => page.evaluate(() => navigator.clipboard.readText());
 
   // Copy the link, the element and the iframe.
-  await share(playground, t("share.link"));
-  await expect(playground.host.locator("#share .shared")).toHaveText(t("share.copied"));
-  const link = await readClipboard();
+  const link = await copyLink(page, playground);
   await share(playground, t("share.element"));
   await playground.host.getByRole("radio", { name: t("clip.as_html") }).check();
   await playground.button(t("clip.copy_code")).click();
   await page.keyboard.press("Escape");
   await expect
-    .poll(readClipboard)
+    .poll(() => readClipboard(page))
     .toMatch(/^<script type="module" src="http.*raft-playground\.js"><\/script>\n<raft-playground state="v1\./);
 
   await share(playground, t("share.frame"));
-  await expect.poll(readClipboard).toMatch(/^<iframe src="http.*#v1\./);
+  await expect.poll(() => readClipboard(page)).toMatch(/^<iframe src="http.*#v1\./);
 
   // Save both pictures and the recording.
-  const saved = async (name) => {
-    const [download] = await Promise.all([page.waitForEvent("download"), share(playground, name)]);
-    return readFile(await download.path());
-  };
-  expect((await saved(t("share.svg"))).toString()).toMatch(/^<svg .*<path .*S5.*<\/svg>$/s);
-  expect((await saved(t("share.png"))).subarray(1, 4).toString()).toBe("PNG");
-  const file = await saved(t("share.save"));
+  expect((await saveFile(page, playground, t("share.svg"))).toString()).toMatch(/^<svg .*<path .*S5.*<\/svg>$/s);
+  expect((await saveFile(page, playground, t("share.png"))).subarray(1, 4).toString()).toBe("PNG");
+  const file = await saveFile(page, playground, t("share.save"));
 
   // Both the file and the link restore the moment.
   await playground.call("seek", 500_000);
-  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), share(playground, t("share.open"))]);
-  await chooser.setFiles({ name: "raft.txt", mimeType: "text/plain", buffer: file });
+  await openFile(page, playground, "raft.txt", file);
   await expect.poll(async () => (await playground.snapshot()).traceHash).toBe(traceHash);
 
   await page.goto("about:blank");
@@ -207,10 +219,7 @@ when S3 has entry 2 on disk
 isolated("a custom example is shared and saved with its captions", async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   const playground = await Playground.openPaused(page);
-  const open = async (buffer) => {
-    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), share(playground, t("share.open"))]);
-    await chooser.setFiles({ name: "slow.raft", mimeType: "text/plain", buffer });
-  };
+  const open = (buffer) => openFile(page, playground, "slow.raft", buffer);
 
   await playground.hurry();
   await open(Buffer.from(CUSTOM_SCRIPT));
@@ -219,11 +228,8 @@ isolated("a custom example is shared and saved with its captions", async ({ page
   await expect(guide(playground)).toContainText("It is only late.");
   await expect(page).toHaveURL(/#example=s1\.[\w-]+&step=2$/);
 
-  await share(playground, t("share.link"));
-  await expect(playground.host.locator("#share .shared")).toHaveText(t("share.copied"));
-  const link = await page.evaluate(() => navigator.clipboard.readText());
-  const [download] = await Promise.all([page.waitForEvent("download"), share(playground, t("share.save"))]);
-  const file = await readFile(await download.path());
+  const link = await copyLink(page, playground);
+  const file = await saveFile(page, playground, t("share.save"));
   expect(file.toString()).toBe(`# Opens at step 2.\n${CUSTOM_SCRIPT}`);
 
   // Both the link and the file open at the second step.
@@ -238,7 +244,7 @@ isolated("a custom example is shared and saved with its captions", async ({ page
   await open(file);
   await expect(guide(other)).toContainText("It is only late.");
 
-  // A failed expectation is reported, and the example still opens.
+  // A failed expectation is reported with its line number, 14, and the example still opens.
   await other.hurry();
   await open(Buffer.from(CUSTOM_SCRIPT.replace("say: It is only late.", "expect S3 leads")));
   await expect(page.getByRole("alert")).toContainText(t("problems.not_as_it_says", /.*\b14\b.*/));
@@ -257,11 +263,7 @@ isolated("the link is shown as text when copying fails", async ({ page }) => {
     navigator.clipboard.writeText = () => Promise.reject(new Error("not allowed"));
   });
   const playground = await Playground.openPaused(page);
-  await playground.button(t("share.share")).click();
-  await playground.host
-    .locator("#share")
-    .getByRole("button", { name: t("share.link") })
-    .click();
+  await share(playground, t("share.link"));
   await expect(playground.host.locator("#share .shared textarea")).toHaveValue(/#v1\./);
 });
 

@@ -1,4 +1,7 @@
 // Declares the element's attributes, and what happens when each of them changes.
+//
+// A handler receives the element's `Lifecycle`. Its `playground` is the running WebAssembly program, and its `opener`
+// loads "content": an example, a puzzle, a scenario, a recording or a trace.
 
 import { updateTheme } from "./theme.js";
 
@@ -16,9 +19,11 @@ import { updateTheme } from "./theme.js";
  * @property {Handler} [onEarlyChange] Applies a change before the playground has started.
  */
 
-// Shared by the attributes that configure a new cluster, that name content to open, and that only change the display.
+// An attribute that configures a new cluster.
 const CLUSTER = { isOption: true, choosesHistory: true, onChange: startNewCluster };
+// An attribute that names content to open.
 const CONTENT = { choosesHistory: true, onChange: reopen };
+// An attribute that only changes the display.
 const APPEARANCE = { isOption: true, onChange: passValue };
 
 /** @type {Record<string, Attribute>} */
@@ -36,7 +41,7 @@ export const ATTRIBUTES = {
   src: { property: "src", ...CONTENT },
   trace: { property: "trace", ...CONTENT },
   step: { property: "step", choosesHistory: true, onChange: goToStep },
-  at: { property: "at", choosesHistory: true, onChange: goToStart },
+  at: { property: "at", choosesHistory: true, onChange: goToRequestedMoment },
 
   speed: { property: "speed", ...APPEARANCE },
   show: { property: "show", ...APPEARANCE },
@@ -44,7 +49,7 @@ export const ATTRIBUTES = {
   names: { property: "names", ...APPEARANCE },
   highlight: { property: "highlight", ...APPEARANCE },
   theme: { property: "theme", ...APPEARANCE, onChange: updateTheme },
-  // Every HTML element already has this property.
+  // No `property`, because every HTML element already has `lang`.
   lang: { ...APPEARANCE, onChange: changeLanguage },
 
   readonly: { property: "readOnly", isBoolean: true, onChange: passPresence },
@@ -75,10 +80,11 @@ function passPresence({ playground }, name, value) {
 
 /** @type {Handler} */
 function startNewCluster(instance, name, value) {
-  // Until the element is ready, its content overrides this attribute, as if both had been set from the start.
+  // The new cluster replaces any content that is still loading. But before the element is ready, the content wins, as
+  // it would if both attributes had been in the HTML.
   if (instance.isReady) instance.opener.cancel();
   passValue(instance, name, value);
-  goToStart(instance);
+  goToRequestedMoment(instance);
 }
 
 /** @param {Lifecycle} instance */
@@ -97,13 +103,17 @@ function reopen(instance) {
 /** @type {Handler} */
 function goToStep(instance, name, value) {
   instance.whenReady(async () => {
+    // The step may belong to an example that is still being opened.
     await instance.opener.resetOutcome;
     passValue(instance, name, value || "1");
   });
 }
 
-/** @param {Lifecycle} instance */
-function goToStart(instance) {
+/**
+ * Goes to the moment that the attributes `step` and `at` name.
+ * @param {Lifecycle} instance
+ */
+function goToRequestedMoment(instance) {
   instance.whenReady(() => instance.opener.goToStart());
 }
 

@@ -2,6 +2,8 @@
 //
 // A browser does not wait for downloads before it prints. So if an element has not started and has no poster (an image
 // from its author), it fetches what it needs in advance, and draws its picture when the reader prints.
+//
+// An `instance` is the state behind one element, and the "program" is the WebAssembly that draws the pictures.
 
 import { loadScript } from "./loader.js";
 import { requestedContent } from "./options.js";
@@ -12,12 +14,19 @@ import { instances } from "./sheets.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
-/** @type {HTMLElement[]} */
+/**
+ * The pictures that were added for the current print job.
+ * @type {HTMLElement[]}
+ */
 const printouts = [];
-/** @type {WeakMap<Lifecycle, () => Element | undefined>} */
+/**
+ * For each prepared element, a function that draws its picture without waiting for anything.
+ * @type {WeakMap<Lifecycle, () => Element | undefined>}
+ */
 const painters = new WeakMap();
 
 export function listenToPrinting() {
+  // Server-side rendering has no `addEventListener`.
   globalThis.addEventListener?.("afterprint", removePrintouts);
   globalThis.addEventListener?.("beforeprint", () => {
     removePrintouts();
@@ -25,7 +34,10 @@ export function listenToPrinting() {
   });
 }
 
-/** @param {Lifecycle} instance */
+/**
+ * Makes an element printable before it has started.
+ * @param {Lifecycle} instance
+ */
 export async function prepareToPrint(instance) {
   const { element } = instance;
   // The element's content must be complete.
@@ -59,15 +71,17 @@ export async function prepareToPrint(instance) {
 async function loadPainter(instance) {
   const { element, locale } = instance;
   const { example } = requestedContent(element);
+  // A built-in example comes from the library of examples. Anything else is played from a scenario's text.
   const isBuiltIn = example && exampleOrigin(example.id) === "built-in";
-  const [web, script] = await Promise.all([instance.load(), isBuiltIn ? "" : loadScenario(instance)]);
-  const library = isBuiltIn && (await loadScript(`examples.${locale.lang}.js`)).default;
-  const file = parseScenarioFile(script || "");
+  const [program, scenario] = await Promise.all([instance.load(), isBuiltIn ? "" : loadScenario(instance)]);
+  const library = isBuiltIn ? (await loadScript(`examples.${locale.lang}.js`)).default : undefined;
+  const file = parseScenarioFile(scenario || "");
 
   return () => {
+    // The attributes override the moment that the link or the file names.
     const step = element.getAttribute("step") || String(example?.step ?? file.step);
     const at = element.getAttribute("at") || example?.at;
-    const figure = new web.Figure({ ...instance.options(), theme: "light" });
+    const figure = new program.Figure({ ...instance.options(), theme: "light" });
     try {
       if (isBuiltIn) figure.chooseExample(library, example.id);
       else if (file.text) figure.play(file.text);
@@ -75,19 +89,26 @@ async function loadPainter(instance) {
       if (at) figure.seek(String(at));
       return figure.sheet();
     } finally {
+      // The figure lives in WebAssembly memory.
       figure.free();
     }
   };
 }
 
-/** @param {Lifecycle} instance */
+/**
+ * The text of the author's scenario, which is packed into an example's ID, in a file, or in the element itself.
+ * @param {Lifecycle} instance
+ */
 function loadScenario({ element, opener }) {
   const { example, src, scenario } = requestedContent(element);
   if (example) return unpack(example.id);
   return src ? opener.fetchScript(src) : scenario;
 }
 
-/** @param {Lifecycle} instance */
+/**
+ * Adds an element's picture to its shadow tree. A running playground draws its current moment.
+ * @param {Lifecycle} instance
+ */
 function addPrintout(instance) {
   // A figure that came from an image prints as that image.
   if (instance.element.closest(".raft-figure")) return;

@@ -1,6 +1,7 @@
 // Opens a trace, which is another implementation's event log, from a file, a URL or a link that embeds it.
 //
-// A trace can be huge, so the program pulls it in chunks from a `TraceSource`.
+// A trace can be huge, so the WebAssembly program pulls it in chunks from a `TraceSource`. The element's `Opener` hands
+// that source to the program, and remembers the trace's URL and its "code": the trace as text that fits into a link.
 
 import { originOf } from "./link-parser.js";
 
@@ -30,7 +31,9 @@ export function openTraceUrl(traceUrl, opener) {
   const wasEmbedded = openTraceLink(traceUrl, opener);
   if (wasEmbedded) return;
 
+  // The trace is named after the last segment of the URL's path.
   const name = traceUrl.split(/[?#]/)[0].split("/").pop() || traceUrl;
+  // The program refuses another origin. An invalid URL has no origin, and is left to fail when it is fetched.
   const isElsewhere = (originOf(traceUrl, document.baseURI) ?? location.origin) !== location.origin;
   opener.openTrace({ ...traceSource(name, opener, () => fetchTrace(traceUrl), traceUrl), isElsewhere });
 }
@@ -53,12 +56,16 @@ export function openTraceLink(text, opener) {
   const code = TRACE_LINK.exec(text)?.[1];
   if (code === undefined) return false;
 
+  openTraceBlob("trace.jsonl", new Blob([decodeBase64Url(code)]), opener);
+  return true;
+}
+
+/** @param {string} code */
+function decodeBase64Url(code) {
   // A truncated link can end in a character that doesn't complete a byte. The trace reader reports the truncation.
   const whole = code.length % 4 === 1 ? code.slice(0, -1) : code;
-  const letters = atob(whole.replaceAll("-", "+").replaceAll("_", "/"));
-  const trace = new Blob([Uint8Array.from(letters, (letter) => letter.charCodeAt(0))]);
-  openTraceBlob("trace.jsonl", trace, opener);
-  return true;
+  const binary = atob(whole.replaceAll("-", "+").replaceAll("_", "/"));
+  return Uint8Array.from(binary, (byte) => byte.charCodeAt(0));
 }
 
 /**
@@ -66,6 +73,7 @@ export function openTraceLink(text, opener) {
  * @param {Opener} opener
  */
 export function forgetClosedTrace(opener) {
+  // `traceCode` is undefined until a trace has been accepted, so a link whose trace is still loading stays.
   const isClosed = opener.traceCode !== undefined && !opener.hasTrace;
   if (isClosed && TRACE_LINK.test(location.hash)) history.replaceState(history.state, "", location.href.split("#")[0]);
 }
@@ -83,8 +91,8 @@ function traceSource(name, opener, open, url = "") {
   /** @type {ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>> | undefined} */
   let reader;
   /** @type {Uint8Array<ArrayBuffer>[]} */
-  const pieces = [];
-  let bytes = 0;
+  const keptChunks = [];
+  let bytesRead = 0;
   return {
     name,
     async open() {
@@ -93,15 +101,17 @@ function traceSource(name, opener, open, url = "") {
       return size;
     },
     async next() {
-      const piece = (await reader?.read())?.value;
-      bytes += piece?.length ?? 0;
-      if (piece && bytes <= SHORT_FILE_BYTES_MAX) pieces.push(piece);
-      return piece;
+      const chunk = (await reader?.read())?.value;
+      bytesRead += chunk?.length ?? 0;
+      if (chunk && bytesRead <= SHORT_FILE_BYTES_MAX) keptChunks.push(chunk);
+      return chunk;
     },
     stop: async () => reader?.cancel(),
     // Compress in advance: Safari only allows copying during a click, which leaves no time to await anything.
     async accept() {
-      opener.traceCode = bytes <= SHORT_FILE_BYTES_MAX ? await packTrace(new Blob(pieces)).catch(() => "") : "";
+      const hasAllChunks = bytesRead <= SHORT_FILE_BYTES_MAX;
+      // An empty code means that the trace cannot be put into a link.
+      opener.traceCode = hasAllChunks ? await packTrace(new Blob(keptChunks)).catch(() => "") : "";
       opener.traceUrl = url;
     },
   };
@@ -112,6 +122,7 @@ function traceSource(name, opener, open, url = "") {
  * @param {Blob} trace
  */
 async function packTrace(trace) {
+  // Every gzip file starts with the same two bytes.
   const [first, second] = new Uint8Array(await trace.slice(0, 2).arrayBuffer());
   const isGzipped = first === 0x1f && second === 0x8b;
   const packed = isGzipped ? trace.stream() : trace.stream().pipeThrough(new CompressionStream("gzip"));

@@ -1,5 +1,8 @@
 //! Scripts: everything that happens to a cluster from outside. With deterministic servers, a script determines the
 //! trace.
+//!
+//! A script has conditions that last throughout, such as message loss, and timed *steps*, such as "crash the leader at
+//! 2 s". The faults end at `end_us`. A recovery phase can follow, in which the cluster must make progress again.
 
 use std::ops::RangeInclusive;
 
@@ -29,13 +32,13 @@ pub(crate) struct FaultScript {
     pub(crate) end_us: u64,
     /// Whether all faults are healed at `end_us`, after which the cluster must recover.
     pub(crate) heals: bool,
-    /// Whether the servers with the newest logs, as many as the cluster can spare, are cut off while it recovers.
+    /// Whether the cluster must recover with a bare majority. The servers that are cut off have the newest logs.
     pub(crate) loses_minority: bool,
-    /// Whether a commit that a majority lacks is provoked into a violation: the servers that have the entry are cut
-    /// off, and no further steps follow. Such a commit is rare, and random faults would hardly ever turn it into a lost
-    /// entry.
+    /// Whether to expose unsafe commits. If an entry is committed before a majority has it, the servers that have it
+    /// are cut off and no further steps follow, so that the others can overwrite it. Such a commit is rare, and random
+    /// faults would hardly ever turn it into a lost entry.
     pub(crate) tests_commits: bool,
-    /// Only for a course's solution.
+    /// Set only when the servers are a student's solution to a course's Raft lab.
     pub(crate) lab: Option<LabConditions>,
 }
 
@@ -49,7 +52,8 @@ pub(crate) struct LabConditions {
 }
 
 impl LabConditions {
-    /// 6.5840's network delays a message by up to 27 ms, and a solution may stop waiting for replies that take longer.
+    /// The test network of MIT's course 6.5840 delays a message by up to 27 ms, and a solution may stop waiting for
+    /// replies that take longer.
     pub(crate) const LATENCY_US_MAX: u64 = 25_000;
 }
 
@@ -59,6 +63,7 @@ pub(crate) struct NetworkFaults {
     /// The maximum extra delay per message, which reorders messages.
     pub(crate) jitter_us: u64,
     pub(crate) loss_percent: u64,
+    /// The share of messages that are duplicated.
     pub(crate) repeat_percent: u64,
     /// A late message takes up to three election timeouts.
     pub(crate) late_percent: u64,
@@ -71,7 +76,7 @@ pub(crate) struct ScriptStep {
     pub(crate) action: StepAction,
 }
 
-/// A set of servers, one bit for each.
+/// A set of servers, one bit for each. Servers count from 0 here, so `0b101` is S1 and S3.
 pub(crate) type Group = u64;
 
 pub(crate) const NO_SERVERS: Group = 0;
@@ -126,6 +131,7 @@ pub(crate) enum StepAction {
 }
 
 impl StepAction {
+    /// The length of time that the action names, or 0 if it names none.
     fn duration_us(self) -> u64 {
         match self {
             StepAction::Crash { down_us } => down_us,
@@ -171,13 +177,15 @@ impl FaultScript {
         saved.to_string() + "\n"
     }
 
+    /// Whether clients send requests. Only a lab can run without them.
     pub(crate) fn has_clients(&self) -> bool {
         self.lab.is_none_or(|lab| lab.has_clients)
     }
 }
 
-pub(crate) fn members(group: Group, servers: usize) -> impl Iterator<Item = usize> {
-    (0..servers).filter(move |&server| contains(group, server))
+/// The indexes of a group's servers, in a cluster of `cluster_size`.
+pub(crate) fn members(group: Group, cluster_size: usize) -> impl Iterator<Item = usize> {
+    (0..cluster_size).filter(move |&server| contains(group, server))
 }
 
 pub(crate) fn contains(group: Group, server: usize) -> bool {

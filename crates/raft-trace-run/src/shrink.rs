@@ -1,5 +1,7 @@
 //! Finds a shorter script with the same finding: delta debugging (Zeller and Hildebrandt, 2002).
 //!
+//! A *script* lists the faults and requests of a run, and a *finding* is what went wrong, such as a broken guarantee.
+//!
 //! The shrinker keeps the best failing script so far. Each attempt changes a copy of that script and plays it, and the
 //! copy becomes the best script if it fails in the same way. A round tries a smaller cluster, milder conditions and
 //! fewer steps. Rounds repeat until one gains nothing or a limit is reached.
@@ -12,13 +14,14 @@ use crate::judge::judge;
 use crate::script::FaultScript;
 use crate::world::{PlayedRun, play};
 
+/// Shrinking ends after this many scripts have been played.
 const PLAYS_MAX: u32 = 600;
 /// The limit for slow programs. It can make the shrunk script depend on the machine, but never the finding.
 const TIME_MAX: Duration = Duration::from_secs(30);
 /// A course's solution has a predictable speed, so its limit is a number of calls, which is the same on every machine.
 const LAB_CALLS_MAX: u64 = 200_000;
 
-/// A script with a finding.
+/// A failing script, the run that it produced, and how that run failed.
 pub(crate) struct Case {
     pub(crate) script: FaultScript,
     pub(crate) played: PlayedRun,
@@ -41,10 +44,10 @@ struct Shrinker<'a, 'b> {
     progress: &'a dyn Fn(usize),
 }
 
-/// `servers` is the smallest cluster size to try.
+/// Returns the simplest case found that fails like `case`. It also tries a cluster of only `servers_min` servers.
 pub(crate) fn shrink(
     case: Case,
-    servers: usize,
+    servers_min: usize,
     cluster: &mut RunningCluster<'_>,
     progress: &dyn Fn(usize),
     is_interrupted: &dyn Fn() -> bool,
@@ -63,7 +66,7 @@ pub(crate) fn shrink(
     };
     shrinker.end_at_finding();
     loop {
-        let has_fewer_servers = shrinker.try_change(|script| script.servers = servers);
+        let has_fewer_servers = shrinker.try_change(|script| script.servers = servers_min);
         let is_simpler = shrinker.remove_conditions();
         let has_fewer_steps = shrinker.remove_steps();
         if !(has_fewer_servers || is_simpler || has_fewer_steps) {
@@ -77,8 +80,8 @@ impl Shrinker<'_, '_> {
     /// Tries to switch off each condition that lasts for the whole script. Returns whether any attempt succeeded.
     fn remove_conditions(&mut self) -> bool {
         let changes: [fn(&mut FaultScript); 9] = [
-            |script| script.lab.iter_mut().for_each(|lab| lab.snapshot_interval = 0),
-            |script| script.lab.iter_mut().for_each(|lab| lab.stalls = false),
+            disable_snapshots,
+            disable_goroutine_stalls,
             |script| script.loses_minority = false,
             |script| script.network.loss_percent = 0,
             |script| script.network.repeat_percent = 0,
@@ -119,14 +122,15 @@ impl Shrinker<'_, '_> {
         }
     }
 
-    /// Returns whether the changed script has become the best one.
+    /// Plays a changed copy of the best script. Returns whether the copy fails in the same way and has replaced it.
     fn try_change(&mut self, change: impl FnOnce(&mut FaultScript)) -> bool {
         let mut script = self.best.script.clone();
         change(&mut script);
         if script == self.best.script || self.is_exhausted() {
             return false;
         }
-        // The finding may come a little later now.
+        // A script without a recovery phase may end right at its finding. The change can delay the finding, so allow
+        // two more election timeouts.
         if !script.heals {
             script.end_us += 2 * script.timeout_us;
         }
@@ -145,12 +149,14 @@ impl Shrinker<'_, '_> {
         is_over_limit || self.plays >= PLAYS_MAX || (self.is_interrupted)()
     }
 
-    /// Ends the script at its finding.
+    /// Tries to drop everything after the finding, including the recovery phase. Then reports the remaining steps.
     fn end_at_finding(&mut self) {
         let Case { script, verdict, .. } = &self.best;
-        let is_stall = matches!(verdict.finding, Finding::NoLeader | Finding::NoProgress);
-        if verdict.at_us < script.end_us && !is_stall {
+        // These findings mean that the cluster did not recover, so they need the recovery phase.
+        let needs_recovery = matches!(verdict.finding, Finding::NoLeader | Finding::NoProgress);
+        if verdict.at_us < script.end_us && !needs_recovery {
             let mut script = FaultScript {
+                // The finding's own microsecond must still be played.
                 end_us: verdict.at_us + 1,
                 heals: false,
                 ..script.clone()
@@ -179,6 +185,18 @@ impl Shrinker<'_, '_> {
             verdict,
         };
         true
+    }
+}
+
+fn disable_snapshots(script: &mut FaultScript) {
+    if let Some(lab) = &mut script.lab {
+        lab.snapshot_interval = 0;
+    }
+}
+
+fn disable_goroutine_stalls(script: &mut FaultScript) {
+    if let Some(lab) = &mut script.lab {
+        lab.stalls = false;
     }
 }
 

@@ -20,6 +20,7 @@ const SMALL: Limits = Limits {
 /// Input is pushed in pieces of this many bytes, so that the pieces end in the middle of lines.
 const PIECE_LEN: usize = 777;
 const ALL_AT_ONCE: usize = usize::MAX;
+const MB: usize = 1_000_000;
 const EVENT: &str = "{\"t\":1,\"server\":\"a\"}\n";
 
 pub(crate) fn gzip(bytes: &[u8]) -> Vec<u8> {
@@ -28,7 +29,7 @@ pub(crate) fn gzip(bytes: &[u8]) -> Vec<u8> {
     gzip.finish().unwrap()
 }
 
-/// The number of events, or the limit that they exceed.
+/// Reads a trace in pieces of `piece_len` bytes. Returns its number of events, or the limit that it exceeds.
 fn load(limits: Limits, bytes: &[u8], piece_len: usize) -> Result<usize, TooLarge> {
     let mut reader = Reader::with_limits(limits);
     bytes.chunks(piece_len).for_each(|piece| reader.push(piece));
@@ -41,7 +42,10 @@ fn load(limits: Limits, bytes: &[u8], piece_len: usize) -> Result<usize, TooLarg
         too_large.is_none() || runs.is_empty(),
         "a part of a file is never judged"
     );
-    too_large.map_or(Ok(runs.iter().map(|run| run.history.events().len()).sum()), Err)
+    match too_large {
+        Some(limit) => Err(limit),
+        None => Ok(runs.iter().map(|run| run.history.events().len()).sum()),
+    }
 }
 
 /// Expects the same result however the text is packed and split.
@@ -57,6 +61,7 @@ fn check(text: &str, expected: Result<usize, TooLarge>) {
 
 #[test]
 fn a_file_is_limited_by_its_unpacked_size() {
+    // 2,000 lines of 1,000 bytes are exactly the limit. None of them is an event.
     let lines = ("x".repeat(999) + "\n").repeat(2_000);
     check(&lines, Ok(0));
     check(&(lines + "x"), Err(TooLarge::File { bytes_max: 2_000_000 }));
@@ -97,8 +102,10 @@ fn events_are_limited_in_length() {
         line: 1,
         bytes_max: 10_000,
     });
+    // The log alone takes 10,000 bytes.
     let long = format!("{{\"t\":1,\"server\":\"a\",\"log\":[{}1]}}", "1,".repeat(5_000));
     check(&long, too_long);
+    // The limit also applies inside a list of events, and to an object that is never closed.
     check(&format!("{{\"events\":[{long}]}}"), too_long);
     check(&format!("{{{}", "\"a\":1,".repeat(2_000)), too_long);
 }
@@ -124,46 +131,76 @@ fn events_are_limited_in_number() {
 
 #[test]
 fn runs_are_limited_in_number() {
-    // A run of four events without a marker. The next one begins when both servers are in term 0 again.
-    let all = |term| ["a", "b"].map(|name| format!("{{\"t\":1,\"server\":\"{name}\",\"term\":{term}}}\n"));
-    let unmarked = [all(0), all(1)].concat().concat();
+    // Without a marker, a new run begins when both servers are in term 0 again.
+    let unmarked = concat!(
+        "{\"t\":1,\"server\":\"a\",\"term\":0}\n",
+        "{\"t\":1,\"server\":\"b\",\"term\":0}\n",
+        "{\"t\":1,\"server\":\"a\",\"term\":1}\n",
+        "{\"t\":1,\"server\":\"b\",\"term\":1}\n",
+    );
     check(&unmarked.repeat(5), Ok(20));
-    for run in ["=== RUN   Test\n", "{\"run\":\"a\"}\n", &unmarked] {
+
+    let go_test_marker = "=== RUN   Test\n";
+    let json_marker = "{\"run\":\"a\"}\n";
+    for run in [go_test_marker, json_marker, unmarked] {
         check(&run.repeat(6), Err(TooLarge::Runs { max: 5 }));
     }
 }
 
-/// Each input exceeds its memory limit in a different way, and fits into four times that limit.
+/// A trace of `count` events. `fields` gives the extra JSON fields for each event's number, counting from 1.
+fn events_with(count: usize, fields: impl Fn(usize) -> String) -> String {
+    let line = |nth| format!("{{\"t\":1,\"server\":\"a\",{}}}\n", fields(nth));
+    (1..=count).map(line).collect()
+}
+
+/// Expects the trace to exceed this memory limit, and to fit into four times as much.
+#[track_caller]
+fn check_exceeds_memory(text: &str, memory_bytes: usize) {
+    let tight = Limits {
+        memory_bytes,
+        ..Limits::default()
+    };
+    let loaded = load(tight, text.as_bytes(), PIECE_LEN);
+    assert!(matches!(loaded, Err(TooLarge::Memory { .. })), "{loaded:?}");
+
+    let roomy = Limits {
+        memory_bytes: 4 * memory_bytes,
+        ..tight
+    };
+    assert!(load(roomy, text.as_bytes(), PIECE_LEN).is_ok());
+}
+
 #[test]
-fn memory_is_limited_whatever_fills_it() {
-    let line = |fields: String| format!("{{\"t\":1,\"server\":\"a\",{fields}}}\n");
-    let lines = |count: usize, fields: &dyn Fn(usize) -> String| (1..=count).map(fields).map(line).collect::<String>();
-    let log = format!("\"log\":[{}1]", "1,".repeat(999));
-    let in_flight = lines(10_000, &|_| r#""send":{"to":"b"}"#.to_owned()) + &EVENT.repeat(100_000);
-    let lost = lines(10_000, &|_| r#""lose":{"to":"b"}"#.to_owned());
+fn memory_counts_listed_entries() {
+    let thousand_entries = format!("\"log\":[{}1]", "1,".repeat(999));
+    check_exceeds_memory(&events_with(300, |_| thousand_entries.clone()), MB);
+}
+
+/// A log can be given as just its length, so a few bytes can imply thousands of entries.
+#[test]
+fn memory_counts_implied_entries() {
+    check_exceeds_memory(&events_with(40, |nth| format!("\"log\":{}", nth * 1_000)), MB);
+}
+
+#[test]
+fn memory_counts_notes() {
     let padding = "x".repeat(1_000);
-    let mb = 1_000_000;
+    check_exceeds_memory(&events_with(600, |nth| format!("\"event\":\"{nth}{padding}\"")), MB);
+}
 
-    for (what, text, memory_bytes) in [
-        ("listed entries", lines(300, &|_| log.clone()), mb),
-        ("implied entries", lines(40, &|nth| format!("\"log\":{nth}000")), mb),
-        ("notes", lines(600, &|nth| format!("\"event\":\"{nth}{padding}\"")), mb),
-        ("switches between runs", "=== CONT a\n=== CONT b\n".repeat(40_000), mb),
-        ("messages in keyframes", in_flight + &lost, 6 * mb),
-    ] {
-        let limits = Limits {
-            memory_bytes,
-            ..Limits::default()
-        };
-        let loaded = load(limits, text.as_bytes(), PIECE_LEN);
-        assert!(matches!(loaded, Err(TooLarge::Memory { .. })), "{what}: {loaded:?}");
+/// `go test` prints `=== CONT` when it continues another of its parallel tests.
+#[test]
+fn memory_counts_switches_between_runs() {
+    check_exceeds_memory(&"=== CONT a\n=== CONT b\n".repeat(40_000), MB);
+}
 
-        let roomy = Limits {
-            memory_bytes: 4 * memory_bytes,
-            ..limits
-        };
-        assert!(load(roomy, text.as_bytes(), PIECE_LEN).is_ok(), "{what}");
-    }
+/// A keyframe is a copy of the state, saved every few thousand events. These messages are in flight in dozens of them.
+#[test]
+fn memory_counts_messages_in_keyframes() {
+    let sent = events_with(10_000, |_| r#""send":{"to":"b"}"#.to_owned());
+    let long_wait = EVENT.repeat(100_000);
+    let lost = events_with(10_000, |_| r#""lose":{"to":"b"}"#.to_owned());
+    check_exceeds_memory(&[sent, long_wait, lost].concat(), 6 * MB);
 }
 
 #[test]
@@ -175,11 +212,14 @@ fn reading_an_endless_input_ends_with_an_error() {
 
 #[test]
 fn a_report_shortens_what_it_quotes() {
+    // LONG marks what a report can quote: a run's name, values, unknown fields and a test's failure. The two servers
+    // commit different values at index 1, so there is a violation to report.
     let text = r#"{"run":"LONG"}
         {"t":1,"server":"a","term":1,"log":[{"term":1,"value":"1LONG"}],"commit":1,"LONG":1}
         {"t":2,"server":"b","term":1,"log":[{"term":1,"value":"2LONG"}],"commit":1,"send":{"aLONG":1}}
         {"t":3,"LONG":{"node":"a"}}
         {"t":4,"server":"a","event":"test failed: LONG"}"#;
+    // A character of several bytes shows whether a text is cut at a character boundary.
     let trace = raft_trace::read(text.replace("LONG", &"长".repeat(100_000)).as_bytes()).unwrap();
     let report = raft_trace::report(&trace);
     assert_ne!(report.violations, 0);

@@ -3,6 +3,9 @@
 //! Messages come from the user, the frame loop, the browser's observers, a *job* (long work, such as replaying a link)
 //! and *the script*, which is the custom element's JavaScript. The app reports back to the script through `script`.
 //! *Problems* are the error messages that the page shows.
+//!
+//! A *scene* is everything that the page shows at one moment, and the *ring* is the drawing of the servers. After a
+//! seek, the ring is rendered first and the page's other *parts* catch up one by one; see `drawing.rs`.
 
 use std::rc::Rc;
 
@@ -38,6 +41,7 @@ pub(crate) enum Msg {
     AttributeChanged(AttributeChange),
     /// Whether the requested language's texts have loaded.
     TextsArrived(bool),
+    /// Whether the playground is in the viewport.
     OnScreen(bool),
     /// A web worker is ready to draw the ring's canvas.
     RenderInWorker(CanvasRenderer),
@@ -101,11 +105,10 @@ impl From<ViewportChange> for Msg {
 
 impl App {
     /// Handles one message. Returns whether a render is needed.
-    ///
-    /// An arm that returns makes that decision itself. All other arms go on to fetch the whole scene and render.
     pub(super) fn handle_message(&mut self, ctx: &Context<App>, msg: Msg) -> bool {
         let script = &ctx.props().script;
         match msg {
+            // These messages decide for themselves whether a render is needed.
             Msg::User(intent) => return self.on_intent(ctx, intent),
             Msg::Frame(elapsed) => return self.on_frame(ctx, elapsed),
             Msg::Refresh => return self.refresh_and_paint(ctx, Pace::Whole),
@@ -114,8 +117,11 @@ impl App {
                 self.catch_up(ctx);
                 return false;
             }
-            Msg::RenderNextPart if self.drawing.phase == Phase::Behind => return self.refresh(ctx, Pace::CatchingUp),
-            Msg::RenderNextPart => return false,
+            Msg::RenderNextPart => {
+                // Another render may have started or finished since this message was sent.
+                let is_still_behind = self.drawing.phase == Phase::Behind;
+                return is_still_behind && self.refresh(ctx, Pace::CatchingUp);
+            }
             Msg::LogsRendered(scene) => {
                 self.after_logs_render(&scene);
                 return false;
@@ -125,15 +131,11 @@ impl App {
                 self.viewport.is_asked_to_play = !self.viewport.is_on_screen;
                 return self.refresh_and_paint(ctx, Pace::Whole);
             }
-            Msg::ExampleOpened => {
-                self.due_notices.example_opened = true;
-                // The language may have changed while the example was being played.
-                self.translate_example(ctx);
-            }
             Msg::AnnouncerReady => return self.announcer.resume(),
             Msg::Resized => {
-                let root = self.root.element();
-                return root.is_some_and(|root| self.appearance.measure(&root, &self.drawing.scene));
+                let Some(root) = self.root.element() else { return false };
+                let has_new_layout = self.appearance.measure(&root, &self.drawing.scene);
+                return has_new_layout;
             }
             Msg::LookChanged => {
                 if let Some(root) = self.root.element() {
@@ -151,7 +153,10 @@ impl App {
             }
             Msg::OnScreen(is_on_screen) => {
                 self.viewport.is_on_screen = is_on_screen;
-                self.viewport.is_asked_to_play &= !is_on_screen;
+                if is_on_screen {
+                    // The override from `Msg::Play` ends here.
+                    self.viewport.is_asked_to_play = false;
+                }
                 return self.refresh_and_paint(ctx, Pace::Whole);
             }
             Msg::Connected(is_connected) => {
@@ -161,17 +166,15 @@ impl App {
                 }
                 return self.refresh_and_paint(ctx, Pace::Whole);
             }
+
+            // The remaining messages change some state, and the whole scene is then fetched and rendered.
             Msg::RenderInWorker(worker) => self.drawing.painter.render_in_worker(worker),
             Msg::AttributeChanged(change) => self.on_attribute(ctx, change),
-            Msg::TextsArrived(true) => {
-                if *self.alerts.problems == [problems::language_not_loaded()] {
-                    self.alerts.clear_problems();
-                }
-                self.change_language(ctx);
-            }
-            Msg::TextsArrived(false) => {
-                self.appearance.next_lang = None;
-                self.report_problems(ctx, Rc::new([problems::language_not_loaded()]));
+            Msg::TextsArrived(have_loaded) => self.on_texts_arrived(ctx, have_loaded),
+            Msg::ExampleOpened => {
+                self.due_notices.example_opened = true;
+                // The language may have changed while the example was being played.
+                self.translate_example(ctx);
             }
             Msg::Examples(msg) => self.update_examples(ctx, msg),
             Msg::Editor(msg) => self.update_editor(ctx, msg),
@@ -193,18 +196,35 @@ impl App {
                 self.report_problems(ctx, problem.into_iter().collect());
                 script.notify("opened", &"recording");
             }
-            Msg::Failed(problem) => {
-                script.notify("unopened", &());
-                let note = self.examples.file_note.take();
-                self.alerts.opening_problems = [problem].into_iter().chain(note).collect();
-                self.report_problems(ctx, Rc::clone(&self.alerts.opening_problems));
-            }
+            Msg::Failed(problem) => self.on_opening_failed(ctx, problem),
             Msg::Shared(status) => self.panels.share_status = status,
             Msg::ConfirmRender => self.due_notices.rendered = true,
             Msg::Outdated => self.alerts.is_outdated = true,
         }
         self.refresh(ctx, Pace::Whole);
         true
+    }
+
+    /// Switches to the requested language, or gives up the request if its texts could not be loaded.
+    fn on_texts_arrived(&mut self, ctx: &Context<App>, have_loaded: bool) {
+        if !have_loaded {
+            self.appearance.next_lang = None;
+            self.report_problems(ctx, Rc::new([problems::language_not_loaded()]));
+            return;
+        }
+        // The error from an earlier attempt no longer applies.
+        if *self.alerts.problems == [problems::language_not_loaded()] {
+            self.alerts.clear_problems();
+        }
+        self.change_language(ctx);
+    }
+
+    /// Tells the script that nothing was opened, and shows the user why, along with any note about the file.
+    fn on_opening_failed(&mut self, ctx: &Context<App>, problem: Text) {
+        ctx.props().script.notify("unopened", &());
+        let note = self.examples.file_note.take();
+        self.alerts.opening_problems = [problem].into_iter().chain(note).collect();
+        self.report_problems(ctx, Rc::clone(&self.alerts.opening_problems));
     }
 
     /// Shows a trace in place of the session, which is paused and kept.

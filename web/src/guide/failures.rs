@@ -1,12 +1,12 @@
 //! The failure table: which outages of its zones the cluster survives, and how long its writes then take.
 //!
 //! A zone is a group of servers that are close together, such as a data center. Each row is one outage: how many voters
-//! remain, whether writes succeed, and a write time for each zone. A click on a row opens that outage in the ring. The
-//! scene supplies the finished [`FailureTable`]; this module only lays it out.
+//! remain, whether writes succeed, and a write time for each zone. A click on a row shows the cluster in that outage.
+//! The scene supplies the finished [`FailureTable`]; this module only lays it out.
 
 use std::rc::Rc;
 
-use playground_text::zones as words;
+use playground_text::{Text, zones as words};
 use raft_playground::model::details::Details;
 use raft_playground::model::zones::{FailureRow, FailureTable, Outage, ShortTimeout, Writes, ZoneFault};
 use raft_playground::session::{Action, Zones};
@@ -25,6 +25,7 @@ pub(crate) struct Props {
     pub(crate) ui: Ui,
 }
 
+/// The panel: a verdict, the editor for the zones, the table, and notes on how its figures were obtained.
 pub(crate) fn view(props: &Props) -> Html {
     let Details::Failures(table) = &*props.details else {
         return Html::default();
@@ -34,6 +35,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let config = &table.config;
     let title = words::table().text(locale);
     let [verdict, quorum] = table.summary().map(|text| text.text(locale));
+    let can_go_back = false;
     let copy_button = html! {
         <button class="ask" onclick={ui.click(Intent::Share("table"))}>{ words::copy_link().text(locale) }</button>
     };
@@ -45,7 +47,7 @@ pub(crate) fn view(props: &Props) -> Html {
 
     html! {
         <section class="panel failures" aria-label={title.clone()}>
-            { panel_heading(false, html! { title }, copy_button, ui) }
+            { panel_heading(can_go_back, html! { title }, copy_button, ui) }
             <div role="status">{ share::status_message(&props.share_status, ui) }</div>
             <p class="summary" aria-live="polite"><b>{ verdict }</b>{ quorum }</p>
             if table.has_other_members {
@@ -56,7 +58,8 @@ pub(crate) fn view(props: &Props) -> Html {
             } else {
                 { zone_editor::view(&config.zones, ui) }
             }
-            // Yew matches children by position, so their number must not change, or the field being edited is replaced.
+            // Yew matches children by position. This `if` and the fragment of notes below each count as one child, even
+            // when empty. If the number of children changed, Yew would replace the field that the user is editing.
             if let Some(short) = table.short_timeout {
                 { timeout_warning(table, short, props) }
             }
@@ -78,7 +81,7 @@ fn outage_table(table: &FailureTable, ui: &Ui) -> Html {
         .enumerate()
         .map(|(nth, failure)| outage_row(nth, failure, &config.zones, ui));
     html! {
-        <table class={names_class(&config.zones)}>
+        <table class={name_length_class(&config.zones)}>
             <thead>
                 <tr>
                     { for headings.map(|heading| html! {
@@ -98,7 +101,7 @@ fn outage_table(table: &FailureTable, ui: &Ui) -> Html {
 }
 
 /// Whether the zones' names fit side by side above their columns: always, only in a wide window, or never.
-fn names_class(zones: &Zones) -> &'static str {
+fn name_length_class(zones: &Zones) -> &'static str {
     let total_characters: usize = zones.list.iter().map(|zone| zone.name.chars().count()).sum();
     match total_characters {
         0..=10 => "short-names",
@@ -130,16 +133,17 @@ fn timeout_warning(table: &FailureTable, ShortTimeout { slowest_us, better_us }:
 /// One outage's row, all of which is clickable. The button inside is for keyboard users, and its click bubbles up.
 /// Yew's `key` keeps a pressed row in place when zones are added or removed.
 fn outage_row(nth: usize, row: &FailureRow, zones: &Zones, ui: &Ui) -> Html {
-    // `server` is set if one more server fails in addition to the zone.
-    let (name, server) = match row.outage {
-        None => (words::no_failure(), None),
-        Some(Outage::Servers(count)) => (words::servers_down(count), None),
-        Some(Outage::Zone { zone, fault, server }) => match fault {
-            ZoneFault::Down => (words::is_down(&zones.list[zone].name), server),
-            ZoneFault::CutOff => (words::is_cut_off(&zones.list[zone].name), server),
-        },
+    let name = outage_name(row.outage, zones);
+    // Some rows repeat the zone's outage from the row above, with one more server down.
+    let extra_server = match row.outage {
+        Some(Outage::Zone { server, .. }) => server,
+        _ => None,
     };
-    let (class, sign, writes) = match row.writes {
+    let row_class = extra_server.is_some().then_some("further");
+    // Such a row leaves the repeated name to screen readers.
+    let name_class = extra_server.is_some().then_some("unseen");
+
+    let (writes_class, sign, writes) = match row.writes {
         Writes::Yes => ("can", "✓ ", words::yes()),
         Writes::OnlyIn(zone) => ("can", "✓ ", words::only_in(&zones.list[zone].name)),
         Writes::No => ("cannot", "✗ ", words::no()),
@@ -147,21 +151,32 @@ fn outage_row(nth: usize, row: &FailureRow, zones: &Zones, ui: &Ui) -> Html {
     };
     let locale = ui.locale;
     html! {
-        <tr key={nth} class={server.map(|_| "further")} onclick={ui.click(Action::OpenOutage(row.outage))}>
+        <tr key={nth} class={row_class} onclick={ui.click(Action::OpenOutage(row.outage))}>
             <th scope="row">
                 <button class="ask">
-                    // With a further failed server, only screen readers get the zone's name: the row above shows it.
-                    <span class={server.map(|_| "unseen")}>{ name.text(locale) }{ " " }</span>
-                    { server.map(|server| words::and_server(server).text(locale)) }
+                    <span class={name_class}>{ name.text(locale) }{ " " }</span>
+                    { extra_server.map(|server| words::and_server(server).text(locale)) }
                 </button>
             </th>
             <td>{ row.voters }</td>
-            <td {class}><span aria-hidden="true">{ sign }</span>{ writes.text(locale) }</td>
+            <td class={writes_class}><span aria-hidden="true">{ sign }</span>{ writes.text(locale) }</td>
             <>{ for row.write_us.iter().map(|&us| html! { <td>{ rounded_ms(us) }</td> }) }</>
         </tr>
     }
 }
 
+fn outage_name(outage: Option<Outage>, zones: &Zones) -> Text {
+    match outage {
+        None => words::no_failure(),
+        Some(Outage::Servers(count)) => words::servers_down(count),
+        Some(Outage::Zone { zone, fault, .. }) => match fault {
+            ZoneFault::Down => words::is_down(&zones.list[zone].name),
+            ZoneFault::CutOff => words::is_cut_off(&zones.list[zone].name),
+        },
+    }
+}
+
+/// A write time to the nearest millisecond, or a dash if a leader in that zone cannot commit.
 fn rounded_ms(us: Option<u64>) -> String {
     match us {
         Some(us) => ((us + 500) / 1_000).to_string(),

@@ -18,8 +18,9 @@ use crate::ui::{Intent, Ui};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
+    /// What the cluster is doing at the moment.
     headline: Headline,
-    is_any_down: bool,
+    is_any_server_down: bool,
     /// For each step that the user has started: what to do next.
     instructions: [Option<Text>; STEPS],
     done: [bool; STEPS],
@@ -27,14 +28,17 @@ pub(crate) struct Props {
     invitation: Option<Text>,
     /// Whether the crash key would crash the leader.
     shortcut_targets_leader: bool,
-    /// The step at which the user left the tour.
+    /// Where the tour's button resumes the tour. The tour numbers its own steps, unrelated to the four here.
     tour_step: usize,
     ui: Ui,
 }
 
 const STEPS: usize = 4;
 
-// The steps' indexes in the scene.
+/// The step at which a puzzle opens. A puzzle's steps count from 1.
+const PUZZLE_START: usize = 1;
+
+// The steps' indexes in `Scene::first_steps`.
 const WRITE_STEP: usize = 0;
 const CRASH_STEP: usize = 1;
 const PARTITION_STEP: usize = 2;
@@ -47,9 +51,10 @@ impl Props {
         Props {
             headline: headline(scene, Layers::DEFAULT),
             instructions: scene.first_steps.map(next_instruction),
-            is_any_down: !scene.situation.down.is_empty(),
+            is_any_server_down: !scene.situation.down.is_empty(),
             done: scene.first_steps.map(|step| step.is_done),
             invitation: is_inviting(scene).then(|| invitation(scene)),
+            // Shortcuts act on the marked server, if there is one. The first of the leaders has the highest term.
             shortcut_targets_leader: scene.marked.is_none_or(|marked| scene.leaders.first() == Some(&marked)),
             tour_step,
             ui,
@@ -60,9 +65,11 @@ impl Props {
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
     let Headline { main, detail } = &props.headline;
-    let detail = detail
-        .clone()
-        .or_else(|| (props.done == [true; STEPS]).then(words::all_done));
+    let detail = if detail.is_none() && props.done == [true; STEPS] {
+        Some(words::all_done())
+    } else {
+        detail.clone()
+    };
     let tour_step = props.tour_step;
     let tour = main_menu::tour_name(tour_step);
     html! {
@@ -85,7 +92,7 @@ pub(crate) fn view(props: &Props) -> Html {
                     <button class="tour" onclick={ui.click(Intent::OpenExample(TOUR, tour_step))}>
                         { tour.text(ui.locale) }
                     </button>
-                    <button onclick={ui.click(Intent::OpenExample(NEXT_PUZZLE, 1))}>
+                    <button onclick={ui.click(Intent::OpenExample(NEXT_PUZZLE, PUZZLE_START))}>
                         { practice::solve_a_puzzle().text(ui.locale) }
                     </button>
                 </div>
@@ -97,7 +104,9 @@ pub(crate) fn view(props: &Props) -> Html {
 
 /// Whether to show the invitation, which lasts until the user acts on this cluster.
 fn is_inviting(scene: &Scene) -> bool {
-    scene.undo.is_none() && scene.branches == 0 && scene.first_steps.iter().all(|step| !step.is_done)
+    // An action can be undone, and an action in the past also starts another branch of the history.
+    let has_acted = scene.undo.is_some() || scene.branches > 0;
+    !has_acted && scene.first_steps.iter().all(|step| !step.is_done)
 }
 
 fn invitation(scene: &Scene) -> Text {
@@ -119,18 +128,14 @@ pub(crate) fn invited_leader(scene: &Scene) -> Option<u64> {
     }
 }
 
+/// A step's button. Its label is the next instruction while the step is in progress, and otherwise the step's name.
 fn step_item(props: &Props, index: usize) -> Html {
     let locale = props.ui.locale;
     // A finished step can still have an instruction, such as to heal the network, and that must not look done.
     let is_done = props.done[index] && props.instructions[index].is_none();
-    let (label, shortcut) = match (&props.instructions[index], index) {
-        (Some(instruction), _) => (instruction.clone(), None),
-        (None, WRITE_STEP) => (words::write(), WRITE.shortcut()),
-        (None, CRASH_STEP) if props.shortcut_targets_leader => (words::crash_leader(), TOGGLE_SERVER.shortcut()),
-        (None, CRASH_STEP) => (words::crash_leader(), None),
-        (None, PARTITION_STEP) if props.is_any_down && !is_done => (words::restart_and_cut_off(), None),
-        (None, PARTITION_STEP) => (words::cut_off_leader(), PARTITION.shortcut()),
-        (None, _) => (words::go_back(), Some(words::go_back_where().text(locale))),
+    let (label, shortcut) = match &props.instructions[index] {
+        Some(instruction) => (instruction.clone(), None),
+        None => name_and_shortcut(props, index),
     };
     html! {
         <li class={props.instructions[index].is_some().then_some("under-way")}>
@@ -145,12 +150,28 @@ fn step_item(props: &Props, index: usize) -> Html {
     }
 }
 
-/// The next instruction for a step in progress.
+/// A step's name, and how to perform the step without its button. A key is named only if it would have the same effect.
+fn name_and_shortcut(props: &Props, index: usize) -> (Text, Option<String>) {
+    match index {
+        WRITE_STEP => (words::write(), WRITE.shortcut()),
+        CRASH_STEP if props.shortcut_targets_leader => (words::crash_leader(), TOGGLE_SERVER.shortcut()),
+        CRASH_STEP => (words::crash_leader(), None),
+        PARTITION_STEP if props.is_any_server_down && !props.done[index] => (words::restart_and_cut_off(), None),
+        PARTITION_STEP => (words::cut_off_leader(), PARTITION.shortcut()),
+        // Only `REWIND_STEP` is left.
+        _ => (words::go_back(), Some(words::go_back_where().text(props.ui.locale))),
+    }
+}
+
+/// The next instruction for a step in progress. A step can take several actions, and its `stage` says which is due.
 fn next_instruction(FirstStep { is_done, stage }: FirstStep) -> Option<Text> {
+    // The network may still need healing after the step is done.
+    if is_done && !matches!(stage, Stage::Heal) {
+        return None;
+    }
     Some(match stage {
-        Stage::Heal => words::heal(),
-        _ if is_done => return None,
         Stage::Begin | Stage::NoMajority(_) => return None,
+        Stage::Heal => words::heal(),
         Stage::AwaitLeader => words::await_leader(),
         Stage::AwaitSecondLeader => words::await_second_leader(),
         Stage::WriteToBoth([new, old]) => words::write_to_both(new, old),
@@ -165,6 +186,7 @@ fn next_instruction(FirstStep { is_done, stage }: FirstStep) -> Option<Text> {
 /// The action that the first steps suggest next.
 pub(crate) fn hint(scene: &Scene) -> Option<Hint> {
     let newest_leader = scene.leaders.first().copied();
+    // A new visitor has to start playback, or no leader is ever elected.
     if newest_leader.is_none() && !scene.playing && scene.first_steps.iter().all(|step| !step.is_done) {
         return Some(Hint::Play);
     }

@@ -4,6 +4,9 @@
 //! the state machine. A *pointer* is a named triangle below a cell, such as the leader's nextIndex for this server.
 //!
 //! Each row is a [`Part`], so it is rendered again only when its own [`RowProps`] change.
+//!
+//! Three kinds of emphasis have their own CSS classes: `asked` for the entry that the user has selected, `lit` for the
+//! column that the user points at, and `spot` or `spot-column` for what an author highlights.
 
 use playground_text::{Text, logs};
 use raft_playground::model::table::{Omissions, Pointer, TableStyle};
@@ -21,14 +24,19 @@ use crate::ui::{Part, Ui};
 struct RowProps {
     row: LogRow,
     pointers: Vec<Pointer>,
+    /// What the example's author leaves out, such as no-ops.
     omissions: Omissions,
+    /// The indexes whose whole column is omitted.
     hidden_columns: Vec<u64>,
+    /// Whether each entry is a button that opens its details.
     has_buttons: bool,
     role: Role,
     name: Text,
+    /// The server's role in words, unless it is hidden.
     title: Option<Text>,
     note: Option<String>,
     term: u64,
+    /// The range of indexes that is rendered.
     columns: Columns,
     /// The log's last index, if it has scrolled out of sight.
     ends_before: Option<u64>,
@@ -45,6 +53,7 @@ struct RowProps {
 pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_columns: &[u64]) -> Part {
     let (selected_server, selected_index) = match props.selection {
         Selection::Entry { server, index, .. } => (Some(server), Some(index)),
+        // `marked` is the server that keyboard shortcuts act on.
         _ => (props.marked, None),
     };
     let is_selected = selected_server == Some(row.server);
@@ -62,7 +71,8 @@ pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_colu
             .as_ref()
             .map(|note| prose::plain(note, props.ui.locale.names)),
         term: server.term,
-        // A row only needs `ends_before`. Zeroing `visible_from` saves re-renders.
+        // `visible_from` changes as the table scrolls, but `view` never reads it. A constant keeps the props equal, so
+        // that the row is not rendered again.
         columns: Columns {
             visible_from: 0,
             ..props.columns
@@ -107,6 +117,7 @@ fn view(props: &RowProps) -> Html {
     html! {
         <tr {class}>
             { heading(props, on_select.clone()) }
+            // The two `left-out` cells are spacers for the unrendered columns on each side.
             <td class="left-out"></td>
             { snapshot_cell(props) }
             // The cells get their own fragment, because Yew ignores a list's keys if any element lacks one. With keys,
@@ -170,7 +181,7 @@ fn describe_progress(row: &LogRow) -> Option<Text> {
     })
 }
 
-/// The cell for one index, with its entry and marks.
+/// The cell for one index, with its entry and pointers.
 fn cell(props: &RowProps, index: u64) -> Html {
     let row = &props.row;
     let entry = if props.omissions.hides_entry(row, index) {
@@ -178,18 +189,18 @@ fn cell(props: &RowProps, index: u64) -> Html {
     } else {
         row.entry(index)
     };
-    let marks = pointers::view(&props.pointers, index, props.ui.locale);
+    let pointer_marks = pointers::view(&props.pointers, index, props.ui.locale);
     let class = classes!(
         "entry-cell",
         (props.pointed_index == Some(index)).then_some("lit"),
         highlight_class(&props.highlight, row.server, index),
         is_in_snapshot(row, index).then_some("in-snapshot"),
-        marks.as_ref().map(|_| "marked")
+        pointer_marks.is_some().then_some("marked")
     );
     html! {
         <td key={props.columns.keys.key(index)} {class} data-index={index.to_string()}>
             if let Some(entry) = entry { { entry_view(&entry, index, props) } }
-            { marks }
+            { pointer_marks }
         </td>
     }
 }
@@ -207,24 +218,26 @@ fn snapshot_cell(props: &RowProps) -> Html {
     let row = &props.row;
     let locale = props.ui.locale;
     let Columns { from, to, .. } = props.columns;
-    let last = row.first_index - 1;
+    let last_compacted = row.first_index - 1;
     let Some(term) = row.snapshot_term else {
         return Html::default();
     };
-    if last < from {
+    // None of the compacted entries has a rendered column.
+    if last_compacted < from {
         return Html::default();
     }
 
-    let rendered_to = to.min(last);
-    let title = logs::snapshot_of(last, term).text(locale);
+    let rendered_to = to.min(last_compacted);
+    let title = logs::snapshot_of(last_compacted, term).text(locale);
     let class = classes!("entry", "snapshot", "committed", term_class(term));
     html! {
         <td key={0} class="entry-cell compacted marked" colspan={(rendered_to + 1 - from).to_string()}>
             <span {class} role="img" aria-label={title.clone()} {title}>
-                <b>{ "1–" }{ last }</b>
+                <b>{ "1–" }{ last_compacted }</b>
                 <small>{ logs::snapshot().text(locale) }</small>
             </span>
-            if rendered_to == last { { pointers::view(&props.pointers, last, locale) } }
+            // Of the pointers into the block, only those at its last index are drawn.
+            if rendered_to == last_compacted { { pointers::view(&props.pointers, last_compacted, locale) } }
         </td>
     }
 }
@@ -234,6 +247,7 @@ fn is_in_snapshot(row: &LogRow, index: u64) -> bool {
     (row.first_index..=row.snapshot_index).contains(&index)
 }
 
+/// An entry's box, with its content and term. It is a button only if the table has buttons.
 fn entry_view(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
     let row = &props.row;
     let locale = props.ui.locale;
@@ -254,7 +268,12 @@ fn entry_view(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
     let on_click = props.ui.click(Action::Select(Selection::Entry { server, index, term }));
 
     let title = entry_tooltip(entry, index, differs, props);
-    let content = html! { <>{ label::view(entry, locale) }if term > 0 { <small class="of-term">{ term }</small> }</> };
+    let content = html! {
+        <>
+            { label::view(entry, locale) }
+            if term > 0 { <small class="of-term">{ term }</small> }
+        </>
+    };
     if !props.has_buttons {
         return html! { <span {class} role="img" aria-label={title.clone()} {title}>{ content }</span> };
     }

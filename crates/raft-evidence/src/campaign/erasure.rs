@@ -1,7 +1,8 @@
 //! Decides when a server's disk can be erased without breaking Raft.
 //!
 //! Raft assumes that votes and acknowledged entries are never lost. Erasing a disk at the wrong moment would therefore
-//! cause a violation that is no bug.
+//! cause a violation that is no bug. There are two safe cases: a follower that nothing depends on
+//! ([`is_redundant_follower`]), and a server that has been removed from the cluster ([`may_lose_disk`]).
 
 use raft_core::Payload;
 use raft_sim::{NodeId, Packet, Server, World};
@@ -14,18 +15,24 @@ pub(super) const ERASE_ATTEMPTS: u32 = 30;
 /// Whether a member can lose its disk without harm: no election is under way in which it could vote again, and all
 /// other members have its entries on their disks.
 pub(crate) fn is_redundant_follower(world: &World, id: NodeId) -> bool {
-    let Some(follower) = world.node_of(id).filter(|node| node.leader_state().is_none()) else {
+    let Some(follower) = world.node_of(id) else {
         return false;
     };
+    if follower.leader_state().is_some() || was_only_voter(world, id) {
+        return false;
+    }
+
+    // No election is under way if all servers work and follow the same leader.
+    let everybody = world.servers().iter().map(Server::id).collect();
+    if !world.is_healthy() || !is_led(world, &everybody) {
+        return false;
+    }
+
     let has_its_entries = |other: &NodeId| {
         let other = world.node_of(*other);
         other.is_some_and(|other| other.durable_index() >= follower.log().last_index())
     };
-    let everybody = world.servers().iter().map(Server::id).collect();
-    !was_only_voter(world, id)
-        && world.is_healthy()
-        && is_led(world, &everybody)
-        && world.members().iter().all(has_its_entries)
+    world.members().iter().all(has_its_entries)
 }
 
 /// Whether a removed server may lose its disk and be added again under its old name.
@@ -44,22 +51,27 @@ pub(crate) fn may_lose_disk(world: &World, removed: NodeId) -> bool {
     // The last committed configuration is the removal or a later change.
     let changes = committed.iter_from(committed.first_index());
     let changes = changes.filter(|(_, entry)| matches!(entry.payload, Payload::Configuration(_)));
-    let Some((removed_at, _)) = changes.last() else {
+    let Some((last_change_index, _)) = changes.last() else {
         return false;
     };
 
-    let mut arriving = world.in_flight().filter(|in_flight| !in_flight.lost);
-    if arriving.any(|in_flight| matches!(&in_flight.packet, Packet::Raft(message) if message.from == removed)) {
+    if has_message_in_flight(world, removed) {
         return false;
     }
 
+    // Every other server must be running, and must have stopped counting `removed` as a member for good.
     let mut others = world.servers().iter().filter(|server| server.id() != removed);
     others.all(|server| {
         let Some(node) = server.node() else { return false };
-        let has_removal = node.commit_index() >= removed_at && node.durable_index() >= removed_at;
+        let has_removal = node.commit_index() >= last_change_index && node.durable_index() >= last_change_index;
         let is_removed_too = !node.configuration().contains(node.id());
         (has_removal || is_removed_too) && !server.configuration().contains(removed)
     })
+}
+
+fn has_message_in_flight(world: &World, sender: NodeId) -> bool {
+    let mut arriving = world.in_flight().filter(|in_flight| !in_flight.lost);
+    arriving.any(|in_flight| matches!(&in_flight.packet, Packet::Raft(message) if message.from == sender))
 }
 
 /// Whether a server has ever been the only voter. With an empty disk, it could elect itself under that old

@@ -1,4 +1,7 @@
 //! Bounds: which clusters the model checker explores, and how far.
+//!
+//! Raft has infinitely many states. A [`Bound`] makes them finite by limiting how often each kind of event can happen,
+//! for example "3 servers, 2 election timeouts, no heartbeats, one crash, a write". The report prints it in that form.
 
 use std::fmt;
 
@@ -29,7 +32,7 @@ pub struct Bound {
     pub requests: Vec<LeaderRequest>,
     /// Whether disk writes take time, so that a crash can lose them. If not, they are durable immediately.
     pub slow_disks: bool,
-    /// The entries of earlier terms in the logs at the start, from server 1 on.
+    /// The initial logs, S1's first. A server that is not listed starts with an empty log.
     pub logs: Vec<Vec<Entry<u64>>>,
     /// What has happened before the exploration begins, if anything.
     pub start: Option<Start>,
@@ -89,14 +92,15 @@ impl Bound {
         (1..=self.servers).map(NodeId)
     }
 
-    /// Whether the servers differ only in their numbers.
+    /// Whether the servers differ only in their numbers. If so, the checker can treat states that differ only by a
+    /// renumbering as one.
     pub(super) fn servers_are_alike(&self) -> bool {
-        let names_nobody = |request: &LeaderRequest| matches!(request, LeaderRequest::Write | LeaderRequest::Read);
+        let is_for_any_server = |request: &LeaderRequest| matches!(request, LeaderRequest::Write | LeaderRequest::Read);
         self.voters == self.servers
             && self.campaigners == self.servers
             && self.logs.is_empty()
             && self.start.is_none()
-            && self.requests.iter().all(names_nobody)
+            && self.requests.iter().all(is_for_any_server)
     }
 
     pub(super) fn initial_members(&self) -> Configuration {
@@ -105,6 +109,7 @@ impl Bound {
 
     /// The disk of a server at the start.
     pub(super) fn disk(&self, id: NodeId) -> Stable<u64> {
+        // A server that has yet to be added knows no members.
         if id.0 > self.voters {
             return Stable::new(Configuration::default());
         }
@@ -112,23 +117,29 @@ impl Bound {
         for entry in self.logs.get(server_slot(id)).into_iter().flatten() {
             disk.log.append(entry.clone());
         }
+
+        // All voters start in the highest term of any log, so that no new leader reuses an existing entry's term.
         let terms = self.logs.iter().flatten().map(|entry| entry.term);
         disk.hard_state.current_term = terms.max().unwrap_or_default();
         disk
     }
 
     fn write_event_limits(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, ", {}", count(self.timeouts, "election timeout", "election timeouts"))?;
+        write!(
+            f,
+            ", {}",
+            quantity(self.timeouts, "election timeout", "election timeouts")
+        )?;
         if self.campaigners < self.servers {
             write!(f, " (on servers 1 to {})", self.campaigners)?;
         }
-        write!(f, ", {}", count(self.heartbeats, "heartbeat", "heartbeats"))?;
-        write!(f, ", {}", count(self.crashes, "crash", "crashes"))?;
+        write!(f, ", {}", quantity(self.heartbeats, "heartbeat", "heartbeats"))?;
+        write!(f, ", {}", quantity(self.crashes, "crash", "crashes"))?;
         if self.compactions > 0 {
             write!(
                 f,
                 ", {} on any server",
-                count(self.compactions, "compaction", "compactions")
+                quantity(self.compactions, "compaction", "compactions")
             )?;
         }
         for request in &self.requests {
@@ -167,7 +178,8 @@ impl fmt::Display for Bound {
     }
 }
 
-fn count(number: u8, one: &str, many: &str) -> String {
+/// A number with its noun, as in "no crashes", "one crash" or "2 crashes".
+fn quantity(number: u8, one: &str, many: &str) -> String {
     match number {
         0 => format!("no {many}"),
         1 => format!("one {one}"),

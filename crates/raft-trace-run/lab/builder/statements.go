@@ -24,12 +24,14 @@ func (r *rewriter) forStatement(loop *ast.ForStmt) string {
 	return header + "{" + call + ";" + r.block(loop.Body) + "}"
 }
 
+// countsTowardBound reports whether a loop has the shape of `for i := 0; i < n; i++`.
 func countsTowardBound(loop *ast.ForStmt) bool {
 	comparison, isBinary := loop.Cond.(*ast.BinaryExpr)
 	bounds := []token.Token{token.LSS, token.LEQ, token.GTR, token.GEQ}
 	return loop.Post != nil && isBinary && slices.Contains(bounds, comparison.Op)
 }
 
+// block returns the new text of a block, without its braces.
 func (r *rewriter) block(body *ast.BlockStmt) string {
 	return r.lineDirective(body.Pos()) + r.rewrittenInside(body)
 }
@@ -99,6 +101,7 @@ func (r *rewriter) typedArgument(arg ast.Expr) string {
 	return r.rewritten(arg)
 }
 
+// isGeneric reports whether an expression names a generic function, as in f, pkg.f or f[int].
 func (r *rewriter) isGeneric(function ast.Expr) bool {
 	switch function := function.(type) {
 	case *ast.ParenExpr:
@@ -162,31 +165,25 @@ func (r *rewriter) rangeStatement(loop *ast.RangeStmt) string {
 //	default: panic("unreachable")
 //	}
 func (r *rewriter) selectStatement(statement *ast.SelectStmt) string {
-	var names, values, operations []string
+	// Each of these has one element for each case except the default.
+	var variables, initializers, operations []string
 	cases := ""
 	hasDefault := false
 	for _, clause := range statement.Body.List {
 		clause := clause.(*ast.CommClause)
-		name := fmt.Sprint("_simCase", len(names))
-		head := fmt.Sprintf("case %d:", len(names))
-		switch communication := clause.Comm.(type) {
-		case nil:
-			head = "default:"
+		if clause.Comm == nil {
 			hasDefault = true
-		case *ast.SendStmt:
-			value := "_sim.SendCase(" + r.rewritten(communication.Chan) + ")(" + r.rewritten(communication.Value) + ")"
-			names = append(names, name)
-			values = append(values, value)
-			operations = append(operations, name)
-		default:
-			value, assignment := r.receiveCase(communication, name)
-			names = append(names, name)
-			values = append(values, value)
-			operations = append(operations, name+".Operation")
-			head += assignment
+			cases += "default:" + r.caseBody(clause)
+			continue
 		}
-		body := r.rewrittenRange(clause, r.offset(clause.Colon)+1, r.offset(clause.End()))
-		cases += head + r.lineDirective(clause.Colon) + body + "\n"
+		// Select returns the position of the operation that it chose.
+		position := len(operations)
+		variable := fmt.Sprint("_simCase", position)
+		parts := r.channelCase(clause.Comm, variable)
+		variables = append(variables, variable)
+		initializers = append(initializers, parts.initializer)
+		operations = append(operations, parts.operation)
+		cases += fmt.Sprintf("case %d:", position) + parts.assignment + r.caseBody(clause)
 	}
 
 	// A select whose cases all return can end a function. A switch can do so only if it has a default.
@@ -194,23 +191,47 @@ func (r *rewriter) selectStatement(statement *ast.SelectStmt) string {
 		cases += "default: panic(\"unreachable\")\n"
 	}
 	declaration := ""
-	if names != nil {
-		declaration = strings.Join(names, ",") + " := " + strings.Join(values, ",") + ";"
+	if variables != nil {
+		declaration = strings.Join(variables, ",") + " := " + strings.Join(initializers, ",") + ";"
 	}
 	return fmt.Sprintf("switch %s %s_sim.Select(%v, %s) {\n%s}",
 		declaration, r.lineDirective(statement.Pos()), hasDefault, strings.Join(operations, ","), cases)
 }
 
-// receiveCase returns the operation, and the statement that assigns its results.
-func (r *rewriter) receiveCase(statement ast.Stmt, name string) (operation, assignment string) {
-	var received ast.Expr
-	if assign, isAssigned := statement.(*ast.AssignStmt); isAssigned {
-		received = assign.Rhs[0]
-		assignment = r.receiveAssignment(assign, name)
-	} else {
-		received = statement.(*ast.ExprStmt).X
+// caseBody returns the new text of everything after a case's colon.
+func (r *rewriter) caseBody(clause *ast.CommClause) string {
+	body := r.rewrittenRange(clause, r.offset(clause.Colon)+len(":"), r.offset(clause.End()))
+	return r.lineDirective(clause.Colon) + body + "\n"
+}
+
+// caseParts is the source text for one send or receive in a select.
+type caseParts struct {
+	// initializer is the value of the case's variable, such as _sim.ReceiveCase(c).
+	initializer string
+	// operation is the argument for _sim.Select.
+	operation string
+	// assignment stores what was received, if the case uses it.
+	assignment string
+}
+
+// channelCase rewrites a case of the form `c <- x`, `x := <-c` or `<-c`, which is kept in the given variable.
+func (r *rewriter) channelCase(statement ast.Stmt, variable string) caseParts {
+	if send, isSend := statement.(*ast.SendStmt); isSend {
+		initializer := "_sim.SendCase(" + r.rewritten(send.Chan) + ")(" + r.rewritten(send.Value) + ")"
+		return caseParts{initializer: initializer, operation: variable}
 	}
-	return "_sim.ReceiveCase(" + r.rewritten(withoutParentheses(received).(*ast.UnaryExpr).X) + ")", assignment
+
+	parts := caseParts{operation: variable + ".Operation"}
+	var receive ast.Expr
+	if assign, isAssigned := statement.(*ast.AssignStmt); isAssigned {
+		receive = assign.Rhs[0]
+		parts.assignment = r.receiveAssignment(assign, variable)
+	} else {
+		receive = statement.(*ast.ExprStmt).X
+	}
+	channel := withoutParentheses(receive).(*ast.UnaryExpr).X
+	parts.initializer = "_sim.ReceiveCase(" + r.rewritten(channel) + ")"
+	return parts
 }
 
 // receiveAssignment assigns the results of the named case. It returns an empty string if all targets are blank.
@@ -222,6 +243,7 @@ func (r *rewriter) receiveAssignment(assign *ast.AssignStmt, name string) string
 	if !slices.ContainsFunc(targets, func(target string) bool { return target != "_" }) {
 		return ""
 	}
+	// The second result is only for `x, ok := <-c`.
 	results := []string{name + ".Value()", name + ".OK"}[:len(targets)]
 	return strings.Join(targets, ",") + assign.Tok.String() + strings.Join(results, ",") + ";"
 }

@@ -19,6 +19,7 @@ use crate::script::{Group, contains};
 pub(crate) struct Exchange {
     pub(crate) request: Flight,
     pub(crate) reply: Option<Flight>,
+    /// How often the exchange has occurred.
     count: usize,
 }
 
@@ -27,9 +28,12 @@ pub(crate) struct Exchange {
 struct Key {
     from: Option<ServerId>,
     to: Option<ServerId>,
+    /// The request's `MessageKind`, as a number that can be ordered.
     kind: u8,
+    /// The log index that the request names, such as prevLogIndex.
     index: Option<u64>,
     is_answered: bool,
+    /// `None` if there is no reply, or the trace does not say whether it accepts.
     accepts: Option<bool>,
     /// Distinguishes accepted entries from a heartbeat. The number of entries is not part of the key, because a
     /// request that keeps being rejected grows with the leader's log.
@@ -52,24 +56,29 @@ impl Key {
 }
 
 impl Exchange {
-    /// Searches the messages since `from_us`, preferring an exchange with `suspect` and then a refusal. The
-    /// `absent` servers are cut off on purpose, so what they repeat says nothing.
+    /// Finds the repeating exchange that best explains why there has been no progress since `from_us`.
+    ///
+    /// `suspect` is the server that seems to be stuck, if any. The `absent` servers are cut off on purpose, so their
+    /// messages are ignored.
     pub(crate) fn find(history: &History, from_us: u64, suspect: Option<ServerId>, absent: Group) -> Option<Exchange> {
-        let start = history.position_at(from_us) as u32;
-        let is_present = |flight: &Flight| flight.message.from.is_none_or(|id| !contains(absent, id.0.into()));
+        let first_event = history.position_at(from_us) as u32;
+        let has_present_sender = |flight: &Flight| flight.message.from.is_none_or(|id| !contains(absent, id.0.into()));
         let recent = history
             .messages()
             .iter()
-            .filter(|flight| flight.sent.is_some_and(|sent| sent >= start) && is_present(flight));
+            .filter(|flight| flight.sent.is_some_and(|sent| sent >= first_event) && has_present_sender(flight));
         let exchanges = count_exchanges(recent);
 
-        // An exchange that has stopped is not what holds the cluster up.
+        // An exchange that has stopped is not what holds the cluster up, so its latest request must have arrived in
+        // the last quarter of the period.
         let end_us = history.events().last()?.at_us;
         let last_quarter_us = end_us - end_us.saturating_sub(from_us) / 4;
         let goes_on = |exchange: &Exchange| history.events()[exchange.request.ended as usize].at_us >= last_quarter_us;
         let repeated = exchanges
             .into_values()
             .filter(|exchange| exchange.count >= REPEATS_MIN && goes_on(exchange));
+
+        // Prefer an exchange that involves the suspect, then a refused one, then the most frequent one.
         repeated.max_by_key(|exchange| {
             let has_suspect = [exchange.request.message.from, exchange.request.message.to].contains(&suspect);
             (has_suspect, exchange.is_refused(), exchange.count)
@@ -101,6 +110,7 @@ impl Exchange {
     }
 }
 
+/// Pairs each delivered request with its reply. Returns the latest exchange for each key, with its count.
 fn count_exchanges<'a>(messages: impl Iterator<Item = &'a Flight> + Clone) -> BTreeMap<Key, Exchange> {
     // The replies by their request's sender and receiver, in the order in which they were sent.
     let mut replies: BTreeMap<_, Vec<&Flight>> = BTreeMap::new();
@@ -122,6 +132,7 @@ fn count_exchanges<'a>(messages: impl Iterator<Item = &'a Flight> + Clone) -> BT
 
 /// The first reply that was sent after the request had arrived, if it is of the right kind.
 fn reply_to(request: &Flight, replies: &[&Flight]) -> Option<Flight> {
+    // `replies` is sorted by the event in which each was sent.
     let first_later = replies.partition_point(|reply| reply.sent < Some(request.ended));
     let reply = **replies.get(first_later)?;
     (reply_kind(request.message.kind) == Some(reply.message.kind)).then_some(reply)
@@ -156,7 +167,7 @@ fn message_line(history: &History, flight: &Flight, content: &str) -> (u64, Stri
 
 /// Formats a request's known fields with the names that the paper uses.
 fn request_content(message: &Message) -> String {
-    let [index, index_term] = match message.kind {
+    let [index_name, term_name] = match message.kind {
         MessageKind::AppendEntries => ["prevLogIndex", "prevLogTerm"],
         MessageKind::InstallSnapshot => ["lastIncludedIndex", "lastIncludedTerm"],
         _ => ["lastLogIndex", "lastLogTerm"],
@@ -164,14 +175,15 @@ fn request_content(message: &Message) -> String {
     let entries = (message.kind == MessageKind::AppendEntries).then_some(message.entries.into());
     let fields = known_fields(&[
         ("term", message.term),
-        (index, message.index),
-        (index_term, message.index_term),
+        (index_name, message.index),
+        (term_name, message.index_term),
         ("entries", entries),
         ("leaderCommit", message.commit),
     ]);
     format!("{:?} {fields}", message.kind)
 }
 
+/// Says whether a reply accepts, followed by `fields` if given, or else by the fields in the trace.
 fn reply_content(message: &Message, fields: Option<String>) -> String {
     let verdict = match message.accepts {
         Some(true) => texts::accepts(),
@@ -182,9 +194,13 @@ fn reply_content(message: &Message, fields: Option<String>) -> String {
     format!("{verdict} {fields}")
 }
 
+/// Formats the fields that have a value, as in `term=2 index=5`.
 fn known_fields(fields: &[(&str, Option<u64>)]) -> String {
-    let known = fields
-        .iter()
-        .filter_map(|(name, value)| Some(format!("{name}={}", (*value)?)));
-    known.collect::<Vec<_>>().join(" ")
+    let mut known = Vec::new();
+    for (name, value) in fields {
+        if let Some(value) = value {
+            known.push(format!("{name}={value}"));
+        }
+    }
+    known.join(" ")
 }
