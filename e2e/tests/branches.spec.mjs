@@ -5,6 +5,9 @@
 import { t } from "../texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
+// A click on the lanes snaps to an event's mark within this distance; see `REACH_PX` in `slider.rs`.
+const SNAP_PX = 12;
+
 /** The leader crashed in one branch, and there is a write in the other; time is paused at 1.6 s. */
 async function openWithTwoBranches(page) {
   const playground = await Playground.openPaused(page);
@@ -12,6 +15,7 @@ async function openWithTwoBranches(page) {
     element.seek(1_000_000);
     element.crash(element.snapshot().leader);
     element.seek(2_000_000);
+    // Rewind to before the crash, so that the write starts a second branch.
     element.seek(900_000);
     element.write("x", "1");
     element.seek(1_600_000);
@@ -28,7 +32,7 @@ test("two branches are compared side by side, with the differences highlighted",
   await panel.getByRole("button", { name: t("time.compare") }).click();
   await expect(panel.getByRole("columnheader", { name: t("time.shown_now") })).toBeVisible();
   await expect(panel.locator("tr.differs", { hasText: t("time.role") }).first()).toContainText(t("ring.crashed"));
-  // Keys show both values: x is written in one branch but not in the other.
+  // The key's row has three cells: x, its value 1 in this branch, and no value in the other.
   await expect(panel.locator("tr.differs", { hasText: /^x/ }).first()).toHaveText(`x1${t("time.nothing")}`);
 
   await panel.getByRole("button", { name: t("time.stop_comparing") }).click();
@@ -73,37 +77,44 @@ test("the lanes fit below the ring and respond to the pointer, even in a low win
 
     // A click at a quarter of the lanes' width moves the cursor there.
     const lanes = await boxOf(".lanes");
-    await page.mouse.click(lanes.x + lanes.width / 4, lanes.y + lanes.height / 2);
-    await expect.poll(async () => Math.abs((await boxOf(".cursor")).x - lanes.x - lanes.width / 4)).toBeLessThan(12);
+    const clickX = lanes.x + lanes.width / 4;
+    await page.mouse.click(clickX, lanes.y + lanes.height / 2);
+    await expect.poll(async () => Math.abs((await boxOf(".cursor")).x - clickX)).toBeLessThan(SNAP_PX);
   }
 });
+
+/** Compares the two branches, and returns their panel. */
+async function openComparison(playground) {
+  await playground.button(t("controls.branches", 2)).click();
+  const panel = playground.host.locator(".branches");
+  await panel.getByRole("button", { name: t("time.compare") }).click();
+  return panel;
+}
 
 test("on a phone a comparison scrolls into view", async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 812 });
   const playground = await openWithTwoBranches(page);
-  await playground.button(t("controls.branches", 2)).click();
-  const panel = playground.host.locator(".branches");
-  await panel.getByRole("button", { name: t("time.compare") }).click();
+  const panel = await openComparison(playground);
   await expect(panel.locator("tr.differs").nth(2)).toBeInViewport({ ratio: 1 });
 });
 
 test("a comparison opens at its column headers and keeps them visible", async ({ page }) => {
   const playground = await Playground.openPaused(page);
-  for (const { us, server } of [
-    { us: 1_000_000, server: 1 },
-    { us: 900_000, server: 2 },
-  ]) {
-    await playground.call("seek", us);
-    await playground.call("crash", server);
-  }
+  // S1 crashes in the first branch, and S2 in the second.
+  await playground.call("seek", 1_000_000);
+  await playground.call("crash", 1);
+  await playground.call("seek", 900_000);
+  await playground.call("crash", 2);
   await playground.call("seek", 1_800_000);
-  await playground.button(t("controls.branches", 2)).click();
-  const panel = playground.host.locator(".branches");
-  await panel.getByRole("button", { name: t("time.compare") }).click();
+  const panel = await openComparison(playground);
   const column = panel.getByRole("columnheader", { name: t("time.branch", 1) });
-  const gapBelowHeading = async () =>
-    (await column.boundingBox()).y -
-    (await panel.locator(".heading").evaluate((heading) => heading.getBoundingClientRect().bottom));
+  async function gapBelowHeading() {
+    const columnTop = (await column.boundingBox()).y;
+    const headingBottom = await panel.locator(".heading").evaluate((heading) => heading.getBoundingClientRect().bottom);
+    return columnTop - headingBottom;
+  }
+
+  // Before and after scrolling, the column headers are just below the panel's heading, and not hidden behind it.
   for (const scrolled of [0, 150]) {
     await panel.evaluate((element, by) => element.scrollBy(0, by), scrolled);
     await expect(async () => {

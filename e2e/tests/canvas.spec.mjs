@@ -18,26 +18,36 @@ const measureMismatch = ({ host }) =>
     return Math.max(...errors.map(Math.abs));
   });
 
+/** Waits until the canvas matches the ring, apart from rounding. */
+const expectSharp = (playground) => expect.poll(() => measureMismatch(playground)).toBeLessThan(2);
+
 isolated("the canvas is sharp after an animation or a new transform @firefox", async ({ page }) => {
   const styles =
     "<style>dialog { animation: grow 1s paused } @keyframes grow { from { transform: scale(0.3, 0.1) } }</style>";
   const [playground] = await openHost(page, `${styles}<dialog>${elementHtml()}</dialog>`);
   const dialog = page.locator("body > dialog");
-  const finish = async () => {
+  const finishAnimation = async () => {
+    // First give the canvas time to measure itself at the paused animation's small scale.
     await waitForFrames(page, 5);
     await dialog.evaluate((dialog) => dialog.getAnimations().forEach((animation) => animation.finish()));
-    await expect.poll(() => measureMismatch(playground)).toBeLessThan(2);
   };
 
+  // A CSS animation, which starts when the dialog opens.
   await dialog.evaluate((dialog) => dialog.showModal());
-  await finish();
+  await finishAnimation();
+  await expectSharp(playground);
+
+  // A scripted animation, which ends at a new scale.
   await dialog.evaluate((dialog) => {
     dialog.style.transform = "scale(1.4)";
     dialog.animate({ transform: ["scale(0.2)", "scale(1.4)"] }, 1_000).pause();
   });
-  await finish();
+  await finishAnimation();
+  await expectSharp(playground);
+
+  // A new scale without an animation.
   await dialog.evaluate((dialog) => void (dialog.style.transform = "scale(0.8)"));
-  await expect.poll(() => measureMismatch(playground)).toBeLessThan(2);
+  await expectSharp(playground);
 });
 
 isolated("the canvas in an iframe follows the pixel density", async ({ page }) => {
@@ -55,13 +65,14 @@ isolated("the canvas in an iframe follows the pixel density", async ({ page }) =
       mobile: false,
     });
     await expect.poll(() => playground.host.evaluate(() => devicePixelRatio)).toBe(density);
-    await expect.poll(() => measureMismatch(playground)).toBeLessThan(2);
+    await expectSharp(playground);
   }
 });
 
 isolated("the canvas is redrawn after its context was lost", async ({ page }) => {
   // A test cannot make the browser lose a context, so `loseContext` fakes it by discarding all pixels.
   await page.addInitScript(() => {
+    // Intercept the sprites and the offscreen canvas as the page creates them.
     const bitmaps = [];
     const { transferToImageBitmap } = OffscreenCanvas.prototype;
     const { transferControlToOffscreen } = HTMLCanvasElement.prototype;
@@ -88,13 +99,19 @@ isolated("the canvas is redrawn after its context was lost", async ({ page }) =>
 });
 
 isolated("a slow worker never leaves an old frame on screen, and draws only the latest", async ({ page }) => {
-  // The worker gets no frames until the test releases them.
+  // The worker gets no frames until the test calls `release`. Each frame that it draws clears the canvas, so
+  // `drawnFrames` counts the calls of `clearRect`.
   const workerPrelude = `{
-    const [request, { clearRect }] = [requestAnimationFrame, OffscreenCanvasRenderingContext2D.prototype];
+    const request = requestAnimationFrame;
     const released = new Promise((resolve) => (self.release = resolve));
     self.requestAnimationFrame = (then) => released.then(() => request(then));
+
+    const { clearRect } = OffscreenCanvasRenderingContext2D.prototype;
     self.drawnFrames = 0;
-    OffscreenCanvasRenderingContext2D.prototype.clearRect = function (...area) { self.drawnFrames++; clearRect.apply(this, area); };
+    OffscreenCanvasRenderingContext2D.prototype.clearRect = function (...area) {
+      self.drawnFrames++;
+      clearRect.apply(this, area);
+    };
   }`;
 
   await page.route("**/canvas-worker-*.js", async (route) => {
@@ -113,6 +130,8 @@ isolated("a slow worker never leaves an old frame on screen, and draws only the 
     await expect.poll(() => playground.canvasImage(), "the page's canvas follows").not.toBe(drawn);
     drawn = await playground.settledCanvasImage();
   }
+
+  // The released worker takes over, and skips all frames but the last.
   const [worker] = page.workers();
   await worker.evaluate(() => self.release());
   await expect(canvases).toHaveCount(1);

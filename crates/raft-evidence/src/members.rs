@@ -10,7 +10,9 @@ use raft_sim::{Event, EventKind, NodeId, Server, World, kv};
 /// A server whose members contradict the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WrongMembers {
+    /// The server's snapshot, in memory or on disk, has the wrong configuration.
     InSnapshot,
+    /// The server uses a configuration other than its latest one.
     InForce,
 }
 
@@ -31,12 +33,12 @@ pub struct MembersChecker {
     changed: Vec<NodeId>,
     /// The committed configuration entries, oldest first.
     committed: Vec<(Index, Configuration)>,
-    /// The last committed entry that `search_committed` has read.
-    searched_up_to: Index,
+    /// The last committed entry that `collect_committed_configurations` has read.
+    collected_up_to: Index,
 }
 
 impl MembersChecker {
-    /// Records an event.
+    /// Queues the event's server for the next [`check`](Self::check), if the event may have changed its members.
     pub fn record(&mut self, event: &Event) {
         let may_change_members = matches!(
             event.kind,
@@ -62,7 +64,7 @@ impl MembersChecker {
     /// What contradicts the log.
     pub fn check(&mut self, world: &World) -> Result<(), WrongMembers> {
         while let Some(id) = self.changed.pop() {
-            self.search_committed(world);
+            self.collect_committed_configurations(world);
             if let Some(server) = world.server(id) {
                 self.check_server(server, world)?;
             }
@@ -72,20 +74,15 @@ impl MembersChecker {
 
     fn check_server(&self, server: &Server, world: &World) -> Result<(), WrongMembers> {
         let Some(node) = server.node() else { return Ok(()) };
+
+        // The snapshot on disk can be older than the one in memory, so check both.
         for snapshot in [node.snapshot(), &server.disk().stable().snapshot] {
-            let index = snapshot.last.index;
-            // A server that was added later may start with an empty snapshot that names no members.
-            let is_newcomer = index == Index(0) && server.id().0 > world.config().servers;
-            let is_right = match self.committed.iter().rfind(|(at, _)| *at <= index) {
-                Some((_, configuration)) => snapshot.configuration == *configuration,
-                None if is_newcomer && snapshot.configuration == Configuration::default() => true,
-                None => snapshot.configuration == world.config().initial_members(),
-            };
-            if !is_right {
+            if !self.is_valid_in_snapshot(&snapshot.configuration, snapshot.last.index, server.id(), world) {
                 return Err(WrongMembers::InSnapshot);
             }
         }
 
+        // A configuration takes effect as soon as it is appended, whether or not it is committed.
         let entries = node.log().iter_from(node.snapshot().last.index.next());
         let latest = entries.filter_map(|(_, entry)| configuration_in(entry)).last();
         if node.configuration() != latest.unwrap_or(&node.snapshot().configuration) {
@@ -94,13 +91,35 @@ impl MembersChecker {
         Ok(())
     }
 
-    fn search_committed(&mut self, world: &World) {
+    /// Whether a server's snapshot up to `last_index` may have this configuration.
+    fn is_valid_in_snapshot(
+        &self,
+        configuration: &Configuration,
+        last_index: Index,
+        server: NodeId,
+        world: &World,
+    ) -> bool {
+        if let Some((_, committed)) = self.committed.iter().rfind(|(index, _)| *index <= last_index) {
+            return configuration == committed;
+        }
+
+        // The snapshot covers no configuration entry, so it must name the initial members. Only a server that was added
+        // later may start with an empty snapshot that names nobody.
+        let was_added_later = server.0 > world.config().servers;
+        if was_added_later && last_index == Index(0) && *configuration == Configuration::default() {
+            return true;
+        }
+        *configuration == world.config().initial_members()
+    }
+
+    /// Adds the configuration entries that have been committed since the last call to `self.committed`.
+    fn collect_committed_configurations(&mut self, world: &World) {
         let committed = world.properties().expect("the world checks its properties").committed();
-        for (index, entry) in committed.iter_from(self.searched_up_to.next()) {
+        for (index, entry) in committed.iter_from(self.collected_up_to.next()) {
             if let Some(configuration) = configuration_in(entry) {
                 self.committed.push((index, configuration.clone()));
             }
-            self.searched_up_to = index;
+            self.collected_up_to = index;
         }
     }
 }
@@ -120,7 +139,7 @@ mod tests {
     use super::*;
 
     /// Runs a cluster of three that adds a server, and in which every server compacts after each entry.
-    fn check(rules: Rules, prepare: impl Fn(&mut MembersChecker)) -> Result<(), WrongMembers> {
+    fn check(rules: Rules, mut checker: MembersChecker) -> Result<(), WrongMembers> {
         let mut config = Config {
             servers: 3,
             snapshot_every: Some(1),
@@ -128,8 +147,6 @@ mod tests {
         };
         config.raft.rules = rules;
         let mut world = World::new(config, 1);
-        let mut checker = MembersChecker::default();
-        prepare(&mut checker);
 
         // Run for two seconds, and request the change once, after the first second.
         let mut change = Some(Change::AddVoter(NodeId(4)));
@@ -148,18 +165,22 @@ mod tests {
 
     #[test]
     fn a_growing_cluster_agrees_with_its_log() {
-        assert_eq!(check(Rules::ALL, |_| ()), Ok(()));
+        assert_eq!(check(Rules::ALL, MembersChecker::default()), Ok(()));
     }
 
     #[test]
     fn a_configuration_that_is_used_too_late_is_reported() {
         let rules = Rules::ALL.without(Rule::ConfigurationWhenAppended);
-        assert_eq!(check(rules, |_| ()), Err(WrongMembers::InForce));
+        assert_eq!(check(rules, MembersChecker::default()), Err(WrongMembers::InForce));
     }
 
     #[test]
     fn a_snapshot_with_other_members_is_reported() {
-        let other = |checker: &mut MembersChecker| checker.committed.push((Index(1), Configuration::new([NodeId(1)])));
-        assert_eq!(check(Rules::ALL, other), Err(WrongMembers::InSnapshot));
+        // Make the checker believe that entry 1 left S1 as the only member, which the real snapshots contradict.
+        let misled = MembersChecker {
+            committed: vec![(Index(1), Configuration::new([NodeId(1)]))],
+            ..MembersChecker::default()
+        };
+        assert_eq!(check(Rules::ALL, misled), Err(WrongMembers::InSnapshot));
     }
 }

@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::{fmt, fs};
 
-use crate::metadata::{Metadata, npm_libraries};
+use crate::metadata::{Metadata, Package, npm_libraries};
 use crate::process::{self, TaskResult};
 
 pub(crate) const FILE: &str = "LICENSES.txt";
@@ -11,7 +11,7 @@ pub(crate) const FILE: &str = "LICENSES.txt";
 /// Cargo does not list the standard library.
 const STANDARD_LIBRARY: &str = include_str!("notices/standard-library.txt");
 
-/// The experiments draw these measurements.
+/// The credit for the dissertation's measurements, which the page's charts include.
 const PUBLISHED_CURVES: &str = "The published curves in experiments-published.js and experiment-downtime.*.svg:\n\n\
     By Diego Ongaro, from https://github.com/ongardie/dissertation, digitized from the figure and downsampled.\n\
     Licensed under CC BY 4.0: https://creativecommons.org/licenses/by/4.0/";
@@ -20,7 +20,7 @@ const LICENCE_FILE_PREFIXES: &[&str] = &["LICENSE", "LICENCE", "COPYING", "COPYR
 
 const SEPARATOR: &str = "\n\n--------------------------------------------------------------------------------\n\n";
 
-/// A text, and the crates that it belongs to.
+/// A licence text, and the packages that use it.
 struct Notice {
     names: Vec<String>,
     text: String,
@@ -30,7 +30,7 @@ struct Notice {
 pub(crate) fn write(page: &Path) -> TaskResult {
     let metadata = Metadata::read_for_page()?;
     let mut notices = Vec::new();
-    add("The Raft Playground", &texts(&process::root())?, &mut notices);
+    add_notices("The Raft Playground", &read_licences(&process::root())?, &mut notices);
 
     // Macros count too: the program contains the code that they write.
     let crates = metadata
@@ -39,32 +39,36 @@ pub(crate) fn write(page: &Path) -> TaskResult {
     let libraries = npm_libraries()?;
     for package in crates.filter(|package| !package.is_ours).chain(&libraries) {
         let name = format!("{} {}", package.name, package.version);
-        let mut texts = texts(&package.folder)?;
-        if texts.is_empty() {
-            let license = package.license.as_deref().unwrap_or_default();
-            if !license.contains("Apache-2.0") {
-                return Err(format!("`{name}` does not include its license text"));
-            }
-            // The Apache licence's text is already at the top of the file, as one of our own licences.
-            texts.push(format!("By {}, licensed under {license}.", package.authors.join(", ")));
-        }
-        add(&name, &texts, &mut notices);
+        add_notices(&name, &package_licences(&name, package)?, &mut notices);
     }
 
-    let mut file = notices
-        .iter()
-        .map(Notice::to_string)
-        .collect::<Vec<_>>()
-        .join(SEPARATOR);
-    file += SEPARATOR;
-    file += PUBLISHED_CURVES;
-    file += SEPARATOR;
-    file += STANDARD_LIBRARY;
-    fs::write(page.join(FILE), file).map_err(|error| format!("cannot write {FILE}: {error}"))
+    let mut sections: Vec<String> = notices.iter().map(Notice::to_string).collect();
+    sections.push(PUBLISHED_CURVES.to_owned());
+    sections.push(STANDARD_LIBRARY.to_owned());
+    fs::write(page.join(FILE), sections.join(SEPARATOR)).map_err(|error| format!("cannot write {FILE}: {error}"))
+}
+
+/// The licence texts that must be distributed with a third-party package. `name` is for the error message.
+fn package_licences(name: &str, package: &Package) -> Result<Vec<String>, String> {
+    let texts = read_licences(&package.folder)?;
+    if !texts.is_empty() {
+        return Ok(texts);
+    }
+
+    // The package ships no licence file. For the Apache licence, crediting the authors is enough, because its text is
+    // already at the top of the file, as one of our own licences.
+    let license = package.license.as_deref().unwrap_or_default();
+    if !license.contains("Apache-2.0") {
+        return Err(format!("`{name}` does not include its license text"));
+    }
+    Ok(vec![format!(
+        "By {}, licensed under {license}.",
+        package.authors.join(", ")
+    )])
 }
 
 /// The texts of all licences in a folder, sorted by the names of their files.
-fn texts(folder: &Path) -> Result<Vec<String>, String> {
+fn read_licences(folder: &Path) -> Result<Vec<String>, String> {
     let problem = |error| format!("cannot read the licenses in {}: {error}", folder.display());
     let mut files = Vec::new();
     for entry in fs::read_dir(folder).map_err(problem)? {
@@ -82,9 +86,9 @@ fn texts(folder: &Path) -> Result<Vec<String>, String> {
 }
 
 /// Adds a package's licence texts. Packages with the same text share one notice.
-fn add(name: &str, texts: &[String], notices: &mut Vec<Notice>) {
+fn add_notices(name: &str, texts: &[String], notices: &mut Vec<Notice>) {
     for text in texts {
-        // Some differ only in whitespace and line endings.
+        // Normalize whitespace and line endings, in which copies of the same licence often differ.
         let text = text.lines().map(str::trim_end).collect::<Vec<_>>().join("\n");
         let text = text.trim_matches('\n').to_owned();
         match notices.iter_mut().find(|notice| notice.text == text) {
@@ -111,15 +115,15 @@ mod tests {
     #[test]
     fn crates_with_the_same_licence_share_its_text() {
         let mut notices = Vec::new();
-        add("a 1", &["MIT \r\nBy A.\r\n".to_owned()], &mut notices);
-        add("b 2", &["\nMIT\nBy A.".to_owned(), "Zlib".to_owned()], &mut notices);
+        add_notices("a 1", &["MIT \r\nBy A.\r\n".to_owned()], &mut notices);
+        add_notices("b 2", &["\nMIT\nBy A.".to_owned(), "Zlib".to_owned()], &mut notices);
         let notices: Vec<String> = notices.iter().map(Notice::to_string).collect();
         assert_eq!(notices, ["a 1, b 2:\n\nMIT\nBy A.", "b 2:\n\nZlib"]);
     }
 
     #[test]
     fn our_own_licences_are_found() {
-        let texts = texts(&process::root()).expect("the repository");
+        let texts = read_licences(&process::root()).expect("the repository");
         assert!(texts.iter().any(|text| text.contains("Apache License")));
         assert!(texts.iter().any(|text| text.contains("Permission is hereby granted")));
     }

@@ -2,6 +2,9 @@
 //!
 //! The [`Extent`] is the range of log indexes that have a column. The [`Viewport`] is the table's scroll position and
 //! width, counted in columns, which are all equally wide. Together they give the [`Columns`] to render.
+//!
+//! A row has a sticky heading (`.corner` in the header row), the entries, an empty `.filler` and the sticky state
+//! machine (`th.state`). Only the entries and the filler scroll.
 
 use std::cell::Cell;
 
@@ -27,24 +30,24 @@ const UNMEASURED_COLUMNS: u64 = 40;
 pub(super) struct Viewport {
     /// Whether the user has scrolled to the end. The table then stays at the end when columns are added.
     pub(super) at_end: bool,
-    /// The number of columns skipped before the rendered ones. Zero when the table is scrolled to the end.
-    before: u64,
+    /// The number of columns before the rendered ones. Unused and zero if `at_end`.
+    skipped: u64,
     /// How many columns are rendered.
-    count: u64,
-    /// The number of columns from the first visible one onwards. Only set at the end.
-    visible: u64,
-    /// The number of columns scrolled out of sight on the left. Only set when not at the end.
-    hidden: u64,
+    rendered: u64,
+    /// How many of the last columns can be read. Unused and zero unless `at_end`.
+    readable_at_end: u64,
+    /// The number of columns scrolled out of sight on the left. Unused and zero if `at_end`.
+    scrolled_past: u64,
 }
 
 impl Default for Viewport {
     fn default() -> Viewport {
         Viewport {
             at_end: true,
-            before: 0,
-            count: UNMEASURED_COLUMNS,
-            visible: UNMEASURED_COLUMNS,
-            hidden: 0,
+            skipped: 0,
+            rendered: UNMEASURED_COLUMNS,
+            readable_at_end: UNMEASURED_COLUMNS,
+            scrolled_past: 0,
         }
     }
 }
@@ -76,50 +79,59 @@ impl Viewport {
             partly_visible
         };
 
-        // Only one of `visible` and `hidden` is set, because the other would change with every new column.
         if at_end {
-            // This is the common case, and every seek changes all columns, so render little more than what is visible.
-            return Some(Viewport {
-                at_end,
-                before: 0,
-                count: at_least_zero(partly_visible + SPARE_AT_END),
-                visible: at_least_zero(readable),
-                hidden: 0,
-            });
+            Some(Viewport::anchored_to_end(partly_visible, readable))
+        } else {
+            Some(Viewport::anchored_to_start(left_px / column_px, width_px / column_px))
         }
-
-        // With 10 columns hidden and room for 9, for example, skip 1 step (4 columns) and render 6 steps (24 columns).
-        let hidden = left_px / column_px;
-        let skipped_steps = hidden / STEP - 1;
-        let rendered_steps = width_px / column_px / STEP + SPARE_STEPS;
-        Some(Viewport {
-            at_end,
-            before: at_least_zero(skipped_steps * STEP),
-            count: at_least_zero(rendered_steps * STEP),
-            visible: 0,
-            hidden: at_least_zero(hidden),
-        })
     }
 
-    /// Chooses which columns between `first` and `last` to render, updating their keys.
+    /// A table that is scrolled to its end. Columns are counted from the end, so new ones do not change the viewport.
+    fn anchored_to_end(partly_visible: i32, readable: i32) -> Viewport {
+        Viewport {
+            at_end: true,
+            skipped: 0,
+            // This is the common case, and every seek changes all columns, so render little more than what is visible.
+            rendered: at_least_zero(partly_visible + SPARE_AT_END),
+            readable_at_end: at_least_zero(readable),
+            scrolled_past: 0,
+        }
+    }
+
+    /// A table that the user has scrolled back. With 10 columns scrolled past and room for 9, for example, it skips
+    /// 1 step (4 columns) and renders 6 steps (24 columns).
+    fn anchored_to_start(scrolled_past: i32, columns_that_fit: i32) -> Viewport {
+        // Start one step before the first visible column.
+        let skipped_steps = scrolled_past / STEP - 1;
+        let rendered_steps = columns_that_fit / STEP + SPARE_STEPS;
+        Viewport {
+            at_end: false,
+            skipped: at_least_zero(skipped_steps * STEP),
+            rendered: at_least_zero(rendered_steps * STEP),
+            readable_at_end: 0,
+            scrolled_past: at_least_zero(scrolled_past),
+        }
+    }
+
+    /// Chooses which columns between `first` and `last` to render, and updates their Yew keys.
     pub(super) fn columns(self, Extent { first, last }: Extent, keys: &Cell<RecycledKeys>) -> Columns {
-        let unrendered = (last + 1 - first).saturating_sub(self.count);
+        let unrendered = (last + 1 - first).saturating_sub(self.rendered);
         let before = if self.at_end {
             unrendered
         } else {
-            self.before.min(unrendered)
+            self.skipped.min(unrendered)
         };
         let from = first + before;
-        let to = last.min(from + self.count - 1);
+        let to = last.min(from + self.rendered - 1);
         Columns {
             before,
             from,
             to,
             after: last - to,
             visible_from: if self.at_end {
-                (to + 1).saturating_sub(self.visible)
+                (to + 1).saturating_sub(self.readable_at_end)
             } else {
-                first + self.hidden
+                first + self.scrolled_past
             },
             keys: RecycledKeys::update(keys, from, to + 1 - from),
         }
@@ -156,7 +168,7 @@ pub(super) struct Extent {
 impl Extent {
     /// The extent that covers all logs. `has_spare_column` adds an empty column for the longest log's next entry.
     pub(super) fn of(logs: &[LogRow], has_spare_column: bool) -> Extent {
-        // A snapshot takes at least the column of its last index.
+        // A snapshot needs at least the column of its last index, which is just before the log's first entry.
         let first_column = |row: &LogRow| row.first_index - u64::from(row.snapshot_term.is_some());
         let first = logs.iter().map(first_column).min().unwrap_or(1);
         let last = logs.iter().map(LogRow::last_index).max().unwrap_or(0) + u64::from(has_spare_column);

@@ -1,4 +1,6 @@
-//! The canvas above the ring, which shows the picture's marks: logs, tallies, clients, messages, timers and effects.
+//! The canvas that lies over the ring of servers and shows logs, tallies, clients, messages, timers and effects.
+//!
+//! A [`Picture`] describes these as *marks*: arcs, curves, triangles and *glyphs*, which are small, reusable drawings.
 //!
 //! The painter passes each moment to [`RingCanvas::show`], which builds a display list and sends it to the renderer
 //! only if it has changed; see [`crate::ring::canvas_renderer`]. Each glyph is drawn once and then copied; see
@@ -64,7 +66,7 @@ struct Surface {
     holder: Element,
     canvas: HtmlCanvasElement,
     /// The element that the canvas covers. It has the size of the ring.
-    picture: Element,
+    covered: Element,
 }
 
 /// The moment that is on the canvas.
@@ -108,29 +110,31 @@ impl RingCanvas {
         })
     }
 
-    /// Finds the canvas after a render.
+    /// Catches up with a render of the page, which may have replaced the canvas's parent or changed its colors.
     pub(crate) fn attach(&mut self, root: &Element) {
         let holder = root.query_selector(".motion").ok().flatten();
         if self.surface.as_ref().map(|surface| &surface.holder) != holder.as_ref() {
             self.mount(holder);
         }
-        let Some(Surface { picture, .. }) = &self.surface else {
+        let Some(Surface { covered, .. }) = &self.surface else {
             return;
         };
+
+        // The style sheet picks the colors by theme and class, so a change to either outdates the cached style.
         let theme = root.get_attribute("data-theme").unwrap_or_default();
-        let style_key = [theme, root.class_name(), picture.class_name()].join(" ");
+        let style_key = [theme, root.class_name(), covered.class_name()].join(" ");
         if self.style_key != style_key {
             self.style_key = style_key;
             self.style = None;
         }
     }
 
-    /// Creates a canvas inside `holder`.
+    /// Creates a canvas inside `holder`. Without a holder, the page has no ring, and nothing is drawn.
     fn mount(&mut self, holder: Option<Element>) {
         self.surface = holder.and_then(|holder| Surface::new(holder, &self.renderer));
         self.style = None;
         if let (Some(observer), Some(surface)) = (&self.observer, &self.surface) {
-            observer.observe_size(&surface.picture);
+            observer.observe_size(&surface.covered);
         }
     }
 
@@ -145,7 +149,7 @@ impl RingCanvas {
     pub(crate) fn rescale(&mut self) {
         if let Some(surface) = &self.surface {
             // Discarding an outdated style makes `draw` read it again.
-            self.style.take_if(|style| !style.is_sharp_on(&surface.picture));
+            self.style.take_if(|style| !style.is_sharp_on(&surface.covered));
             self.draw();
         }
     }
@@ -157,6 +161,7 @@ impl RingCanvas {
     }
 
     pub(crate) fn show(&mut self, moment: CanvasMoment) {
+        // The style's scale depends on the ring's geometry.
         if !Rc::ptr_eq(&self.shown.picture.ring, &moment.picture.ring) {
             self.style = None;
         }
@@ -170,7 +175,7 @@ impl RingCanvas {
         let Some(surface) = &self.surface else { return };
         let needs_reset = self.style.is_none() || self.sprites.is_full();
         if needs_reset {
-            let Some(style) = CanvasStyle::read(&surface.canvas, &surface.picture, &self.shown.picture.ring) else {
+            let Some(style) = CanvasStyle::read(&surface.canvas, &surface.covered, &self.shown.picture.ring) else {
                 return;
             };
             surface.resize(&style);
@@ -193,7 +198,7 @@ impl RingCanvas {
         let Some(style) = &self.style else {
             return list;
         };
-        let is_smooth = scene.playing && scene.slowdown_milli >= SMOOTH_SLOWDOWN_MILLI;
+        let is_slow_motion = scene.playing && scene.slowdown_milli >= SMOOTH_SLOWDOWN_MILLI;
         for mark in self.shown.marks(self.hovered) {
             match mark {
                 Mark::Stamp {
@@ -205,13 +210,12 @@ impl RingCanvas {
                     let Some(sprite) = self.sprites.get_or_create(&glyph, style, &self.renderer) else {
                         continue;
                     };
-                    let exact = style.to_pixels(at) - sprite.half;
-                    let whole = Point::new(exact.x.round(), exact.y.round());
-                    list.push_sprite(
-                        sprite.number,
-                        opacity,
-                        if is_smooth && message.is_some() { exact } else { whole },
-                    );
+                    let mut top_left = style.to_pixels(at) - sprite.half;
+                    let is_slow_message = is_slow_motion && message.is_some();
+                    if !is_slow_message {
+                        top_left = Point::new(top_left.x.round(), top_left.y.round());
+                    }
+                    list.push_sprite(sprite.number, opacity, top_left);
                 }
                 Mark::Arc {
                     center,
@@ -260,7 +264,7 @@ impl RingCanvas {
 
     /// The element that the canvas covers.
     pub(crate) fn covered_element(&self) -> Option<&Element> {
-        Some(&self.surface.as_ref()?.picture)
+        Some(&self.surface.as_ref()?.covered)
     }
 
     /// A message's flight at the displayed moment, and that moment's time.
@@ -289,13 +293,13 @@ impl RingCanvas {
             return;
         }
         self.hovered = id;
-        let Some(picture) = self.covered_element() else { return };
+        let Some(covered) = self.covered_element() else { return };
         if let Some(message) = hovered {
-            let _ = picture.set_attribute("title", &message.text.text(self.shown.picture.locale));
-            let _ = picture.set_attribute("data-message", "");
+            let _ = covered.set_attribute("title", &message.text.text(self.shown.picture.locale));
+            let _ = covered.set_attribute("data-message", "");
         } else {
-            let _ = picture.remove_attribute("title");
-            let _ = picture.remove_attribute("data-message");
+            let _ = covered.remove_attribute("title");
+            let _ = covered.remove_attribute("data-message");
         }
     }
 }
@@ -308,7 +312,7 @@ impl Surface {
         renderer.set_canvas(&content);
         holder.append_child(&canvas).ok()?;
         Some(Surface {
-            picture: holder.parent_element()?,
+            covered: holder.parent_element()?,
             holder,
             canvas,
         })
@@ -324,12 +328,12 @@ impl Surface {
 }
 
 impl CanvasMoment {
-    /// The picture's marks, and the rings around the selected message and the one under the mouse.
+    /// The picture's marks, and the highlights around the selected message and the one under the mouse.
     fn marks(&self, hovered: Option<u64>) -> Vec<Mark> {
         let CanvasMoment { scene, picture, clock } = self;
         let mut marks = picture.marks(scene, *clock);
         let selected = scene.selected_message().map(|message| message.id);
-        if selected.or(hovered).is_some() {
+        if selected.is_some() || hovered.is_some() {
             for flight in picture.flights(scene, *clock) {
                 let id = Some(flight.message.id);
                 if id == selected || id == hovered {

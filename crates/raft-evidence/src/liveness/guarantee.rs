@@ -1,7 +1,7 @@
 //! Decides what Raft guarantees to the *group*: the servers that work and all reach each other.
 //!
 //! The group needs a majority in every configuration that can be in force. Beyond that, the guarantee depends on how
-//! much the servers outside the group can disturb it.
+//! much it can be disturbed by *outsiders*: servers that are running, but are not in the group.
 
 use std::collections::BTreeSet;
 
@@ -27,38 +27,64 @@ pub(super) fn guarantee_for(group: &BTreeSet<NodeId>, membership: &Membership, w
     if group.is_empty() || !world.is_healthy_among(&group.iter().copied().collect::<Vec<_>>()) {
         return Guarantee::Nothing;
     }
-    if !membership
+    let has_quorum = membership
         .configurations(world)
-        .all(|configuration| configuration.is_quorum(Rules::ALL, is_in_group))
-    {
+        .all(|configuration| configuration.is_quorum(Rules::ALL, is_in_group));
+    if !has_quorum {
         return Guarantee::Nothing;
     }
 
-    let settings = world.settings();
-    let mut outside = world
+    let mut outsiders = world
         .servers()
         .iter()
-        .filter(|server| server.node().is_some() && !is_in_group(server.id()));
+        .filter(|server| is_running(server) && !is_in_group(server.id()));
     // A server whose disk has stalled still answers heartbeats. So a leader outside the group can hear from a
     // majority, and stay, although it cannot commit.
-    let is_stalled = |server: &Server| server.disk().is_stalled();
-    if outside.clone().any(is_stalled) && outside.clone().any(leads) {
+    if outsiders.clone().any(has_stalled_disk) && outsiders.clone().any(leads) {
         return Guarantee::Nothing;
     }
 
-    // The rest depends on whether there are no running servers outside the group, exactly one, or more.
-    match (outside.next(), outside.next()) {
-        (None, _) => Guarantee::LeaderStays,
-        _ if settings.pre_vote && settings.check_quorum => Guarantee::LeaderStays,
-        (Some(server), None) if receives_nothing(world, server) && !leads(server) => Guarantee::Commits,
-        (Some(server), None) if server.disk().is_stalled() && is_connected(world, server) => Guarantee::Commits,
-        _ => Guarantee::Nothing,
+    let Some(outsider) = outsiders.next() else {
+        return Guarantee::LeaderStays;
+    };
+
+    // PreVote keeps outsiders from raising the term, and CheckQuorum makes a leader without a majority step down.
+    let settings = world.settings();
+    if settings.pre_vote && settings.check_quorum {
+        return Guarantee::LeaderStays;
+    }
+
+    // Otherwise, outsiders can depose the leader again and again. Commits are only guaranteed with a single outsider.
+    let is_only_outsider = outsiders.next().is_none();
+    if is_only_outsider && allows_commits(world, outsider) {
+        Guarantee::Commits
+    } else {
+        Guarantee::Nothing
     }
 }
 
+/// Whether an outsider has one of the two faults under which plain Raft must still commit.
+fn allows_commits(world: &World, outsider: &Server) -> bool {
+    // A server that receives nothing cannot win an election. If it already leads, though, it never steps down.
+    if receives_nothing(world, outsider) && !leads(outsider) {
+        return true;
+    }
+    // A server with a stalled disk but working links still hears the leader's heartbeats.
+    has_stalled_disk(outsider) && is_connected(world, outsider)
+}
+
+fn is_running(server: &Server) -> bool {
+    server.node().is_some()
+}
+
+fn has_stalled_disk(server: &Server) -> bool {
+    server.disk().is_stalled()
+}
+
+/// Whether every link from a running server to this one is cut.
 fn receives_nothing(world: &World, server: &Server) -> bool {
     let others = world.servers().iter().filter(|other| other.id() != server.id());
-    let mut running = others.filter(|other| other.node().is_some());
+    let mut running = others.filter(|other| is_running(other));
     running.all(|other| world.network().is_cut(other.id(), server.id()))
 }
 

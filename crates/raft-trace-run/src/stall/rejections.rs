@@ -4,8 +4,8 @@
 //! request repeats, there are three usual causes: the request misstates the leader's log, the follower has acknowledged
 //! something that it does not have, or the leader does not back up. The follower's earlier replies in the same term
 //! tell these apart. The evidence is always about the exchange that the report prints.
-
-use std::cmp::Reverse;
+//!
+//! An *event* is an index into the trace's events. A [`Flight`] is a message with the events that sent and ended it.
 
 use command_text::stalls as texts;
 use raft_trace_check::{Flight, History, Message, MessageKind, ServerId, State};
@@ -23,10 +23,19 @@ pub(super) struct RejectedRequest<'a> {
     /// The request's prevLogIndex.
     previous_index: u64,
     /// The event in which the request was last sent.
-    sent: usize,
+    sent_event: usize,
+}
+
+/// An InstallSnapshot request that the follower has accepted.
+struct AcknowledgedSnapshot {
+    request: Message,
+    /// The event in which the follower replied.
+    reply_event: usize,
 }
 
 impl<'a> RejectedRequest<'a> {
+    /// Returns `None` unless the exchange is a rejected AppendEntries request from `leader`'s last term, and the trace
+    /// has its details.
     pub(super) fn of(history: &'a History, end: &'a State, leader: ServerId, exchange: &Exchange) -> Option<Self> {
         let request = exchange.request.message;
         let is_from_leader = request.from == Some(leader) && request.term == end.server(leader).term;
@@ -40,14 +49,15 @@ impl<'a> RejectedRequest<'a> {
             follower: request.to?,
             request,
             previous_index: request.index?,
-            sent: exchange.request.sent? as usize,
+            sent_event: exchange.request.sent? as usize,
         })
     }
 
     /// Detects a request that contradicts the leader's own log.
     pub(super) fn detect_wrong_previous_term(&self) -> Option<Evidence> {
         if self.previous_index == 0 {
-            // Programs differ in the term that they give to an empty log.
+            // There is no entry 0, and programs differ in the term that they give it. So if the term is not 0, the
+            // fault may also be the follower's, for rejecting a request that starts at the first entry.
             let mut evidence = self.check_previous_term(0)?;
             evidence.causes.push(Suspect::RejectsFirst);
             return Some(evidence);
@@ -58,6 +68,7 @@ impl<'a> RejectedRequest<'a> {
 
     /// Compares the request with what the follower has acknowledged in this term.
     pub(super) fn explain(&self) -> Option<Evidence> {
+        // A few rejections are normal. Only a series that lasts until the end of the run needs explaining.
         let replies = self.replies(MessageKind::AppendEntriesReply);
         let newest_first = replies.iter().rev();
         let rejections = newest_first.take_while(|reply| reply.message.accepts == Some(false));
@@ -70,14 +81,17 @@ impl<'a> RejectedRequest<'a> {
             return self.detect_false_acknowledgement(reply);
         }
 
-        let installed = match self.acknowledged_snapshot() {
-            Some((snapshot, event)) if snapshot.index == Some(self.previous_index) => {
-                return Some(self.explain_rejection_after_snapshot(&snapshot, event));
+        // Or it may have acknowledged a snapshot that ends with that entry.
+        let mut installed = None;
+        if let Some(snapshot) = self.acknowledged_snapshot() {
+            // Without the snapshot's index, nothing shows how much the follower has acknowledged, so give up.
+            let last_included = snapshot.request.index?;
+            if last_included == self.previous_index {
+                return Some(self.explain_rejection_after_snapshot(&snapshot));
             }
-            // Without the snapshot's index, nothing shows how much the follower has acknowledged.
-            Some((snapshot, _)) => Some(snapshot.index?),
-            None => None,
-        };
+            installed = Some(last_included);
+        }
+
         let appended = replies.iter().copied().filter_map(acknowledged_index).max();
         Some(self.explain_repetition(appended, installed))
     }
@@ -90,7 +104,7 @@ impl<'a> RejectedRequest<'a> {
     fn check_previous_term(&self, actual: u64) -> Option<Evidence> {
         let claimed = self.request.index_term?;
         (claimed != actual).then(|| Evidence {
-            event: self.sent,
+            event: self.sent_event,
             what: texts::claims_term(self.name(self.leader), claimed, self.previous_index, actual),
             causes: vec![Suspect::WrongPreviousTerm],
         })
@@ -99,6 +113,7 @@ impl<'a> RejectedRequest<'a> {
     /// Detects that the follower sent `reply`, which acknowledges prevLogIndex, while it had a different entry there.
     fn detect_false_acknowledgement(&self, reply: &Flight) -> Option<Evidence> {
         let event = reply.sent? as usize;
+        // `state` takes a number of events, so add one to include the reply.
         let after_reply = self.history.state(event + 1);
         let followers_entry = after_reply.server(self.follower).log.get(self.previous_index)?;
         let leaders_entry = self.end.server(self.leader).log.get(self.previous_index)?;
@@ -113,13 +128,19 @@ impl<'a> RejectedRequest<'a> {
         })
     }
 
-    fn explain_rejection_after_snapshot(&self, snapshot: &Message, event: usize) -> Evidence {
-        let wrong_term = snapshot.index_term.and_then(|actual| self.check_previous_term(actual));
-        wrong_term.unwrap_or_else(|| Evidence {
-            event,
+    /// The follower rejects the entries right after a snapshot that it has accepted. Either the request's prevLogTerm
+    /// contradicts the snapshot, or the snapshot has left the follower with the wrong term at that index.
+    fn explain_rejection_after_snapshot(&self, snapshot: &AcknowledgedSnapshot) -> Evidence {
+        if let Some(snapshot_term) = snapshot.request.index_term
+            && let Some(evidence) = self.check_previous_term(snapshot_term)
+        {
+            return evidence;
+        }
+        Evidence {
+            event: snapshot.reply_event,
             what: texts::refuses_after_snapshot(self.name(self.follower), self.previous_index, self.name(self.leader)),
             causes: vec![Suspect::KeepsConflictingLog, Suspect::WrongSnapshotTerm],
-        })
+        }
     }
 
     /// The evidence when nothing more specific fits. `appended` and `installed` are the indexes of the last entry and
@@ -127,8 +148,8 @@ impl<'a> RejectedRequest<'a> {
     fn explain_repetition(&self, appended: Option<u64>, installed: Option<u64>) -> Evidence {
         // This is `None` only if the follower has acknowledged neither.
         let acknowledged = appended.max(installed);
-        let snapshot = self.end.server(self.follower).snapshot.max(installed.unwrap_or(0));
-        let causes = if self.previous_index < snapshot {
+        let compacted_up_to = self.end.server(self.follower).snapshot.max(installed.unwrap_or(0));
+        let causes = if self.previous_index < compacted_up_to {
             vec![Suspect::BeforeSnapshot]
         } else if self.previous_index == 0 {
             vec![Suspect::RejectsFirst]
@@ -140,7 +161,7 @@ impl<'a> RejectedRequest<'a> {
         };
         let remark = acknowledged.map(texts::acknowledged_only).unwrap_or_default();
         Evidence {
-            event: self.sent,
+            event: self.sent_event,
             what: texts::keeps_sending(
                 self.name(self.leader),
                 self.previous_index,
@@ -153,18 +174,30 @@ impl<'a> RejectedRequest<'a> {
 
     /// The newest snapshot that the follower has acknowledged, and the event in which it first did. In the paper, the
     /// reply has only a term, so any reply in the request's term counts unless it says no.
-    fn acknowledged_snapshot(&self) -> Option<(Message, usize)> {
+    fn acknowledged_snapshot(&self) -> Option<AcknowledgedSnapshot> {
         let requests = self.delivered_messages(MessageKind::InstallSnapshot, self.leader, self.follower);
         let replies = self.replies(MessageKind::InstallSnapshotReply);
-        let accepted = replies.iter().filter(|reply| reply.message.accepts != Some(false));
-        let acknowledged = accepted.filter_map(|reply| {
-            let sent = reply.sent?;
-            let earlier = requests.iter().filter(|request| request.ended <= sent);
-            let answered = earlier.max_by_key(|request| request.ended)?;
-            Some((answered.message, sent as usize))
-        });
-        // Unlike `max_by_key`, this returns the first of several equal elements.
-        acknowledged.min_by_key(|(snapshot, _)| Reverse(snapshot.index))
+        let mut newest: Option<AcknowledgedSnapshot> = None;
+        for reply in replies {
+            if reply.message.accepts == Some(false) {
+                continue;
+            }
+            let Some(reply_event) = reply.sent else { continue };
+
+            // A reply does not name its request, so assume that it answers the last one that had arrived.
+            let arrived = requests.iter().filter(|request| request.ended <= reply_event);
+            let Some(answered) = arrived.max_by_key(|request| request.ended) else {
+                continue;
+            };
+            let request = answered.message;
+            if newest.as_ref().is_none_or(|known| request.index > known.request.index) {
+                newest = Some(AcknowledgedSnapshot {
+                    request,
+                    reply_event: reply_event as usize,
+                });
+            }
+        }
+        newest
     }
 
     fn replies(&self, kind: MessageKind) -> Vec<&'a Flight> {

@@ -12,7 +12,7 @@ use super::network::Link;
 use super::{Decision, Halt, VirtualWorld};
 use crate::recorder::TracedState;
 use crate::recovery::LabGoal;
-use crate::script::{NO_SERVERS, members};
+use crate::script::members;
 use crate::server::{Input, name};
 
 /// The course's network takes up to this long to fail a call to a server that cannot be reached.
@@ -29,21 +29,25 @@ pub(super) struct WriteSeries {
 }
 
 impl VirtualWorld<'_, '_> {
-    /// Fires the servers' timers until the next scheduled event.
+    /// Fires the servers' timers, one at a time, until the next scheduled event. Does nothing outside a lab.
     pub(super) fn run_timers(&mut self) -> Result<(), Halt> {
         loop {
-            let until_us = self
-                .queue
-                .first_key_value()
-                .map_or(self.now_us, |(&(at_us, _), _)| at_us);
+            // A timer can send messages, which schedules new events, so look at the queue again each time.
+            let until_us = match self.queue.keys().next() {
+                Some(&(next_event_us, _)) => next_event_us,
+                None => self.now_us,
+            };
             let running = self
                 .servers_where(|server| self.hosts[server].is_up && self.now_us >= self.hosts[server].paused_until_us);
             let Some(lab) = &mut self.cluster.lab else {
                 return Ok(());
             };
+            // Stop once the solution has done something that the course's tests would reject, such as panicking.
             if lab.run.has_harm() {
                 return Err(Halt::Harm);
             }
+
+            // Let the Go program run until a timer makes a server act, and then collect what that server did.
             let Some((at_us, server)) = lab.wait(self.now_us, until_us, running) else {
                 return Ok(());
             };
@@ -66,19 +70,20 @@ impl VirtualWorld<'_, '_> {
     /// Merges a write into the story's last line if that line is about writes to the same server, and returns whether
     /// it did. If not, the caller must add a line, which begins a new series.
     pub(super) fn merge_into_write_series(&mut self, server: usize, id: u64) -> bool {
-        let line_index = self.story.len();
         if let Some(series) = self.write_series
             && series.server == server
-            && series.line_index + 1 == line_index
+            && series.line_index + 1 == self.story.len()
         {
             self.story[series.line_index].what = texts::writes(series.first_id, id, name(server));
             return true;
         }
+
+        // Begin a series at the line that the caller is about to add. Outside a lab, every write keeps its own line.
         if self.script.lab.is_some() {
             self.write_series = Some(WriteSeries {
                 server,
                 first_id: id,
-                line_index,
+                line_index: self.story.len(),
             });
         }
         false
@@ -87,17 +92,17 @@ impl VirtualWorld<'_, '_> {
     /// The servers' states as the course's tests see them: a server leads only if its `GetState` says so.
     pub(super) fn admitted_states(&self) -> Cow<'_, [TracedState]> {
         let mut states = Cow::from(&self.recorder.servers);
-        let unadmitted = self
-            .cluster
-            .lab
-            .as_ref()
-            .map_or(NO_SERVERS, |lab| lab.unadmitted_leaders);
-        for server in members(unadmitted, self.script.servers) {
-            states.to_mut()[server].role = Role::Candidate;
+        if let Some(lab) = &self.cluster.lab {
+            // These servers already act as leaders, but their `GetState` does not admit it yet.
+            for server in members(lab.unadmitted_leaders, self.script.servers) {
+                states.to_mut()[server].role = Role::Candidate;
+            }
         }
         states
     }
 
+    /// What the cluster must do to count as recovered: apply a new write on every server or, if the script has no
+    /// clients, keep one leader. `None` outside a lab.
     pub(super) fn lab_goal(&self) -> Option<LabGoal<'_>> {
         let lab = self.cluster.lab.as_ref()?;
         Some(if self.script.has_clients() {

@@ -2,6 +2,8 @@
 //!
 //! Tests that need a missing system package or toolchain are skipped. It is a failure if one of our own tools
 //! cannot be installed, or if a stage depends on one that has failed.
+//!
+//! The report has a row for each stage. A stage that runs without some of its tests gets a second, skipped row.
 
 use std::fmt;
 use std::time::{Duration, Instant};
@@ -13,6 +15,7 @@ use crate::toolchains::Toolchain;
 use crate::tools::Missing;
 
 pub(super) struct Report<'a> {
+    /// The tools that this machine lacks.
     missing: &'a [Missing],
     rows: Vec<Row>,
 }
@@ -42,59 +45,75 @@ impl<'a> Report<'a> {
 
     /// The rows for the tests that this machine cannot run, which are known before any stage starts.
     pub(super) fn forecast(&self, stages: &[&Stage]) -> String {
-        let row = |stage: &&Stage| {
-            let verdict = self.why_unrunnable(stage).or_else(|| self.skipped_part(stage))?;
-            Some(Row::new(stage, verdict).to_string())
-        };
-        stages.iter().filter_map(row).collect()
+        let mut table = String::new();
+        for stage in stages {
+            if let Some(verdict) = self.why_unrunnable(stage).or_else(|| self.why_incomplete(stage)) {
+                table += &Row::new(stage, verdict).to_string();
+            }
+        }
+        table
     }
 
     /// Adds a stage's result. Calls `run` only if the stage can run.
     pub(super) fn add(&mut self, stage: &Stage, run: impl FnOnce() -> Verdict) {
-        if let Some(verdict) = self.why_unrunnable(stage).or_else(|| self.failed_dependency(stage)) {
+        if let Some(verdict) = self.why_unrunnable(stage).or_else(|| self.why_blocked(stage)) {
             self.rows.push(Row::new(stage, verdict));
-        } else {
-            self.rows.push(Row::new(stage, run()));
-            self.rows
-                .extend(self.skipped_part(stage).map(|verdict| Row::new(stage, verdict)));
+            return;
+        }
+        self.rows.push(Row::new(stage, run()));
+        if let Some(skipped) = self.why_incomplete(stage) {
+            self.rows.push(Row::new(stage, skipped));
         }
     }
 
-    /// The verdict on a stage that this machine cannot run at all.
+    /// The verdict on a stage that this machine cannot run at all, or `None` if it has what the stage needs.
     pub(super) fn why_unrunnable(&self, stage: &Stage) -> Option<Verdict> {
         let mut reasons = Vec::from_iter(stage.toolchain.and_then(Toolchain::absence));
         for tool in stage.needs.concat() {
-            match tool.find_in(self.missing) {
-                Some(missing) if tool.is_from_system() => reasons.push(missing.to_string()),
-                Some(missing) => return Some(Verdict::NotRun(missing.to_string())),
-                None => {}
+            let Some(missing) = tool.find_in(self.missing) else {
+                continue;
+            };
+            if !tool.is_from_system() {
+                // We install this tool ourselves, so its absence is a failure.
+                return Some(Verdict::NotRun(missing.to_string()));
+            }
+            reasons.push(missing.to_string());
+        }
+        if reasons.is_empty() {
+            return None;
+        }
+
+        // Name the optional tools too, so that one round of installing is enough.
+        for tool in stage.some_tests_need {
+            if let Some(missing) = tool.find_in(self.missing) {
+                reasons.push(format!("also {missing}"));
             }
         }
-        if !reasons.is_empty() {
-            // Name everything at once, so that one round of installing is enough.
-            let others = stage
-                .some_tests_need
-                .iter()
-                .filter_map(|tool| tool.find_in(self.missing));
-            reasons.extend(others.map(|missing| format!("also {missing}")));
+        Verdict::skipped(&reasons)
+    }
+
+    /// A `Skipped` verdict such as "the part that needs Firefox", if the stage has to leave out some of its tests.
+    fn why_incomplete(&self, stage: &Stage) -> Option<Verdict> {
+        let mut reasons = Vec::new();
+        for tool in stage.some_tests_need {
+            if let Some(missing) = tool.find_in(self.missing) {
+                reasons.push(format!("the part that {missing}"));
+            }
         }
         Verdict::skipped(&reasons)
     }
 
-    /// The verdict on the tests that a stage has to leave out.
-    fn skipped_part(&self, stage: &Stage) -> Option<Verdict> {
-        let missing = stage
-            .some_tests_need
+    /// A `NotRun` verdict, if the stage depends on one that has not passed.
+    fn why_blocked(&self, stage: &Stage) -> Option<Verdict> {
+        let required = stage.after?;
+        if self
+            .rows
             .iter()
-            .filter_map(|tool| tool.find_in(self.missing));
-        let reasons: Vec<String> = missing.map(|missing| format!("the part that {missing}")).collect();
-        Verdict::skipped(&reasons)
-    }
-
-    fn failed_dependency(&self, stage: &Stage) -> Option<Verdict> {
-        let before = stage.after?;
-        let passed = |row: &Row| row.stage == before && row.verdict.is_pass();
-        (!self.rows.iter().any(passed)).then(|| Verdict::NotRun(format!("requires the `{before}` stage")))
+            .any(|row| row.stage == required && row.verdict.is_pass())
+        {
+            return None;
+        }
+        Some(Verdict::NotRun(format!("requires the `{required}` stage")))
     }
 
     pub(super) fn table(&self) -> String {
@@ -144,6 +163,7 @@ impl fmt::Display for Row {
             Verdict::Skipped(reason) => ("SKIPPED", reason.clone()),
         };
         let head = format!("{word:<8} {:<14} ", self.stage);
+        // Indent further lines of the details to align with the first.
         let next_line = format!("\n{}", " ".repeat(head.len()));
         writeln!(f, "{head}{}", details.replace('\n', &next_line))
     }
@@ -182,7 +202,7 @@ mod tests {
 
     /// Runs the stages on a machine that lacks three tools, checks the totals and returns the table.
     fn check(stages: &[&Stage], totals: &str) -> String {
-        // Wording the advice asks the system's package manager, which takes seconds.
+        // Shared by the tests, because `Tool::missing` asks the system's package manager, which takes seconds.
         static MISSING: LazyLock<[Missing; 3]> =
             LazyLock::new(|| [&FIREFOX, &CHINESE_FONT, &WASM_TARGET].map(|tool| tool.missing("too old".to_owned())));
         let mut report = Report::new(&*MISSING);

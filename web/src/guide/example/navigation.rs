@@ -2,6 +2,10 @@
 //!
 //! A *stop* is a moment at which the example pauses and shows a caption. `open.reached` counts the stops reached so
 //! far, while `Action::GoToStop` takes an index: `reached - 1` for the current stop, `reached - 2` for the one before.
+//!
+//! Some examples come in pairs: one switches a rule of Raft off to show what breaks, and its `with_rule` variant has
+//! the rule on. The *tour* is the example in which the reader performs each step. A *lesson* is a teacher's list of
+//! *moments*, such as examples, and a *course* is a built-in lesson.
 
 use std::rc::Rc;
 
@@ -29,22 +33,15 @@ pub(super) fn view(props: &Props) -> Html {
         };
     }
 
-    let forward_label = match open.stop() {
-        _ if open.is_running => words::skip(),
-        _ if open.is_tour() => words::show_me(),
-        Some(stop) if stop.is_question => words::show_answer(),
-        _ => words::next(),
-    };
-    // In the tour, the user advances by acting, so the button is not emphasised.
-    let class = (!open.is_tour()).then_some("primary");
-    let open_example = |example| Action::OpenExample { example, stop: 0 };
-
+    let has_next_stop = reached < stops;
+    // Even in a lesson, an example that breaks a rule first leads to its variant with the rule on.
+    let continues_lesson = props.lesson_has_next && open.example.with_rule.is_none();
     html! {
         <div class="ways">
             // The forward button comes first, so that it stays under the pointer.
-            if reached < stops {
-                { button(class, &forward_label, Action::NextStop, ui) }
-            } else if props.lesson_has_next && open.example.with_rule.is_none() {
+            if has_next_stop {
+                { next_stop_button(props) }
+            } else if continues_lesson {
                 { button(Some("primary"), &lesson::next_moment(), LessonIntent::Forward, ui) }
             } else {
                 { for suggestion_buttons(props) }
@@ -56,11 +53,31 @@ pub(super) fn view(props: &Props) -> Html {
                 { button(None, &words::same_without_rule(), open_example(example), ui) }
             }
             // The counter is hidden at the end to make room for the next example's name.
-            if reached < stops {
+            if has_next_stop {
                 <span>{ words::step_of(reached.max(1) as u64, open.steps() as u64).text(ui.locale) }</span>
             }
         </div>
     }
+}
+
+fn next_stop_button(props: &Props) -> Html {
+    let Props { open, ui, .. } = props;
+    let label = if open.is_running {
+        words::skip()
+    } else if open.is_tour() {
+        words::show_me()
+    } else if open.stop().is_some_and(|stop| stop.is_question) {
+        words::show_answer()
+    } else {
+        words::next()
+    };
+    // In the tour, the reader advances by acting, so the button is not emphasized.
+    let class = (!open.is_tour()).then_some("primary");
+    button(class, &label, Action::NextStop, ui)
+}
+
+fn open_example(example: Rc<Example>) -> Action {
+    Action::OpenExample { example, stop: 0 }
 }
 
 /// A button for each suggested example. The first one is emphasized.
@@ -68,12 +85,7 @@ fn suggestion_buttons(props: &Props) -> Vec<Html> {
     let mut buttons = Vec::new();
     for (label, example) in suggested_next(props) {
         let class = buttons.is_empty().then_some("primary");
-        buttons.push(button(
-            class,
-            &label,
-            Action::OpenExample { example, stop: 0 },
-            &props.ui,
-        ));
+        buttons.push(button(class, &label, open_example(example), &props.ui));
     }
     buttons
 }
@@ -84,15 +96,20 @@ fn suggested_next(props: &Props) -> Vec<(Text, Rc<Example>)> {
     if let Some(variant) = &example.with_rule {
         return vec![(words::same_with_rule(), variant.clone())];
     }
+
+    // An example that is embedded in an article does not lead on to other topics.
     let library = match &props.library {
         Some(library) if !props.is_in_article => library,
         _ => return Vec::new(),
     };
+
+    // At the end of a course, offer the tour and the first example that breaks a rule.
     if library.course_that_ends_with(&example.id).is_some() {
         let tour = library.find(TOUR).map(|tour| (words::now_the_tour(), tour));
         let rules = library.first_with_rule().map(|rule| (words::what_breaks_next(), rule));
         return tour.into_iter().chain(rules).collect();
     }
+
     let next = library.after(&example.id);
     Vec::from_iter(next.map(|next| (words::next_example(&next.title), next)))
 }

@@ -33,13 +33,21 @@ const FRAME = ["mount", "playground", "body"];
 export function leaks(sheets) {
   const parts = sheets.filter(({ path }) => path !== SHARED && !isLayout(path));
   const names = parts.map(({ path }) => nameOf(path));
-  const duplicates = parts.filter((_, at) => names.indexOf(names[at]) !== at);
-  /** @type {(path: string) => Scope} */
-  const scopeOf = (path) => (isLayout(path) ? { roots: names, boxes: FRAME } : { roots: [nameOf(path)], boxes: [] });
-  return [
-    ...duplicates.map(({ path }) => `${path}: another sheet has the same name, so both would own \`.${nameOf(path)}\``),
-    ...sheets.filter(({ path }) => path !== SHARED).flatMap((sheet) => leaksOf(sheet, scopeOf(sheet.path))),
-  ];
+  const messages = [];
+
+  for (const [index, { path }] of parts.entries()) {
+    const name = names[index];
+    const isTaken = names.indexOf(name) < index;
+    if (isTaken) messages.push(`${path}: another sheet has the same name, so both would own \`.${name}\``);
+  }
+
+  for (const sheet of sheets) {
+    if (sheet.path === SHARED) continue;
+    /** @type {Scope} */
+    const scope = isLayout(sheet.path) ? { roots: names, boxes: FRAME } : { roots: [nameOf(sheet.path)], boxes: [] };
+    messages.push(...leaksOf(sheet, scope));
+  }
+  return messages;
 }
 
 /** @param {string} path */
@@ -49,6 +57,7 @@ export const isLayout = (path) => path.startsWith("page/");
 export const nameOf = (path) => basename(path, ".css").replaceAll("_", "-");
 
 /**
+ * One message for each at-rule and each selector of a sheet that can have an effect outside its scope.
  * @param {Sheet} sheet
  * @param {Scope} scope
  */
@@ -57,11 +66,15 @@ export function leaksOf({ path, css }, scope) {
   /** @type {string[]} */
   const found = [];
   const sheet = postcss.parse(css, { from: path });
+
+  // Conditional at-rules only wrap other rules. The rest, such as `@keyframes`, are global.
   sheet.walkAtRules(({ name, source }) => {
     const isAllowed = ["media", "container", "supports"].includes(name) || (name === "keyframes" && isLayout(path));
     if (!isAllowed) found.push(`${path}:${source?.start?.line}: \`@${name}\` applies to all parts`);
   });
+
   sheet.walkRules((rule) => {
+    // The steps of an animation, such as `from` and `50%`, parse as rules but select nothing.
     if (rule.parent && "name" in rule.parent && rule.parent.name === "keyframes") return;
     for (const text of rule.selectors) {
       const [selector] = selectorParser().astSync(unnested(text, rule)).nodes;
@@ -73,12 +86,13 @@ export function leaksOf({ path, css }, scope) {
 }
 
 /**
- * Writes a selector of a nested rule as it would be at the top level.
+ * Writes a selector of a nested rule as it would be at the top level: `p` inside `.a, .b` becomes `:is(.a, .b) p`.
  * @param {string} text
  * @param {import('postcss').Rule} rule
  * @returns {string}
  */
 function unnested(text, rule) {
+  // Find the enclosing rule, skipping at-rules such as `@media`.
   /** @type {import('postcss').Node | undefined} */
   let outer = rule.parent;
   while (outer && !(outer instanceof postcss.Rule)) outer = outer.parent;
@@ -108,7 +122,7 @@ function isScoped(selector, scope) {
       depth += 1;
       const isParent = combinator === ">" && depth === 1;
       if (!isParent) boxes = [];
-    } else if (!isSibling && isAnchor(node, { ...scope, boxes })) {
+    } else if (!isSibling && namesScope(node, { ...scope, boxes })) {
       return true;
     }
   }
@@ -116,11 +130,12 @@ function isScoped(selector, scope) {
 }
 
 /**
+ * Whether a simple selector, such as `.logs`, names one of the scope's roots or boxes.
  * `:not()` and `:has()` never scope a rule. `:is()` and `:where()` do if each of their alternatives does.
  * @param {Node} node
  * @param {Scope} scope
  */
-function isAnchor(node, scope) {
+function namesScope(node, scope) {
   if (node.type === "pseudo" && [":is", ":where"].includes(node.value)) {
     return node.nodes.every((alternative) => isScoped(alternative, scope));
   }
