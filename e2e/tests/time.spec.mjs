@@ -1,4 +1,6 @@
 // Time travel: the slider by mouse and keyboard, stepping, the "story" (the list of events), and changing the past.
+//
+// The slider shows "lanes" that grow with time, "marks" for events such as commits, and a cursor at the current time.
 
 import { ANY, t } from "../texts.mjs";
 import { expect, measurable, Playground, test } from "./playground.mjs";
@@ -92,16 +94,22 @@ test("the slider responds to the keyboard", async ({ page }) => {
   await expect(slider).toHaveAttribute("aria-valuenow", "0");
   expect((await playground.snapshot()).servers.every(({ log }) => log.length === 0)).toBe(true);
 
-  const seconds = [0];
-  for (const key of ["PageUp", "ArrowRight", "ArrowUp", "ArrowLeft", "PageDown"]) {
+  /** Presses a key, and returns the clock's seconds once they differ from `before`. */
+  const secondsAfter = async (key, before) => {
     await page.keyboard.press(key);
-    await expect.poll(() => playground.seconds()).not.toBe(seconds.at(-1));
-    seconds.push(await playground.seconds());
-  }
-  const [home, pageUp, right, up, left, pageDown] = seconds;
+    await expect.poll(() => playground.seconds()).not.toBe(before);
+    return playground.seconds();
+  };
+  const home = 0;
+  const pageUp = await secondsAfter("PageUp", home);
+  const right = await secondsAfter("ArrowRight", pageUp);
+  const up = await secondsAfter("ArrowUp", right);
+  const left = await secondsAfter("ArrowLeft", up);
+  const pageDown = await secondsAfter("PageDown", left);
   expect(pageUp).toBeGreaterThan(home);
   expect(right).toBeGreaterThan(pageUp);
   expect(up).toBeGreaterThan(right);
+  // ArrowLeft undoes ArrowUp, and PageDown goes back as far as PageUp went forward.
   expect(left).toBe(right);
   expect(pageDown).toBeCloseTo(right - pageUp, 3);
 
@@ -120,7 +128,8 @@ test("the step buttons move one event forward and back", async ({ page }) => {
   }
   expect(new Set(hashes).size).toBe(4);
 
-  for (const before of hashes.slice(1, -1).reverse()) {
+  const [, afterFirstStep, afterSecondStep] = hashes;
+  for (const before of [afterSecondStep, afterFirstStep]) {
     await playground.button(t("controls.previous_event")).click();
     await expect.poll(historyHash).toBe(before);
   }
@@ -141,6 +150,21 @@ test("clicking a story line jumps to its moment", async ({ page }) => {
   await expect(playground.story().first()).toContainText(t("story.appended", ANY, "x=new"));
 });
 
+/**
+ * Watches the cursor move 5 pixels, and returns its largest distance from the lanes' end, where `.to-come` begins. Runs
+ * in the page.
+ */
+async function largestGapToCursor({ shadowRoot }) {
+  const left = (selector) => shadowRoot.querySelector(selector).getBoundingClientRect().left;
+  const start = left(".cursor");
+  let largestGap = 0;
+  while (left(".cursor") < start + 5) {
+    await new Promise(requestAnimationFrame);
+    largestGap = Math.max(largestGap, Math.abs(left(".to-come") - left(".cursor")));
+  }
+  return largestGap;
+}
+
 test("playing moves the clock and the end of every lane, pausing stops them", async ({ page }) => {
   const playground = await Playground.openWithLeader(page);
   const speed = playground.host.locator(".speed");
@@ -149,16 +173,8 @@ test("playing moves the clock and the end of every lane, pausing stops them", as
   await expect(playground.button(t("controls.pause"))).toBeVisible();
   await expect(playground.button(t("controls.next_event"))).toBeHidden();
   expect(await speed.boundingBox(), "stays in place").toEqual(before);
-  const gapPx = await playground.host.evaluate(async ({ shadowRoot }) => {
-    const left = (selector) => shadowRoot.querySelector(selector).getBoundingClientRect().left;
-    const start = left(".cursor");
-    let largestGap = 0;
-    while (left(".cursor") < start + 5) {
-      await new Promise(requestAnimationFrame);
-      largestGap = Math.max(largestGap, Math.abs(left(".to-come") - left(".cursor")));
-    }
-    return largestGap;
-  });
+
+  const gapPx = await playground.host.evaluate(largestGapToCursor);
   expect(gapPx, "pixels between a lane and the cursor").toBeLessThan(1.5);
   expect(await playground.seconds()).toBeGreaterThan(1);
 
@@ -262,21 +278,23 @@ test("the story renders only visible lines until it is scrolled, and the focus s
   const lines = playground.host.locator(".story li:not(.left-out)");
   const scroller = playground.host.locator(".story .scroller");
   await expect(lines.nth(5)).toBeAttached();
+  // More lines than fit in the scroller, but fewer than the story has.
+  const manyLines = 40;
   const initialCount = await lines.count();
-  expect(initialCount).toBeLessThan(40);
+  expect(initialCount).toBeLessThan(manyLines);
 
   // The rendered lines fill the scroller: the placeholder for the others begins below its edge.
-  const [room, drawn] = await scroller.evaluate((scroller) => {
+  const [visibleHeight, renderedHeight] = await scroller.evaluate((scroller) => {
     const { top, height } = scroller.getBoundingClientRect();
     return [height, scroller.querySelector(".left-out").getBoundingClientRect().top - top];
   });
-  expect(drawn).toBeGreaterThan(room);
+  expect(renderedHeight).toBeGreaterThan(visibleHeight);
 
   // Focusing a line scrolls to it.
   const line = lines.nth(initialCount - 1);
   const lineText = await line.innerText();
   await line.locator(".when").focus();
-  await expect.poll(() => lines.count()).toBeGreaterThan(40);
+  await expect.poll(() => lines.count()).toBeGreaterThan(manyLines);
   await expect(line).toHaveText(lineText, { useInnerText: true });
   await expect(line.locator(".when")).toBeFocused();
 
@@ -287,7 +305,7 @@ test("the story renders only visible lines until it is scrolled, and the focus s
 
   // The keyboard can reach the end of the list.
   await scroller.focus();
-  await expect.poll(() => lines.count()).toBeGreaterThan(40);
+  await expect.poll(() => lines.count()).toBeGreaterThan(manyLines);
   await page.keyboard.press("End");
   await expect
     .poll(() => scroller.evaluate((scroller) => scroller.scrollHeight - scroller.clientHeight - scroller.scrollTop))
@@ -304,13 +322,14 @@ test("the story renders only visible lines until it is scrolled, and the focus s
 /** The parts of the time controls that overflow or are too narrow to use. Runs in the page. */
 function crampedParts({ shadowRoot }) {
   const find = (selector) => shadowRoot.querySelector(selector);
-  // In larger windows, the speed label is the first thing to shrink.
-  const words = innerWidth < 520 ? [".speed output"] : [];
-  const tooLong = [".controls", ".speed", ".time-panels", ...words].filter(
+  // The speed label must fit only in narrow windows. In wider ones it is allowed to shrink.
+  const speedLabel = innerWidth < 520 ? [".speed output"] : [];
+  const tooLong = [".controls", ".speed", ".time-panels", ...speedLabel].filter(
     (part) => find(part).scrollWidth > find(part).clientWidth,
   );
   const widthsMin = { ".lanes": 100, ".speed input": 48 };
-  return [...tooLong, ...Object.keys(widthsMin).filter((part) => find(part).clientWidth < widthsMin[part])];
+  const tooNarrow = Object.keys(widthsMin).filter((part) => find(part).clientWidth < widthsMin[part]);
+  return [...tooLong, ...tooNarrow];
 }
 
 test("the speed control, buttons and lanes fit at every width", async ({ page }) => {
@@ -338,10 +357,13 @@ test("the speed control, buttons and lanes fit at every width", async ({ page })
       [1024, 640],
     ]) {
       await page.setViewportSize({ width, height });
-      // In the past there is one more button.
-      for (const us of [500_000, 300_000]) {
+      // The present is at 500 ms. Before it, the row also has a button that returns there.
+      for (const { us, returnButtons } of [
+        { us: 500_000, returnButtons: 0 },
+        { us: 300_000, returnButtons: 1 },
+      ]) {
         await playground.call("seek", us);
-        await expect(playground.host.locator(".to-present")).toHaveCount(us < 500_000 ? 1 : 0);
+        await expect(playground.host.locator(".to-present")).toHaveCount(returnButtons);
         await expect.poll(cramped, `${lang}, ${width} x ${height}, ${us}`).toEqual([]);
       }
     }

@@ -1,4 +1,8 @@
 // Works out what an element starts with, from its attributes and, on the full page, from the URL and local storage.
+//
+// The "full page" is the playground's own site, as opposed to an element embedded in someone else's page. There, the
+// URL overrides the stored preferences, which override the attributes. A "history" is a run of the cluster, and a
+// "code" is a recorded history as text, which the `state` option holds.
 
 import { linkedExample, linkedRecording, queryOptions } from "./address.js";
 import { attributesWith } from "./attributes.js";
@@ -20,12 +24,17 @@ export function readOptions(element, seed) {
   const fullPage = element.hasAttribute("full-page");
   /** @type {Record<string, string>} */
   const options = {};
-  /** @type {(name: string, value: string | null | undefined) => void} */
+  /**
+   * Sets an option, unless the value is missing or blank.
+   * @type {(name: string, value: string | null | undefined) => void}
+   */
   const override = (name, value) => {
     if (value?.trim()) options[name] = value;
   };
 
   for (const name of attributesWith("isOption")) override(name, element.getAttribute(name));
+
+  // The `state` attribute can hold a whole link. Pass on only its code, or nothing if an example is to be opened.
   const { code, example } = requestedContent(element);
   if (example) delete options.state;
   override("state", code);
@@ -36,7 +45,7 @@ export function readOptions(element, seed) {
     for (const name of ["lang", ...QUERY_OPTIONS]) override(name, queryOptions().get(name));
     override("state", linkedRecording());
   } else {
-    // The element can be moved before its history is worth saving. A fixed seed gives it the same history afterwards.
+    // An element that is removed and reattached may start over. The same seed then gives it the same history.
     options.seed ??= seed;
     if (followsPage(element)) options.theme = themeAround(element);
   }
@@ -63,15 +72,17 @@ function asksForHistory(element) {
 }
 
 /**
- * The specific history, if any, requested by the attributes or by an inline scenario.
+ * The specific history, if any, requested by the attributes or by an inline scenario. `puzzle` overrides
+ * `example`, and both override `state`, which in turn overrides a scenario.
  * @param {HTMLElement} element
  */
 export function requestedContent(element) {
   const attribute = (/** @type {string} */ name) => element.getAttribute(name) ?? "";
   const state = attribute("state");
-  // Either an ID or a whole link.
+  // Either an ID, such as `split-vote`, or a whole link, such as `https://…#example=split-vote`.
   const example = attribute("puzzle") || attribute("example");
-  const link = example ? `#example=${example.replace(/^.*#\w+=/, "")}` : state;
+  const exampleId = example.replace(/^.*#\w+=/, "");
+  const link = example ? `#example=${exampleId}` : state;
   const text = element.getAttribute("scenario") ?? element.querySelector("script[type='text/x-raft']")?.textContent;
   return {
     trace: attribute("trace"),
@@ -91,9 +102,13 @@ function stripIndentation(text) {
   return text.replaceAll(`\n${indentation}`, "\n").trim();
 }
 
-/** @param {HTMLElement} element */
+/**
+ * Language tags, best first: the reader's stored choice (full page) or the host page's language (embed), and then the
+ * browser's languages.
+ * @param {HTMLElement} element
+ */
 function preferredLanguages(element) {
-  const around = element.parentElement?.closest("[lang]")?.getAttribute("lang");
-  const first = element.hasAttribute("full-page") ? loadChoice("lang") : around;
+  const hostLanguage = element.parentElement?.closest("[lang]")?.getAttribute("lang");
+  const first = element.hasAttribute("full-page") ? loadChoice("lang") : hostLanguage;
   return first ? [first, ...navigator.languages] : [...navigator.languages];
 }

@@ -12,45 +12,59 @@ export function followFigures() {
   // Listen on the document: a listener on the element would load it before the reader scrolls near.
   for (const name of ["raft-ready", "raft-change"]) {
     document.addEventListener(name, ({ target }) => {
-      if (sceneOf(target)?.querySelector("figcaption")) updateCaption(/** @type {Playground} */ (target));
+      if (sceneOf(target)?.querySelector("figcaption")) updateScene(/** @type {Playground} */ (target));
     });
   }
 }
 
-/** @param {Playground} playground */
-async function updateCaption(playground) {
+/**
+ * Updates a figure's caption and stages to match its current state.
+ * @param {Playground} playground
+ */
+async function updateScene(playground) {
   const scene = sceneOf(playground);
-  const sentences = [scene?.querySelector("figcaption template") ?? null, document.querySelector("#usual")]
-    .flatMap(sentencesOf)
-    .filter(({ dataset }) => !dataset.layer || playground.layers?.split(" ").includes(dataset.layer));
+  const ownSentences = sentencesOf(scene?.querySelector("figcaption template") ?? null);
+  const generalSentences = sentencesOf(document.querySelector("#usual"));
+  const sentences = [...ownSentences, ...generalSentences].filter((sentence) => appliesTo(playground, sentence));
   const stages = queryAll(scene, ".stages li");
 
   // If the conditions cannot be evaluated, show no sentence rather than a stale one.
   const evaluate = (/** @type {HTMLElement[]} */ parts) => evaluateConditions(playground, parts).catch(() => [false]);
-  const [isTrue, isPassed] = await Promise.all([evaluate(sentences), evaluate(stages)]);
+  const [sentencesTrue, stagesReached] = await Promise.all([evaluate(sentences), evaluate(stages)]);
 
   const [output] = queryAll(scene, "figcaption output");
-  const text = fillPlaceholders(sentences[isTrue.indexOf(true)], placeholderValues(playground.snapshot()));
+  const firstTrueSentence = sentences[sentencesTrue.indexOf(true)];
+  const text = fillPlaceholders(firstTrueSentence, placeholderValues(playground.snapshot()));
   if (output.textContent !== text) output.textContent = text;
 
+  const currentStage = stagesReached.lastIndexOf(true);
   for (const [index, stage] of stages.entries()) {
-    stage.classList.toggle("passed", Boolean(isPassed[index]));
-    stage.ariaCurrent = index === isPassed.lastIndexOf(true) ? "step" : null;
+    stage.classList.toggle("passed", Boolean(stagesReached[index]));
+    stage.ariaCurrent = index === currentStage ? "step" : null;
   }
 }
 
 /**
- * The values for a sentence's placeholders.
+ * A sentence with `data-layer` is about an optional layer of the drawing, and applies only to figures that show it.
+ * @param {Playground} playground
+ * @param {HTMLElement} sentence
+ */
+function appliesTo(playground, { dataset }) {
+  return !dataset.layer || playground.layers?.split(" ").includes(dataset.layer);
+}
+
+/**
+ * The values for a sentence's placeholders, as in "x=2 is on {copies} of 3 disks".
  * @param {import("../npm/index.js").Snapshot} snapshot
  */
-function placeholderValues({ servers, leader: id }) {
+function placeholderValues({ servers, leader: leaderId }) {
   const running = servers.filter(({ role }) => role !== "crashed");
-  const leader = servers.find((server) => server.id === id);
+  const leader = servers.find((server) => server.id === leaderId);
   const names = (/** @type {typeof servers} */ some) => joinNames(some.map(({ name }) => name));
 
   // Candidates can be in different terms. A sentence names one term, so it only lists the latest election's candidates.
   const candidates = running.filter(({ role }) => role === "candidate");
-  const election = Math.max(0, ...candidates.map(({ term }) => term));
+  const electionTerm = Math.max(0, ...candidates.map(({ term }) => term));
 
   const write = leader?.log.findLast(({ label }) => label.startsWith("x="));
   /** @param {(typeof servers)[number]["log"][number]} entry */
@@ -59,12 +73,15 @@ function placeholderValues({ servers, leader: id }) {
   return {
     leader: leader?.name,
     term: leader?.term,
+    // Deposed leaders that have not stepped down yet.
     old: names(running.filter((server) => server.role === "leader" && server !== leader)),
-    election,
-    candidates: names(candidates.filter(({ term }) => term === election)),
+    election: electionTerm,
+    candidates: names(candidates.filter(({ term }) => term === electionTerm)),
     up: running.length,
     x: leader?.state.x,
+    // How many running servers have applied any write to x.
     holders: running.filter(({ state }) => state.x !== undefined).length,
+    // How many disks have the leader's latest write to x, including those of crashed servers.
     copies: servers.filter(({ log }) => log.some(isDurableCopy)).length,
   };
 }

@@ -1,4 +1,8 @@
-//! A run: all trials for one choice of settings, in slices that are short enough for a browser.
+//! Runs an experiment in slices that are short enough to keep a browser responsive.
+//!
+//! A *trial* is one simulation with one seed, and a *run* is all trials for one choice of settings. A downtime trial
+//! crashes the leader and measures the time until the next is elected. A throughput trial counts the writes that
+//! complete under message loss. Each trial's result includes a `code`, from which the playground can replay it.
 //!
 //! A run reports in JSON, which `web/experiments/program.js` reads. Times are whole microseconds, or `null` for a trial
 //! that found no leader.
@@ -17,7 +21,7 @@ const LOSSES_PERCENT: [u64; 15] = [0, 5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55,
 /// The number of trials for each loss rate.
 const TRIALS_PER_LOSS: usize = 5;
 
-/// The maximum number of steps in a slice, which takes about a millisecond.
+/// The maximum number of simulator steps in a slice, which takes about a millisecond.
 const SLICE_STEPS: u64 = 2_000;
 
 pub(crate) trait SlicedRun {
@@ -31,9 +35,13 @@ pub(crate) trait SlicedRun {
 /// A run of crash trials, with the seeds 0, 1, 2 and so on.
 pub(crate) struct Downtime {
     settings: downtime::DowntimeSettings,
+    /// How many trials are planned.
     crashes: usize,
+    /// The trial in progress.
     trial: Option<downtime::CrashTrial>,
+    /// Each finished trial's downtime, or `None` if it elected no leader.
     downtimes_us: Vec<Option<u64>>,
+    /// A JSON object for each trial that has finished since the last report.
     unreported: Vec<String>,
 }
 
@@ -60,8 +68,8 @@ impl SlicedRun for Downtime {
 
         let us = number_or_null(downtime_us);
         let code = trial.code().encode();
-        let point = format!(r#"{{"seed":{seed},"us":{us},"terms":{terms},"code":"{code}"}}"#);
-        self.unreported.push(point);
+        let json = format!(r#"{{"seed":{seed},"us":{us},"terms":{terms},"code":"{code}"}}"#);
+        self.unreported.push(json);
         self.downtimes_us.push(downtime_us);
         self.trial = None;
 
@@ -71,21 +79,28 @@ impl SlicedRun for Downtime {
 
     fn report(&mut self) -> String {
         let curve = (!self.downtimes_us.is_empty()).then(|| Curve::of_trials(self.downtimes_us.clone()));
-        let [median, p90, p99, longest] = [0.5, 0.9, 0.99, 1.0].map(|share| {
-            let ms = curve.as_ref().map(|curve| curve.quantile(share));
-            number_or_null(ms.filter(|ms| ms.is_finite()).map(|ms| (ms * 1e3).round() as u64))
-        });
+        let [median, p90, p99, longest] =
+            [0.5, 0.9, 0.99, 1.0].map(|share| number_or_null(quantile_us(curve.as_ref(), share)));
         let figures = format!(r#""medianUs":{median},"p90Us":{p90},"p99Us":{p99},"longestUs":{longest}"#);
-        report(&mut self.unreported, self.crashes, WAIT_US, &figures)
+        take_report(&mut self.unreported, self.crashes, WAIT_US, &figures)
     }
+}
+
+/// The downtime that this share of the trials did not exceed. `None` if no trial has finished, or if the quantile falls
+/// on a trial without a leader, whose downtime is infinite.
+fn quantile_us(curve: Option<&Curve>, share: f64) -> Option<u64> {
+    let ms = curve?.quantile(share);
+    ms.is_finite().then(|| (ms * 1e3).round() as u64)
 }
 
 /// A run of load trials. Each round has one trial per loss rate, so that the whole curve appears early. Each trial uses
 /// the next seed.
 pub(crate) struct Throughput {
     settings: throughput::ThroughputSettings,
+    /// The trial in progress.
     trial: Option<throughput::LoadTrial>,
-    ended: usize,
+    finished_trials: usize,
+    /// A JSON object for each trial that has finished since the last report.
     unreported: Vec<String>,
 }
 
@@ -96,7 +111,7 @@ impl Throughput {
         Throughput {
             settings,
             trial: None,
-            ended: 0,
+            finished_trials: 0,
             unreported: Vec::new(),
         }
     }
@@ -104,8 +119,8 @@ impl Throughput {
 
 impl SlicedRun for Throughput {
     fn advance(&mut self) -> bool {
-        let seed = self.ended as u64;
-        let loss = LOSSES_PERCENT[self.ended % LOSSES_PERCENT.len()];
+        let seed = self.finished_trials as u64;
+        let loss = LOSSES_PERCENT[self.finished_trials % LOSSES_PERCENT.len()];
         let start = || throughput::LoadTrial::new(self.settings, loss, seed);
         let trial = self.trial.get_or_insert_with(start);
         let Some(throughput::Throughput { writes, terms }) = trial.advance(SLICE_STEPS) else {
@@ -113,21 +128,21 @@ impl SlicedRun for Throughput {
         };
 
         let code = trial.code().encode();
-        let point = format!(r#"{{"seed":{seed},"loss":{loss},"writes":{writes},"terms":{terms},"code":"{code}"}}"#);
-        self.unreported.push(point);
-        self.ended += 1;
+        let json = format!(r#"{{"seed":{seed},"loss":{loss},"writes":{writes},"terms":{terms},"code":"{code}"}}"#);
+        self.unreported.push(json);
+        self.finished_trials += 1;
         self.trial = None;
-        self.ended < Throughput::TRIALS
+        self.finished_trials < Throughput::TRIALS
     }
 
     fn report(&mut self) -> String {
-        report(&mut self.unreported, Throughput::TRIALS, throughput::TRIAL_US, "")
+        take_report(&mut self.unreported, Throughput::TRIALS, throughput::TRIAL_US, "")
     }
 }
 
 /// Builds a report and empties `unreported`, which has one JSON object per trial. `figures` holds the statistics as
 /// JSON fields without braces.
-fn report(unreported: &mut Vec<String>, planned: usize, trial_us_max: u64, figures: &str) -> String {
+fn take_report(unreported: &mut Vec<String>, planned: usize, trial_us_max: u64, figures: &str) -> String {
     let trials = std::mem::take(unreported).join(",");
     format!(r#"{{"trials":[{trials}],"planned":{planned},"trialUsMax":{trial_us_max},"figures":{{{figures}}}}}"#)
 }
@@ -159,6 +174,7 @@ mod tests {
             ..downtime::DowntimeSettings::PAPER
         };
         let report = finished(Downtime::new(settings, 1_000));
+        // The statistics are the report's last field, so only its closing brace follows them.
         let (_, figures) = report.split_once(r#""figures":"#).unwrap();
         assert_listed(figures.strip_suffix('}').unwrap());
     }
@@ -175,7 +191,8 @@ mod tests {
         // Add up the writes for each loss rate. The trials cycle through the rates.
         let mut sums = [0; LOSSES_PERCENT.len()];
         for (position, rest) in report.split(r#""writes":"#).skip(1).enumerate() {
-            sums[position % LOSSES_PERCENT.len()] += rest.split(',').next().unwrap().parse::<u64>().unwrap();
+            let (writes, _) = rest.split_once(',').unwrap();
+            sums[position % LOSSES_PERCENT.len()] += writes.parse::<u64>().unwrap();
         }
         assert_listed(&format!("{sums:?}"));
     }

@@ -28,6 +28,7 @@ pub(crate) fn explain_violation(played: &PlayedRun, violation: &Violation) -> Op
 
 /// Explains a reply that is not linearizable. A reply is immediate if the server gave it without asking any other.
 pub(crate) fn explain_wrong_reply(played: &PlayedRun, history: &History, wrong: &Contradiction) -> String {
+    // An immediate reply explains the failure: the server cannot have heard from a majority.
     if wrong.has_immediate_write {
         return format_proven_causes(&[texts::early_write()]);
     }
@@ -41,12 +42,14 @@ pub(crate) fn explain_wrong_reply(played: &PlayedRun, history: &History, wrong: 
         };
     }
 
+    // Otherwise, look for an earlier mistake in the trace that could have lost a write.
     let until = history.position_at(wrong.at_us) as u32;
     let can_lose_writes = |mistake: &Mistake| !matches!(mistake.reach, Reach::SecondVote(_));
     if let Some(mistake) = internal::find_mistake(history, &names(history), until, Scope::Logs, &can_lose_writes) {
         return describe_mistake(history, &mistake);
     }
 
+    // The run does not show the cause.
     let mut causes = vec![
         texts::early_write(),
         texts::unconfirmed_read(),
@@ -59,8 +62,9 @@ pub(crate) fn explain_wrong_reply(played: &PlayedRun, history: &History, wrong: 
     format_checklist(&causes)
 }
 
-/// Explains a cluster that has not recovered.
+/// Explains a cluster that has not recovered after the faults ended.
 pub(crate) fn explain_stuck_cluster(played: &PlayedRun, history: &History, stuck: &Stuck) -> String {
+    // A server that resets its election timer when it refuses a vote can keep the cluster from electing anyone.
     if let Some((at_us, server)) = played.habits.postponed
         && stuck.is_postponed
     {
@@ -68,22 +72,33 @@ pub(crate) fn explain_stuck_cluster(played: &PlayedRun, history: &History, stuck
         return timed(&[(at_us, what)]) + &format_proven_causes(&[texts::postponed()]);
     }
 
+    // Show the exchange (a request and its reply) that keeps repeating, if there is one, and then the cause.
     let stall = Stall::of(played, history, stuck);
     let exchange = stall
         .exchange
         .as_ref()
         .map(|exchange| exchange.describe(history, |_| None));
-    let cause = match (&stall.mistake, &stall.evidence) {
-        (Some(mistake), _) => describe_mistake(history, mistake),
-        (_, Some(evidence)) => {
-            let causes: Vec<&str> = evidence.causes.iter().map(|cause| cause.text()).collect();
-            step_line(history, evidence.event, &evidence.what) + "\n" + &format_proven_causes(&causes)
-        }
-        _ if never_saves(played) => format_likely_causes(&[texts::never_saves()]),
-        _ if exchange.is_some() => String::new(),
-        _ => stuck_checklist(stuck),
-    };
+    let cause = describe_stall_cause(played, history, stuck, &stall);
     (exchange.unwrap_or_default() + &cause).trim_end().to_owned()
+}
+
+/// The best-supported cause of a stuck cluster. `stuck` is how the run ended, and `stall` is what its trace reveals.
+fn describe_stall_cause(played: &PlayedRun, history: &History, stuck: &Stuck, stall: &Stall) -> String {
+    if let Some(mistake) = &stall.mistake {
+        return describe_mistake(history, mistake);
+    }
+    if let Some(evidence) = &stall.evidence {
+        let causes: Vec<&str> = evidence.causes.iter().map(|cause| cause.text()).collect();
+        return step_line(history, evidence.event, &evidence.what) + "\n" + &format_proven_causes(&causes);
+    }
+    if never_saves(played) {
+        return format_likely_causes(&[texts::never_saves()]);
+    }
+    if stall.exchange.is_some() {
+        // The repeating exchange says more than a general checklist would.
+        return String::new();
+    }
+    stuck_checklist(stuck)
 }
 
 /// Lists common bugs for a stuck cluster in which no exchange repeats.
@@ -102,12 +117,13 @@ fn stuck_checklist(stuck: &Stuck) -> String {
     }
 }
 
-/// The line of a mistake, followed by its causes.
+/// The report's line for the event in which a server made a mistake, followed by its causes.
 fn describe_mistake(history: &History, mistake: &Mistake) -> String {
     let causes: Vec<String> = mistake.causes.iter().map(cause_text).collect();
     step_line(history, mistake.event as usize, &localize(&mistake.what)) + "\n" + &format_proven_causes(&causes)
 }
 
+/// Whether no server has saved anything, in a run where that matters because one has crashed.
 fn never_saves(played: &PlayedRun) -> bool {
     played.counts.crashes > 0 && !played.habits.has_saved
 }

@@ -1,4 +1,7 @@
 //! Applies an attribute that changes while the playground runs. `page/options.rs` reads the initial attributes.
+//!
+//! An attribute that affects the simulation is applied here, as an [`Action`]. One that affects the appearance travels
+//! to the app in an [`AttributeChange`]. The app is told about both kinds, so that it can show or clear error messages.
 
 use playground_text::{Lang, Text};
 use raft_playground::model::zones::parse_zones;
@@ -15,21 +18,43 @@ use crate::page::options::{self, random_seed};
 impl Playground {
     /// Applies a changed attribute of the element. Returns whether its value is valid.
     pub fn change(&self, name: &str, value: &str) -> bool {
+        match name {
+            // These two report their own errors.
+            "state" => {
+                let may_take_time = true;
+                self.open_code(value, may_take_time).is_ok()
+            }
+            "step" => self.go_to_step(value),
+            _ => {
+                let Some(change) = self.apply_attribute(name, value) else {
+                    return false;
+                };
+                let is_valid = change.is_ok();
+                self.send(Msg::AttributeChanged(change.unwrap_or_else(AttributeChange::Problem)));
+                is_valid
+            }
+        }
+    }
+
+    /// Parses the value and performs its action, if it has one. Returns what to tell the app, or `None` for an unknown
+    /// attribute or language, which is ignored. A boolean attribute's value is "true" or "false".
+    fn apply_attribute(&self, name: &str, value: &str) -> Option<Result<AttributeChange, Text>> {
         let apply = |action| {
             self.act(action);
             AttributeChange::Applied
         };
+        // Unlike `Applied`, `Moved` keeps the errors that were found at startup on the screen.
         let go_to = |action| {
             self.act(action);
             AttributeChange::Moved
         };
         let change = match name {
-            "state" => return self.open_code(value, true).is_ok(),
-            "step" => return self.go_to_step(value),
+            // Navigation.
             "at" => options::parse_time(value).map(|us| go_to(Action::SeekTo { us })),
             "failure-table" if value == "true" => Ok(go_to(Action::Select(Selection::Failures))),
             "failure-table" => Ok(go_to(Action::Select(Selection::Nothing))),
 
+            // The simulation's settings.
             "seed" => {
                 let seed = parse_or(value, options::parse_seed, random_seed());
                 seed.map(|seed| apply(Action::Reset { seed }))
@@ -53,6 +78,7 @@ impl Playground {
             }
             "zones" => parse_zones(value).map(|zones| apply(Action::SetZones(zones))),
 
+            // Appearance.
             "show" => options::parse_override(value, PartSet::parse).map(AttributeChange::Show),
             "layers" => options::parse_override(value, Layers::parse).map(AttributeChange::Layers),
             "names" => options::parse_names(value).map(|names| {
@@ -63,12 +89,9 @@ impl Playground {
             "readonly" => Ok(AttributeChange::Readonly(value == "true")),
             "theme" => options::parse_theme(value).map(AttributeChange::Theme),
             "lang" if let Some(lang) = Lang::from_tag(value) => Ok(AttributeChange::Lang(lang)),
-            _ => return false,
+            _ => return None,
         };
-
-        let is_valid = change.is_ok();
-        self.send(Msg::AttributeChanged(change.unwrap_or_else(AttributeChange::Problem)));
-        is_valid
+        Some(change)
     }
 
     /// Goes to a step of the open example, and returns whether it exists. A *stop* is a step's zero-based index.

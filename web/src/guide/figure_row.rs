@@ -2,6 +2,9 @@
 //!
 //! A figure is the usual layout of an embedded playground. `page/figure.rs` chooses the row's [`Prompt`], on the left,
 //! and its [`Controls`], on the right.
+//!
+//! An example plays from one caption to the next. The reader sees these as *steps*, counted from 1. Actions call them
+//! *stops*, and count from 0. A host page can hide the prompt and its buttons with `::part(invitation)`.
 
 use playground_text::{Text, cluster, controls, examples as words};
 use raft_playground::model::Scene;
@@ -32,6 +35,7 @@ pub(crate) enum Prompt {
     Nothing,
     /// Invites the reader to click a server to crash it.
     Crash,
+    /// Also says that a click restarts a crashed server.
     CrashOrRestart,
     /// What came of the reader's action, in a figure that has no caption to say so.
     News(Text),
@@ -50,11 +54,14 @@ impl Prompt {
 #[derive(PartialEq)]
 pub(crate) enum Controls {
     None,
+    /// Back and Next, for stepping through an example.
     Steps {
         open: OpenExample,
+        /// The index of the choice that the reader picked for the previous step's question.
         guess: Option<usize>,
         playing: bool,
     },
+    /// The buttons that act on a free-running cluster, followed by Play or Pause.
     Cluster {
         actions: Part,
         playing: bool,
@@ -64,6 +71,7 @@ pub(crate) enum Controls {
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
     let has_controls = props.controls != Controls::None;
+    // Without controls, hiding the invitation must hide the whole row.
     html! {
         <div class="figure-row" part={(!has_controls).then_some("invitation")}>
             <div class="lead">
@@ -162,15 +170,22 @@ fn buttons(Props { controls, ui, .. }: &Props) -> Html {
 /// Back, the step counter and the forward button. At the last step, that button starts again, or lets the cluster run
 /// if there is only one step.
 fn step_buttons(open: &OpenExample, ui: &Ui) -> Html {
-    let (forward, action) = match open.steps() {
-        steps if open.reached < steps => (words::next(), Action::NextStop),
-        1 => (controls::play(), Action::LeaveExample),
-        _ => (words::replay(), Action::GoToStop(0)),
+    let (forward, action) = if open.reached < open.steps() {
+        (words::next(), Action::NextStop)
+    } else if open.steps() == 1 {
+        (controls::play(), Action::LeaveExample)
+    } else {
+        (words::replay(), Action::GoToStop(0))
     };
-    // On the way to a caption, Back returns to the one that was just left.
-    let step = open.reached + usize::from(open.is_running);
-    // Steps count from 1, but `GoToStop` takes an index: from step 3, Back goes to step 2, whose index is 1.
-    let back = step.checked_sub(2).map(|stop| ui.click(Action::GoToStop(stop)));
+
+    // While the example plays toward the next step, Back returns to the one that was just left.
+    let back_step = if open.is_running {
+        open.reached
+    } else {
+        open.reached.saturating_sub(1)
+    };
+    // Step 1 is stop 0. There is no step 0, so Back is then disabled.
+    let back = back_step.checked_sub(1).map(|stop| ui.click(Action::GoToStop(stop)));
     html! {
         <div class="buttons">
             if open.steps() > 1 {

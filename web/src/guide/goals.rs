@@ -1,4 +1,5 @@
-//! Goals with tick marks and the hint on what to do next, shared by the first steps, the tour and the puzzles.
+//! Renders an exercise's checklist of goals, and turns its [`Hint`] (what the user should do next) into a sentence
+//! and highlighted buttons. The first steps for newcomers, the guided tour and the puzzles all use these parts.
 
 use std::rc::Rc;
 
@@ -10,7 +11,7 @@ use yew::prelude::*;
 use crate::ui::dom;
 use crate::ui::prose::prose;
 
-/// The circle before a goal.
+/// The circle before a goal, with a check mark once the goal is met.
 pub(crate) fn tick(is_met: bool, locale: Locale) -> Html {
     let name = if is_met {
         first_steps::done()
@@ -27,54 +28,64 @@ pub(crate) fn tick(is_met: bool, locale: Locale) -> Html {
     }
 }
 
-/// A caption's goals, with the progress toward each.
+/// The checklist. `percents` has the progress toward each goal, from 0 to 100. If it is empty, nothing is rendered.
 pub(crate) fn list(goals: &[Rc<str>], percents: &[u8], locale: Locale) -> Html {
-    let goal = |(text, &percent): (&Rc<str>, &u8)| {
-        let is_met = percent == 100;
-        html! {
-            <li class={is_met.then_some("met")}>
-                { tick(is_met, locale) }<span>{ prose(text, locale) }</span>
-                if (1..100).contains(&percent) {
-                    <small>{ practice::percent(percent.into()).text(locale) }</small>
-                }
-            </li>
-        }
-    };
     html! {
         if !percents.is_empty() {
             <ul class="goals" role="list" aria-label={practice::goals().text(locale)}>
-                { for goals.iter().zip(percents).map(goal) }
+                { for goals.iter().zip(percents).map(|(text, &percent)| list_item(text, percent, locale)) }
             </ul>
         }
     }
 }
 
+fn list_item(text: &str, percent: u8, locale: Locale) -> Html {
+    let is_met = percent == 100;
+    let is_partly_met = (1..100).contains(&percent);
+    html! {
+        <li class={is_met.then_some("met")}>
+            { tick(is_met, locale) }<span>{ prose(text, locale) }</span>
+            if is_partly_met {
+                <small>{ practice::percent(percent.into()).text(locale) }</small>
+            }
+        </li>
+    }
+}
+
 /// Scrolls a puzzle's panel to its first unmet goal. Once all are met, scrolls to the top, where the result is.
 pub(crate) fn scroll_to_open_goal(root: &Element) {
+    // `.said` is the part of the panel that holds the text and scrolls.
     let Some(panel) = dom::find(root, ".puzzle .said") else {
         return;
     };
     let Some(goal) = dom::find(&panel, ".goals li:not(.met)") else {
-        return panel.set_scroll_top(0);
+        panel.set_scroll_top(0);
+        return;
     };
-    let below = goal.get_bounding_client_rect().bottom() - panel.get_bounding_client_rect().bottom();
-    dom::scroll_down(&panel, below.max(0.0).ceil());
+    let overflow_px = goal.get_bounding_client_rect().bottom() - panel.get_bounding_client_rect().bottom();
+    dom::scroll_down(&panel, overflow_px.max(0.0).ceil());
 }
 
-/// The playground's CSS classes that highlight the buttons a hint asks for.
+/// The playground's CSS classes that highlight the buttons a hint asks for, or `None` if it highlights none.
 pub(crate) fn hint_classes(hint: Hint) -> Option<&'static str> {
-    Some(match hint {
-        Hint::Play | Hint::PlayBeforeWriting => "to-play",
-        Hint::Write => "to-write",
-        Hint::WriteTo(_) => "to-write-to-old-leader",
-        Hint::WriteToBoth => "to-write to-write-to-old-leader",
-        Hint::CutLeaderOff => "to-partition",
-        Hint::Heal => "to-heal",
-        Hint::Watch | Hint::CrashLeader(_) | Hint::CrashAnother | Hint::Restart(_) => return None,
-        Hint::TryMore | Hint::DeadEnd | Hint::Skipping => return None,
-    })
+    match hint {
+        Hint::Play | Hint::PlayBeforeWriting => Some("to-play"),
+        Hint::Write => Some("to-write"),
+        Hint::WriteTo(_) => Some("to-write-to-old-leader"),
+        Hint::WriteToBoth => Some("to-write to-write-to-old-leader"),
+        Hint::CutLeaderOff => Some("to-partition"),
+        Hint::Heal => Some("to-heal"),
+        Hint::Watch
+        | Hint::CrashLeader(_)
+        | Hint::CrashAnother
+        | Hint::Restart(_)
+        | Hint::TryMore
+        | Hint::DeadEnd
+        | Hint::Skipping => None,
+    }
 }
 
+/// The sentence that tells the user what to do next.
 pub(crate) fn instruction(hint: Hint) -> Text {
     match hint {
         Hint::Play => words::to_play(),

@@ -2,6 +2,9 @@
 //!
 //! The browser's Popover API opens and closes the popover (including on Escape or a click outside), tells screen
 //! readers whether it is open, and shows it above everything else. The style sheet positions it.
+//!
+//! This module adds the focus handling: into the popover when it opens, between its buttons with the arrow keys, and
+//! back when it closes. It relies on each popover being its button's next sibling.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
@@ -38,19 +41,22 @@ pub(crate) fn with_class(
     }
 }
 
-/// Toggles a popover by clicking its button and moves the focus inside.
+/// Opens the popover `id` by clicking its button, and focuses its first item. If it is already open, the click closes
+/// it. `target` is any element of the same playground.
 pub(crate) fn open(target: &Element, id: &str) {
     let button = dom::find_near(target, &format!("[popovertarget={id}]"));
-    if let Some(button) = button.and_then(|button| button.dyn_into::<HtmlElement>().ok()) {
-        button.click();
-        if let Some(content) = button.next_element_sibling()
-            && content.matches(":popover-open").unwrap_or(false)
-        {
-            // Wait for Yew to render the content, which may not exist yet.
-            spawn_local(async move {
-                move_focus(&content, "Home");
-            });
-        }
+    let Some(button) = button.and_then(|button| button.dyn_into::<HtmlElement>().ok()) else {
+        return;
+    };
+    button.click();
+
+    if let Some(popover) = button.next_element_sibling()
+        && popover.matches(":popover-open").unwrap_or(false)
+    {
+        // Wait for Yew to render the content, which may not exist yet.
+        spawn_local(async move {
+            move_focus(&popover, "Home");
+        });
     }
 }
 
@@ -66,27 +72,28 @@ pub(crate) fn focus_search(within: &Element) {
 }
 
 fn move_focus_on_toggle(event: &Event) {
-    let Some(toggled) = dom::target(event) else { return };
-    if toggled.matches(":popover-open").unwrap_or(true) {
-        if let Some(parent) = toggled.parent_element() {
-            focus_search(&parent);
-        }
-    } else {
-        return_focus(&toggled);
+    let Some(popover) = dom::target(event) else { return };
+    let is_open = popover.matches(":popover-open").unwrap_or(true);
+    if !is_open {
+        return_focus(&popover);
+    } else if let Some(parent) = popover.parent_element() {
+        // `focus_search` looks for an open popover below the element that it is given.
+        focus_search(&parent);
     }
 }
 
 /// Moves the focus from a closed popover back to its button. Browsers do this themselves, except in a shadow tree.
 fn return_focus(closed: &Element) {
     let focused = dom::focused(closed);
-    // A hidden element keeps the focus until the next frame.
-    let is_lost = focused.is_none_or(|focused| closed.contains(Some(&focused)));
+    // Leave the focus alone if the user has moved it elsewhere. If it is still inside the closed popover, the browser
+    // will drop it in the next frame.
+    let is_focus_lost = focused.is_none_or(|focused| closed.contains(Some(&focused)));
     // A menu whose own button is hidden was opened from the main menu.
-    let button = closed
+    let own_button = closed
         .previous_element_sibling()
         .filter(|button| button.client_width() > 0);
-    let button = button.or_else(|| dom::find_near(closed, "[popovertarget=main-menu]"));
-    if is_lost && let Some(button) = button {
+    let button = own_button.or_else(|| dom::find_near(closed, "[popovertarget=main-menu]"));
+    if is_focus_lost && let Some(button) = button {
         dom::focus(&button);
     }
 }
@@ -106,22 +113,23 @@ fn on_key(event: &KeyboardEvent) {
     }
 }
 
-/// Moves the focus to another button in a list or menu. Returns whether `key` is a navigation key.
+/// Moves the focus to another button in a list or menu: the arrow keys go to a neighbor and wrap around, and Home
+/// and End go to the first and last button. Returns whether `key` is a navigation key.
 pub(crate) fn move_focus(list: &Element, key: &str) -> bool {
     let Ok(items) = list.query_selector_all("button") else {
         return false;
     };
     let active = dom::focused(list).map(Node::from);
     let count = items.length();
-    let current = (0..count).find(|&index| items.item(index).is_some() && items.item(index) == active);
-    let to = match key {
+    let current = (0..count).find(|&index| items.item(index) == active);
+    let next = match key {
         "ArrowDown" | "ArrowRight" => current.map_or(0, |current| (current + 1) % count),
         "ArrowUp" | "ArrowLeft" => current.map_or(0, |current| (current + count - 1) % count),
         "Home" => 0,
         "End" => count.saturating_sub(1),
         _ => return false,
     };
-    if let Some(item) = items.item(to) {
+    if let Some(item) = items.item(next) {
         dom::focus(&item);
     }
     true

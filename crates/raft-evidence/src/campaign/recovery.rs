@@ -1,6 +1,10 @@
-//! The last phase of a campaign: all faults are repaired, and the cluster must work again.
+//! The last phase of a campaign (a simulated cluster under random faults): all faults are repaired, and the cluster
+//! must work again.
 //!
-//! Phases 2 to 4 begin with the same repair, so that they do not inherit the faults of the phase before.
+//! The simulator has its own *liveness check*: once no fault is left, the servers must elect a leader and agree before
+//! a timeout. This phase waits for that check to pass, and then tests that a new client's write is answered.
+//!
+//! Phases 2 to 4 (see the parent module) also begin with `repair`, so that they do not inherit earlier faults.
 
 use raft_sim::{ClientId, Command, Config, Links, NodeId, World};
 
@@ -14,8 +18,7 @@ const BACKLOG_MAX: u64 = 100;
 const FRESH_CLIENT: ClientId = ClientId(Config::CLIENTS_MAX);
 
 impl Campaign {
-    /// Runs the phase. The world's own properties check that there is a leader and agreement in time. Then a client
-    /// that has not made a call before must get an answer.
+    /// Repairs the cluster, and fails unless it agrees and then answers a write.
     pub(crate) fn check_recovery(&mut self) -> PhaseResult {
         self.prepare_recovery();
         if !self.world.is_healthy() {
@@ -23,11 +26,17 @@ impl Campaign {
         }
         self.await_agreement()?;
         self.end_overload();
+        self.check_write_is_answered()
+    }
 
+    /// Sends a write from a new client, and runs until it is answered and the servers agree again.
+    fn check_write_is_answered(&mut self) -> PhaseResult {
         let write = self.next_put(FRESH_CLIENT).to(self.world.leader().unwrap_or(NodeId(1)));
         self.issue(write);
         // Nothing is left to heal. Unlike a client's call, this command restarts the world's liveness check.
         self.issue(Command::HealAll);
+
+        // The deadline is only for the answer. The liveness check has its own timeout.
         let deadline = self.world.now().after_us(self.world.liveness_timeout_us());
         while self.is_waiting(FRESH_CLIENT) || self.properties().awaits_liveness() {
             if self.world.now() >= deadline && self.is_waiting(FRESH_CLIENT) {
@@ -50,14 +59,16 @@ impl Campaign {
         }
     }
 
+    /// Ends all network, disk and clock faults, and gets every server running.
     pub(super) fn repair(&mut self) {
         for repair in repair_commands(&self.world) {
             self.issue(repair);
-            // Finish what this command has triggered before the next one, as a replay by time does.
+            // Process the events that are due now. A replay does so between commands, and must see the same order.
             self.world.advance_to(self.world.now(), &mut ());
         }
     }
 
+    /// Repairs the cluster, and then applies the restart and the commands that this campaign's settings ask for.
     fn prepare_recovery(&mut self) {
         self.repair();
         if self.swarm.restart_after_repair {

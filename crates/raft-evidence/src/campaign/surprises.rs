@@ -1,13 +1,18 @@
-//! Surprises: actions that can hit any server right after any of its steps.
+//! Surprises: faults and requests that hit a server right after it has handled an event (a *step*).
 //!
-//! The phases of a campaign act at times that have nothing to do with what a server is doing, and mostly on the leader.
-//! They rarely meet a state that lasts a few milliseconds, such as that of a new server that has only part of the log.
+//! A campaign runs a simulated cluster through several phases, the first of which injects random faults. The phases act
+//! at times that have nothing to do with what a server is doing, and mostly on the leader. They rarely meet a state
+//! that lasts a few milliseconds, such as that of a new server that has only part of the log. Surprises can.
 
 use raft_core::{Random, Retention};
 use raft_sim::{Command, Config, NodeId};
 
 use super::Campaign;
 use crate::swarm::{choose, flip_coin, pick_index};
+
+/// Replaces [`Surprises::one_in`] for a joining server that has committed entries but does not know the members yet.
+/// That state lasts only a few steps, so the usual rate would miss it.
+const JOINING_ONE_IN: u64 = 8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Surprise {
@@ -17,9 +22,9 @@ enum Surprise {
     TornWrite,
     /// The server is asked to change the members, even if it is a follower or a deposed leader.
     Members,
-    /// The same for a leadership transfer.
+    /// The server is asked to transfer the leadership, whatever its role.
     Transfer,
-    /// The server's timer expires, unless there are leases.
+    /// The server's timer expires early. Never used with leader leases, which rely on the timers.
     TimeOut,
     /// All servers get other settings.
     Settings,
@@ -30,13 +35,15 @@ enum Surprise {
 pub(super) struct Surprises {
     /// A separate generator, so that a seed draws the same cluster and kinds of faults with and without surprises.
     random: Random,
+    /// The kinds that this campaign uses, possibly none.
     kinds: Vec<Surprise>,
     /// There is one surprise in this many steps, on average.
     one_in: u64,
 }
 
 impl Surprises {
-    /// Draws the surprises of a seed, and the ways in which its hosts handle snapshots.
+    /// Draws the kinds and the rate of a seed's surprises. Also randomizes two settings in `config`: which entries a
+    /// server keeps after a requested snapshot, and whether a new server knows the initial members.
     pub(super) fn draw(seed: u64, config: &mut Config) -> Surprises {
         use Surprise::{Members, Settings, Snapshot, TimeOut, TornWrite, Transfer};
         // Inverting the seed gives a different sequence from the campaign's own generator.
@@ -60,24 +67,29 @@ impl Surprises {
 impl Campaign {
     /// May surprise a server that has just taken a step.
     pub(super) fn maybe_surprise(&mut self, server: NodeId) {
-        let Some(surprises) = &mut self.surprises else { return };
-        let Some(node) = self.world.node_of(server) else { return };
-        // A new server that has committed entries but does not know the members yet is surprised more often, because
-        // that state lasts only a few steps.
-        let is_new = node.commit_index().0 > 0 && !node.knows_members_at(node.commit_index());
-        let one_in = if is_new { 8 } else { surprises.one_in };
-        let is_surprised = surprises.random.between(1, one_in) == 1;
-        if !is_surprised {
-            return;
+        if let Some(kind) = self.draw_surprise(server) {
+            self.issue_surprise(kind, server);
+        }
+    }
+
+    /// Decides whether the server gets a surprise now, and which. A crashed server gets none.
+    fn draw_surprise(&mut self, server: NodeId) -> Option<Surprise> {
+        let surprises = self.surprises.as_mut()?;
+        let node = self.world.node_of(server)?;
+        let is_joining = node.commit_index().0 > 0 && !node.knows_members_at(node.commit_index());
+        let one_in = if is_joining { JOINING_ONE_IN } else { surprises.one_in };
+        if surprises.random.between(1, one_in) != 1 {
+            return None;
         }
 
-        let kind = surprises
-            .kinds
-            .get(pick_index(&mut surprises.random, surprises.kinds.len()));
+        let index = pick_index(&mut surprises.random, surprises.kinds.len());
+        let kind = *surprises.kinds.get(index)?;
+        // The later phases check that the cluster makes progress, so they only allow snapshots.
         let is_first_phase = self.liveness.is_none() && self.world.now().0 < self.swarm.fault_phase_us;
-        let Some(&kind) = kind.filter(|&&kind| is_first_phase || kind == Surprise::Snapshot) else {
-            return;
-        };
+        (is_first_phase || kind == Surprise::Snapshot).then_some(kind)
+    }
+
+    fn issue_surprise(&mut self, kind: Surprise, server: NodeId) {
         let command = match kind {
             Surprise::Snapshot => Command::TakeSnapshot { server },
             Surprise::TornWrite => {

@@ -9,6 +9,7 @@ use std::path::PathBuf;
 use super::names_version;
 use crate::process::{self, TaskResult};
 
+/// A crate at a pinned version, which installs one or more executables.
 pub(super) struct Program {
     /// The name of the crate.
     pub(super) package: &'static str,
@@ -22,28 +23,29 @@ pub(super) struct Program {
 }
 
 impl Program {
-    /// Whether the path has each program in the pinned version.
+    /// Whether all executables are installed in the pinned version. `path` is a search path, like `PATH`.
     pub(super) fn is_ready(&self, path: &OsStr) -> bool {
-        if !self.has_version_flag {
-            let folder = self.folder();
-            return self
-                .programs
-                .iter()
-                .all(|program| process::find(program, folder.as_os_str()).is_some());
-        }
-        self.programs.iter().all(|program| {
-            let version = process::find(program, path)
-                .and_then(|program| process::try_read(process::program(program).arg("--version")));
-            version.is_some_and(|text| names_version(&text, self.version))
-        })
+        self.programs.iter().all(|name| self.is_installed(name, path))
     }
 
+    fn is_installed(&self, name: &str, path: &OsStr) -> bool {
+        if !self.has_version_flag {
+            return process::find(name, self.folder().as_os_str()).is_some();
+        }
+        let Some(executable) = process::find(name, path) else {
+            return false;
+        };
+        let output = process::try_read(process::program(executable).arg("--version"));
+        output.is_some_and(|output| names_version(&output, self.version))
+    }
+
+    /// Builds the crate and installs its executables into [`Self::folder`].
     pub(super) fn install(&self) -> TaskResult {
         let cache = cache();
         std::fs::create_dir_all(&cache)
             .map_err(|error| format!("cannot create the folder {}: {error}", cache.display()))?;
         // The same command that the user would type, but installing into the cache.
-        let mut command = process::cargo(&self.by_hand()["cargo ".len()..]);
+        let mut command = process::cargo(&self.install_arguments());
         command.args(["--force", "--root"]).arg(self.root());
         // Outside the repository, so that its cargo settings do not apply.
         command.current_dir(cache).env_remove("CARGO_TARGET_DIR");
@@ -57,8 +59,12 @@ impl Program {
 
     /// The command with which the user can install the crate.
     pub(super) fn by_hand(&self) -> String {
+        format!("cargo {}", self.install_arguments())
+    }
+
+    fn install_arguments(&self) -> String {
         format!(
-            "cargo install {} --version {} --locked{}",
+            "install {} --version {} --locked{}",
             self.package, self.version, self.options
         )
     }
@@ -68,6 +74,7 @@ impl Program {
         self.root().join("bin")
     }
 
+    /// This version's folder in the cache, which `cargo install` gets as `--root`.
     fn root(&self) -> PathBuf {
         let name = format!("{}-{}", self.programs[0], self.version);
         cache().join(name)

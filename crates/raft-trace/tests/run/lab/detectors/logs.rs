@@ -3,10 +3,14 @@
 //! Each test takes a correct Go solution from `tests/labs`, such as `Polling`, and plants a bug by replacing text in
 //! its files. `raft-trace lab` must then fail with a report that has the `mentions`, ends with the `cause` and marks a
 //! line that contains `marked_line`. A test's name begins with the name of the detector that should find the bug.
+//!
+//! In the Go code, `rf.base` is the snapshot's last index, `rf.last()` is the log's last index, and `previous` is a
+//! request's prevLogIndex. `rf.sees(term)` adopts a higher term and returns whether `term` is the current one.
 
 use crate::run::lab::reports::planted;
 
 planted! {
+    /// A follower acknowledges entries without saving them.
     unsaved_entries_in_a_lab: Conditions {
         "raft.go": "rf.persist() // the entries" => "",
     } proven {
@@ -15,6 +19,7 @@ planted! {
         marked_line: "rf.log = append(",
     }
 
+    /// A follower accepts entries from the leader of an earlier term.
     request_from_earlier_term_in_a_lab: Polling {
         "raft.go": "reply.Term = rf.term; !isCurrent {" => "reply.Term = args.Term; !isCurrent && rf.isLeader {",
     } proven {
@@ -23,6 +28,7 @@ planted! {
         marked_line: "rf.log = append(",
     }
 
+    /// A follower truncates its log even if nothing conflicts, so a delayed request removes newer entries.
     needless_removal_in_a_lab: Conditions {
         "raft.go": "index > rf.base && rf.termAt(index) != added.Term" => "index > rf.base && added.Term > 0",
     } proven {
@@ -30,6 +36,7 @@ planted! {
         marked_line: "rf.log = append(",
     }
 
+    /// A follower keeps the entries after a leader's snapshot without comparing the term of the snapshot's last entry.
     kept_conflicting_log_in_a_lab: Polling {
         "raft.go": " && rf.termAt(index) == args.LastIncludedTerm" => "",
     } proven {
@@ -38,6 +45,7 @@ planted! {
         marked_line: "rf.log = rf.log[index-rf.base:]",
     }
 
+    /// A new leader initializes matchIndex to its own last index instead of 0.
     unearned_match_in_a_lab: Polling {
         "raft.go": "rf.next = append(rf.next, rf.last()+1)"
             => "rf.next = append(rf.next, rf.last()+1)\nrf.match[len(rf.next)-1] = rf.last()",
@@ -47,6 +55,7 @@ planted! {
         marked_line: "rf.match[len(rf.next)-1] = rf.last()",
     }
 
+    /// A server sets matchIndex to its last index at startup, and does not reset it when elected.
     unearned_match_from_before_the_election_in_a_lab: Polling {
         "raft.go": "rf.next, rf.match = true, nil, make([]int, len(rf.peers))" => "rf.next = true, nil",
         "raft.go": "rf.run()" => "for range peers {\nrf.match = append(rf.match, rf.last())\n}\nrf.run()",
@@ -56,7 +65,8 @@ planted! {
         marked_line: "rf.lead()",
     }
 
-    /// The seeds before these do not delay a reply for long enough.
+    /// A leader accepts a successful reply from an earlier term. The second edit replicates each command at once. The
+    /// seeds before 390 do not delay a reply for long enough.
     unearned_match_from_a_stale_reply_in_a_lab: Polling {
         "raft.go": "!rf.sees(reply.Term) || rf.term != term:" => "!rf.sees(reply.Term) && !reply.Success || term == 0:",
         "raft.go": "entry{rf.term, command})" => "entry{rf.term, command})\nrf.eachPeer(rf.replicate)",
@@ -67,6 +77,9 @@ planted! {
         marked_line: "rf.match[peer], rf.next[peer] = last",
     }
 
+    /// The last edit is the bug: a new leader initializes matchIndex to its applied index. The first three add a
+    /// heartbeat that tells a follower to commit up to its matchIndex. The fourth keeps the leader from ignoring
+    /// rejections below that wrong matchIndex.
     unearned_match_behind_a_heartbeat_in_a_lab: TinyKv {
         "../proto/pkg/eraftpb/eraftpb.go": "MessageType_MsgSnapshot"
             => "MessageType_MsgSnapshot\nMessageType_MsgHeartbeat",
@@ -85,6 +98,7 @@ planted! {
         marked_line: "r.match[peer] = r.Applied",
     }
 
+    /// A leader commits an entry from an earlier term by counting replicas, as in the paper's Figure 8.
     commit_of_earlier_term_with_channels_in_a_lab: Channels {
         "raft.go": " && rf.termAt(index) == rf.term" => "",
     } proven {
@@ -93,6 +107,7 @@ planted! {
         marked_line: "rf.commitIndex = index",
     }
 
+    /// The Figure 8 bug in a solution that uses condition variables.
     commit_of_earlier_term_with_conditions_in_a_lab: Conditions {
         "raft.go": " && rf.termAt(index) == rf.term" => "",
     } proven {
@@ -101,6 +116,8 @@ planted! {
         marked_line: "rf.commitIndex = index",
     }
 
+    /// The first edit is the Figure 8 bug. With the others, `GetState` reports a leader only once it has applied an
+    /// entry during its term.
     commit_of_earlier_term_with_a_late_get_state_in_a_lab: Polling {
         "raft.go": " && rf.termAt(index) == rf.term" => "",
         "raft.go": "next, match " => "confirmedIn int\nnext, match ",
@@ -111,7 +128,8 @@ planted! {
         marked_line: "rf.commitIndex = index",
     }
 
-    /// A leader that proposes an entry of its own would have it in every acknowledgement.
+    /// The Figure 8 bug in TinyKV. The second edit removes a new leader's no-op entry, which would hide the bug because
+    /// every acknowledgement would include it.
     commit_of_earlier_term_in_tinykv_in_a_lab: TinyKv {
         "raft.go": " && r.from(m.Index)[0].Term == r.Term" => "",
         "raft.go": "return rn.Propose(nil)" => "r.replicate()",
@@ -120,6 +138,8 @@ planted! {
         marked_line: "r.Commit =",
     }
 
+    /// The edits add a heartbeat message. The bug is `Commit: r.Commit`, which is not capped at the follower's
+    /// matchIndex.
     heartbeat_beyond_match_in_a_lab: TinyKv {
         "raft.go": "r.next[peer] = r.last().Index + 1" => "r.next[peer], r.match[peer] = r.last().Index+1, 0",
         "../proto/pkg/eraftpb/eraftpb.go": "MessageType_MsgSnapshot"
@@ -137,7 +157,8 @@ planted! {
         marked_line: "MessageType_MsgHeartbeat",
     }
 
-    /// The bug shows only if a request can end before the leader's log does.
+    /// The last edit is the bug: a follower commits up to the end of its own log instead of the end of the request.
+    /// That shows only if a request can end before the leader's log does, so the other edits limit it to one entry.
     commit_beyond_request_in_a_lab: Polling {
         "raft.go": "rf.log[previous+1-rf.base:]...)"
             => "rf.log[previous+1-rf.base:min(previous+2, rf.last()+1)-rf.base]...)",
@@ -149,6 +170,7 @@ planted! {
         marked_line: "rf.commitIndex++",
     }
 
+    /// A leader adopts a higher term without stepping down.
     traced_mistake_in_a_lab: Channels {
         "raft.go": "rf.isLeader = term, -1, false" => "rf.isLeader = term, -1, rf.isLeader",
     } proven {
@@ -157,6 +179,7 @@ planted! {
         marked_line: "rf.isLeader = term",
     }
 
+    /// A follower reports success although its log ends before prevLogIndex.
     traced_mistake_in_a_reply_in_a_lab: Polling {
         "raft.go": "rf.termAt(previous) != args.PrevLogTerm {"
             => "rf.termAt(previous) != args.PrevLogTerm {\nreply.Success = previous > rf.last()",
@@ -166,6 +189,8 @@ planted! {
         marked_line: "reply.Success = previous",
     }
 
+    /// A follower appends only the first new entry but acknowledges them all. The second edit keeps its commit index
+    /// within its log.
     false_acknowledgement_in_a_lab: Polling {
         "raft.go": "args.Entries[i:]...)" => "args.Entries[i:i+1]...)",
         "raft.go": "rf.commitIndex < previous+len(args.Entries)"
@@ -176,6 +201,8 @@ planted! {
         marked_line: "reply.Success = true",
     }
 
+    /// The second edit is the bug: a follower acknowledges a request from a higher term without storing its entries.
+    /// That reply has no term, so the first edit makes the leader accept it anyway.
     false_acknowledgement_behind_a_commit_in_a_lab: Polling {
         "raft.go": "case !rf.sees(reply.Term) ||" => "case !rf.sees(reply.Term) && !reply.Success ||",
         "raft.go": "isCurrent := rf.sees(args.Term)"
@@ -188,6 +215,7 @@ planted! {
         marked_line: "// unchecked",
     }
 
+    /// A leader sends its current term as prevLogTerm, except for index 0.
     wrong_previous_term_in_a_lab: Polling {
         "raft.go": "rf.termAt(previous), rf.commitIndex" => "min(previous, 1) * rf.term, rf.commitIndex",
     } proven {
@@ -197,6 +225,8 @@ planted! {
         marked_line: "Call(method",
     }
 
+    /// A follower adopts a request's commit index even if it is lower than its own. With the second edit, `Ready` is
+    /// then called, and panics because the applied index is above the commit index.
     lowered_commit_in_a_lab: TinyKv {
         "raft.go": "for r.Commit < m.Commit && r.Commit < last {"
             => "r.Commit = min(m.Commit, last)\nfor r.Commit < m.Commit && r.Commit < last {",
@@ -207,6 +237,7 @@ planted! {
         marked_line: "r.Commit = min(",
     }
 
+    /// `stabled` is the last saved index. After a conflict it is one too high, so the replacing entry is not saved.
     stabled_not_lowered_in_a_lab: TinyKv {
         "raft.go": "r.stabled = entry.Index - 1" => "r.stabled = entry.Index",
     } proven {
