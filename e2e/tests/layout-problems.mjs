@@ -15,7 +15,11 @@ export async function layoutProblems(element) {
   const problems = [];
   checkPageSize();
   checkRequiredParts();
-  findVisible("button, input, summary, [role=button], [role=slider]").forEach(checkControl);
+  for (const control of findVisible("button, input, summary, [role=button], [role=slider]")) {
+    checkTargetSize(control);
+    checkLabelFits(control);
+    checkReachable(control);
+  }
   checkRingLabels();
   return problems;
 
@@ -40,9 +44,11 @@ export async function layoutProblems(element) {
     const mainPicture = findVisible(".tall .sequence-tab").length > 0 ? ".sequence" : ".ring";
     const parts = [{ selector: mainPicture, width: 200, height: 150 }];
 
+    // An embed has a button that opens the full page, and the full page has tabs.
     if (root.querySelector(".article")) parts.push({ selector: ".full", width: 12, height: 24 });
     else parts.push({ selector: ".tabs", width: 200, height: 24 });
 
+    // A figure, the simplest embed, has one main button instead of the playback controls.
     if (findVisible(".as-figure").length > 0) {
       parts.push({ selector: ".actions", width: 120, height: 24 });
       parts.push({ selector: ".buttons > .primary", width: 24, height: 24 });
@@ -52,48 +58,69 @@ export async function layoutProblems(element) {
       parts.push({ selector: ".clock", width: 24, height: 10 });
     }
 
+    // What happens is told by a headline, or else by one of the panels.
     if (findVisible(".headline").length > 0) parts.push({ selector: ".headline", width: 200, height: 40 });
     else parts.push({ selector: ".first-steps, .story, .figure, .logs, .sequence", width: 200, height: 60 });
     return parts;
   }
 
-  /** A control must be large enough, within bounds and uncovered. */
-  function checkControl(part) {
-    const box = part.getBoundingClientRect();
+  function checkTargetSize(control) {
+    const box = control.getBoundingClientRect();
     // A network link between two servers is a thin line, so only its length counts.
-    const line = part.querySelector(".link-hit");
-    const size = line ? Math.hypot(box.width, box.height) : Math.min(box.width, box.height);
-    if (size < TARGET_MIN) problems.push(`${nameOf(part)} is too small: ${describeBox(box)}`);
-    if (part.localName === "button" && part.scrollWidth > part.clientWidth + 1 && !part.matches(".opens, .entry")) {
-      problems.push(`${nameOf(part)} is cut: ${part.scrollWidth} in ${part.clientWidth}`);
-    }
+    const size = isNetworkLink(control) ? Math.hypot(box.width, box.height) : Math.min(box.width, box.height);
+    if (size < TARGET_MIN) problems.push(`${nameOf(control)} is too small: ${describeBox(box)}`);
+  }
 
+  function checkLabelFits(control) {
+    // Menu buttons and log entries clip their labels on purpose.
+    if (control.localName !== "button" || control.matches(".opens, .entry")) return;
+    const { scrollWidth, clientWidth } = control;
+    if (scrollWidth > clientWidth + 1) problems.push(`${nameOf(control)} is cut: ${scrollWidth} in ${clientWidth}`);
+  }
+
+  /** A control must be inside the playground, and a click on its center must hit it. */
+  function checkReachable(control) {
     // Links cross each other, and the controls in a scroll area are reached by scrolling.
-    if (line || part.closest(".scroller, .first-steps, .panel, .sequence")) return;
-    if (!isInside(box, playgroundBox)) problems.push(`${nameOf(part)} is outside: ${describeBox(box)}`);
+    if (isNetworkLink(control) || control.closest(".scroller, .first-steps, .panel, .sequence")) return;
+    const box = control.getBoundingClientRect();
+    if (!isInside(box, playgroundBox)) problems.push(`${nameOf(control)} is outside: ${describeBox(box)}`);
+
     const hit = root.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
-    if (!part.contains(hit) && !hit?.closest(".message")) {
-      problems.push(`${nameOf(part)} is covered by ${hit && nameOf(hit)}`);
-    }
+    // A message may pass over a control.
+    if (control.contains(hit) || hit?.closest(".message")) return;
+    problems.push(`${nameOf(control)} is covered by ${hit && nameOf(hit)}`);
+  }
+
+  function isNetworkLink(control) {
+    return control.querySelector(".link-hit") !== null;
   }
 
   /** No label may overlap another label or a server, or leave the ring. */
   function checkRingLabels() {
     const picture = root.querySelector(".picture").getBoundingClientRect();
-    const labels = root.querySelectorAll(".words .label");
-    const parts = findVisible(".ring .server").flatMap((server, index) =>
-      [...labels[index].querySelectorAll("text"), server.querySelector(".outline")].map((part) => ({
-        name: `${part.getAttribute("class") ?? "title"} of S${index + 1}`,
-        box: part.localName === "text" ? letterBounds(part) : part.getBoundingClientRect(),
-      })),
-    );
-
+    const parts = measureServers();
     for (const [index, one] of parts.entries()) {
       if (!isInside(one.box, picture)) problems.push(`${one.name} is outside of the ring`);
       for (const other of parts.slice(index + 1)) {
         if (overlap(one.box, other.box)) problems.push(`${one.name} lies on ${other.name}`);
       }
     }
+  }
+
+  /** The name and the box of each server's outline, and of each line of its label. */
+  function measureServers() {
+    // The labels are in a separate layer, in the same order as the servers.
+    const labels = root.querySelectorAll(".words .label");
+    const parts = [];
+    for (const [index, server] of findVisible(".ring .server").entries()) {
+      const describe = (part) => `${part.getAttribute("class") ?? "title"} of S${index + 1}`;
+      for (const text of labels[index].querySelectorAll("text")) {
+        parts.push({ name: describe(text), box: letterBounds(text) });
+      }
+      const outline = server.querySelector(".outline");
+      parts.push({ name: describe(outline), box: outline.getBoundingClientRect() });
+    }
+    return parts;
   }
 
   /** A text's box is taller than its letters, especially for Chinese in Firefox. */

@@ -2,6 +2,8 @@
 //
 // A clip is a stretch of history as an animated GIF, and a strip is the same as numbered stills. Their dialog also
 // makes figures, which embed the playground in another page.
+//
+// `opener.example` names the open example and its position, as in `split-vote&step=2`. It is empty if none is open.
 
 import { targetKind } from "./link-parser.js";
 import { describeEmbedding, fragmentLink, traceLink } from "./links.js";
@@ -13,27 +15,34 @@ import { withTool } from "./teaching.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
-/** @type {WeakMap<Element, any>} */
+/**
+ * The `ClipDialog` that fills each playground's `<dialog>`, kept for the next time it opens.
+ * @type {WeakMap<Element, any>}
+ */
 const dialogs = new WeakMap();
 
 /**
+ * Opens the dialog that makes a clip, a strip or a figure of what the playground shows.
  * @param {Lifecycle} instance
  * @param {"clip" | "strip" | "figure"} kind
  * @param {boolean} wasPlaying Whether to resume when the dialog closes.
  */
 export async function openClipDialog(instance, kind, wasPlaying) {
   const { element, opener } = instance;
-  // Only a trace has no fragment.
+  // The dialog links to a moment by its URL fragment. A trace's moments have none, so it links to the whole trace.
   const linkTo = (/** @type {string} */ fragment) => (fragment ? fragmentLink(fragment) : traceLink(opener));
-  await withTool(instance, "dialog.clip", async (box, playground) => {
+  await withTool(instance, "dialog.clip", async (dialogElement, playground) => {
     const { ClipDialog } = await loadScript("clip.js");
-    if (!dialogs.has(box)) dialogs.set(box, new ClipDialog(box));
+    if (!dialogs.has(dialogElement)) dialogs.set(dialogElement, new ClipDialog(dialogElement));
+    const dialog = dialogs.get(dialogElement);
+
+    // A figure is offered as an HTML element and, if possible, as an image.
     const figure = kind === "figure" ? await embeddingOf(instance) : undefined;
     const image = figure && (await imageOf(instance, figure));
-    const isInFolder = Boolean(box.closest(".in-folder"));
-    const dialog = dialogs.get(box);
+    // Whether the page is served from the playground's own folder.
+    const isInFolder = Boolean(dialogElement.closest(".in-folder"));
     dialog.open({ kind, clip: playground.clip(), lang: instance.locale.lang, linkTo, isInFolder, figure, image });
-    if (wasPlaying) box.addEventListener("close", () => element.play(), { once: true });
+    if (wasPlaying) dialogElement.addEventListener("close", () => element.play(), { once: true });
   });
 }
 
@@ -45,6 +54,7 @@ export async function openClipDialog(instance, kind, wasPlaying) {
 export async function embeddingOf({ element, opener }) {
   const [id] = opener.example.split("&");
   const isPuzzle = targetKind(opener.example) === "puzzle";
+  // A puzzle has no steps.
   const firstStep = isPuzzle ? id : `${id}&step=1`;
   const embedded = { ...describeEmbedding(element, id ? firstStep : ""), nowUs: element.snapshot().nowUs };
 
@@ -71,15 +81,21 @@ export async function imageOf(instance, { attributes, hasTask }) {
   if (hasTask || "failure-table" in attributes || isPuzzle) return undefined;
 
   const [id] = opener.example.split("&");
-  const [web, source] = await Promise.all([loadProgram(), id && sourceOf(id)]);
+  const [program, exampleScript] = await Promise.all([loadProgram(), id ? sourceOf(id) : ""]);
   const { names, example } = element.snapshot();
+  /** @param {string} text */
+  const withServerNames = (text) => (names.length > 0 ? program.withHeading(text, "names", names.join(", ")) : text);
+
   /** @param {number} [untilUs] Where a generated script ends. The default is the current time. */
   const script = (untilUs) => {
-    const text = source || instance.requirePlayground().script(untilUs);
-    const needsNames = names.length > 0 && (attributes.names || !source);
-    return needsNames ? web.withHeading(text, "names", names.join(", ")) : text;
+    if (!exampleScript) return withServerNames(instance.requirePlayground().script(untilUs));
+    // An example's script already has its own names, unless the attribute overrides them.
+    return attributes.names ? withServerNames(exampleScript) : exampleScript;
   };
-  return { web, script, step: (source && example?.step) || 1 };
+
+  // The image shows an example at its current step, and a generated script at its first.
+  const step = exampleScript && example?.step ? example.step : 1;
+  return { web: program, script, step };
 }
 
 /**

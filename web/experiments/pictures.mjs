@@ -1,4 +1,6 @@
 // Runs each experiment and draws its chart as an SVG file for readers without JavaScript.
+//
+// The build has no DOM, so an SVG element is plain data: a `Shape` is `[tag, attributes, ...children]`.
 
 import { wordsOf } from "../element/words.js";
 import { Chart, HUES } from "./chart.js";
@@ -12,11 +14,11 @@ import { throughput } from "./throughput.js";
 
 /**
  * Each experiment, and how its runs differ from the initial settings.
- * @type {[Experiment, Settings[]][]}
+ * @type {{ experiment: Experiment, changes: Settings[] }[]}
  */
 const PICTURES = [
-  [downtime, [{}, { timeoutMax: 155 }, { timeoutMax: 151 }]],
-  [throughput, [{}, { clientsLose: 1 }]],
+  { experiment: downtime, changes: [{}, { timeoutMax: 155 }, { timeoutMax: 151 }] },
+  { experiment: throughput, changes: [{}, { clientsLose: 1 }] },
 ];
 
 // The picture is small, so that its text is still legible on a phone.
@@ -24,6 +26,7 @@ const WIDTH = 440;
 const CHART_HEIGHT = 300;
 const PADDING = 10;
 const LEGEND_LINE = 18;
+/** The image's pixels for each unit of the sizes above. */
 const ZOOM = 1.25;
 
 // An image cannot see its page's colors, so it needs its own background.
@@ -33,26 +36,22 @@ const DARK = { paper: "#1b1e24", ink: "#eceff3" };
 /**
  * Yields the name and content of each file.
  * @param {WebAssembly.Module} program
- * @param {Published[]} published
- * @param {(name: string) => import("../element/words.js").Topic} readTopic
+ * @param {Published[]} published Other people's results, which a chart shows for comparison.
+ * @param {(name: string) => import("../element/words.js").Topic} readTopic Returns a group of texts, by language.
  */
 export async function* pictures(program, published, readTopic) {
-  for (const [experiment, changes] of PICTURES) {
+  for (const { experiment, changes } of PICTURES) {
     const initial = Object.fromEntries(experiment.controls.map((control) => [control.name, control.initial]));
-    const runs = await runExperiment(
-      program,
-      experiment,
-      changes.map((change) => ({ ...initial, ...change })),
-    );
+    const settingsOfRuns = changes.map((change) => ({ ...initial, ...change }));
+    const runs = await runExperiment(program, experiment, settingsOfRuns);
 
     const topics = ["experiments", experiment.name].map(readTopic);
     for (const lang of Object.keys(topics[0])) {
       const words = wordsOf(lang, ...topics);
       const plot = experiment.plot(runs, { words, isNarrow: false, settings: initial, published });
-      yield [
-        `experiment-${experiment.name}.${lang.replace("zh-CN", "zh")}.svg`,
-        `${serialize(drawPicture(experiment.name, plot, lang, words))}\n`,
-      ];
+      const fileName = `experiment-${experiment.name}.${lang.replace("zh-CN", "zh")}.svg`;
+      const svg = serialize(drawPicture(experiment.name, plot, lang, words));
+      yield [fileName, `${svg}\n`];
     }
   }
 }
@@ -76,27 +75,11 @@ async function runExperiment(program, experiment, settingsOfRuns) {
 
 /** @type {(name: Experiment["name"], plot: Plot, lang: string, words: Words) => Shape} */
 function drawPicture(name, plot, lang, words) {
-  /** @type {Shape[]} */
-  const legend = entries(name, words).map(([sign, label, licence = ""], nth) => [
-    "g",
-    { transform: `translate(0 ${CHART_HEIGHT + 8 + nth * LEGEND_LINE})` },
-    sign,
-    ["text", { x: 24, y: 9, fill: "currentColor", "font-size": 12 }, label + licence],
-  ]);
+  const legend = drawLegend(name, words);
+  const chart = new Chart(plot, WIDTH, CHART_HEIGHT).shapes().map(withLightColor);
 
   const width = WIDTH + 2 * PADDING;
   const height = CHART_HEIGHT + legend.length * LEGEND_LINE + 2 * PADDING;
-
-  // The light colors are attributes, because a strict policy may block the style sheet.
-  /** @type {Shape[]} */
-  const curves = new Chart(plot, WIDTH, CHART_HEIGHT).shapes().map(([tag, attributes, ...children]) => {
-    // A run's group has the class `run-N`, where N is the index of its hue.
-    const hue = HUES[Number(String(attributes.class).at(-1))];
-    return [tag, { ...attributes, ...(hue && { color: mixWithInk(hue, LIGHT) }) }, ...children];
-  });
-
-  const darkRuns = HUES.map((hue, nth) => `.run-${nth}{color:${mixWithInk(hue, DARK)}}`);
-  const dark = `svg{color:${DARK.ink}}rect{fill:${DARK.paper}}${darkRuns.join("")}`;
   const size = { width: width * ZOOM, height: Math.round(height * ZOOM), viewBox: `0 0 ${width} ${height}` };
   return [
     "svg",
@@ -109,10 +92,45 @@ function drawPicture(name, plot, lang, words) {
       "font-family": "system-ui, sans-serif",
     },
     ["title", {}, words("title")],
-    ["style", {}, `@media (prefers-color-scheme:dark){${dark}}`],
+    ["style", {}, darkStyleSheet()],
     ["rect", { width, height, rx: 8, fill: LIGHT.paper }],
-    ["g", { transform: `translate(${PADDING} ${PADDING})` }, ...curves, ...legend],
+    ["g", { transform: `translate(${PADDING} ${PADDING})` }, ...chart, ...legend],
   ];
+}
+
+/**
+ * One line below the chart for each kind of mark: its symbol, and its label to the right.
+ * @type {(name: Experiment["name"], words: Words) => Shape[]}
+ */
+function drawLegend(name, words) {
+  const top = CHART_HEIGHT + 8;
+  return entries(name, words).map(([symbol, label, licence = ""], line) => [
+    "g",
+    { transform: `translate(0 ${top + line * LEGEND_LINE})` },
+    symbol,
+    ["text", { x: 24, y: 9, fill: "currentColor", "font-size": 12 }, label + licence],
+  ]);
+}
+
+/**
+ * Gives a run's curve its color in the light theme, and leaves other shapes alone. The color is an attribute, because a
+ * strict Content Security Policy may block the style sheet.
+ * @type {(shape: Shape) => Shape}
+ */
+function withLightColor(shape) {
+  const [tag, attributes, ...children] = shape;
+  // A run's group has the class `run-N`, where the digit N is the index of its hue.
+  const hueIndex = Number(String(attributes.class).at(-1));
+  const hue = HUES[hueIndex];
+  if (!hue) return shape;
+  return [tag, { ...attributes, color: mixWithInk(hue, LIGHT) }, ...children];
+}
+
+/** Overrides the light colors if the reader prefers a dark theme. */
+function darkStyleSheet() {
+  const runRules = HUES.map((hue, index) => `.run-${index}{color:${mixWithInk(hue, DARK)}}`);
+  const rules = [`svg{color:${DARK.ink}}`, `rect{fill:${DARK.paper}}`, ...runRules];
+  return `@media (prefers-color-scheme:dark){${rules.join("")}}`;
 }
 
 /**

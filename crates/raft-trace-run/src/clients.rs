@@ -16,6 +16,9 @@ use raft_trace_check::Role;
 use crate::protocol::role_name;
 use crate::server::{Reply, name};
 
+/// The checker numbers each client's requests. Here every client makes only one.
+const ONLY_REQUEST: Serial = Serial(1);
+
 /// Each request has its own client, which never retries. IDs start at 1.
 #[derive(Default)]
 pub(crate) struct Clients {
@@ -59,6 +62,11 @@ impl ClientRequest {
         self.kind == RequestKind::Write
     }
 
+    /// Whether this is a write that the server acknowledged before it could have replicated it.
+    fn is_immediate_write(&self) -> bool {
+        self.is_write() && self.reply.is_some_and(|reply| reply.origin.is_immediate)
+    }
+
     /// `None` for a write, an unanswered read or a read of the empty register.
     fn value_read(&self) -> Option<u64> {
         self.reply?.value
@@ -86,7 +94,7 @@ pub(crate) struct Contradiction {
     pub(crate) at_us: u64,
     pub(crate) server: usize,
     pub(crate) headline: String,
-    /// The requests that contradict each other.
+    /// The contradicting requests and their replies, in order, each as a time in microseconds and a sentence.
     pub(crate) facts: Vec<(u64, String)>,
     pub(crate) origin: Option<ReplyOrigin>,
     /// Whether one of these requests is a write that got an immediate reply.
@@ -104,24 +112,25 @@ impl Clients {
             at_us,
             reply: None,
         });
-        self.requests.len() as u64
+        id_of(index)
     }
 
-    /// Records a reply. Returns a note for the trace, or `None` if the request was already answered.
+    /// Records a reply. Returns a note for the trace, or `None` if the request was already answered. An error
+    /// means that the reply is malformed.
     pub(crate) fn reply(
         &mut self,
         at_us: u64,
         Reply { id, value }: Reply,
         origin: ReplyOrigin,
     ) -> Result<Option<String>, String> {
-        // The invalid ID 0 wraps around to an index that no request has.
-        let index = (id as usize).wrapping_sub(1);
+        let index = index_of(id);
         let Some(request) = self.requests.get_mut(index) else {
             return Err(texts::unknown_request(id));
         };
         if request.reply.is_some() {
             return Ok(None);
         }
+        // Nobody writes 0, and an empty register must be reported as no value.
         if !request.is_write() && value == Some(0) {
             return Err(texts::read_zero(id));
         }
@@ -129,9 +138,10 @@ impl Clients {
         let value = if request.is_write() { None } else { value };
         request.reply = Some(ClientReply { at_us, value, origin });
         self.order.push(ClientEvent::Answered { index });
-        Ok(Some(self.outcome(index)))
+        Ok(Some(self.describe_outcome(index)))
     }
 
+    /// The number of requests that have been answered.
     pub(crate) fn replies(&self) -> u64 {
         (self.order.len() - self.requests.len()) as u64
     }
@@ -145,22 +155,29 @@ impl Clients {
 
     /// The ID of the first request after this time, which may not have been made yet.
     pub(crate) fn first_after(&self, at_us: u64) -> u64 {
-        self.requests.partition_point(|request| request.at_us <= at_us) as u64 + 1
+        id_of(self.requests.partition_point(|request| request.at_us <= at_us))
     }
 
     /// The first reply that is not linearizable.
     pub(crate) fn contradiction(&self) -> Option<Contradiction> {
         let mut checker = Linearizability::default();
+        // The checker models a key-value store, in which the register is a single key.
         let key = Arc::<str>::from("x");
         for &event in &self.order {
             match event {
                 ClientEvent::Requested { index } if self.is_observed(index) => {
-                    checker.called(ClientId(id_of(index)), Serial(1), &self.operation(index, key.clone()));
+                    checker.called(
+                        ClientId(id_of(index)),
+                        ONLY_REQUEST,
+                        &self.checker_operation(index, key.clone()),
+                    );
                 }
                 // A request that nobody has observed cannot matter, and too many would exceed the checker's bounds.
                 ClientEvent::Requested { .. } => (),
                 ClientEvent::Answered { index } => {
-                    if let Err(wrong) = checker.returned(ClientId(id_of(index)), Serial(1), &self.answer(index)) {
+                    if let Err(wrong) =
+                        checker.returned(ClientId(id_of(index)), ONLY_REQUEST, &self.checker_answer(index))
+                    {
                         return Some(self.explain(index, wrong));
                     }
                 }
@@ -176,7 +193,7 @@ impl Clients {
         request.reply.is_some() || (request.is_write() && self.requests.iter().any(has_read_it))
     }
 
-    fn operation(&self, index: usize, key: Arc<str>) -> Operation {
+    fn checker_operation(&self, index: usize, key: Arc<str>) -> Operation {
         match self.requests[index].kind {
             RequestKind::Write => Operation::Write(Write::Put {
                 key,
@@ -189,7 +206,7 @@ impl Clients {
         }
     }
 
-    fn answer(&self, index: usize) -> Answer {
+    fn checker_answer(&self, index: usize) -> Answer {
         let request = &self.requests[index];
         match request.kind {
             RequestKind::Write => Answer::Written,
@@ -199,41 +216,47 @@ impl Clients {
 
     /// Describes the request at `index`, and the request that it contradicts if the checker names one.
     fn explain(&self, index: usize, wrong: NotLinearizable) -> Contradiction {
-        let other = wrong.against.call().map(|call| call.client.0 as usize - 1);
+        let other = wrong.against.call().map(|call| index_of(call.client.0));
         let mut facts = Vec::new();
         let mut has_immediate_write = false;
         for involved in other.into_iter().chain([index]) {
-            let request = &self.requests[involved];
-            let received = texts::received(name(request.server), request.kind.text(), id_of(involved));
-            facts.push((request.at_us, received));
-            if let Some(ClientReply { at_us, origin, .. }) = request.reply {
-                let role = origin
-                    .role
-                    .map_or(String::new(), |role| texts::as_role(role_name(role)));
-                facts.push((
-                    at_us,
-                    texts::replied(name(origin.server), &role, self.outcome(involved)),
-                ));
-                has_immediate_write |= request.is_write() && origin.is_immediate;
-            }
+            self.push_facts(involved, &mut facts);
+            has_immediate_write |= self.requests[involved].is_immediate_write();
         }
         facts.sort_by_key(|&(at_us, _)| at_us);
 
-        let reason = other.map_or(texts::unexplained().to_owned(), |other| {
-            texts::although(self.outcome(other))
-        });
+        let reason = match other {
+            Some(other) => texts::although(self.describe_outcome(other)),
+            None => texts::unexplained().to_owned(),
+        };
         let request = &self.requests[index];
         Contradiction {
             at_us: request.reply.map_or(request.at_us, |reply| reply.at_us),
             server: request.server,
-            headline: texts::contradiction(self.outcome(index), &reason),
+            headline: texts::contradiction(self.describe_outcome(index), &reason),
             facts,
             origin: request.reply.map(|reply| reply.origin),
             has_immediate_write,
         }
     }
 
-    fn outcome(&self, index: usize) -> String {
+    /// Adds one fact for the request's arrival, and one for its reply if it has one.
+    fn push_facts(&self, index: usize, facts: &mut Vec<(u64, String)>) {
+        let request = &self.requests[index];
+        let received = texts::received(name(request.server), request.kind.text(), id_of(index));
+        facts.push((request.at_us, received));
+
+        if let Some(ClientReply { at_us, origin, .. }) = request.reply {
+            let role = match origin.role {
+                Some(role) => texts::as_role(role_name(role)),
+                None => String::new(),
+            };
+            let replied = texts::replied(name(origin.server), &role, self.describe_outcome(index));
+            facts.push((at_us, replied));
+        }
+    }
+
+    fn describe_outcome(&self, index: usize) -> String {
         let request = &self.requests[index];
         let id = id_of(index);
         match (request.kind, request.value_read()) {
@@ -246,6 +269,11 @@ impl Clients {
 
 fn id_of(index: usize) -> u64 {
     index as u64 + 1
+}
+
+/// The inverse of [`id_of`]. The invalid ID 0 wraps around to an index that no request has.
+fn index_of(id: u64) -> usize {
+    (id as usize).wrapping_sub(1)
 }
 
 /// The checker's values are strings.

@@ -1,6 +1,7 @@
 // A teacher writes a puzzle in the page and sets it as homework, a student solves it, and the teacher grades the class.
 //
-// Each `stop(name)` is a checkpoint, which asserts that every control on the page is usable.
+// Each `stop(name)` is a checkpoint, which asserts that every control on the page is usable. `stranger()` opens a page
+// in another person's browser, and `watch` records the network requests.
 
 import { readFile } from "node:fs/promises";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
@@ -26,9 +27,12 @@ when S1 leads: write y=5 by c1
 when c1 was told y=5
 `;
 
+const BUILT_IN_PUZZLES = 16;
+
 journey("a teacher writes a puzzle, sets it as homework and grades it", async ({ page, stop, stranger, watch }) => {
   const teacher = await Visitor.arrive(page);
-  const task = await writePuzzle(teacher, stop);
+  await writePuzzle(teacher, stop);
+  const task = await setAsHomework(teacher, stop);
 
   const student = await Visitor.arrive(await stranger(), task);
   const { unfinished, solution } = await solvePuzzle(student, stop);
@@ -46,11 +50,14 @@ journey("a teacher writes a puzzle, sets it as homework and grades it", async ({
 const packedScript = (link) => /#puzzle=s1\.([\w-]+)$/.exec(link)[1];
 const unpack = (packed) => String(inflateRawSync(Buffer.from(packed, "base64url")));
 const classRow = ({ host }, name) => host.getByRole("dialog").getByRole("row", { name: new RegExp(`^${name}`) });
+const editorOf = ({ host }) => host.getByRole("region", { name: t("editor.script") });
+/** The text of two adjacent cells in the class list: the result and the number of moves. */
+const grade = (result, moves) => `${result}${moves}`;
 
-/** Writes the puzzle, corrects a typo in it, and returns the homework's link. */
+/** Writes the puzzle with a typo in its last line, and corrects the typo after a reload. */
 async function writePuzzle(teacher, stop) {
   const { page } = teacher;
-  const editor = teacher.host.getByRole("region", { name: t("editor.script") });
+  const editor = editorOf(teacher);
   const status = editor.getByRole("status");
   await teacher.openShare();
   await stop("the menu Share");
@@ -76,16 +83,22 @@ async function writePuzzle(teacher, stop) {
 
   await page.reload();
   await expect(status, "a reload keeps the draft").toContainText(mistake);
+  // Clicking the error moves the cursor to the typo.
   await status.getByRole("button").click();
   await page.keyboard.press("Shift+End");
   await page.keyboard.type("crash S1");
   await expect(status).toContainText(t("editor.puzzle_works"));
   await stop("the finished puzzle");
+}
 
+/** Returns the homework's link, and checks that the other ways to share warn that they include the solution. */
+async function setAsHomework(teacher, stop) {
   // The homework has no solution, hint or lesson in it.
   const task = await teacher.copy(t("editor.homework"));
   expect(unpack(packedScript(task))).not.toMatch(/solution|times? out (first|S2|usually)/);
-  await editor.getByRole("button", { name: t("editor.close") }).click();
+  await editorOf(teacher)
+    .getByRole("button", { name: t("editor.close") })
+    .click();
   await teacher.openShare();
   for (const name of [t("share.link"), t("share.element"), t("share.frame")]) {
     await expect(teacher.item(name)).toContainText(t("share.link_has_solution"));
@@ -112,7 +125,7 @@ async function solvePuzzle(student, stop) {
   await student.page.keyboard.type("Ann 王");
   await student.page.keyboard.press("Tab");
 
-  // These letters are shortcuts outside the field.
+  // These letters are shortcuts outside the field. The "=" would start a formula in a spreadsheet.
   await student.page.keyboard.type("=S2 times out first, w x f.");
   await stop("the name and the answer", student.page);
   await student.page.reload();
@@ -128,23 +141,38 @@ async function solvePuzzle(student, stop) {
   return { unfinished, solution };
 }
 
+/** Six students' links, as tab-separated text from a spreadsheet. */
+function classList({ task, unfinished, solution }) {
+  // A cheater replaces the goals with one that the first move, crashing S1, already meets.
+  const packed = packedScript(task);
+  const easierScript = unpack(packed).replace(/goal: [^|]+/g, "goal: S1 is down ");
+  const withEasierGoals = unfinished.replace(packed, deflateRawSync(easierScript).toString("base64url"));
+  // This link names the built-in puzzle "not-yet" instead of the teacher's, and has no student's name.
+  const otherPuzzle = unfinished.replace(/s1\.[\w-]+/, "not-yet").replace(/&by=.*/, "");
+
+  const rows = [
+    ["Name", "Link"],
+    ["Row 1", solution],
+    ["Row 2", unfinished],
+    ["Row 3", otherPuzzle],
+    ["Row 4", ""],
+    ["Row 5", withEasierGoals],
+    ["Row 6", solution], // Copied from the first student.
+  ];
+  return rows.map(([name, link]) => `${name}\t${link}\n`).join("");
+}
+
+/** Pastes the class list. The grades appear once the teacher has said which puzzle was the homework. */
 async function gradeClass(teacher, { task, unfinished, solution }, stop) {
   await teacher.closeMenu();
   await teacher.button(t("examples.examples")).click();
-  await teacher.host.getByText(t("practice.solved_of", 0, 16)).click();
+  await teacher.host.getByText(t("practice.solved_of", 0, BUILT_IN_PUZZLES)).click();
   await teacher.button(t("practice.class")).click();
   const dialog = teacher.host.getByRole("dialog");
   await expect(dialog.getByLabel(t("class.list"))).toBeFocused();
   await stop("the empty list");
 
-  // One student has made the goals easier, and one has handed in another puzzle.
-  const packed = packedScript(task);
-  const easier = unpack(packed).replace(/goal: [^|]+/g, "goal: S1 is down ");
-  const edited = unfinished.replace(packed, deflateRawSync(easier).toString("base64url"));
-  const otherPuzzle = unfinished.replace(/s1\.[\w-]+/, "not-yet").replace(/&by=.*/, "");
-  const links = [solution, unfinished, otherPuzzle, "", edited, solution];
-  const rows = links.map((link, index) => `Row ${index + 1}\t${link}\n`);
-  await teacher.paste(`Name\tLink\n${rows.join("")}`);
+  await teacher.paste(classList({ task, unfinished, solution }));
   const row = (name) => classRow(teacher, name);
   await expect(row("Row 5"), "nobody is called right or wrong yet").toContainText(t("class.unconfirmed"));
   await stop("the class without its homework");
@@ -153,17 +181,20 @@ async function gradeClass(teacher, { task, unfinished, solution }, stop) {
   await expect(row("Row 5")).toContainText(inOrder(t("class.different"), t("practice.other_task")));
   await dialog.getByLabel(t("class.homework"), { exact: true }).fill(task);
   const sameRun = anyOf(t("class.twins", ANY), t("class.obvious_twins", 1));
-  await expect(row("Row 6")).toContainText(inOrder(`${t("class.solved")}2${t("class.other_name", "Ann 王")}`, sameRun));
-  await expect(row("Row 1")).toContainText(
-    inOrder(`${t("class.solved")}2`, "Ann 王=S2 times out first", "Hand over to S2"),
+  await expect(row("Row 6")).toContainText(
+    inOrder(grade(t("class.solved"), 2) + t("class.other_name", "Ann 王"), sameRun),
   );
-  await expect(row("Row 2")).toContainText(inOrder(`${t("class.unsolved")}1`, "Hand over to S2"));
+  await expect(row("Row 1")).toContainText(
+    inOrder(grade(t("class.solved"), 2), "Ann 王=S2 times out first", "Hand over to S2"),
+  );
+  await expect(row("Row 2")).toContainText(inOrder(grade(t("class.unsolved"), 1), "Hand over to S2"));
   await expect(row("Row 3")).toContainText(t("class.different"));
   await expect(row("Row 4")).toContainText(t("class.no_link"));
   await expect(dialog).toContainText(t("class.total_solved", 2, 6));
   await stop("the checked class");
 }
 
+/** Copies the grades as tab-separated text, and saves them as CSV. */
 async function exportGrades(teacher) {
   const { page } = teacher;
   const dialog = teacher.host.getByRole("dialog");
@@ -175,6 +206,7 @@ async function exportGrades(teacher) {
   await dialog.getByLabel(t("class.separator")).selectOption(",");
   const [file] = await Promise.all([page.waitForEvent("download"), teacher.button(t("class.save")).click()]);
   const csv = await readFile(await file.path(), "utf8");
+  // The file starts with a byte order mark, and an apostrophe keeps the answer from being run as a formula.
   expect(csv).toMatch(
     inOrder(
       startingWith(`\ufeffName,Link,${t("class.result")},`),

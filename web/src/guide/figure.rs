@@ -6,7 +6,7 @@
 //! A *clause* is one sentence of the figure. Some clauses belong to a *rule* that can be switched off; the others are
 //! always on. A clause has a [`Light`] when servers have just followed it ("lit"), or would have but for a rule that is
 //! off ("lacked"). The box below *quotes* one clause's source: the hovered or focused one, or else the one that
-//! [`Lights`] names.
+//! [`Lights`] names. A light's `act` holds its clause, the source lines that ran, and the `missing` rule if one is off.
 
 use std::rc::Rc;
 
@@ -84,21 +84,17 @@ fn clause_row(row: &ClauseProps) -> Html {
     let rule = clause.rule();
     let is_locked = row.refusal.is_some() || row.is_readonly;
     let switchable_rule = if is_locked { None } else { rule };
-    let tooltip = match rule {
-        Some(rule) => row.refusal.clone().unwrap_or_else(|| {
-            let [_name, risk] = rule_texts(rule);
-            risk
-        }),
-        None => words::always_on(),
-    };
+    let tooltip = tooltip(row);
 
-    let point = move || Intent::PointAtClause(Some(clause));
+    // A click toggles the rule. If there is none to toggle, it quotes the clause.
+    let quote_clause = move || Intent::PointAtClause(Some(clause));
     let on_click = match switchable_rule {
         Some(rule) => ui.click(Action::Do(Command::SetRule { rule, on: !is_on })),
-        None => ui.click(point()),
+        None => ui.click(quote_clause()),
     };
     // Only keyboard focus quotes this clause. The focus left by a click must not hide the active clause's source.
-    let on_focus = ui.on_some(move |event: FocusEvent| dom::closest(&event, ".clause:focus-visible").map(|_| point()));
+    let on_focus =
+        ui.on_some(move |event: FocusEvent| dom::closest(&event, ".clause:focus-visible").map(|_| quote_clause()));
 
     let class = classes!(
         "clause",
@@ -113,23 +109,43 @@ fn clause_row(row: &ClauseProps) -> Html {
             aria-disabled={switchable_rule.is_none().then_some("true")}
             title={tooltip.text(ui.locale)}
             onclick={on_click}
-            onpointerover={ui.on(move |_| point())}
+            onpointerover={ui.on(move |_| quote_clause())}
             onpointerout={ui.on(|_| Intent::PointAtClause(None))}
             onfocusin={on_focus}
             onfocusout={ui.on(|_| Intent::PointAtClause(None))}
         >
-            <svg viewBox="0 0 22 14" aria-hidden="true">
-                if rule.is_some() {
-                    <rect x="1" y="1" width="20" height="12" rx="6" />
-                    <circle cx={if is_on { "15" } else { "7" }} cy="7" r="4" />
-                } else {
-                    <circle cx="11" cy="7" r="2" />
-                }
-            </svg>
+            { switch_icon(row) }
             <span>{ clause.text().text(ui.locale) }</span>
             <small>{ clause.section().text(ui.locale) }</small>
             <b aria-hidden="true">{ row.light.as_ref().map(|light| short_names(light, ui.locale)) }</b>
         </button>
+    }
+}
+
+/// Says why the clause cannot be switched off, or else what can go wrong without it.
+fn tooltip(row: &ClauseProps) -> Text {
+    let Some(rule) = row.clause.rule() else {
+        return words::always_on();
+    };
+    if let Some(refusal) = &row.refusal {
+        return refusal.clone();
+    }
+    let [_name, risk] = rule_texts(rule);
+    risk
+}
+
+/// A track whose knob is on the right while the rule is on. A clause without a rule gets a bullet instead.
+fn switch_icon(row: &ClauseProps) -> Html {
+    let knob_x = if row.is_on { "15" } else { "7" };
+    html! {
+        <svg viewBox="0 0 22 14" aria-hidden="true">
+            if row.clause.rule().is_some() {
+                <rect x="1" y="1" width="20" height="12" rx="6" />
+                <circle cx={knob_x} cy="7" r="4" />
+            } else {
+                <circle cx="11" cy="7" r="2" />
+            }
+        </svg>
     }
 }
 
@@ -148,14 +164,20 @@ fn short_names(light: &Light, locale: Locale) -> String {
     }
 }
 
-/// Which servers applied which clause, and the source lines that ran.
+/// The box below the clauses: which servers applied the quoted clause, and the source lines that ran.
 fn quote(props: &Props) -> Html {
     let lights = &*props.lights;
     let locale = props.ui.locale;
-    let light = props.pointed.map_or(lights.quoted.as_ref(), |clause| lights.of(clause));
-    let Some(clause) = props.pointed.or(light.map(|light| light.act.clause)) else {
+
+    // The user's choice wins, even if that clause is not lit.
+    let (clause, light) = if let Some(clause) = props.pointed {
+        (clause, lights.of(clause))
+    } else if let Some(light) = &lights.quoted {
+        (light.act.clause, Some(light))
+    } else {
         return html! { <p class="hint">{ words::hint().text(locale) }</p> };
     };
+
     let missing_rule = light.and_then(|light| light.act.missing);
     // If the rule that is off is not the clause's own, name that rule instead.
     let text = match missing_rule {
@@ -166,6 +188,7 @@ fn quote(props: &Props) -> Html {
         _ => clause.text(),
     };
     let servers = light.map(|light| {
+        // The last light stays quoted after it has gone out, but loses its color.
         let class = lights.of(clause).map(light_class);
         html! { <b {class}>{ servers_text(light).text(locale) }</b> }
     });

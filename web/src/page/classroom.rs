@@ -1,5 +1,8 @@
 //! The page's lesson state and its persistence.
 //!
+//! A lesson is a list of moments, such as examples and recorded clusters, that a teacher prepares and then presents.
+//! Homework is opened like a lesson, and a student hands it in with a name and a written answer.
+//!
 //! Local storage holds two lessons: the one that the user is preparing, and the one last taught. Other tabs share that
 //! storage, so every edit first rereads it. A stored lesson that cannot be decoded is never overwritten.
 
@@ -21,8 +24,7 @@ pub(crate) struct Classroom {
     pub(crate) own_lesson: Rc<Lesson>,
     /// The lesson before the last removal; kept until the next edit.
     pub(crate) before_removal: Option<Rc<Lesson>>,
-    /// Whether the latest edit is missing from storage.
-    is_unstored: bool,
+    has_unstored_edit: bool,
     /// Why the last edit failed or could not be stored.
     pub(crate) problem: Option<Text>,
     /// The lesson or homework that is open, and the position in it.
@@ -33,6 +35,7 @@ pub(crate) struct Classroom {
     pub(crate) hand_in: HandIn,
     /// Whether the lecturer's pointer is switched on.
     pub(crate) is_pointing: bool,
+    /// After a reload: the user's changes that have yet to be restored.
     pub(crate) experiment: Option<Experiment>,
     /// After a reload: whether the puzzle attempt being opened is the user's own.
     pub(crate) awaits_own_attempt: bool,
@@ -57,20 +60,24 @@ impl Classroom {
         Some(&mut self.hand_in)
     }
 
-    /// Rereads the stored lesson, because another tab may have changed it. Returns whether the lesson may be
-    /// overwritten.
+    /// Reloads both lessons, because another tab may have changed them. Returns whether the user's stored lesson may
+    /// be overwritten, which it may unless it cannot be decoded.
     pub(crate) fn read_stored(&mut self) -> bool {
         self.last_taught = LAST_TAUGHT.read().and_then(|text| LessonProgress::read(&text));
-        match OWN_LESSON.read().map(|code| Lesson::decode(&code)) {
-            Some(Ok(stored)) if !self.is_unstored && stored != *self.own_lesson => {
-                self.own_lesson = Rc::new(stored);
-                self.before_removal = None;
-            }
-            Some(Err(_)) => {
-                self.problem = Some(words::unreadable());
-                return false;
-            }
-            _ => {}
+
+        let Some(code) = OWN_LESSON.read() else {
+            return true;
+        };
+        let Ok(stored) = Lesson::decode(&code) else {
+            self.problem = Some(words::unreadable());
+            return false;
+        };
+
+        // Adopt another tab's changes, unless that would lose an edit that exists only in this tab.
+        if !self.has_unstored_edit && stored != *self.own_lesson {
+            self.own_lesson = Rc::new(stored);
+            // Undoing a removal would now also undo the other tab's changes.
+            self.before_removal = None;
         }
         true
     }
@@ -80,13 +87,15 @@ impl Classroom {
         self.problem = None;
         let may_store = self.read_stored();
         let before = self.own_lesson.clone();
-        let removes = matches!(edit, Edit::Remove(_) | Edit::Clear);
-        let adds = matches!(edit, Edit::Add(_));
+        let is_removal = matches!(edit, Edit::Remove(_) | Edit::Clear);
+        let is_addition = matches!(edit, Edit::Add(_));
+
         let was_applied = Rc::make_mut(&mut self.own_lesson).edit(edit, lang);
         if was_applied {
-            self.before_removal = removes.then_some(before);
+            self.before_removal = is_removal.then_some(before);
             self.store(may_store);
-        } else if adds {
+        } else if is_addition {
+            // The lesson has no room for another moment.
             self.problem = Some(words::full(MOMENTS_MAX as u64));
         }
     }
@@ -102,13 +111,10 @@ impl Classroom {
 
     /// Writes the user's lesson to storage if `may_store`. If the lesson remains unstored, `problem` says so.
     fn store(&mut self, may_store: bool) {
-        let written = if may_store {
-            OWN_LESSON.write(&self.own_lesson.encode())
-        } else {
-            None
-        };
-        self.is_unstored = written.is_none();
-        if self.is_unstored {
+        let is_stored = may_store && OWN_LESSON.write(&self.own_lesson.encode()).is_some();
+        self.has_unstored_edit = !is_stored;
+        if self.has_unstored_edit {
+            // Keep a more specific problem, such as an unreadable lesson.
             self.problem.get_or_insert_with(words::not_stored);
         }
     }

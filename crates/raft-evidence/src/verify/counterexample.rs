@@ -10,8 +10,12 @@ use stateright::Path;
 use super::model::{ClusterModel, Transition};
 use super::state::ClusterState;
 
+/// Starts a further line of a step, indented past the step number that the caller prints.
+const CONTINUATION: &str = "\n          ";
+
 /// Describes each step, and the violation at the end.
 pub(super) fn describe(cluster: &ClusterModel, property: &str, path: Path<ClusterState, Transition>) -> Vec<String> {
+    // Each state comes with the action taken from it. The last state, which violates the property, has none.
     let steps = path.into_vec();
     let mut lines: Vec<String> = steps
         .iter()
@@ -23,38 +27,51 @@ pub(super) fn describe(cluster: &ClusterModel, property: &str, path: Path<Cluste
     lines
 }
 
-/// What happens to a server, and below it each of its decisions.
+/// Describes what happens to a server and, on further lines, what the server decides.
 fn describe_step(cluster: &ClusterModel, state: &ClusterState, action: Transition) -> String {
     let mut lines = vec![describe_event(cluster, state, action)];
+    lines.extend(describe_decisions(cluster, state, action));
+    lines.join(CONTINUATION)
+}
 
-    // Run the action again to collect its effects, and the switched-off rules that influenced them.
+/// Describes the server's decisions. If one of Raft's rules is switched off and has made a difference, names that rule.
+fn describe_decisions(cluster: &ClusterModel, state: &ClusterState, action: Transition) -> Vec<String> {
+    // The path holds only states, so run the action again to collect its effects and the rules that were missing.
     let mut effects = Vec::new();
-    let mut missing = Vec::new();
-    cluster.apply_action(state, action, Some(&mut missing), &mut |node, effect| {
+    let mut missing_rules = Vec::new();
+    cluster.apply_action(state, action, Some(&mut missing_rules), &mut |node, effect| {
         effects.push((node.clone(), effect.clone()));
     });
+
+    let mut lines = Vec::new();
     for (node, effect) in effects {
-        let rule = missing.iter().find_map(|missing| missing.of(&effect));
-        match effect {
-            Effect::Because(reason) => lines.push(Decision::by(&node, &reason).without(rule).to_string()),
-            _ => lines.extend(rule.map(|rule| report::rule_is_off(rule).text(Lang::En))),
+        let missing_rule = missing_rules.iter().find_map(|rules| rules.of(&effect));
+        // `Because` carries the node's reason for a decision. Other effects are of interest only for a missing rule.
+        if let Effect::Because(reason) = effect {
+            lines.push(Decision::by(&node, &reason).without(missing_rule).to_string());
+        } else if let Some(rule) = missing_rule {
+            lines.push(report::rule_is_off(rule).text(Lang::En));
         }
     }
-    lines.join("\n          ")
+    lines
 }
 
 fn describe_event(cluster: &ClusterModel, state: &ClusterState, action: Transition) -> String {
     match action {
         Transition::Timer(id) => events::timer_ran_out(id.0).text(Lang::En),
         Transition::Arrival(envelope) => report::message(&cluster.messages.message(envelope)),
-        Transition::Durable(id) => report::durable(id, &state.server(id).writes[0])
-            .unwrap_or_else(|| events::write_durable(id.0, 1).text(Lang::En)),
+        Transition::Durable(id) => {
+            let oldest_write = &state.server(id).writes[0];
+            // A write that only deletes entries has no sentence of its own, so it is called "disk write 1".
+            report::durable(id, oldest_write).unwrap_or_else(|| events::write_durable(id.0, 1).text(Lang::En))
+        }
         Transition::Crash { server, written } => {
             let lost = state.server(server).writes.len() - written;
             format!("S{server} crashed and restarted; pending writes: {written} saved, {lost} lost")
         }
         Transition::Compact(id) => format!("The host of S{id} took a snapshot"),
         Transition::Request(id) => {
+            // Requests are made in a fixed order, so the number made so far is the index of this one.
             let request = &cluster.bound.requests[usize::from(state.used.requests)];
             format!("S{id} received a request for {request}")
         }
@@ -70,6 +87,7 @@ fn format_terms<'a>(entries: impl IntoIterator<Item = &'a Entry<u64>>) -> String
     }
 }
 
+/// Formats a log as `[1 1 2]`, or as `after 2 [2]` once its first two entries have been compacted.
 fn format_log(log: &Log<u64>) -> String {
     let entries = format_terms(log.iter_from(Index(1)).map(|(_, entry)| entry));
     match log.base().index {
@@ -78,12 +96,13 @@ fn format_log(log: &Log<u64>) -> String {
     }
 }
 
-/// Describes the violation in a state.
+/// Quotes the parts of the final state that show why the property with this name is violated.
 fn describe_violation(property: &str, end: &ClusterState) -> String {
     let logs = format_list(&end.servers, |server| {
         format!("S{} {}", server.node.id(), format_log(server.node.log()))
     });
     let leaders = format_list(&end.history.leaders, |(term, id)| format!("S{id} in term {term}"));
+    // "2 in term 4" is an entry that was created in term 2 and committed in term 4.
     let committed = format_list(&end.history.committed, |known| {
         format!("{} in term {}", known.entry.term, known.in_term)
     });

@@ -13,7 +13,9 @@ import (
 // addProbes inserts probes into a rewritten file: calls that let the host compare a server's fields with their last
 // values, and so find the line behind each change. The file calls sim.Wrote after each statement that can change a
 // field, sim.Returns before each early return, and sim.Builds before it creates a Raft. Probes are not scheduling
-// points, and add no lines.
+// points, and add no lines. For example, line 42 might become:
+//
+//	rf.currentTerm++;_sim.Wrote(42)
 func addProbes(text string) string {
 	p := &prober{positions: token.NewFileSet()}
 	file, err := parser.ParseFile(p.positions, "", text, parser.SkipObjectResolution)
@@ -22,6 +24,7 @@ func addProbes(text string) string {
 		return text
 	}
 
+	// Splice the probes into the text, because printing a changed syntax tree would move its lines.
 	ast.Inspect(file, p.visit)
 	sort.SliceStable(p.insertions, func(i, j int) bool { return p.insertions[i].offset < p.insertions[j].offset })
 
@@ -34,6 +37,7 @@ func addProbes(text string) string {
 	return probed.String() + text[from:]
 }
 
+// prober walks a syntax tree and collects the probes to insert.
 type prober struct {
 	positions  *token.FileSet
 	insertions []insertion
@@ -46,6 +50,8 @@ type insertion struct {
 	text   string
 }
 
+// visit probes the statements that belong directly to a node. It returns true, so that ast.Inspect goes on to the
+// node's children.
 func (p *prober) visit(node ast.Node) bool {
 	switch node := node.(type) {
 	case *ast.FuncDecl:
@@ -61,8 +67,10 @@ func (p *prober) visit(node ast.Node) bool {
 		p.probeHeader(node.Post)
 	case *ast.IfStmt:
 		p.probeHeader(node.Init)
+		// A call in the header can change a field. Probe at the start of the body, or else the change would be blamed
+		// on the body's first statement.
 		if hasCall(node.Init) || hasCall(node.Cond) {
-			p.insert(node.Body.Lbrace+1, p.call("Wrote", node)+";")
+			p.insert(node.Body.Lbrace+1, p.probeText("Wrote", node)+";")
 		}
 	}
 	return true
@@ -71,16 +79,18 @@ func (p *prober) visit(node ast.Node) bool {
 func (p *prober) probeList(statements []ast.Stmt) {
 	for _, statement := range statements {
 		if createsRaft(statement) {
-			p.insert(statement.Pos(), p.call("Builds", statement)+";")
+			p.insert(statement.Pos(), p.probeText("Builds", statement)+";")
 		}
 		if p.isEarlyBareReturn(statement) {
-			p.insert(statement.Pos(), p.call("Returns", statement)+";")
+			p.insert(statement.Pos(), p.probeText("Returns", statement)+";")
 		} else if assignsField(statement) || isReturningCall(statement) || storesResult(statement) {
-			p.insert(statement.End(), ";"+p.call("Wrote", statement))
+			p.insert(statement.End(), ";"+p.probeText("Wrote", statement))
 		}
 	}
 }
 
+// isEarlyBareReturn reports whether a statement leaves a function early and without results, as an RPC handler does
+// when it rejects a request.
 func (p *prober) isEarlyBareReturn(statement ast.Stmt) bool {
 	exit, isReturn := statement.(*ast.ReturnStmt)
 	return isReturn && len(exit.Results) == 0 && statement != p.last
@@ -91,17 +101,19 @@ func (p *prober) isEarlyBareReturn(statement ast.Stmt) bool {
 func (p *prober) probeHeader(statement ast.Stmt) {
 	if assignsField(statement) {
 		p.insert(statement.Pos(), "func(){")
-		p.insert(statement.End(), ";"+p.call("Wrote", statement)+"}()")
+		p.insert(statement.End(), ";"+p.probeText("Wrote", statement)+"}()")
 	}
 }
 
-// call returns a probe that passes the statement's first line, which can differ from the probe's own line.
-func (p *prober) call(function string, statement ast.Stmt) string {
+// probeText returns a call that passes the statement's first line, which can differ from the probe's own line.
+func (p *prober) probeText(function string, statement ast.Stmt) string {
 	return fmt.Sprintf("_sim.%s(%d)", function, p.positions.Position(statement.Pos()).Line)
 }
 
 func (p *prober) insert(position token.Pos, text string) {
-	p.insertions = append(p.insertions, insertion{p.positions.PositionFor(position, false).Offset, text})
+	const followsLineDirectives = false
+	offset := p.positions.PositionFor(position, followsLineDirectives).Offset
+	p.insertions = append(p.insertions, insertion{offset, text})
 }
 
 // assignsField reports whether a statement assigns to anything but plain variables.

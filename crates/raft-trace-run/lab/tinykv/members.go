@@ -34,28 +34,44 @@ func newRawNode(id uint64, disk *storage) (*raft.RawNode, error) {
 	return raft.NewRawNode(config)
 }
 
-// checkConfState tries both ways on nodes outside the cluster, and reports whether the raftstore's way works. Ignoring
-// the ConfState is a failure only from project 2C on, because 2B, which needs it, comes between 2A and 2C.
+// checkConfState reports whether the solution learns its peers from the ConfState. It tries that on a node outside the
+// cluster. If only Config.peers works, it also tells the student so.
 func checkConfState(server int, peers []uint64) bool {
 	readsConfState := reachesPeers(&storage{peers: peers, hasConfState: true})
-	isIgnored := !readsConfState && reachesPeers(&storage{peers: peers})
+	// If neither way works, the solution has another bug, and the ConfState is not to blame.
+	readsOnlyConfig := !readsConfState && reachesPeers(&storage{peers: peers, hasConfState: false})
+
 	// Discard what those nodes printed or sent, because it is not part of the run.
 	sim.NewOutput()
 	sim.TakeMarks()
-	switch at := sim.Settings.Project.PeersReadAt; {
-	// Snapshots are taken only when project 2C is tested.
-	case isIgnored && sim.Settings.SnapshotInterval > 0:
-		host.Report(host.Harm{Kind: "members", Server: server, At: strings.Fields(at)})
-	case isIgnored:
-		host.Warn("members", at)
+
+	if readsOnlyConfig {
+		reportIgnoredConfState(server)
 	}
 	return readsConfState
 }
 
+// reportIgnoredConfState points at the line that reads Config.peers. Students first need the ConfState in project 2B,
+// so this is a warning while 2A is tested, and a failure for 2C.
+func reportIgnoredConfState(server int) {
+	line := sim.Settings.Project.PeersReadAt
+	// Only project 2C takes snapshots.
+	testsProject2C := sim.Settings.SnapshotInterval > 0
+	if !testsProject2C {
+		host.Warn("members", line)
+		return
+	}
+	// The call stack has only this line, or is empty if the line is unknown.
+	host.Report(host.Harm{Kind: "members", Server: server, At: strings.Fields(line)})
+}
+
 // reachesPeers reports whether a node that has restarted sends anything to another one when it times out.
 func reachesPeers(disk *storage) (reaches bool) {
-	// A node without peers often panics. If it has another reason, the cluster's nodes will panic too.
+	// A node without peers often panics, which counts as not reaching them. This hides no other bug, because such a
+	// bug also makes the cluster's nodes panic.
 	defer func() { _ = recover() }()
+
+	// Restart the first peer. A HardState that is not empty makes it look as if it had run before.
 	disk.hardState = pb.HardState{Term: 1}
 	raw, _ := newRawNode(disk.peers[0], disk)
 	isToPeer := func(message pb.Message) bool { return slices.Contains(disk.peers[1:], message.To) }

@@ -1,4 +1,8 @@
 //! Gathers all the evidence for a stall, in which a cluster does not recover after the faults have ended.
+//!
+//! The cause can be a single event, such as a server losing an entry that it had acknowledged. The trace checker finds
+//! those, and calls them [`Mistake`]s. The cause can also be a loop, such as a request that is rejected every time.
+//! The detectors in [`stall`] find those. This module asks both, and leaves it to the caller to choose a diagnosis.
 
 use std::ops::RangeInclusive;
 
@@ -25,30 +29,27 @@ pub(crate) struct Stall {
 }
 
 impl Stall {
+    /// Collects the evidence from a run's trace. `stuck` describes the cluster when the wait for recovery ended.
     pub(crate) fn of(played: &PlayedRun, history: &History, stuck: &Stuck) -> Stall {
         let healed_us = played.healed_us;
-        let timeout_us = played.timeout_us;
-        let lagging = stuck.lagging.map(|server| ServerId(server as u16));
-        let exchange_with = |server| Exchange::find(history, healed_us, lagging.or(server), stuck.absent);
+        let evidence = find_repeating_event(played, history, stuck);
 
-        let evidence = if stuck.has_leader {
-            stall::explain_missing_progress(history, exchange_with(None).as_ref())
-        } else {
-            stall::detect_stuck_candidate(history, healed_us)
-                .or_else(|| stall::detect_split_votes(history, healed_us, timeout_us))
-        };
-        // Even a cluster that ends with a leader may only be between two elections.
-        let evidence = evidence.or_else(|| stall::explain_missing_leader(history, healed_us, timeout_us));
-
+        // A mistake from which the cluster has recovered does not explain the stall.
         let end = history.state(history.events().len());
         let is_cause = |mistake: &Mistake| has_lasted(history, &end, mistake, healed_us, stuck.has_leader);
-        let suspected_server = evidence
+        let mistake = internal::find_mistake(history, &names(history), END_OF_TRACE, Scope::Everything, &is_cause);
+
+        // Prefer an exchange with the server that lags behind, or else with the server of the repeating event.
+        let repeating_server = evidence
             .as_ref()
             .map(|evidence| history.events()[evidence.event].server);
+        let preferred_server = lagging_server(stuck).or(repeating_server);
+        let exchange = Exchange::find(history, healed_us, preferred_server, stuck.absent);
+
         Stall {
-            mistake: internal::find_mistake(history, &names(history), END_OF_TRACE, Scope::Everything, &is_cause),
-            exchange: exchange_with(suspected_server),
+            mistake,
             evidence,
+            exchange,
         }
     }
 
@@ -58,7 +59,7 @@ impl Stall {
         Some(evidence.event as u32)
     }
 
-    /// Collects the evidence for a flood of messages.
+    /// Collects the evidence for a flood, in which the servers send too many messages. Only a loop can explain that.
     pub(crate) fn of_flood(played: &PlayedRun, history: &History) -> Stall {
         let exchange = Exchange::find(history, played.healed_us, None, NO_SERVERS);
         Stall {
@@ -69,16 +70,40 @@ impl Stall {
     }
 }
 
+/// Looks for a loop in replication if the cluster ends with a leader, and otherwise for a loop in its elections.
+fn find_repeating_event(played: &PlayedRun, history: &History, stuck: &Stuck) -> Option<Evidence> {
+    let healed_us = played.healed_us;
+    let timeout_us = played.timeout_us;
+    let evidence = if stuck.has_leader {
+        let exchange = Exchange::find(history, healed_us, lagging_server(stuck), stuck.absent);
+        stall::explain_missing_progress(history, exchange.as_ref())
+    } else {
+        stall::detect_stuck_candidate(history, healed_us)
+            .or_else(|| stall::detect_split_votes(history, healed_us, timeout_us))
+    };
+    // Even a cluster that ends with a leader may only be between two elections.
+    evidence.or_else(|| stall::explain_missing_leader(history, healed_us, timeout_us))
+}
+
+/// The trace's ID for the first server that is behind the leader.
+fn lagging_server(stuck: &Stuck) -> Option<ServerId> {
+    stuck.lagging.map(|index| ServerId(index as u16))
+}
+
 /// Whether a mistake's effect can still keep the cluster from recovering.
 fn has_lasted(history: &History, end: &State, mistake: &Mistake, healed_us: u64, has_leader: bool) -> bool {
-    let happened = history.events()[mistake.event as usize];
-    let server = end.server(happened.server);
-    let is_after_faults = happened.at_us >= healed_us;
+    let event = history.events()[mistake.event as usize];
+    let server = end.server(event.server);
+    let may_block_elections = event.at_us >= healed_us && !has_leader;
     match &mistake.reach {
+        // Voting twice can elect two leaders, but cannot prevent an election.
         Reach::SecondVote(_) => false,
-        Reach::Refusals => is_after_faults && !has_leader,
-        Reach::Leadership(term) => server.term == Some(*term) || is_after_faults && !has_leader,
-        Reach::Entries(reached) => has_leader && differs_from_leader(history, end, server, reached),
+        // The server refuses votes that it should grant.
+        Reach::Refusals => may_block_elections,
+        // The server can lead a term that it has not won fairly. This matters as long as it stays in that term.
+        Reach::Leadership(term) => server.term == Some(*term) || may_block_elections,
+        // Entries were lost or changed. This matters until the leader has repaired them.
+        Reach::Entries(indexes) => has_leader && differs_from_leader(history, end, server, indexes),
     }
 }
 

@@ -2,7 +2,11 @@
 //! seem to hold its log, its commit index and its offset (the index of the log's first element).
 //!
 //! The survey consists of trial runs of a student's solution before the search. A lab's parts are A (elections), B
-//! (replication), C (persistence) and D (snapshots).
+//! (replication), C (persistence) and D (snapshots). These are MIT 6.5840's parts. For TinyKV, A to C correspond to
+//! project 2A, and D to project 2C.
+//!
+//! As in the option `--fields commit=commitIndex`, a *key* (`commit`) says what is wanted, and a *field*
+//! (`commitIndex`) says where the solution keeps it.
 
 use command_text::survey as texts;
 use raft_trace_check::describe::plain;
@@ -22,10 +26,16 @@ pub(super) fn why_next_part_is_untested(lab: &Lab, part: Part) -> String {
     }
 }
 
+/// The text that is printed before the search.
 pub(super) fn describe(lab: &Lab) -> String {
-    let part = lab.part();
+    describe_parts(lab) + &describe_fields(lab)
+}
+
+/// Says which parts are tested. If the survey rather than the user has left some out, it also says why.
+fn describe_parts(lab: &Lab) -> String {
+    let last_part = lab.part();
     let is_tinykv = lab.built.description.is_tinykv;
-    let parts = match part {
+    let parts = match last_part {
         Part::D if is_tinykv => texts::tinykv_a_and_c(),
         _ if is_tinykv => texts::tinykv_a(),
         Part::A => texts::part_a(),
@@ -33,70 +43,85 @@ pub(super) fn describe(lab: &Lab) -> String {
         Part::C => texts::parts_a_to_c(),
         Part::D => texts::parts_a_to_d(),
     };
-    let mut text = if lab.settings.part.is_none() && part < Part::D {
-        texts::testing_because(parts, why_next_part_is_untested(lab, part))
+    if lab.settings.part.is_none() && last_part < Part::D {
+        texts::testing_because(parts, why_next_part_is_untested(lab, last_part))
     } else {
         texts::testing(parts)
-    };
-
-    if let Some(guess) = lab.survey.guess.as_ref()
-        && !is_tinykv
-        && part > Part::A
-    {
-        text += &describe_guess(guess, lab);
-    } else if !lab.settings.fields.is_empty() {
-        text += if is_tinykv {
-            texts::fields_ignored_for_tinykv()
-        } else {
-            texts::fields_ignored_in_part_a()
-        };
     }
-    text
 }
 
-/// Lists the fields that were found, those from `--fields` that were rejected, and those that remain unknown.
+/// Describes the guessed fields. TinyKV and part A need no guess, so for them it only warns if `--fields` was given.
+fn describe_fields(lab: &Lab) -> String {
+    let is_tinykv = lab.built.description.is_tinykv;
+    let needs_guess = !is_tinykv && lab.part() > Part::A;
+    if needs_guess && let Some(guess) = &lab.survey.guess {
+        return describe_guess(guess, lab);
+    }
+
+    if lab.settings.fields.is_empty() {
+        String::new()
+    } else if is_tinykv {
+        texts::fields_ignored_for_tinykv().to_owned()
+    } else {
+        texts::fields_ignored_in_part_a().to_owned()
+    }
+}
+
+/// Lists the fields that were found, those from `--fields` that were rejected, and the keys that remain unknown.
 fn describe_guess(guess: &Guess, lab: &Lab) -> String {
-    let is_unsure = |name: &str| match name {
-        "log" => guess.log.is_empty(),
-        "commit" => guess.commit.is_empty(),
-        _ => guess.log.is_empty() || guess.is_offset_unsure,
-    };
-    let offset = match guess.offset.as_str() {
-        "" => texts::snapshot_offset(),
-        offset => offset,
-    };
-    let guessed = [("log", &*guess.log), ("commit", &guess.commit), ("offset", offset)];
-    let certain = guessed.iter().filter(|(name, _)| !is_unsure(name));
-    let known: Vec<String> = certain
-        .map(|(name, field)| format!("{name}={}", plain(field)))
-        .collect();
+    let mut found = Vec::new();
+    let mut unknown_keys = Vec::new();
+    for key in super::FIELDS {
+        match found_field(guess, key) {
+            Some(field) => found.push(format_choice(key, field)),
+            None => unknown_keys.push(key),
+        }
+    }
 
     let mut text = String::new();
-    if !known.is_empty() {
-        text += &texts::agreeing_fields(known.join(","));
+    if !found.is_empty() {
+        text += &texts::agreeing_fields(found.join(","));
     }
-
-    let is_rejected = |(name, field): &(&String, &String)| !known.contains(&format!("{name}={}", plain(field)));
-    for (name, field) in lab.settings.fields.iter().filter(is_rejected) {
-        text += &texts::field_ignored(name, plain(field), why_field_is_rejected(guess, name));
+    for (key, field) in &lab.settings.fields {
+        if !found.contains(&format_choice(key, field)) {
+            text += &texts::field_ignored(key, plain(field), why_field_is_rejected(guess, key));
+        }
     }
-
-    let unsure: Vec<&str> = super::FIELDS.into_iter().filter(|name| is_unsure(name)).collect();
-    if !unsure.is_empty() {
-        text += &texts::unsure(unsure.join(", "), unsure[0]);
+    if let Some(&first_key) = unknown_keys.first() {
+        text += &texts::unsure(unknown_keys.join(", "), first_key);
     }
     text
 }
 
-/// Why the survey rejected the field that the user chose for `name`.
-fn why_field_is_rejected(guess: &Guess, name: &str) -> &'static str {
-    match (guess.rejected.get(name).map_or("", String::as_str), name) {
-        ("missing", _) => texts::no_such_field(),
-        ("type", "log") => texts::not_a_log(),
-        ("type", _) => texts::not_an_integer(),
-        ("ahead", _) => texts::beyond_the_log(),
-        ("behind", _) => texts::below_applied(),
-        (_, "commit" | "offset") if guess.log.is_empty() => texts::needs_the_log(),
+/// The field that the survey has found for a key, or `None` if it is unsure.
+fn found_field<'a>(guess: &'a Guess, key: &str) -> Option<&'a str> {
+    let has_log = !guess.log.is_empty();
+    match key {
+        "log" if has_log => Some(guess.log.as_str()),
+        "commit" if !guess.commit.is_empty() => Some(guess.commit.as_str()),
+        "offset" if has_log && !guess.is_offset_unsure => match guess.offset.as_str() {
+            // No field holds the offset: it is the index of the saved snapshot.
+            "" => Some(texts::snapshot_offset()),
+            field => Some(field),
+        },
+        _ => None,
+    }
+}
+
+/// Writes a key and its field as `--fields` takes them.
+fn format_choice(key: &str, field: &str) -> String {
+    format!("{key}={}", plain(field))
+}
+
+/// Why the survey rejected the field that the user chose for a key. The reasons come from the Go code in `lab/mit/`.
+fn why_field_is_rejected(guess: &Guess, key: &str) -> &'static str {
+    match guess.rejected.get(key).map(String::as_str) {
+        Some("missing") => texts::no_such_field(),
+        Some("type") if key == "log" => texts::not_a_log(),
+        Some("type") => texts::not_an_integer(),
+        Some("ahead") => texts::beyond_the_log(),
+        Some("behind") => texts::below_applied(),
+        _ if matches!(key, "commit" | "offset") && guess.log.is_empty() => texts::needs_the_log(),
         _ => texts::wrong_indexes(),
     }
 }

@@ -3,6 +3,9 @@
 //! Each function looks for one pattern in the trace of a cluster that has not recovered since the faults ended at
 //! `healed_us`. `end` is the cluster's state at the end of the run. A server is only blamed for ignoring a message if
 //! `REPEATS_MIN` more have followed, because it has then had time to act.
+//!
+//! A [`Flight`] is a message with the events in which it was sent and in which it arrived (`ended`). A trace need not
+//! report every field, so most fields are optional. If one that a detector needs is missing, `?` makes it find nothing.
 
 use std::collections::BTreeMap;
 
@@ -15,22 +18,38 @@ use super::{Evidence, REPEATS_MIN, Suspect};
 pub(crate) fn detect_stuck_candidate(history: &History, healed_us: u64) -> Option<Evidence> {
     let end = history.state(history.events().len());
     let at_heal = history.state(history.position_at(healed_us));
-    server_ids(history).find_map(|id| {
-        let server = end.server(id);
-        let voter = server_ids(history).find(|&other| other != id)?;
-        let requests = delivered_messages(history, &end, MessageKind::RequestVote, id, voter);
-        let event = requests.last()?.sent? as usize;
-        // Becoming a candidate accounts for one new term. Each further election should have added another.
-        let is_stuck_in_term = server.role == Role::Candidate && server.term? <= at_heal.server(id).term? + 1;
-        (is_stuck_in_term && requests.len() >= REPEATS_MIN).then(|| Evidence {
-            event,
-            what: texts::asks_in_same_term(history.name(id), requests.len()),
-            causes: vec![Suspect::SameTerm],
-        })
+    server_ids(history).find_map(|id| detect_unchanged_term(history, &at_heal, &end, id))
+}
+
+/// Checks one server for [`detect_stuck_candidate`]. `at_heal` is the cluster's state when the faults ended.
+fn detect_unchanged_term(history: &History, at_heal: &State, end: &State, id: ServerId) -> Option<Evidence> {
+    if end.server(id).role != Role::Candidate {
+        return None;
+    }
+
+    // Becoming a candidate accounts for one new term. Each further election should have added another.
+    let term_at_end = end.server(id).term?;
+    let term_at_heal = at_heal.server(id).term?;
+    if term_at_end > term_at_heal + 1 {
+        return None;
+    }
+
+    // Every election asks all voters, so count the requests to only one of them.
+    let voter = server_ids(history).find(|&other| other != id)?;
+    let requests = delivered_messages(history, end, MessageKind::RequestVote, id, voter);
+    if requests.len() < REPEATS_MIN {
+        return None;
+    }
+
+    let last_sent = requests.last()?.sent?;
+    Some(Evidence {
+        event: last_sent as usize,
+        what: texts::asks_in_same_term(history.name(id), requests.len()),
+        causes: vec![Suspect::SameTerm],
     })
 }
 
-/// Detects split votes: in almost every term since the faults ended, several servers campaign at once and none wins.
+/// Detects split votes: nobody has won since the faults ended, and at least 90% of the elections were ties.
 pub(crate) fn detect_split_votes(history: &History, healed_us: u64, timeout_us: u64) -> Option<Evidence> {
     let terms = failed_elections(history, healed_us)?;
     let ties: Vec<&Candidates> = terms
@@ -42,10 +61,12 @@ pub(crate) fn detect_split_votes(history: &History, healed_us: u64, timeout_us: 
         return None;
     }
 
-    let last = ties.last()?;
+    // Point at the last server to campaign in the last tie.
+    let (last_tie, earlier_ties) = ties.split_last()?;
+    let last_campaign = *last_tie.values().max()?;
     Some(Evidence {
-        event: *last.values().max()? as usize,
-        what: texts::lockstep(last.len(), ties.len() - 1),
+        event: last_campaign as usize,
+        what: texts::lockstep(last_tie.len(), earlier_ties.len()),
         causes: vec![Suspect::NotRandom],
     })
 }
@@ -98,19 +119,29 @@ fn detect_ignored_commit_index(
     leader: ServerId,
     follower: ServerId,
 ) -> Option<Evidence> {
+    // Take a request that the follower has had time to act on.
     let requests = delivered_messages(history, end, MessageKind::AppendEntries, leader, follower);
     let request = requests.iter().rev().nth(REPEATS_MIN)?;
-    let commit = end.server(follower).commit?;
-    let confirmed = request.message.index? + u64::from(request.message.entries);
-    let expected_commit = request.message.commit?.min(confirmed);
-    let replies = replies(history, end, leader, follower);
 
-    let is_accepted = replies
-        .iter()
-        .rev()
-        .take(2 * REPEATS_MIN)
-        .all(|reply| reply.message.accepts == Some(true));
-    (expected_commit > commit && is_accepted && !replies.is_empty()).then(|| Evidence {
+    // The paper's figure 2 says: commitIndex = min(leaderCommit, index of last new entry).
+    let prev_log_index = request.message.index?;
+    let leader_commit = request.message.commit?;
+    let last_new_index = prev_log_index + u64::from(request.message.entries);
+    let expected_commit = leader_commit.min(last_new_index);
+    let commit = end.server(follower).commit?;
+    if commit >= expected_commit {
+        return None;
+    }
+
+    // That rule applies only if the follower accepted the request. Replies are not paired with requests here, so look
+    // twice as far back and require all of them to accept.
+    let replies = replies(history, end, leader, follower);
+    let mut recent_replies = replies.iter().rev().take(2 * REPEATS_MIN);
+    if replies.is_empty() || recent_replies.any(|reply| reply.message.accepts != Some(true)) {
+        return None;
+    }
+
+    Some(Evidence {
         event: request.ended as usize,
         what: texts::commit_stayed(history.name(follower), expected_commit, commit),
         causes: vec![Suspect::NotAdopted],
@@ -129,7 +160,10 @@ fn detect_missing_commit(history: &History, end: &State, leader: ServerId) -> Op
     // Together with the leader, this many followers are a majority. With five servers that is two, so the
     // second-highest acknowledged index should be committed.
     let needed = history.servers().len() / 2;
-    let &Acknowledgement { index, event } = acknowledgements.iter().rev().nth(needed.checked_sub(1)?)?;
+    let rank_from_top = needed.checked_sub(1)?;
+    let &Acknowledgement { index, event } = acknowledgements.iter().rev().nth(rank_from_top)?;
+
+    // A leader is right not to commit an earlier term's entry by counting replicas (section 5.4.2).
     let is_from_own_term = history.entry(server.log.get(index)?).term == server.term;
     let commit = server.commit?;
     (is_from_own_term && index > commit).then(|| Evidence {
@@ -139,6 +173,7 @@ fn detect_missing_commit(history: &History, end: &State, leader: ServerId) -> Op
     })
 }
 
+/// A follower's confirmation that it has the log up to `index`, by which these are sorted.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Acknowledgement {
     index: u64,
@@ -184,6 +219,7 @@ fn delivered_messages<'a>(
     history.messages().iter().filter(is_wanted).collect()
 }
 
+/// The follower's delivered replies to the leader's appends. Empty unless both servers end in the same term.
 fn replies<'a>(history: &'a History, end: &State, leader: ServerId, follower: ServerId) -> Vec<&'a Flight> {
     let mut replies = delivered_messages(history, end, MessageKind::AppendEntriesReply, follower, leader);
     replies.retain(|reply| reply.message.term == end.server(leader).term);

@@ -1,4 +1,8 @@
 //! `raft-trace lab`: searches for bugs in a 6.5840 or TinyKV solution, or replays a saved failure.
+//!
+//! A solution is a student's Go implementation of Raft for one of these two courses. The command builds it, and runs
+//! it with random faults for one seed after another. The faults of a failing run are shrunk to those that matter and
+//! saved as a *script*. `--replay` runs that script again, and `--debug` also shows what the solution printed.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -31,6 +35,7 @@ pub(super) fn run(flags: &ArgMatches) -> CommandResult {
     };
 
     search::with_reporter(flags, |reporter| {
+        // Read the script before the slow build. If it was saved without hints, its replay gives none either.
         let replays = debug || flags.get_flag("replay");
         let script = if replays {
             Some(read_script(&reporter.script_file())?)
@@ -40,8 +45,8 @@ pub(super) fn run(flags: &ArgMatches) -> CommandResult {
         settings.withholds_hints |= script.as_deref().is_some_and(Lab::script_withholds_hints);
 
         say(&texts::building(file_name(&package)));
-        if let Some(remark) = untested_folder_warning(folder, &package) {
-            say(&remark);
+        if let Some(warning) = untested_folder_warning(folder, &package) {
+            say(&warning);
         }
         let prepared = Lab::prepare(&package, settings);
         if reporter.is_interrupted() {
@@ -56,8 +61,11 @@ pub(super) fn run(flags: &ArgMatches) -> CommandResult {
     })
 }
 
+/// Tries seeds until one fails or none are left, and reports the result.
 fn search(lab: &Lab, flags: &ArgMatches, reporter: &Reporter<'_>) -> CommandResult {
     say(&(lab.introduction() + "\n"));
+
+    // Optional faults are off unless `--with` names them. So are the faults that this lab cannot have.
     let mut options = search::options(flags);
     let added = search::named_faults(flags, "with");
     let left_out = OPTIONAL_FAULTS.into_iter().filter(|fault| !added.contains(fault));
@@ -67,13 +75,14 @@ fn search(lab: &Lab, flags: &ArgMatches, reporter: &Reporter<'_>) -> CommandResu
         Outcome::Passed(totals) => return Ok(reporter.report_pass(&totals, &describe_totals(&totals), &options)),
         Outcome::Found(found) => found,
     };
-    let next_steps = reporter.save_script(&found.script());
+
+    let where_saved = reporter.save_script(&found.script());
     // Seed 0 is part of every search, whichever seeds the user has asked for, so it needs an explanation.
     let about_seed = match found.seed {
         0 => texts::seed_zero(),
         _ => "",
     };
-    Ok(reporter.report_failure(&found, &format!("{about_seed}{next_steps}"), &found.details()))
+    Ok(reporter.report_failure(&found, &format!("{about_seed}{where_saved}"), &found.details()))
 }
 
 /// Warns a user who has named another lab's folder, such as `kvraft`, that its code is not tested.
@@ -99,6 +108,7 @@ fn read_script(file: &Path) -> Result<String, String> {
     fs::read_to_string(file).map_err(|error| texts::no_script(file_name(file), &error))
 }
 
+/// Runs a saved script, and reports whether the solution still fails.
 fn replay(lab: &Lab, script: &str, debug: bool, reporter: &Reporter<'_>) -> CommandResult {
     let replay = lab.replay(script);
     if reporter.is_interrupted() {
@@ -118,5 +128,6 @@ fn replay(lab: &Lab, script: &str, debug: bool, reporter: &Reporter<'_>) -> Comm
         return Ok(ExitCode::SUCCESS);
     };
     let text = texts::replay_fails(seed, found.story());
-    Ok(reporter.report_failure(&found, "", &text))
+    let no_next_steps = "";
+    Ok(reporter.report_failure(&found, no_next_steps, &text))
 }
