@@ -20,6 +20,7 @@ use raft_playground::view::{Layers, ScenarioRun};
 
 use markup::Figure;
 
+/// Each tutorial's file name, language and HTML.
 const PAGES: [(&str, Lang, &str); 2] = [
     ("learn.html", Lang::En, include_str!("../../../web/learn/learn.html")),
     (
@@ -30,6 +31,7 @@ const PAGES: [(&str, Lang, &str); 2] = [
 ];
 /// The size of the ring, in pixels.
 const SIZE: (f64, f64) = (560.0, 500.0);
+/// The real time that one frame of playback stands for.
 const FRAME_US: u64 = 100_000;
 /// An `--until` command must reach its goal within this many frames, so that a reader does not wait too long.
 const FRAMES_MAX: usize = 300;
@@ -46,6 +48,7 @@ pub(crate) fn all() -> impl Iterator<Item = Result<(String, String), String>> {
 
 /// Checks a figure's buttons and exercise, and draws its picture as SVG.
 fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
+    // The figure of the rules shows no cluster, so there is nothing to play.
     if figure.parts.contains("rules") {
         return Ok(rules_still(Colors::Variable, lang.into()).to_string());
     }
@@ -59,12 +62,13 @@ fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
     if let Some(commands) = &figure.picture {
         session = play(figure, Some(commands), lang)?;
     }
+    let pictured_commands = figure.picture.as_deref().or(figure.exercise.as_deref());
     let still = Still {
         size: SIZE,
         arrangement: Arrangement::of(PartSet::parse(&figure.parts).map_err(|why| why.text(lang))?),
         colors: Colors::Variable,
         layers: Layers::parse(&figure.layers).map_err(|why| why.text(lang))?,
-        highlight: highlight(figure, figure.picture.as_deref().or(figure.exercise.as_deref()), lang)?,
+        highlight: highlight(figure, pictured_commands, lang)?,
         locale: lang.into(),
     };
     Ok(still.draw(&session.scene(), session.now_us()).to_string())
@@ -82,7 +86,7 @@ fn check_choices(figure: &Figure, session: &Session, lang: Lang) -> Result<(), S
     Ok(())
 }
 
-/// What a figure highlights after `commands`.
+/// What a figure highlights after `commands`: the last `--highlight=…`, or else the figure's own attribute.
 fn highlight(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<Highlight, String> {
     let commands = commands.unwrap_or_default().split("--");
     let last = commands.filter_map(|command| command.strip_prefix("highlight=")).last();
@@ -100,12 +104,14 @@ fn check_button(figure: &Figure, commands: &str, lang: Lang) -> Result<(), Strin
 
 /// The figure's initial state, or its state after `commands`.
 fn play(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<Session, String> {
+    // Run the figure's scenario to its end, which turns it into an example that a session can open.
     let played = ScenarioRun::new(&figure.scenario).and_then(|script| script.finish(lang));
     let played = played.map_err(|why| why.text(lang))?;
     if let Some(failure) = played.failure {
         return Err(failure.text(lang));
     }
 
+    // Open the example as the reader first sees it: paused at its first caption, or at the figure's `at` time.
     let mut session = Session::new(0);
     let example = Rc::new(played.example);
     session.update(Action::OpenExample { example, stop: 0 });
@@ -171,13 +177,34 @@ mod tests {
 
     /// All values of an attribute on the page, except in the Chinese-only scene.
     fn values<'a>(html: &'a str, attribute: &str) -> Vec<&'a str> {
+        let chinese_only = format!("id=\"{CHINESE_ONLY}\"");
+        let opening = format!(" {attribute}=\"");
+
+        // A scene is a figure with its text. It ends at the next scene or at the end of its section.
         let scenes = html
             .split("</section>")
             .flat_map(|section| section.split("<div class=\"scene"));
-        let shared = scenes.filter(|scene| !scene.contains(&format!("id=\"{CHINESE_ONLY}\"")));
-        let start = format!(" {attribute}=\"");
-        let rests = shared.flat_map(|scene| scene.split(&start).skip(1).collect::<Vec<_>>());
-        rests.filter_map(|rest| rest.split('"').next()).collect()
+        let mut values = Vec::new();
+        for scene in scenes.filter(|scene| !scene.contains(&chinese_only)) {
+            // Each piece but the first begins with a value, which ends at the closing quote.
+            for piece in scene.split(&opening).skip(1) {
+                values.extend(piece.split('"').next());
+            }
+        }
+        values
+    }
+
+    /// The layers that a section's figures show. The log table counts as one too.
+    fn layers_in(section: &str) -> Vec<&str> {
+        let layer_lists = values(section, "layers");
+        let part_lists = values(section, "show");
+        assert_eq!(layer_lists.len(), part_lists.len(), "every figure names its layers");
+
+        let mut layers: Vec<&str> = layer_lists.into_iter().flat_map(|list| list.split(' ')).collect();
+        if part_lists.iter().any(|parts| parts.contains("logs")) {
+            layers.push("logs");
+        }
+        layers
     }
 
     #[test]
@@ -198,31 +225,22 @@ mod tests {
         }
     }
 
+    /// A layer is one kind of detail in a figure, such as timers. The tutorial must introduce them gradually.
     #[test]
     fn no_section_adds_more_than_two_layers() {
         for (file, _, html) in PAGES {
             let mut known: Vec<&str> = Vec::new();
             for section in html.split("<section").skip(1) {
-                let layers = values(section, "layers");
-                assert_eq!(
-                    layers.len(),
-                    values(section, "show").len(),
-                    "every figure names its layers"
-                );
-                let has_logs = values(section, "show").iter().any(|parts| parts.contains("logs"));
-                let earlier_count = known.len();
-                let names = layers.iter().flat_map(|list| list.split(' '));
-                for name in names.chain(has_logs.then_some("logs")) {
-                    if !known.contains(&name) {
-                        known.push(name);
+                let mut added = Vec::new();
+                for layer in layers_in(section) {
+                    if !known.contains(&layer) {
+                        known.push(layer);
+                        added.push(layer);
                     }
                 }
-                assert!(
-                    known.len() - earlier_count <= 2,
-                    "{file}: {:?}",
-                    &known[earlier_count..]
-                );
+                assert!(added.len() <= 2, "{file}: {added:?}");
             }
+            // Guards against passing only because no layers were found.
             assert!(known.len() > 15, "{known:?}");
         }
     }

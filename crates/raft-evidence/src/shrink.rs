@@ -22,11 +22,12 @@ pub struct Shrinker {
     goal: Goal,
     /// The smallest script so far.
     best: TimedHistory,
+    /// The run of `best`, up to the problem.
     counterexample: Counterexample,
     /// How much more can be tried, in simulated microseconds.
     budget_us: u64,
     /// How many other seeds are tried with each smaller script.
-    seeds: u64,
+    other_seeds: u64,
 }
 
 /// How much is tried for one recording, in simulated microseconds.
@@ -60,9 +61,10 @@ pub fn shrink_with(recording: &Recording, goal: Goal, at: Instant, seeds: u64) -
         best: script,
         counterexample,
         budget_us: BUDGET_US,
-        seeds: 0,
+        other_seeds: 0,
     };
 
+    // First cut as much as possible with the original seed.
     shrinker.drop_commands_after_problem();
     shrinker.drop_beginning();
     // The less randomness there is, the fewer later events change when a command is left out. So the configuration is
@@ -71,7 +73,8 @@ pub fn shrink_with(recording: &Recording, goal: Goal, at: Instant, seeds: u64) -
     shrinker.drop_chunks();
     shrinker.simplify_config();
 
-    shrinker.seeds = seeds;
+    // Other seeds multiply the cost of each attempt, so they are tried only now that the script is smaller.
+    shrinker.other_seeds = seeds;
     shrinker.try_small_seeds();
     // Each of these can make the others possible.
     for _ in 0..ROUNDS_MAX {
@@ -88,29 +91,23 @@ pub fn shrink_with(recording: &Recording, goal: Goal, at: Instant, seeds: u64) -
 }
 
 impl Shrinker {
+    /// A run stops at the problem, so its recording has only the commands up to that point.
     fn drop_commands_after_problem(&mut self) {
         self.best
             .commands
             .truncate(self.counterexample.recording.commands.len());
     }
 
-    /// How long a smaller script is played: as long as the best one, or until liveness is violated after the last
-    /// command.
+    /// The time until which a candidate script is played. Most problems get until the time of the best counterexample.
+    /// A lack of progress shows only after a long wait, which begins at the last command.
     fn end_time_for(&self, script: &TimedHistory) -> Instant {
-        // `World::liveness_timeout_us` allows 20 standard elections, or 60 two-stage elections of about three timeouts
-        // each. Allow one more.
-        let timeouts = match script.config.raft.election_style {
-            ElectionStyle::Standard => 21,
-            ElectionStyle::TwoStage { .. } => 61 * 3,
-        };
-        let liveness_us = timeouts * script.config.raft.election_timeout_us_max;
-        let needs_timeout = match self.goal {
+        let is_lack_of_progress = match self.goal {
             Goal::Violates(property) => property.kind() == PropertyKind::Eventually,
             Goal::NoAnswer | Goal::Outage(Outage::NothingCommitted) => true,
             Goal::Outage(_) | Goal::WrongMembers(_) | Goal::NotHealthy | Goal::Panics => false,
         };
-        if needs_timeout {
-            script.last_command_at().after_us(liveness_us)
+        if is_lack_of_progress {
+            script.last_command_at().after_us(liveness_wait_us(&script.config.raft))
         } else {
             self.counterexample.moment.at
         }
@@ -121,7 +118,7 @@ impl Shrinker {
     fn try_script(&mut self, script: &TimedHistory) -> bool {
         let own = script.seed;
         let is_short = script.commands.len() <= RESEEDED_COMMANDS_MAX;
-        let seeds = if is_short { self.seeds } else { 0 };
+        let seeds = if is_short { self.other_seeds } else { 0 };
         let others = (0..seeds).filter(|&seed| seed != own);
         for seed in [own].into_iter().chain(others) {
             let until = self.end_time_for(script);
@@ -144,6 +141,7 @@ impl Shrinker {
     /// beginning.
     fn drop_beginning(&mut self) {
         let commands = self.best.commands.len();
+        // Try the last 4, 8, 16, … commands, moved earlier so that they begin by `FIRST_COMMAND_AT`.
         let sizes = std::iter::successors(Some(4), |size| Some(size * 2));
         for size in sizes.take_while(|&size| size < commands) {
             let mut script = self.best.without(0, commands - size);
@@ -163,6 +161,7 @@ impl Shrinker {
         if self.best.commands.is_empty() {
             return;
         }
+        // The seed and the configuration alone may cause the problem.
         self.try_script(&self.best.without(0, self.best.commands.len()));
         let mut size = self.best.commands.len().div_ceil(2);
         while size > 0 {
@@ -182,6 +181,7 @@ impl Shrinker {
         while end > 0 {
             let start = end.saturating_sub(size);
             dropped |= self.try_script(&self.best.without(start, end));
+            // If the problem now occurs earlier, the script may end before `start`.
             end = start.min(self.best.commands.len());
         }
         dropped
@@ -200,13 +200,14 @@ impl Shrinker {
         }
     }
 
+    /// Returns whether the change made a difference and was kept.
     fn try_config(&mut self, change: impl Fn(&mut Config)) -> bool {
         let mut script = self.best.clone();
         change(&mut script.config);
         script.config != self.best.config && self.try_script(&script)
     }
 
-    /// A small seed makes a short link.
+    /// Prefers a small seed, which makes a short link. If seed 0 fails, `try_script` continues with 1, 2 and so on.
     fn try_small_seeds(&mut self) {
         let script = TimedHistory {
             seed: 0,
@@ -219,6 +220,7 @@ impl Shrinker {
 
     /// Shortens the time between commands.
     fn shorten_gaps(&mut self) {
+        // Any success can also drop commands from the end, so the length is read again each time.
         let mut position = 0;
         while position < self.best.commands.len() {
             self.shorten_gap_before(position);
@@ -226,6 +228,7 @@ impl Shrinker {
         }
     }
 
+    /// Moves a command and all later ones earlier: by the whole gap before it, or else by half or a quarter of it.
     fn shorten_gap_before(&mut self, position: usize) {
         let before = match position {
             0 => Instant(0),
@@ -273,9 +276,19 @@ impl Shrinker {
     }
 }
 
+/// How long to wait for a violation of liveness: one election longer than `World::liveness_timeout_us` allows.
+fn liveness_wait_us(settings: &Settings) -> u64 {
+    let (elections_allowed, timeouts_per_election): (u64, u64) = match settings.election_style {
+        ElectionStyle::Standard => (20, 1),
+        ElectionStyle::TwoStage { .. } => (60, 3),
+    };
+    (elections_allowed + 1) * timeouts_per_election * settings.election_timeout_us_max
+}
+
 /// Changes that make a configuration simpler, given the default one. Sweeping changes come before the narrow ones that
 /// they include.
 const SIMPLIFICATIONS: &[fn(&mut Config, &Config)] = &[
+    // Whole sections. The rules always stay, because a rule that is off may be the cause.
     |config, defaults| {
         let rules = config.raft.rules;
         config.raft = Settings {
@@ -288,6 +301,7 @@ const SIMPLIFICATIONS: &[fn(&mut Config, &Config)] = &[
     |config, _| config.workload = None,
     |config, _| config.snapshot_every = None,
     |config, defaults| config.client_timeout_us = defaults.client_timeout_us,
+    // Single sources of randomness in the network and the disk.
     |config, _| config.network.loss_ppm = 0,
     |config, _| config.network.duplication_ppm = 0,
     |config, _| config.network.reordering_ppm = 0,
@@ -297,6 +311,7 @@ const SIMPLIFICATIONS: &[fn(&mut Config, &Config)] = &[
     },
     |config, _| config.network.latency_us_max = config.network.latency_us_min,
     |config, _| config.disk.write_us_max = config.disk.write_us_min,
+    // All of Raft's settings except the rules, PreVote, CheckQuorum and leases.
     |config, defaults| {
         let rules = config.raft.rules;
         config.raft = Settings {
@@ -307,6 +322,7 @@ const SIMPLIFICATIONS: &[fn(&mut Config, &Config)] = &[
             ..defaults.raft.clone()
         };
     },
+    // Raft's settings one by one.
     |config, defaults| config.raft.lease_drift_ppm_max = defaults.raft.lease_drift_ppm_max,
     |config, defaults| config.raft.check_quorum = defaults.raft.check_quorum,
     |config, defaults| config.raft.pre_vote = defaults.raft.pre_vote,

@@ -11,16 +11,19 @@ fn without_messages(text: &str) -> String {
     text.lines().filter_map(line_without_message).collect()
 }
 
-/// `None` if the line has nothing but a message.
+/// Removes the message from a line of the simulator's trace. `None` if the line has nothing but a message.
 fn line_without_message(line: &str) -> Option<String> {
     if line.contains(r#""send":{"#) || line.contains(r#""lose":{"#) {
         return None;
     }
+
+    // A received message shares its line with the state that it changed: `{…,"receive":{…},"term":2}`.
     let Some((before, message)) = line.split_once(r#","receive":{"#) else {
         return Some(format!("{line}\n"));
     };
     let (_, after) = message.split_once('}')?;
-    (after != "}").then(|| format!("{before}{after}\n"))
+    let has_state = after != "}";
+    has_state.then(|| format!("{before}{after}\n"))
 }
 
 fn check(text: &str) -> Vec<Violation> {
@@ -98,20 +101,21 @@ fn typical_bugs_are_found_without_messages() {
 /// Converts a table to a trace. The columns are the server, its role, term and vote, the terms in its log, and its
 /// commit index. `-` is no vote or an empty log.
 fn states(text: &str) -> String {
-    let line = |(at, line): (usize, &str)| {
-        let [server, role, term, vote, log, commit] = line.split_whitespace().collect::<Vec<_>>()[..] else {
-            panic!("{line}");
+    let to_json = |(ms, row): (usize, &str)| {
+        let [server, role, term, vote, log, commit] = row.split_whitespace().collect::<Vec<_>>()[..] else {
+            panic!("{row}");
         };
         let log = log.trim_matches('-');
         let vote = vote.trim_matches('-');
         format!(
-            "{{\"ms\":{at},\"server\":\"{server}\",\"role\":\"{role}\",\"term\":{term},\
+            "{{\"ms\":{ms},\"server\":\"{server}\",\"role\":\"{role}\",\"term\":{term},\
              \"vote\":\"{vote}\",\"log\":[{log}],\"commit\":{commit}}}\n"
         )
     };
-    text.trim().lines().enumerate().map(line).collect()
+    text.trim().lines().enumerate().map(to_json).collect()
 }
 
+/// In row 3, b drops entry 2 without any conflict. Then a commits that entry, and c is elected without it.
 #[test]
 fn an_entry_can_be_removed_before_its_leader_commits_it() {
     let violations = check(&states(
@@ -145,6 +149,7 @@ fn a_leader_whose_log_was_always_empty_violates_completeness() {
     assert_eq!(blamed(&violations), Some("log-up-to-date"));
 }
 
+/// a and b have different values at the same index and term. The event between theirs is unrelated.
 #[test]
 fn log_mismatch_names_both_writes() {
     let violations = check(
@@ -157,6 +162,7 @@ fn log_mismatch_names_both_writes() {
     assert_eq!(events.collect::<Vec<_>>(), [0, 2]);
 }
 
+/// d leads with two of five votes. Its voter has an empty log too, so the check of the logs is not to blame.
 #[test]
 fn a_leader_elected_by_a_minority_lacks_entries_too() {
     let violations = check(&states(
@@ -173,7 +179,7 @@ fn a_leader_elected_by_a_minority_lacks_entries_too() {
     assert_eq!(blamed(&violations), Some("majority"));
 }
 
-/// The leader needs no other server for this mistake.
+/// In the last row, a replaces its own entry 2 while it leads. No rule that can be switched off explains that.
 #[test]
 fn leader_overwrites_its_own_entries() {
     let violations = check(&states(
@@ -187,6 +193,7 @@ fn leader_overwrites_its_own_entries() {
     assert_eq!(blamed(&violations), None);
 }
 
+/// In row 5, a commits its own entry 1, although the leader's is from term 2. In row 7, it appends after that entry.
 #[test]
 fn follower_without_consistency_check_overcommits() {
     let violations = check(&states(
@@ -204,6 +211,7 @@ fn follower_without_consistency_check_overcommits() {
     assert_eq!(blamed(&violations), Some("check-previous-entry"));
 }
 
+/// Within one term, a votes for b, forgets that vote and votes for c.
 #[test]
 fn a_cleared_vote_is_blamed_only_if_it_cannot_be_a_restart() {
     let votes = states(
@@ -221,6 +229,7 @@ fn a_cleared_vote_is_blamed_only_if_it_cannot_be_a_restart() {
     assert!(report.contains("The cause: a server clears its vote"), "{report}");
 }
 
+/// In the last row, a has adopted b's term but still leads.
 #[test]
 fn a_leader_that_keeps_its_role_is_found_without_messages() {
     let report = report(&states(
@@ -235,20 +244,22 @@ fn a_leader_that_keeps_its_role_is_found_without_messages() {
     );
 }
 
+/// For each violation in a trace, the guarantee from whose earlier violation it follows.
+fn causes(text: &str) -> Vec<Option<Guarantee>> {
+    check(text).iter().map(|violation| violation.follows_from).collect()
+}
+
 #[test]
-fn consequences_need_a_common_cause() {
-    let causes = |text: &str| {
-        check(text)
-            .iter()
-            .map(|violation| violation.follows_from)
-            .collect::<Vec<_>>()
-    };
+fn a_later_violation_follows_from_a_double_vote() {
     assert_eq!(
         causes(&trace_without_rule("persist-vote"))[..2],
         [None, Some(Guarantee::OneVotePerTerm)]
     );
+}
 
-    // Here a votes twice and b truncates its own log. Neither violation follows from the other.
+/// Server a votes twice and b truncates its own log. Neither violation follows from the other.
+#[test]
+fn consequences_need_a_common_cause() {
     let two_mistakes = states(
         "a follower  1 b  1    0
          a follower  1 c  1    0
@@ -262,14 +273,13 @@ fn consequences_need_a_common_cause() {
 /// is blamed for counting that as a match. Otherwise a has simply committed without a majority.
 #[test]
 fn an_acknowledgement_of_earlier_entries_is_no_hint() {
-    let text = r#"{"t":1,"server":"a","role":"leader","term":1,"log":[1,1]}
+    let accepted = r#"{"t":1,"server":"a","role":"leader","term":1,"log":[1,1]}
         {"t":2,"server":"b","role":"follower","term":1,"log":[1]}
         {"t":3,"server":"c","role":"follower","term":1,"log":[1]}
         {"t":4,"server":"a","receive":{"type":"AppendEntriesReply","from":"b","ok":true,"index":1},"commit":2}
         {"t":5,"server":"c","role":"leader","term":2}"#;
-    assert_eq!(blamed(&check(text)), Some("majority"));
-    assert_eq!(
-        blamed(&check(&text.replace("true", "false"))),
-        Some("hint-is-not-match")
-    );
+    let rejected = accepted.replace(r#""ok":true"#, r#""ok":false"#);
+
+    assert_eq!(blamed(&check(accepted)), Some("majority"));
+    assert_eq!(blamed(&check(&rejected)), Some("hint-is-not-match"));
 }

@@ -10,7 +10,7 @@ use std::io::read_to_string;
 use std::path::Path;
 
 use raft_core::Rule;
-use raft_trace::{Guarantee, History, Verdict};
+use raft_trace::{Guarantee, History, State, Verdict};
 
 fn open(name: &str) -> File {
     File::open(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/recorded").join(name)).unwrap()
@@ -39,36 +39,55 @@ fn correct_runs_have_no_findings() {
     }
 }
 
+/// The log that an etcd server really had when it wrote a line of the trace.
+struct RealLog {
+    line: u64,
+    first_index: u64,
+    last_index: u64,
+    terms: Vec<u64>,
+}
+
+impl RealLog {
+    /// Parses a row such as `40 3 5 1 1 2`: at line 40, the log had entries 3 to 5, from terms 1, 1 and 2.
+    fn parse(row: &str) -> RealLog {
+        let numbers: Vec<u64> = row.split(' ').map(|word| word.parse().unwrap()).collect();
+        let [line, first_index, last_index, ref terms @ ..] = numbers[..] else {
+            panic!("{row}")
+        };
+        RealLog {
+            line,
+            first_index,
+            last_index,
+            terms: terms.to_vec(),
+        }
+    }
+}
+
+/// Applies the events up to and including this line of the trace.
+fn replay_through(line: u64, state: &mut State, history: &History) {
+    while let Some(next) = history.events().get(state.position())
+        && u64::from(next.line) <= line
+    {
+        state.advance(history);
+    }
+}
+
 /// The reader has to infer the terms of etcd's entries. It must never be wrong, and must know more than 95% of them.
-///
-/// Each row of `etcd-random.logs.gz` is a server's real log: a line number in the trace, the log's first and last
-/// index, and the entries' terms.
 #[test]
 fn inferred_logs_match_etcd() {
     let history = history("etcd-random");
+    let rows = read_to_string(flate2::read::GzDecoder::new(open("etcd-random.logs.gz"))).unwrap();
     let mut state = history.state(0);
     let mut known = 0;
     let mut total = 0;
-    for truth in read_to_string(flate2::read::GzDecoder::new(open("etcd-random.logs.gz")))
-        .unwrap()
-        .lines()
-    {
-        let numbers: Vec<u64> = truth.split(' ').map(|word| word.parse().unwrap()).collect();
-        let [line, first, last, ref terms @ ..] = numbers[..] else {
-            panic!("{truth}")
-        };
+    for real in rows.lines().map(RealLog::parse) {
+        let line = real.line;
+        replay_through(line, &mut state, &history);
+        let last_event = &history.events()[state.position() - 1];
+        let log = &state.server(last_event.server).log;
 
-        // Replay the trace through that line, and compare the log of the server that wrote it.
-        while history
-            .events()
-            .get(state.position())
-            .is_some_and(|next| u64::from(next.line) <= line)
-        {
-            state.advance(&history);
-        }
-        let log = &state.server(history.events()[state.position() - 1].server).log;
-        assert_eq!(log.last_index(), last, "line {line}");
-        for (index, &term) in (first..).zip(terms) {
+        assert_eq!(log.last_index(), real.last_index, "line {line}");
+        for (index, &term) in (real.first_index..).zip(&real.terms) {
             let inferred = log.get(index).and_then(|entry| history.entry(entry).term);
             assert!(
                 inferred.is_none_or(|inferred| inferred == term),

@@ -9,7 +9,7 @@ use crate::{native, say};
 
 pub(crate) struct Toolchain {
     name: &'static str,
-    /// It is installed if one of these commands succeeds.
+    /// The toolchain is installed if one of these commands succeeds.
     probes: &'static [&'static str],
     /// How the names of its tests end.
     pub(crate) suffix: &'static str,
@@ -27,6 +27,7 @@ pub(crate) const GO: Toolchain = Toolchain {
     suffix: "_in_go",
 };
 
+/// For `raft-trace lab`, which builds solutions to the Raft labs of university courses.
 pub(crate) const GO_FOR_LABS: Toolchain = Toolchain {
     name: "Go 1.21 or later",
     // The `slices` package was added in Go 1.21.
@@ -47,23 +48,22 @@ pub(crate) const ABSENT: Toolchain = Toolchain {
     suffix: "_in_cobol",
 };
 
+const ALL: [Toolchain; 4] = [PYTHON, GO, GO_FOR_LABS, JAVA];
+
 /// The arguments of `cargo test` that select the ignored tests. They name no package, so that cargo reuses the build
 /// of the native tests.
 const IGNORED_TESTS: &str = "--quiet --test integration -- --ignored";
 
 impl Toolchain {
-    /// Why its tests cannot run, if they cannot.
+    /// The reason to skip this toolchain's tests, or `None` if it is installed.
     pub(crate) fn absence(&self) -> Option<String> {
-        let succeeds = |probe: &&str| {
-            let (program, words) = probe.split_once(' ').unwrap_or((probe, ""));
-            process::try_read(process::program(program).args(words.split(' '))).is_some()
-        };
-        if self.probes.iter().any(succeeds) {
+        if self.probes.iter().copied().any(succeeds) {
             return None;
         }
         Some(format!("{} is not installed", self.name))
     }
 
+    /// Runs this toolchain's tests. Cargo cannot filter by suffix, so they are listed first and then named exactly.
     pub(crate) fn test(&self) -> TaskResult {
         say::step(&format!("running the tests that need {}", self.name));
         let list = process::read(native::cargo_test(IGNORED_TESTS).args(["--list", "--format=terse"]))?;
@@ -72,20 +72,20 @@ impl Toolchain {
         native::run(tests)
     }
 
-    /// Selects its tests from a list of the ignored tests. No test may be left without a toolchain.
+    /// Selects this toolchain's tests from the list of ignored tests, whose lines look like `helper_in_go: test`.
+    /// Fails if there are none, or if some test belongs to no toolchain and would therefore never run.
     fn tests_in<'a>(&self, list: &'a str) -> Result<Vec<&'a str>, String> {
-        let names = list.lines().filter_map(|line| line.strip_suffix(": test"));
-        let has_toolchain = |name: &&str| {
-            [PYTHON, GO, GO_FOR_LABS, JAVA]
-                .iter()
-                .any(|toolchain| name.ends_with(toolchain.suffix))
-        };
-        if let Some(name) = names.clone().find(|name| !has_toolchain(name)) {
-            return Err(format!(
-                "`{name}` is ignored, but its name does not end in a toolchain's name"
-            ));
+        let mut own = Vec::new();
+        for name in list.lines().filter_map(|line| line.strip_suffix(": test")) {
+            if !ALL.iter().any(|toolchain| name.ends_with(toolchain.suffix)) {
+                return Err(format!(
+                    "`{name}` is ignored, but its name does not end in a toolchain's name"
+                ));
+            }
+            if name.ends_with(self.suffix) {
+                own.push(name);
+            }
         }
-        let own: Vec<&str> = names.filter(|name| name.ends_with(self.suffix)).collect();
         if own.is_empty() {
             return Err(format!("no ignored test has a name ending in `{}`", self.suffix));
         }
@@ -93,18 +93,33 @@ impl Toolchain {
     }
 }
 
+/// Runs a command line such as `go version`, and returns whether it succeeded.
+fn succeeds(command: &str) -> bool {
+    let (program, arguments) = command.split_once(' ').unwrap_or((command, ""));
+    process::try_read(process::program(program).args(arguments.split(' '))).is_some()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    const LIST: &str = "helper_in_go: test\nprograms::server_in_python: test\n";
+
     #[test]
-    fn each_toolchain_has_tests_and_each_ignored_test_has_a_toolchain() {
-        let list = "helper_in_go: test\nprograms::server_in_python: test\n";
-        assert_eq!(GO.tests_in(list), Ok(vec!["helper_in_go"]));
+    fn a_toolchain_selects_its_tests_by_suffix() {
+        assert_eq!(GO.tests_in(LIST), Ok(vec!["helper_in_go"]));
+    }
+
+    #[test]
+    fn a_toolchain_without_tests_is_an_error() {
         assert_eq!(
-            JAVA.tests_in(list),
+            JAVA.tests_in(LIST),
             Err("no ignored test has a name ending in `_in_java`".to_owned())
         );
+    }
+
+    #[test]
+    fn an_ignored_test_without_a_toolchain_is_an_error() {
         let reason = GO.tests_in("helper_in_go: test\nslow: test\n").unwrap_err();
         assert!(reason.starts_with("`slow` is ignored"), "{reason}");
     }

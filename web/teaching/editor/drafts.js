@@ -1,5 +1,8 @@
 // The scripts that the user has edited. They are kept in the browser, so that neither a reload nor opening another
 // script loses one.
+//
+// The list of drafts is in local storage, which all tabs share. Each tab also keeps its open draft in session storage.
+// Either storage can be blocked, full or damaged, so every access tolerates failure.
 
 /**
  * @typedef {object} Draft
@@ -11,8 +14,10 @@
 const STORAGE_KEY = "raft-playground-drafts";
 const DRAFTS_MAX = 20;
 
+const randomId = () => crypto.getRandomValues(new Uint32Array(2)).join("-");
+
 /** @param {string} text */
-export const newDraft = (text) => ({ id: crypto.getRandomValues(new Uint32Array(2)).join("-"), text, playable: text });
+export const newDraft = (text) => ({ id: randomId(), text, playable: text });
 
 /**
  * Returns the drafts, latest first. Other tabs write to the same list.
@@ -25,15 +30,20 @@ export function storedDrafts() {
 
 /**
  * Stores the next version of a draft. If another tab has changed that draft in the meantime, both versions are kept.
- * @param {Draft} before
+ * Returns the new version, and whether the browser has stored it.
+ * @param {Draft} before The version that this tab last saw.
  * @param {Partial<Draft>} changes
  */
 export function storeDraft(before, changes) {
   const stored = storedDrafts();
-  const hasForked = stored.some(({ id, text }) => id === before.id && text !== before.text);
-  const draft = { ...before, ...changes, id: hasForked ? newDraft("").id : before.id };
-  const drafts = [draft, ...stored.filter(({ id }) => id !== draft.id)].slice(0, DRAFTS_MAX);
-  return { draft, isStored: tryWrite(() => localStorage.setItem(STORAGE_KEY, JSON.stringify(drafts))) };
+  const isChangedElsewhere = stored.some(({ id, text }) => id === before.id && text !== before.text);
+  const draft = { ...before, ...changes, id: isChangedElsewhere ? randomId() : before.id };
+
+  // Move the draft to the front, and drop the oldest drafts beyond the limit.
+  const others = stored.filter(({ id }) => id !== draft.id);
+  const drafts = [draft, ...others].slice(0, DRAFTS_MAX);
+  const isStored = tryWrite(() => localStorage.setItem(STORAGE_KEY, JSON.stringify(drafts)));
+  return { draft, isStored };
 }
 
 /**
@@ -46,19 +56,23 @@ export function loadOpenDraft(key) {
 }
 
 /**
+ * Remembers this tab's open draft for a reload, or forgets it if `draft` is undefined.
  * @param {string} key
  * @param {Draft | undefined} draft
  */
 export function setOpenDraft(key, draft) {
-  tryWrite(() => (draft ? sessionStorage.setItem(key, JSON.stringify(draft)) : sessionStorage.removeItem(key)));
+  if (draft) tryWrite(() => sessionStorage.setItem(key, JSON.stringify(draft)));
+  else tryWrite(() => sessionStorage.removeItem(key));
 }
 
 /**
+ * The script's title in the preferred language, or else in the other one. Empty if it has none.
  * @param {Draft} draft
  * @param {boolean} isChinese
  */
 export function titleOf({ text }, isChinese) {
   const english = /^\s*title\s*[:：](.*)/im.exec(text)?.[1].trim();
+  // The keyword "title", in simplified or traditional characters.
   const chinese = /^\s*[标標][题題]\s*[:：](.*)/m.exec(text)?.[1].trim();
   return (isChinese ? chinese || english : english || chinese) ?? "";
 }
@@ -83,7 +97,10 @@ function tryReadJson(get) {
   }
 }
 
-/** @param {() => void} set */
+/**
+ * Returns whether the write succeeded.
+ * @param {() => void} set
+ */
 function tryWrite(set) {
   try {
     set();

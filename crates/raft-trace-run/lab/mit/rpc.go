@@ -3,6 +3,8 @@ package mit
 // This file carries a solution's RPCs in place of the course's labrpc. A call copies its arguments, sends them as a
 // message and parks the calling task. When the message arrives, a new task on the receiver runs the handler and sends
 // the reply as a second message, whose arrival wakes the caller. If either message is lost, the call returns false.
+//
+// A task is a simulated goroutine, and a node is one server with the student's Raft.
 
 import (
 	"fmt"
@@ -21,9 +23,12 @@ type call struct {
 	task   *sim.Task
 	// target is the name that the caller has given, such as Raft.RequestVote, and method is its last part.
 	target, method string
-	site           sim.Site
-	args           any
-	request        *host.Message
+	// site is the call stack in the solution that has made the call.
+	site sim.Site
+	// args is a copy, which the caller's later changes cannot reach.
+	args any
+	// request is the request's description for the trace.
+	request *host.Message
 	// reply is invalid if the call has failed.
 	reply   reflect.Value
 	isEnded bool
@@ -49,13 +54,13 @@ func init() {
 }
 
 // call performs an RPC for the running task, and returns whether a reply has arrived.
-func (n *node) call(to int, method string, args, reply any) bool {
+func (n *node) call(to int, target string, args, reply any) bool {
 	sim.Yield()
 	c := &call{
 		caller: n,
 		task:   sim.Current(),
-		target: method,
-		method: method[strings.LastIndex(method, ".")+1:],
+		target: target,
+		method: target[strings.LastIndex(target, ".")+1:],
 		// Skip the closure that calls this method, and ClientEnd.Call.
 		site: sim.Caller(2),
 	}
@@ -67,6 +72,7 @@ func (n *node) call(to int, method string, args, reply any) bool {
 		Arrive: func(receiver host.Node) { receiver.(*node).handle(c) },
 	})
 
+	// Wait until c.end wakes this task, and then fill in the caller's reply.
 	sim.Park("call")
 	if !c.reply.IsValid() {
 		return false
@@ -79,53 +85,58 @@ func (n *node) call(to int, method string, args, reply any) bool {
 
 // handle runs the handler for a request that has arrived, and sends its reply.
 func (n *node) handle(c *call) {
+	// The server cannot answer before the solution's Make has returned.
 	if n.raft == nil {
 		c.fail(n.server.Clock())
 		return
 	}
-	found, isAccepted := n.handlerOf(c)
+	h, isAccepted := n.acceptCall(c)
 	if !isAccepted {
 		return
 	}
 
+	// Remember the unanswered call, so that it can fail if this server crashes.
 	n.handling = append(n.handling, c)
-	n.server.Go(c.method, func() { n.serve(c, found) })
+	n.server.Go(c.method, func() { n.serve(c, h) })
 }
 
 // serve is the body of the task that answers a call.
-func (n *node) serve(c *call, found handler) {
+func (n *node) serve(c *call, h handler) {
 	sim.Yield()
-	reply := reflect.New(found.function.Type().In(replyParameter).Elem())
+
+	// Run the handler on an empty reply, and watch which of its lines fills the reply in.
+	reply := reflect.New(h.function.Type().In(replyParameter).Elem())
 	watched := n.server.WatchReply(c.method, reply)
 	// A request that arrives twice must not share memory with its duplicate.
-	found.function.Call([]reflect.Value{reflect.ValueOf(n.raft), c.argsFor(found), reply})
+	h.function.Call([]reflect.Value{reflect.ValueOf(n.raft), c.argsFor(h), reply})
 	slot := slices.Index(n.handling, c)
 	n.handling = slices.Delete(n.handling, slot, slot+1)
 
+	// Send a copy, because the solution may still hold the reply.
 	reply = mustCopy(c.method, reply.Interface())
 	described := n.describeReply(c, reply)
-	described.Source = watched.Source(found.position)
+	described.Source = watched.Source(h.position)
 	n.server.Send(c.caller.server.Index, described, host.Parcel{
 		Fail:   c.fail,
 		Arrive: func(host.Node) { c.end(reply) },
 	})
 }
 
-// handlerOf finds the method for a call. If labrpc would reject the call, it reports that at the caller's line.
-func (n *node) handlerOf(c *call) (found handler, isAccepted bool) {
-	found, exists := n.lookUpHandler(c)
+// acceptCall finds the method for a call. If labrpc would reject the call, it reports that at the caller's line.
+func (n *node) acceptCall(c *call) (h handler, isAccepted bool) {
+	h, exists := n.lookUpHandler(c)
 	if !exists {
 		return handler{}, false
 	}
 
 	// Since 2026, labrpc decodes the arguments into whatever type the handler takes.
 	passed := reflect.TypeOf(c.args)
-	taken := found.function.Type().In(argsParameter)
+	taken := h.function.Type().In(argsParameter)
 	if !passed.AssignableTo(taken) && sim.Settings.Project.TesterYear < 2026 {
 		c.reject("arguments", c.method, fmt.Sprint(passed), fmt.Sprint(taken))
 		return handler{}, false
 	}
-	return found, true
+	return h, true
 }
 
 // lookUpHandler finds a handler by the call's target alone, and rejects the call if there is none.
@@ -143,15 +154,18 @@ func (n *node) lookUpHandler(c *call) (handler, bool) {
 		c.reject("service", c.target, expected)
 		return handler{}, false
 	}
-	found := handler{function: method.Func, position: sim.Position(method.Func.Pointer())}
-	handlers[c.target] = found
-	return found, true
+	h := handler{function: method.Func, position: sim.Position(method.Func.Pointer())}
+	handlers[c.target] = h
+	return h, true
 }
 
+// reject reports a call that labrpc would refuse as a failure of the solution. kind says which part is wrong: the
+// "handler", the "service" name or the "arguments".
 func (c *call) reject(kind string, details ...string) {
 	host.Report(host.Harm{Kind: kind, Server: c.caller.server.Index, Details: details, At: c.site.Lines()})
 }
 
+// isHandler reports whether a method takes arguments and a pointer to a reply, and returns nothing.
 func isHandler(method reflect.Type) bool {
 	hasArity := method.NumIn() == replyParameter+1 && method.NumOut() == 0
 	return hasArity && method.In(replyParameter).Kind() == reflect.Pointer

@@ -1,8 +1,10 @@
-//! Which line of a solution has changed which field, and when. `lab/host/journal.go` records this.
+//! Which line of a student's solution changed which field, and when. `lab/host/journal.go` records this.
 //!
 //! The journal is a list of writes. Each has the path of a field in the student's `Raft` struct, such as
 //! `nextIndex[2]`, its old and new value, and the call stack. Students choose their own names, so what a field is for
-//! is inferred from its name. Names in parentheses, such as `(saves)`, are values that the test harness tracks.
+//! has to be inferred. The log, the commit index and the vote may be known from a `Guess`, which an earlier run made by
+//! watching the fields' values. Otherwise the field's name decides. Names in parentheses, such as `(saves)`, are not
+//! fields but values that the test harness tracks.
 //!
 //! A life of a server lasts from a start to the next crash. Each life begins with one write for each field's initial
 //! value, and that is how the lives are told apart.
@@ -54,7 +56,7 @@ pub(crate) struct MessageField {
     value: String,
 }
 
-/// What a field is for, judging by its name.
+/// What a field is for.
 #[derive(Clone, Copy, Default, PartialEq)]
 pub(crate) enum Field {
     Term,
@@ -63,7 +65,9 @@ pub(crate) enum Field {
     Log,
     Commit,
     Applied,
+    /// One follower's nextIndex.
     Next,
+    /// One follower's matchIndex.
     Match,
     /// How often the state has been saved.
     Saves,
@@ -111,11 +115,14 @@ impl Journal {
         self.writes.iter().any(|write| write.kind == kind)
     }
 
-    /// The writes after the last save in the life that includes `at_us`. Empty if saves cannot be seen.
+    /// The server's last save and the changes after it, in the life that includes `at_us`. Empty if that life shows no
+    /// saves. A field's first value does not count as a change.
     pub(crate) fn unsaved(&self, server: usize, at_us: u64) -> Vec<&Write> {
         let mut life = self.life(server, at_us);
-        let last_save = life.iter().rposition(|write| write.kind == Field::Saves);
-        life.drain(..last_save.unwrap_or(life.len()));
+        let Some(last_save) = life.iter().rposition(|write| write.kind == Field::Saves) else {
+            return Vec::new();
+        };
+        life.drain(..last_save);
         life.retain(|write| !write.is_first);
         life
     }
@@ -125,6 +132,7 @@ impl Journal {
         let mut life: Vec<&Write> = Vec::new();
         for write in self.writes.iter().filter(|write| write.server == server) {
             if life.last().is_some_and(|previous| write.shows_restart_after(previous)) {
+                // A restart after `at_us` ends the wanted life. An earlier one means that this life was too old.
                 if write.us > at_us {
                     break;
                 }
@@ -148,13 +156,22 @@ impl Journal {
         self.before(server, u64::MAX)
     }
 
-    /// The last write to a field of this kind. If it only copied another such field, returns the write to the original.
+    /// The last write to a field of this kind up to `at_us`. If it only copied another such field, returns the write to
+    /// the original: after `rf.term = 3` and `rf.saved.term = rf.term`, that is the first of the two.
     pub(crate) fn last(&self, server: usize, at_us: u64, kind: Field) -> Option<&Write> {
         let mut writes = self.before(server, at_us).filter(|write| write.kind == kind);
         let last = writes.next()?;
-        let earlier_copies =
-            writes.take_while(|write| write.new == last.new && write.field != last.field && !write.is_first);
-        earlier_copies.last().or(Some(last))
+
+        // Walk back for as long as other fields were changed to the same value.
+        let mut original = last;
+        for earlier in writes {
+            let was_copied = earlier.new == last.new && earlier.field != last.field && !earlier.is_first;
+            if !was_copied {
+                break;
+            }
+            original = earlier;
+        }
+        Some(original)
     }
 
     /// The writes of all servers, oldest first.
@@ -167,7 +184,7 @@ impl Journal {
         self.first_id + i64::try_from(server).unwrap_or(0)
     }
 
-    /// Whether the field is one server's element of a slice or a map.
+    /// Whether the field is this server's element of a slice or a map, as `nextIndex[2]` is for the server with ID 2.
     pub(crate) fn is_about(&self, write: &Write, server: usize) -> bool {
         write.field.contains(&format!("[{}]", self.id(server)))
     }
@@ -188,7 +205,7 @@ impl Journal {
 
     /// Without a guess, any list of entries counts as the log unless it is an element of a slice or a map.
     fn kind_of_list(&self, write: &Write) -> Field {
-        if write.is_to_guessed(&self.guess.log) || (self.guess.log.is_empty() && !write.is_element()) {
+        if write.matches_guess(&self.guess.log) || (self.guess.log.is_empty() && !write.is_element()) {
             Field::Log
         } else {
             Field::Other
@@ -197,10 +214,11 @@ impl Journal {
 
     /// `name` is in lowercase and has no underscores.
     fn kind_of_scalar(&self, write: &Write, name: &str) -> Field {
+        // The guess is more reliable than the name, so a name with "commit" counts only if there is no guess.
         let is_named_commit = self.guess.commit.is_empty() && name.contains("commit");
-        if write.is_to_guessed(&self.guess.commit) || is_named_commit {
+        if write.matches_guess(&self.guess.commit) || is_named_commit {
             Field::Commit
-        } else if write.is_to_guessed(&self.guess.vote) {
+        } else if write.matches_guess(&self.guess.vote) {
             Field::Vote
         } else if write.field.contains("Metadata.") {
             // The term in a TinyKV snapshot's metadata is not the server's term.
@@ -211,6 +229,8 @@ impl Journal {
     }
 }
 
+/// Recognizes the names that students commonly choose. "apply" alone is not enough for lastApplied: the name must also
+/// suggest an index, as `applyidx` does.
 fn kind_of_scalar_name(name: &str) -> Field {
     let has = |part| name.contains(part);
     let is_index = has("last") || has("index") || has("idx");
@@ -256,11 +276,11 @@ impl Write {
     }
 
     /// Whether the write is to a guessed field, which is given as an expression such as `rf.commitIndex+1`.
-    fn is_to_guessed(&self, guess: &str) -> bool {
+    fn matches_guess(&self, guess: &str) -> bool {
         guess.trim_start_matches("rf.").trim_end_matches("+1") == self.field
     }
 
-    /// Whether this is the value with which the server has started.
+    /// Whether the server started with this value. A field that appears later has a first value too, but with a stack.
     fn is_initial(&self) -> bool {
         self.is_first && self.stack.is_empty()
     }

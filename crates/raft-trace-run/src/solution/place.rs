@@ -16,6 +16,7 @@ const ACCESSOR_STATEMENTS_MAX: usize = 7;
 /// An action of the solution, such as sending a reply, and the code that performed it.
 #[derive(Clone, Default)]
 pub(crate) struct Place {
+    /// The action, in words for the report.
     what: String,
     /// The call stack, innermost function first. Empty if the place is unknown.
     stack: Vec<String>,
@@ -41,17 +42,23 @@ impl Focus {
     /// Returns the index in `frames` of the function to focus on. Falls back to the rule of `Statement`, and then to
     /// the innermost function.
     pub(crate) fn among(&self, frames: &[Frame<'_>]) -> usize {
-        let longer_than = |statements| frames.iter().position(|frame| !frame.is_helper(statements));
         let preferred = match self {
             Focus::Statement => None,
-            Focus::Panic => longer_than(ACCESSOR_STATEMENTS_MAX),
+            Focus::Panic => first_non_helper(frames, ACCESSOR_STATEMENTS_MAX),
             Focus::Using(fields) => frames
                 .iter()
                 .position(|frame| fields.iter().any(|field| frame.function_uses(field))),
             Focus::Locker(depth) => Some(*depth),
         };
-        preferred.or_else(|| longer_than(SETTER_STATEMENTS_MAX)).unwrap_or(0)
+        preferred
+            .or_else(|| first_non_helper(frames, SETTER_STATEMENTS_MAX))
+            .unwrap_or(0)
     }
+}
+
+/// The index of the innermost function that has more than `statements_max` statements and does more than wrap a lock.
+fn first_non_helper(frames: &[Frame<'_>], statements_max: usize) -> Option<usize> {
+    frames.iter().position(|frame| !frame.is_helper(statements_max))
 }
 
 impl Place {
@@ -83,10 +90,12 @@ impl Place {
         Place { focus, ..self }
     }
 
+    /// Whether any line on the stack is in the solution's source, which `outline` describes.
     pub(crate) fn is_known(&self, outline: &Outline) -> bool {
         !outline.frames(&self.stack).is_empty()
     }
 
+    /// Whether both actions have the same call stack.
     pub(crate) fn is_at(&self, other: &Place) -> bool {
         self.stack == other.stack
     }
@@ -104,15 +113,24 @@ impl Place {
         texts::place(&self.what, chain(&frames, self.focus.among(&frames)))
     }
 
-    /// Quotes the code, and names its function if that is not the innermost one.
+    /// Quotes the code around the focused line. `is_marked` puts a `>` before that line, to show that it is at fault.
     pub(crate) fn quote(&self, outline: &Outline, is_marked: bool) -> String {
         let frames = outline.frames(&self.stack);
-        let named = |frame: &Frame<'_>| format!("    {}:\n{}", frame.position(), outline.quote(frame, is_marked));
-        match (self.focus.among(&frames), &frames[..]) {
-            (_, []) => String::new(),
-            (0, [first, ..]) => outline.quote(first, is_marked),
-            (depth, [first, ..]) if matches!(self.focus, Focus::Locker(_)) => named(&frames[depth]) + &named(first),
-            (depth, _) => named(&frames[depth]),
+        let Some(innermost) = frames.first() else {
+            return String::new();
+        };
+        let depth = self.focus.among(&frames);
+        if depth == 0 {
+            return outline.quote(innermost, is_marked);
         }
+
+        // The reader expects the innermost function, so any other quote needs a heading.
+        let quote_with_heading =
+            |frame: &Frame<'_>| format!("    {}:\n{}", frame.position(), outline.quote(frame, is_marked));
+        let mut text = quote_with_heading(&frames[depth]);
+        if matches!(self.focus, Focus::Locker(_)) {
+            text += &quote_with_heading(innermost);
+        }
+        text
     }
 }

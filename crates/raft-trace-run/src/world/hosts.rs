@@ -23,7 +23,7 @@ use crate::clients::ReplyOrigin;
 use crate::cluster::error;
 use crate::recorder::arrival_field;
 use crate::script::{FaultScript, Trigger};
-use crate::server::{Answer, Failure, Input, name};
+use crate::server::{Answer, Failure, Input, Reply, name};
 
 /// This many alarms in a row, each less than [`BUSY_US`] after the last, count as a busy loop.
 const BUSY_ALARMS_MAX: u64 = 1_000;
@@ -32,6 +32,7 @@ const BUSY_US: u64 = 10;
 #[derive(Default)]
 pub(super) struct ServerHost {
     pub(super) is_up: bool,
+    /// How often the server has crashed. A scheduled save or restart with an older count is obsolete.
     pub(super) crashes: u64,
     /// How long a disk write takes.
     pub(super) disk_us: u64,
@@ -39,9 +40,11 @@ pub(super) struct ServerHost {
     pub(super) send_delay: SendDelay,
     /// How many messages it has sent to each server.
     pub(super) sent: Vec<u64>,
+    /// The last state that was saved.
     disk: Value,
     /// When the server has asked to be woken.
     pub(super) alarm_us: Option<u64>,
+    /// How many alarms in a row have asked for the next one within [`BUSY_US`].
     busy_alarms: u64,
     pub(super) campaigns: u64,
     inbox: VecDeque<HostTask>,
@@ -116,6 +119,7 @@ impl ServerHost {
 }
 
 impl VirtualWorld<'_, '_> {
+    /// Starts a server from the state on its disk, unless it is already running.
     pub(super) fn start(&mut self, server: usize) -> Result<(), Halt> {
         if self.hosts[server].is_up {
             return Ok(());
@@ -132,6 +136,7 @@ impl VirtualWorld<'_, '_> {
         self.call(server, HostTask::local(input))
     }
 
+    /// Stops a server at once. It loses its alarm and its unread inputs, and possibly the write in progress.
     pub(super) fn crash(&mut self, server: usize) {
         let host = &mut self.hosts[server];
         let saving = host.saving.take();
@@ -141,15 +146,16 @@ impl VirtualWorld<'_, '_> {
         host.alarm_us = None;
         host.paused_until_us = 0;
 
-        match saving {
+        if let Some(mut saving) = saving {
             // Half of the interrupted writes still reach the disk. The messages that waited for them never leave.
-            Some(mut saving) if self.rng_for(Decision::InterruptedWrite { server }).between(0, 1) == 0 => {
+            let reaches_disk = self.rng_for(Decision::InterruptedWrite { server }).between(0, 1) == 0;
+            if reaches_disk {
                 self.record_answer(server, &mut saving);
                 self.hosts[server].disk = saving.answer.save.unwrap_or_default();
+            } else if !saving.is_recorded {
+                // No one has seen the answer, so its input counts as never read.
+                unread.push_front(saving.task);
             }
-            // No one has seen the answer, so its input counts as never read.
-            Some(saving) if !saving.is_recorded => unread.push_front(saving.task),
-            _ => (),
         }
 
         for task in unread {
@@ -177,6 +183,8 @@ impl VirtualWorld<'_, '_> {
         Ok(())
     }
 
+    /// Passes one input to the server's program, checks the answer and begins to carry it out. Halts the run if the
+    /// program has stopped or its answer is invalid.
     pub(super) fn call(&mut self, server: usize, task: HostTask) -> Result<(), Halt> {
         let now_us = self.now_us;
         let unusable = |problem: &str| Halt::Unusable(error(server, now_us, &task.input, problem));
@@ -184,6 +192,7 @@ impl VirtualWorld<'_, '_> {
             Ok(answer) => answer,
             Err(Failure::Unusable(problem)) => return Err(unusable(&problem)),
             Err(Failure::Stopped(output)) => {
+                // End the trace with the fatal input and a crash.
                 self.recorder
                     .write_state(now_us, server, cause_fields(&task), &Answer::default());
                 self.recorder.write_crash(now_us, server);
@@ -226,6 +235,7 @@ impl VirtualWorld<'_, '_> {
         Ok(())
     }
 
+    /// Unblocks a server whose disk write has finished.
     pub(super) fn finish_save(&mut self, server: usize) -> Result<(), Halt> {
         if let Some(saving) = self.hosts[server].saving.take() {
             self.complete_answer(server, saving)?;
@@ -240,21 +250,27 @@ impl VirtualWorld<'_, '_> {
         if let Some(save) = answer.save {
             self.hosts[server].disk = save;
         }
+        self.reply_to_clients(server, &task.input, answer.replies)?;
+        self.send_all(server, answer.send)
+    }
 
-        for reply in answer.replies {
+    /// Delivers the replies that a server gave in its answer to `input`.
+    fn reply_to_clients(&mut self, server: usize, input: &Input, replies: Vec<Reply>) -> Result<(), Halt> {
+        // A program that never reports its role is traced as a follower, so trust roles only once there was a leader.
+        let are_roles_known = self.counts.elections > 0;
+        for reply in replies {
             let origin = ReplyOrigin {
                 server,
-                // A program that never reports its role is traced as a follower.
-                role: (self.counts.elections > 0).then_some(self.recorder.servers[server].role),
-                is_immediate: matches!(task.input, Input::Read(id) | Input::Write(id) if id == reply.id),
+                role: are_roles_known.then_some(self.recorder.servers[server].role),
+                is_immediate: matches!(*input, Input::Read(id) | Input::Write(id) if id == reply.id),
             };
             match self.clients.reply(self.now_us, reply, origin) {
                 Ok(Some(note)) => self.recorder.write_note(self.now_us, server, &note),
                 Ok(None) => (),
-                Err(problem) => return Err(Halt::Unusable(error(server, self.now_us, &task.input, &problem))),
+                Err(problem) => return Err(Halt::Unusable(error(server, self.now_us, input, &problem))),
             }
         }
-        self.send_all(server, answer.send)
+        Ok(())
     }
 
     /// Writes an answer's state to the trace, at most once, and fires the script's steps that wait for such a change.
@@ -276,20 +292,25 @@ impl VirtualWorld<'_, '_> {
             if trigger == Trigger::Committed {
                 self.expose_unsafe_commit(server);
             }
-            if let Some(index) = self
-                .awaited_triggers
-                .iter()
-                .position(|&(awaited, _)| awaited == trigger)
-            {
-                let (_, action) = self.awaited_triggers.remove(index);
-                self.schedule(0, ScheduledEvent::TriggeredFault(server, action));
-            }
+            self.fire_waiting_step(server, trigger);
         }
     }
 
+    /// Applies to `server` the script's oldest step that waits for this trigger, such as "crash the next leader".
+    fn fire_waiting_step(&mut self, server: usize, trigger: Trigger) {
+        let waiting = &mut self.awaited_triggers;
+        if let Some(index) = waiting.iter().position(|&(awaited, _)| awaited == trigger) {
+            let (_, action) = waiting.remove(index);
+            self.schedule(0, ScheduledEvent::TriggeredFault(server, action));
+        }
+    }
+
+    /// Moves the server's alarm to `wake_us`, or keeps the old alarm if that is `None`. Fails on a busy loop.
     fn set_alarm(&mut self, server: usize, input: &Input, wake_us: Option<u64>) -> Result<(), String> {
         let Some(wake_us) = wake_us else { return Ok(()) };
         let host = &mut self.hosts[server];
+
+        // Even an overdue alarm waits a microsecond, so that time always advances.
         let after_us = wake_us.saturating_sub(self.now_us).max(1);
         if *input == Input::Time {
             host.busy_alarms = if after_us < BUSY_US { host.busy_alarms + 1 } else { 0 };
@@ -298,6 +319,7 @@ impl VirtualWorld<'_, '_> {
             return Err(texts::busy_loop(wake_us, texts::use_virtual_time()));
         }
 
+        // The old alarm's event stays scheduled. That is harmless, because `next_task` checks whether an alarm is due.
         let alarm_us = Some(self.now_us + after_us);
         if host.alarm_us != alarm_us {
             host.alarm_us = alarm_us;

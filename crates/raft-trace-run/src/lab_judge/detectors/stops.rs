@@ -16,8 +16,10 @@ use crate::solution::harm::{Harm, HarmKind};
 use crate::solution::journal::{Field, Write};
 use crate::solution::place::Place;
 
-/// A line reads before the start of a compacted log, at an index that can rightly be that old: one that a message or
-/// the service has passed in, or a follower's progress.
+/// A line reads an entry that a snapshot has replaced. With a snapshot up to index 10, for example,
+/// `rf.log[args.PrevLogIndex-rf.offset]` panics at position -3 when a late request asks for index 7.
+///
+/// The line is blamed only if a correct server can meet such an old index too, so that the missing check is the bug.
 pub(super) fn read_of_compacted_entry(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let harm = clues.harm?;
     let position = harm.index_out_of_range().filter(|&position| position < 0)?;
@@ -26,7 +28,8 @@ pub(super) fn read_of_compacted_entry(inquiry: Inquiry<'_>, clues: &Clues<'_>) -
 
     // Reading the last entry of an empty log also fails at -1, but that is another bug. `log.new` is the log's length.
     let reads_before_start = writes_to(&inputs, Field::Log).any(|log| log.new != 0 || position != -1);
-    if snapshot == 0 || !reads_before_start || !can_index_be_old(inquiry, harm, &inputs) {
+    let has_snapshot = snapshot > 0;
+    if !has_snapshot || !reads_before_start || !can_index_be_old(inquiry, harm, &inputs) {
         return None;
     }
 
@@ -37,16 +40,23 @@ pub(super) fn read_of_compacted_entry(inquiry: Inquiry<'_>, clues: &Clues<'_>) -
 /// Whether the failing line's index can be below the snapshot in a correct server.
 fn can_index_be_old(inquiry: Inquiry<'_>, harm: &Harm, inputs: &[&Write]) -> bool {
     let uses = |kind| inputs.iter().any(|write| write.kind == kind);
+
+    // lastApplied must keep up with the snapshot, so the bug is where it failed to.
     if uses(Field::Applied) {
         return false;
     }
+
+    // A follower can lag behind the snapshot. But a nextIndex that no line has set, or that has fallen to 0, is
+    // wrong in itself. The leader's own element is ignored.
     if uses(Field::Next) || uses(Field::Match) {
-        // A follower's nextIndex that no election has set, or that has fallen to 0, is wrong in itself.
+        let is_plausible = |next: &Write| next.new > 0 && !next.stack.is_empty();
         return writes_to(inputs, Field::Next)
             .filter(|next| !inquiry.run.journal.is_about(next, harm.server))
-            .all(|next| next.new > 0 && !next.stack.is_empty());
+            .all(is_plausible);
     }
 
+    // An index from a message or from the service can be of any age. Such an index is passed down as a parameter
+    // through every function on the stack. commitIndex, like lastApplied, must keep up with the snapshot.
     let frames = inquiry.run.outline.frames(&harm.stack);
     let is_passed_in = frames.iter().all(|frame| frame.inputs().uses_parameter);
     is_passed_in && !uses(Field::Commit)
@@ -59,15 +69,21 @@ fn writes_to<'a>(writes: &[&'a Write], kind: Field) -> impl Iterator<Item = &'a 
 /// A follower reads beyond the end of its log, at a nextIndex from the time when it led.
 pub(super) fn read_of_former_leader(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let harm = clues.harm?;
-    if harm.index_out_of_range()? < 0 {
+    let position = harm.index_out_of_range()?;
+    if position < 0 {
         return None;
     }
 
     let server = inquiry.final_state(harm.server)?;
     let inputs = inquiry.failing_line_inputs(harm);
+
+    // A valid nextIndex is at most one past the last entry.
     let is_beyond = |write: &&Write| write.kind == Field::Next && write.index() > server.log.last_index() + 1;
     let next = inputs.iter().copied().find(is_beyond)?;
-    if server.role != Role::Follower || next.us >= inquiry.end_us {
+
+    // The run ends with the panic. A value that was set at that very moment is not left over from an earlier role.
+    let is_left_over = next.us < inquiry.end_us;
+    if server.role != Role::Follower || !is_left_over {
         return None;
     }
 
@@ -76,7 +92,7 @@ pub(super) fn read_of_former_leader(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> 
     Some(proof.with_evidence(inquiry.end_us, what))
 }
 
-/// labrpc would reject the call for its service name or its argument's type.
+/// The course's RPC package, labrpc, would reject the call for its service name or its argument's type.
 pub(super) fn rejected_call(_: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let kinds = [HarmKind::Service, HarmKind::Arguments];
     let harm = clues.harm.filter(|harm| kinds.contains(&harm.kind))?;
