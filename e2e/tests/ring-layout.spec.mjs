@@ -33,6 +33,7 @@ function measureActions(row) {
   );
   const left = {};
   for (const button of buttons) {
+    // Identify a button by the menu that it opens, or else by its last class.
     const name = button.getAttribute("popovertarget") ?? button.classList.item(button.classList.length - 1);
     // The last class of the Undo button is `off` until there is something to undo.
     left[name.replace("off", "undo")] = Math.round(button.getBoundingClientRect().left);
@@ -98,6 +99,7 @@ test("on a phone a menu opens next to its button, and a submenu replaces it", as
   await expectNextToRow(playground.host.locator("#signs"));
   await expect(more).toBeHidden();
 
+  // The main menu is in the header, so its submenus open below its button.
   const opener = await playground.button(t("controls.menu")).boundingBox();
   for (const [key, id] of [
     ["share.share", "#share"],
@@ -110,10 +112,20 @@ test("on a phone a menu opens next to its button, and a submenu replaces it", as
     await playground.fromMenu(name);
     const menu = playground.host.locator(id);
     await expect(menu).toBeInViewport({ ratio: 0.99 });
-    expect(Math.abs((await menu.boundingBox()).y - opener.y - opener.height), name).toBeLessThan(MENU_GAP_MAX);
+    const gap = (await menu.boundingBox()).y - opener.y - opener.height;
+    expect(Math.abs(gap), name).toBeLessThan(MENU_GAP_MAX);
     await expect(playground.host.locator("#main-menu")).toBeHidden();
   }
 });
+
+/**
+ * The box of the legend's item with this text. Runs in the page, and finds and measures the item in one call, because
+ * adding an item shifts the contents of the other elements.
+ */
+function measureLegendItem(legend, text) {
+  const item = [...legend.querySelectorAll("li")].find((sign) => sign.textContent === text);
+  return item.getBoundingClientRect().toJSON();
+}
 
 test("the legend names the last messages, and adds new signs without moving the others", async ({ page }) => {
   const playground = await Playground.openWithLeader(page);
@@ -128,16 +140,7 @@ test("the legend names the last messages, and adds new signs without moving the 
   await expect(heartbeat).toBeVisible();
   await expect(signs.getByText(t("ring.legend_request"))).toHaveCount(0);
 
-  // Find and measure the legend's item in one call, because adding an item shifts the contents of the other elements.
-  const bounds = () =>
-    signs.evaluate(
-      (legend, name) =>
-        [...legend.querySelectorAll("li")]
-          .find((sign) => sign.textContent === name)
-          .getBoundingClientRect()
-          .toJSON(),
-      t("ring.legend_heartbeat"),
-    );
+  const bounds = () => signs.evaluate(measureLegendItem, t("ring.legend_heartbeat"));
   const before = await bounds();
   await playground.call("write", "x", "1");
   await expect(signs.getByText(t("ring.legend_request"))).toBeVisible();
@@ -149,10 +152,28 @@ test("the legend names the last messages, and adds new signs without moving the 
 /** The ring's overlapping labels and shapes, and those that overflow it. Includes the labels on the canvas. */
 async function findOverlaps(playground) {
   const ring = await playground.host.locator(".ring").boundingBox();
+  const parts = await measureTextsAndShapes(playground);
+
+  const problems = [];
+  for (const [index, one] of parts.entries()) {
+    for (const other of parts.slice(index + 1)) {
+      // A server's name and term are meant to be on its shape.
+      if (one.isNameOrTerm && other.isShape) continue;
+      if (intersect(one, other)) problems.push(`${one.name} on ${other.name}`);
+    }
+  }
+  for (const part of parts) {
+    if (overflows(part, ring)) problems.push(`${part.name} out of the ring`);
+  }
+  return problems;
+}
+
+/** The named boxes of the ring's texts, except those in messages, followed by the boxes of the servers' shapes. */
+async function measureTextsAndShapes(playground) {
   const shapes = await playground.host
     .locator(".ring .outline")
     .evaluateAll((all) => all.map((shape) => shape.getBoundingClientRect().toJSON()));
-  const faces = await playground.host.locator(".words .face text").allTextContents();
+  const namesAndTerms = await playground.host.locator(".words .face text").allTextContents();
 
   // A text's box is taller than its letters, and a shape has round corners. Only these shares of their boxes count.
   const LETTER_SHARE = 0.6;
@@ -161,7 +182,7 @@ async function findOverlaps(playground) {
     .filter(({ isInMessage }) => !isInMessage)
     .map((text) => ({
       name: text.text,
-      isInFace: faces.includes(text.text),
+      isNameOrTerm: namesAndTerms.includes(text.text),
       ...boxAround(text, text.width - 1, text.height * LETTER_SHARE),
     }));
   const bodies = shapes.map(({ x, y, width, height }, index) => ({
@@ -169,22 +190,12 @@ async function findOverlaps(playground) {
     isShape: true,
     ...boxAround({ x: x + width / 2, y: y + height / 2 }, width * SHAPE_SHARE, height * SHAPE_SHARE),
   }));
-  const parts = [...texts, ...bodies];
+  return [...texts, ...bodies];
+}
 
-  const problems = [];
-  for (const [index, one] of parts.entries()) {
-    for (const other of parts.slice(index + 1)) {
-      // A server's name and term are meant to be on its shape.
-      if (one.isInFace && other.isShape) continue;
-      if (intersect(one, other)) problems.push(`${one.name} on ${other.name}`);
-    }
-  }
-  for (const { name, left, right, top, bottom } of parts) {
-    const isOutside =
-      left < ring.x - 1 || right > ring.x + ring.width + 1 || top < ring.y - 1 || bottom > ring.y + ring.height + 1;
-    if (isOutside) problems.push(`${name} out of the ring`);
-  }
-  return problems;
+/** Whether a box sticks out of an area by more than a pixel. */
+function overflows({ left, right, top, bottom }, { x, y, width, height }) {
+  return left < x - 1 || right > x + width + 1 || top < y - 1 || bottom > y + height + 1;
 }
 
 function boxAround({ x, y }, width, height) {

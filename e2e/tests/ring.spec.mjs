@@ -6,6 +6,13 @@ import { Playground, createTouchDrag, expect, test } from "./playground.mjs";
 const link = (playground, a, b) => playground.host.locator(`[data-link="${a} ${b}"]`);
 const cutLinks = (playground) => playground.host.locator(".link.cut");
 
+const PHONE = { width: 390, height: 844 };
+
+async function crashedServers(playground) {
+  const { servers } = await playground.snapshot();
+  return servers.filter(({ role }) => role === "crashed").map(({ id }) => id);
+}
+
 /** The screen position of a link's midpoint. */
 async function midpointOf(playground, a, b) {
   const { x, y, width, height } = await link(playground, a, b).locator(".link-line path").boundingBox();
@@ -114,35 +121,33 @@ test("a network slider applies its value once, on release", async ({ page }) => 
   await page.keyboard.press("Escape");
 });
 
-test("the mouse hits nothing beside a link or a server, and on a phone an open menu does not cover Play", async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  const playground = await Playground.openWithLeader(page);
-  const targetAt = ({ x, y }) =>
-    playground.host.evaluate(
-      ({ shadowRoot }, [x, y]) => {
-        const { link, server } = shadowRoot.elementFromPoint(x, y).closest("[data-link], [data-server]")?.dataset ?? {};
-        return link ?? server;
-      },
-      [x, y],
-    );
+/** The link ("3 4") or the server ("3") at a screen position, or undefined. Runs in the page. */
+function linkOrServerAt({ shadowRoot }, { x, y }) {
+  const target = shadowRoot.elementFromPoint(x, y).closest("[data-link], [data-server]");
+  return target?.dataset.link ?? target?.dataset.server;
+}
 
+test("the mouse hits nothing beside a link or a server", async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  const playground = await Playground.openWithLeader(page);
+  const targetAt = (point) => playground.host.evaluate(linkOrServerAt, point);
+
+  // The link between S3 and S4 is horizontal.
   const { x, y } = await midpointOf(playground, 3, 4);
-  for (const [down, expected] of [
-    [4, "3 4"],
-    [-4, "3 4"],
-    [7, undefined],
-    [-7, undefined],
-  ]) {
-    expect(await targetAt({ x, y: y + down }), `${down} px below the link`).toBe(expected);
-  }
+  expect(await targetAt({ x, y: y + 4 })).toBe("3 4");
+  expect(await targetAt({ x, y: y - 4 })).toBe("3 4");
+  expect(await targetAt({ x, y: y + 7 })).toBeUndefined();
+  expect(await targetAt({ x, y: y - 7 })).toBeUndefined();
 
   const server = await playground.shape(3).locator(".hit").boundingBox();
   const edge = server.y + server.height;
   expect(await targetAt({ x: server.x + server.width / 2, y: edge - 2 })).toBe("3");
   expect(await targetAt({ x: server.x + server.width / 2, y: edge + 4 })).toBeUndefined();
+});
 
+test("on a phone an open menu does not cover Play", async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  const playground = await Playground.openWithLeader(page);
   await playground.button(t("cluster.partition")).click();
   const menu = await playground.host.locator("#partition").boundingBox();
   expect(menu.y + menu.height).toBeLessThanOrEqual((await playground.host.locator(".transport").boundingBox()).y);
@@ -159,10 +164,7 @@ test("clicking a server twice crashes and restarts it without shifting the layou
     await playground.call("seek", 1_500_000);
     const box = await playground.shape(3).locator(".outline").boundingBox();
     const clickServer = () => page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
-    const crashed = async () => {
-      const { servers } = await playground.snapshot();
-      return servers.filter(({ role }) => role === "crashed").map(({ id }) => id);
-    };
+    const crashed = () => crashedServers(playground);
 
     await clickServer();
     await expect.poll(crashed).toEqual([3]);
@@ -173,7 +175,7 @@ test("clicking a server twice crashes and restarts it without shifting the layou
 });
 
 test.describe("touch", () => {
-  test.use({ viewport: { width: 390, height: 844 } });
+  test.use({ viewport: PHONE });
 
   test("a partition line can be drawn in any direction after choosing “Draw a line”", async ({ page }) => {
     const playground = await Playground.openWithLeader(page);
@@ -190,8 +192,8 @@ test.describe("touch", () => {
     await page.keyboard.press("Escape");
     await expect(hint).toHaveCount(0);
     const { x, y, width, height } = await playground.host.locator(".ring").boundingBox();
-    const across = x + width / 2 + 2;
-    const swipe = () => touch({ x: across, y: y + height * 0.36 }, { x: across, y: y + height * 0.8 }, 12);
+    const lineX = x + width / 2 + 2;
+    const swipe = () => touch({ x: lineX, y: y + height * 0.36 }, { x: lineX, y: y + height * 0.8 }, 12);
     await swipe();
     await expect(cutLinks(playground), "a plain swipe cuts nothing").toHaveCount(0);
 
@@ -201,14 +203,14 @@ test.describe("touch", () => {
     await expect.poll(() => cutLinks(playground).count()).toBeGreaterThanOrEqual(4);
     await expect(hint).toHaveCount(0);
 
-    const crashed = async () => (await playground.snapshot()).servers.filter(({ role }) => role === "crashed").length;
+    // With the line drawn, a tap crashes a server as usual.
     const shape = await playground.shape(3).locator(".hit").boundingBox();
-    const below = (distance) => ({ x: shape.x + shape.width / 2, y: shape.y + shape.height + distance });
-
+    const centerX = shape.x + shape.width / 2;
     // A drag of no steps is a tap: first just below the server, then on its center.
-    await touch(below(5), below(5), 0);
-    await touch(below(-shape.height / 2), below(-shape.height / 2), 0);
-    await expect.poll(crashed, "only the tap on the server counts").toBe(1);
+    const tap = (point) => touch(point, point, 0);
+    await tap({ x: centerX, y: shape.y + shape.height + 5 });
+    await tap({ x: centerX, y: shape.y + shape.height / 2 });
+    await expect.poll(() => crashedServers(playground), "only the tap on the server counts").toHaveLength(1);
   });
 });
 
@@ -217,6 +219,7 @@ test.describe("touch", () => {
  * if there is none. Runs in the page.
  */
 function pointUnderOtherLink({ shadowRoot }, ends) {
+  // The point must be this far from all other links, in SVG units, so that its own link is clearly the nearest.
   const DISTANCE_MIN = 3;
   const coordinatesOf = (line) => ["x1", "y1", "x2", "y2"].map((name) => line[name].baseVal.value);
 

@@ -10,6 +10,14 @@ import { parseScenarioFile } from "../element/scenario.js";
  * @typedef {{ step?: string, strip?: boolean }} Choice
  */
 
+/**
+ * What to draw, and where that was asked for, so that an error can point there.
+ * @typedef {object} ImageRequest
+ * @property {number | "strip"} step counted from 1
+ * @property {string} source the flag or line that asked, such as `--step 9`
+ * @property {number} [line] its line number, if it is in the script
+ */
+
 /** Call `play`, then `draw`, and finally `free`. Error messages are meant for the script's author. */
 export class ScriptImage {
   #figure;
@@ -48,16 +56,21 @@ export class ScriptImage {
     return this.#figure.exceedsLimit();
   }
 
+  /** The played script's number of steps, its `image:` line (`asked`), and the most stills that fit in a strip. */
   get outline() {
     return this.#figure.outline();
   }
 
-  /** @param {Choice} choice */
+  /**
+   * Returns the SVG file's text, its alt text (`alternative`), and the step that it shows.
+   * @param {Choice} choice
+   */
   draw(choice = {}) {
     const { steps, stillsMax } = this.outline;
-    const { step, refusal } = this.#request(choice);
+    const request = this.#resolveRequest(choice);
+    const { step } = request;
     if (step !== "strip" && !(Number.isInteger(step) && step >= 1 && step <= steps)) {
-      throw refusal("no_such_step", steps);
+      throw this.#limitError(request, "no_such_step", steps);
     }
 
     this.#figure.open(step === "strip" ? "1" : String(step));
@@ -66,7 +79,8 @@ export class ScriptImage {
       drawn = step === "strip" ? this.#figure.strip() : this.#figure.poster();
     } catch (reason) {
       // Pass a crash on. Reword other errors, whose advice is about a time range that cannot be chosen here.
-      throw reason instanceof WebAssembly.RuntimeError ? reason : refusal("long_strip", stillsMax);
+      if (reason instanceof WebAssembly.RuntimeError) throw reason;
+      throw this.#limitError(request, "long_strip", stillsMax);
     }
 
     const [svg, alternative] = drawn;
@@ -79,27 +93,34 @@ export class ScriptImage {
 
   /**
    * Decides which step to draw: `choice` overrides the script's `image:` line, which overrides the step saved in its
-   * first line. `refusal` builds an error that quotes the flag or line that decided, such as `--step 9`.
+   * first line.
    * @param {Choice} choice
-   * @returns {{ step: number | "strip", refusal: (text: string, limit: number) => Error }}
+   * @returns {ImageRequest}
    */
-  #request({ step, strip }) {
+  #resolveRequest({ step, strip }) {
     const { asked, steps, isSequence } = this.outline;
     // A sequence diagram up to its last step already shows all of them.
     const allSteps = isSequence ? steps : "strip";
-    /** @type {(written: string, line?: number) => (text: string, limit: number) => Error} */
-    const refusalOf = (written, line) => (text, limit) => {
-      const why = this.#words(text, written, limit);
-      return new Error(line ? this.#words("in_line", line, why) : why);
-    };
 
-    if (strip) return { step: allSteps, refusal: refusalOf("--strip") };
-    if (step !== undefined) return { step: Number(step), refusal: refusalOf(`--step ${step}`) };
+    if (strip) return { step: allSteps, source: "--strip" };
+    if (step !== undefined) return { step: Number(step), source: `--step ${step}` };
     if (asked) {
       const value = asked.step === null ? "strip" : `step ${asked.step}`;
-      return { step: asked.step ?? allSteps, refusal: refusalOf(`image: ${value}`, asked.line) };
+      return { step: asked.step ?? allSteps, source: `image: ${value}`, line: asked.line };
     }
     const saved = isSequence ? steps : parseScenarioFile(this.#script).step;
-    return { step: saved, refusal: refusalOf(this.#script.split("\n", 1)[0], 1) };
+    const [firstLine] = this.#script.split("\n", 1);
+    return { step: saved, source: firstLine, line: 1 };
+  }
+
+  /**
+   * The error for a request that is out of range. It quotes the flag or line that made the request.
+   * @param {ImageRequest} request
+   * @param {string} textName
+   * @param {number} limit
+   */
+  #limitError({ source, line }, textName, limit) {
+    const message = this.#words(textName, source, limit);
+    return new Error(line ? this.#words("in_line", line, message) : message);
   }
 }

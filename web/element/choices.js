@@ -1,7 +1,7 @@
 // Saves the reader's choices on the full page, so that they survive a reload.
 //
 // Preferences and the tour's step go into local storage. Everything else describes what the page shows, and goes into
-// the URL.
+// the URL: the open example or recording (an encoded history) into its fragment, and options into its query.
 
 import { linkedExample, linkedRecording, queryOptions } from "./address.js";
 import { targetKind } from "./link-parser.js";
@@ -21,9 +21,16 @@ export function saveChoice([name, value]) {
     if ([...PREFERENCE_KEYS, TOUR_KEY].includes(name)) {
       localStorage.setItem(`raft-playground-${name}`, value);
       // A link's language would override the reader's choice after a reload.
-      if (queryOptions().has(name)) saveInUrl(name, "");
+      if (queryOptions().has(name)) saveQueryOption(name, "");
+    } else if (name === "example") {
+      saveExample(value);
+    } else if (name === "recording") {
+      saveRecording(addressWithRepairedQuery(), value);
+    } else if (name === "state") {
+      // The cluster's state updates or clears a recording that is in the URL, but never adds one.
+      if (linkedRecording()) saveRecording(new URL(location.href), value);
     } else {
-      saveInUrl(name, value);
+      saveQueryOption(name, value);
     }
   } catch {
     // A sandboxed page has no storage and cannot change its URL, so nothing is saved.
@@ -42,31 +49,57 @@ export function loadChoice(name) {
   }
 }
 
-/**
- * @param {string} name `recording` and `example` replace the fragment. So does `state`, but only if the fragment has a
- *   recording already. Any other name is a query parameter.
- * @param {string} value An empty value removes the parameter.
- */
-function saveInUrl(name, value) {
-  if (name === "state" && !linkedRecording()) return;
+/** @param {string} target An example (`split-vote&step=2`), a puzzle (`a-tie`), or "" if it has been closed. */
+function saveExample(target) {
   // Closing an example must not clear a fragment that holds something else.
-  if (name === "example" && !value && !linkedExample()) return;
+  if (!target && !linkedExample()) return;
 
   const address = new URL(location.href);
-  if (name !== "state" && name !== "example") address.search = String(queryOptions());
-  const isRecording = name === "state" || name === "recording";
+  const [id] = target.split("&");
+  if (id !== linkedExample()?.id) removeFailureTable(address);
+  address.hash = target ? `${targetKind(target)}=${target}` : "";
+  replaceAddress(address);
+}
 
-  // `?failure-table` applies only to the recording or example that the URL was opened with.
-  const isOtherExample = name === "example" && value.split("&")[0] !== linkedExample()?.id;
-  if ((isRecording || isOtherExample) && address.searchParams.has("failure-table")) {
-    address.searchParams.delete("failure-table");
-  }
+/**
+ * @param {URL} address
+ * @param {string} code The encoded recording, or "" to remove it.
+ */
+function saveRecording(address, code) {
+  removeFailureTable(address);
+  address.hash = code;
+  replaceAddress(address);
+}
 
-  if (isRecording) address.hash = value;
-  else if (name === "example") address.hash = value && `${targetKind(value)}=${value}`;
-  else if (value) address.searchParams.set(name, value);
+/**
+ * @param {string} name
+ * @param {string} value An empty value removes the option.
+ */
+function saveQueryOption(name, value) {
+  const address = addressWithRepairedQuery();
+  if (value) address.searchParams.set(name, value);
   else address.searchParams.delete(name);
+  replaceAddress(address);
+}
 
+/** The page's URL, with its options' names in lowercase and any stray escaping undone. */
+function addressWithRepairedQuery() {
+  const address = new URL(location.href);
+  address.search = String(queryOptions());
+  return address;
+}
+
+/**
+ * Removes `?failure-table`, which applies only to the recording or example that the URL was opened with.
+ * @param {URL} address
+ */
+function removeFailureTable({ searchParams }) {
+  // Even deleting a missing option would encode the query anew.
+  if (searchParams.has("failure-table")) searchParams.delete("failure-table");
+}
+
+/** @param {URL} address */
+function replaceAddress(address) {
   // Safari limits how often the address can be replaced.
   if (address.href !== location.href) history.replaceState(history.state, "", address);
 }

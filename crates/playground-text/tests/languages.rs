@@ -1,4 +1,7 @@
-//! Rules that every template must follow, and a language that is added as a folder.
+//! Checks the user interface's texts in English and Chinese, and that a translator can add a language as a folder.
+//!
+//! Each text has a topic and a name, as in `story.elected`, and a template with placeholders, as in `{0:name} crashed`.
+//! The build writes one *table* per language, which has one template per line.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -9,8 +12,8 @@ use playground_text::{Lang, all, names, table};
 
 /// Latin words allowed in Chinese texts: names, units, and anything the user types.
 const LATIN_IN_CHINESE: &[&str] = &[
+    // Raft terms, file formats, units and keys.
     "AppendEntries",
-    "matchIndex",
     "CSV",
     "Ctrl",
     "Space",
@@ -71,6 +74,7 @@ const LATIN_IN_CHINESE: &[&str] = &[
     "vote",
     "per",
     "term",
+    // Example keys, a server's variables, and "no-op".
     "x",
     "y",
     "match",
@@ -81,17 +85,21 @@ const LATIN_IN_CHINESE: &[&str] = &[
     "nextIndex",
     "no",
     "op",
+    // Keyboard keys.
     "Enter",
     "Esc",
+    // Themes and languages.
     "auto",
     "light",
     "dark",
     "en",
     "zh",
+    // Document formats.
     "UTF",
     "PDF",
     "RTF",
     "Word",
+    // Raft's author.
     "Diego",
     "Ongaro",
 ];
@@ -122,7 +130,7 @@ fn texts(lang: Lang) -> Vec<(&'static str, String)> {
 }
 
 /// The words that a template can display. `{0}` is dropped, and `{0|entry|entries}` leaves `entry|entries`.
-fn words(template: &str) -> String {
+fn displayed_words(template: &str) -> String {
     let mut words = String::new();
     let mut rest = template;
     while let Some((before, after_brace)) = rest.split_once('{')
@@ -135,6 +143,13 @@ fn words(template: &str) -> String {
         rest = after;
     }
     words + rest
+}
+
+/// Replaces everything in “quotation marks” with a space.
+fn without_quotations(text: &str) -> String {
+    // The pieces alternate between outside and inside the marks.
+    let outside: Vec<&str> = text.split(['“', '”']).step_by(2).collect();
+    outside.join(" ")
 }
 
 /// Whether a character is in the CJK blocks or is a full-width form.
@@ -166,10 +181,9 @@ fn no_english_is_left_in_chinese() {
         if is_script_line || UNTRANSLATED_TEXTS.contains(&name) {
             continue;
         }
-        let mut words = words(&text);
+        let mut words = displayed_words(&text);
         if QUOTING_TOPICS.contains(&topic) {
-            // Every second piece is inside quotation marks, and is dropped.
-            words = words.split(['“', '”']).step_by(2).collect::<Vec<_>>().join(" ");
+            words = without_quotations(&words);
         }
         for word in words.split(|letter: char| !letter.is_ascii_alphabetic()) {
             let is_at_most_one_letter = word.len() <= 1;
@@ -184,20 +198,29 @@ fn no_english_is_left_in_chinese() {
 #[test]
 fn chinese_has_chinese_punctuation() {
     for (name, text) in texts(Lang::Zh) {
-        let letters: Vec<char> = words(&text).chars().collect();
+        let letters: Vec<char> = displayed_words(&text).chars().collect();
         for pair in letters.windows(2) {
             let has_ascii_punctuation = is_chinese(pair[0]) && matches!(pair[1], ',' | ';' | '?' | '!' | '(');
             assert!(!has_ascii_punctuation, "{name}: {text}");
+        }
+    }
+}
 
-            // No space follows Chinese punctuation. Texts with placeholders are exempt, as `words` adds spaces there.
-            let is_spaced = matches!(pair[0], '，' | '。' | '；' | '：' | '、' | '！' | '？') && pair[1] == ' ';
-            assert!(!is_spaced || text.contains('{'), "{name}: {text}");
+#[test]
+fn no_space_follows_chinese_punctuation() {
+    for (name, text) in texts(Lang::Zh) {
+        // Texts with placeholders are not checked.
+        if text.contains('{') {
+            continue;
+        }
+        for mark in ['，', '。', '；', '：', '、', '！', '？'] {
+            assert!(!text.contains(&format!("{mark} ")), "{name}: {text}");
         }
     }
 }
 
 /// Generates the tables as the page's build does, with a German `texts.txt`. Returns the Chinese and German tables.
-fn build_with(texts: &str) -> Result<[String; 2], String> {
+fn build_with_german(texts: &str) -> Result<[String; 2], String> {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("german");
     fs::create_dir_all(folder.join("languages/de")).unwrap();
     fs::write(folder.join("languages/de/texts.txt"), texts).unwrap();
@@ -218,15 +241,17 @@ fn build_with(texts: &str) -> Result<[String; 2], String> {
 #[test]
 fn added_languages_fall_back_to_english() {
     let [chinese, german] =
-        build_with("language.name = Deutsch\nstory.elected = {server:name} führt in Term {term}").unwrap();
+        build_with_german("language.name = Deutsch\nstory.elected = {server:name} führt in Term {term}").unwrap();
     assert!(german.contains("\n{0:name} führt in Term {1}\n"), "a translated text");
     assert!(german.contains("\n{0:name} crashed\n"), "an untranslated text");
+    // Each table names the next language: Chinese leads to German, and German back to English.
     assert!(
         chinese.contains("\nDeutsch\n") && german.contains("\nEnglish\n"),
         "the language button cycles through all languages"
     );
 
-    // A mistake in a translation fails the build, and the error names its line.
+    // A mistake in a translation fails the build, and the error names its line. These builds share the
+    // folder of the one above, so they cannot run in parallel as a test of their own.
     for (texts, expected) in [
         (
             "\nstory.elected = {server:name}",
@@ -238,7 +263,7 @@ fn added_languages_fall_back_to_english() {
         ),
         ("Deutsch", "de/texts.txt:1: expected `name = words`"),
     ] {
-        let error = build_with(texts).unwrap_err();
+        let error = build_with_german(texts).unwrap_err();
         assert!(error.contains(expected), "{error}");
     }
 }

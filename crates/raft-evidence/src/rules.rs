@@ -3,6 +3,10 @@
 //! A search switches one of Raft's rules off and runs campaigns (simulated clusters under random faults) until a chosen
 //! property is violated. It ignores all other violations. Some rules matter only in rare situations, so each search in
 //! the [catalogue](SEARCHES) has a *bias*: a change to the cluster and its faults that makes the situation likely.
+//!
+//! Each search makes [`STARTS`] independent *attempts*. An attempt runs one campaign per seed until the violation
+//! occurs, so its number of seeds measures how hard the violation is to find. The shortest failing histories are then
+//! shrunk, by leaving out the commands that the violation does not need.
 
 mod biases;
 mod catalogue;
@@ -25,13 +29,13 @@ pub use catalogue::SEARCHES;
 
 const MS: u64 = 1_000;
 
-/// How many searches there are for each rule. The table shows the median of the seeds that they need.
+/// How many attempts a search makes. The report shows the median of the seeds that they need.
 pub const STARTS: u64 = 5;
 
-/// The maximum number of seeds in a search.
+/// The maximum number of seeds in an attempt.
 pub const SEEDS_MAX: u64 = 2_000;
 
-/// The distance between the first seeds of a rule's searches, which keeps their seeds apart.
+/// The distance between the first seeds of a search's attempts, which keeps their seeds apart.
 const SEEDS_BETWEEN_STARTS: u64 = 1_000_000;
 
 /// Only this many of the shortest histories are shrunk.
@@ -51,7 +55,7 @@ pub struct RuleSearch {
 
 #[derive(Clone, Debug)]
 pub struct SearchResult {
-    /// How many seeds each search needed; `None` if it found nothing.
+    /// How many seeds each attempt needed; `None` if it found nothing.
     pub seeds: Vec<Option<u64>>,
     /// The shortest history found.
     pub counterexample: Option<Counterexample>,
@@ -60,9 +64,9 @@ pub struct SearchResult {
 }
 
 impl SearchResult {
-    /// The median of the seeds; `None` if more than half of the searches found nothing.
+    /// The median of the seeds; `None` if more than half of the attempts found nothing.
     pub fn median(&self) -> Option<u64> {
-        // Sorts after every search that succeeded.
+        // Sorts after every attempt that succeeded.
         const NOT_FOUND: u64 = u64::MAX;
         let mut seeds: Vec<u64> = self.seeds.iter().map(|seeds| seeds.unwrap_or(NOT_FOUND)).collect();
         seeds.sort_unstable();
@@ -74,7 +78,7 @@ impl SearchResult {
 }
 
 impl RuleSearch {
-    /// Runs several searches, and shrinks the shortest histories that they find.
+    /// Makes all attempts. If they yield no counterexample, the rule's included scenario supplies one.
     pub fn run(&self) -> SearchResult {
         let mut result = SearchResult {
             seeds: Vec::new(),
@@ -82,18 +86,24 @@ impl RuleSearch {
             panics: Vec::new(),
         };
         let mut found = Vec::new();
-        for start in 0..STARTS {
-            let first_seed = start * SEEDS_BETWEEN_STARTS;
+        for attempt in 0..STARTS {
+            let first_seed = attempt * SEEDS_BETWEEN_STARTS;
             let violation = self.first_violation(first_seed, &mut result);
-            let seeds = violation.as_ref().map(|failure| failure.seed - first_seed + 1);
-            result.seeds.push(seeds);
-            found.extend(violation);
-            // If the first search finds nothing, the others are not worth their time.
-            if seeds.is_none() && start == 0 {
+            let seeds_needed = violation.as_ref().map(|failure| failure.seed - first_seed + 1);
+            result.seeds.push(seeds_needed);
+            found.extend(violation.map(|failure| *failure));
+            // If the first attempt finds nothing, the others are not worth their time.
+            if seeds_needed.is_none() && attempt == 0 {
                 break;
             }
         }
 
+        result.counterexample = self.shrink_shortest(found).or_else(|| self.scenario_counterexample());
+        result
+    }
+
+    /// Shrinks the campaigns that failed soonest, and returns the result with the fewest commands.
+    fn shrink_shortest(&self, mut found: Vec<FailedCampaign>) -> Option<Counterexample> {
         let goal = Goal::Violates(self.breaks);
         // Short histories shrink faster, and more likely to the shortest one.
         found.sort_by_key(|failure| failure.moment.at);
@@ -101,10 +111,7 @@ impl RuleSearch {
             .iter()
             .take(HISTORIES_TO_SHRINK)
             .filter_map(|failure| shrink::shrink(&failure.recording, goal, failure.moment.at));
-        let shortest = counterexamples
-            .min_by_key(|counterexample| (counterexample.recording.commands.len(), counterexample.moment));
-        result.counterexample = shortest.or_else(|| self.scenario_counterexample());
-        result
+        counterexamples.min_by_key(|counterexample| (counterexample.recording.commands.len(), counterexample.moment))
     }
 
     /// Tries seeds until one violates the property. Adds the campaigns that panic to `result`.
@@ -148,10 +155,10 @@ impl RuleSearch {
     /// Draws a swarm (a cluster and its faults) that is easy to shrink, applies the bias and turns the rule off.
     fn draw(&self, random: &mut Random) -> Swarm {
         let mut swarm = Swarm::draw(random);
-        // Clients make their calls by command, so that unimportant ones can be left out.
+        // Replace the automatic clients with frequent `Ask` commands, which shrinking can remove one by one.
         swarm.config.workload = None;
         swarm.set_weight(Fault::Ask, 8);
-        // Much happens in little time, so that the history shrinks faster.
+        // Faults are 5 to 80 ms apart on average. A short, dense history shrinks faster.
         swarm.pause_us = (5 * MS) << random.between(0, 4);
         swarm.fault_phase_us = 15_000 * MS;
         swarm.config.servers = swarm.config.servers.clamp(2, 5);
@@ -168,7 +175,7 @@ impl RuleSearch {
     }
 }
 
-/// Runs all searches on several threads. Calls `on_result` after each.
+/// Runs all searches on several threads. Calls `on_result` after each, and returns the results sorted by rule.
 pub fn run_all(jobs: usize, on_result: impl Fn(&RuleSearch, &SearchResult) + Sync) -> Vec<SearchResult> {
     let next = AtomicUsize::new(0);
     let results = Mutex::new(Vec::new());

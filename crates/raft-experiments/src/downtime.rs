@@ -83,23 +83,26 @@ impl CrashTrial {
     /// Panics if a property is violated. The message includes the seed.
     pub fn advance(&mut self, steps: u64) -> Option<Downtime> {
         for _ in 0..steps {
-            let has_leader = everybody_follows(self.cluster.world());
-            if !has_leader {
-                let has_stepped = self.cluster.step_until(self.deadline, &mut ());
-                if has_stepped {
-                    continue;
-                }
+            if everybody_follows(self.cluster.world()) {
+                let downtime_us = self.cluster.world().now().since_us(self.crashed_at);
+                return Some(self.conclude(Some(downtime_us)));
             }
-
-            // There is a new leader, or the time is up.
-            self.cluster.assert_correct(self.seed);
-            let world = self.cluster.world();
-            return Some(Downtime {
-                downtime_us: has_leader.then(|| world.now().since_us(self.crashed_at)),
-                terms: highest_term(world).0 - self.term_at_crash.0,
-            });
+            let has_stepped = self.cluster.step_until(self.deadline, &mut ());
+            if !has_stepped {
+                // Nothing else happens before the deadline.
+                return Some(self.conclude(None));
+            }
         }
         None
+    }
+
+    /// Asserts that the trial has violated no property, and returns its result.
+    fn conclude(&self, downtime_us: Option<u64>) -> Downtime {
+        self.cluster.assert_correct(self.seed);
+        Downtime {
+            downtime_us,
+            terms: highest_term(self.cluster.world()).0 - self.term_at_crash.0,
+        }
     }
 
     /// Runs the trial to its end.
@@ -111,7 +114,7 @@ impl CrashTrial {
         self.advance(u64::MAX).expect("a trial has a deadline")
     }
 
-    /// The trial's recording, which opens shortly before the crash.
+    /// The trial's recording, for a replay in the playground. The replay begins shortly before the crash.
     pub fn code(&self) -> Code {
         self.cluster.code()
     }
@@ -151,7 +154,7 @@ mod tests {
         assert_eq!(outcome.terms, 100);
     }
 
-    /// Covers the extremes of the element's settings, including timeouts far below the latency.
+    /// Covers the extremes of `<raft-experiment>`'s settings, including timeouts far below the latency.
     #[test]
     fn every_trial_ends_and_its_code_replays_it() {
         let timeouts_ms = [(10, 10), (10, 20), (150, 300), (1_000, 2_000)];
@@ -163,10 +166,15 @@ mod tests {
                     latency_us: latency_ms * 1_000,
                     servers,
                 };
-                let mut trial = CrashTrial::new(settings, seed, (max + latency_ms) * 10_000);
+                // Long enough for several elections.
+                let wait_us = 10 * (settings.timeout_us_max + settings.latency_us);
+                let mut trial = CrashTrial::new(settings, seed, wait_us);
                 let outcome = trial.finish();
                 assert!(outcome.terms > 0, "{settings:?}");
-                let lead_us = trial.crashed_at.since_us(trial.cluster.assert_replays());
+
+                // The replay reaches the same state, and begins shortly before the crash.
+                let replay_start = trial.cluster.assert_replays();
+                let lead_us = trial.crashed_at.since_us(replay_start);
                 assert!((1..=setup::LEAD_US).contains(&lead_us), "{settings:?}: {lead_us}");
             }
         }

@@ -4,6 +4,10 @@
 //! none), the terms in its log (or only the log's length) and its commit index. Any further word is either
 //! `field=value` or an event such as `start`. Rows are 10 ms apart, but a row that begins with `+` follows after 50 µs.
 //!
+//! For example, `a follower 2 - [2] 3 after=2` says that a is a follower in term 2 and has not voted. Its first two
+//! entries are not listed, its third is from term 2, and all three are committed. Tests that need messages use the
+//! trace's JSON format instead.
+//!
 //! Where a trace is ambiguous, the checker reports a `Doubt`, together with the number of the line that has raised it.
 
 use raft_trace::{Doubt, Guarantee, Trace};
@@ -70,17 +74,21 @@ fn check_broken(table: &str, guarantee: Guarantee) {
 
 #[test]
 fn a_snapshot_replaces_entries_that_conflict_with_it() {
-    let start = "a leader 1 a [1,1,1] 1
-                 b leader 2 b [1,2,2] 3";
-    check_correct(&format!("{start} \n a follower 2 - [] 3 after=3 snapshot=3"));
-    check_correct(&format!("{start} \n a follower 2 - [2] 3 after=2 snapshot=2"));
+    let replaces_all = "a leader   1 a [1,1,1] 1
+                        b leader   2 b [1,2,2] 3
+                        a follower 2 - []      3 after=3 snapshot=3";
+    check_correct(replaces_all);
 
-    // Without a snapshot, a commits its own conflicting entries.
-    check(
-        &format!("{start} \n a follower 2 - [1,1,1] 3"),
-        &[Guarantee::StateMachineSafety],
-        &[(Doubt::WhichCheck, 3)],
-    );
+    let replaces_two = "a leader   1 a [1,1,1] 1
+                        b leader   2 b [1,2,2] 3
+                        a follower 2 - [2]     3 after=2 snapshot=2";
+    check_correct(replaces_two);
+
+    // Without a snapshot, a commits its own conflicting entries. The trace does not show which check a has skipped.
+    let no_snapshot = "a leader   1 a [1,1,1] 1
+                       b leader   2 b [1,2,2] 3
+                       a follower 2 - [1,1,1] 3";
+    check(no_snapshot, &[Guarantee::StateMachineSafety], &[(Doubt::WhichCheck, 3)]);
 }
 
 /// `after=N` says that the log's first N entries are not listed. They are either unchanged or in a snapshot.
@@ -104,42 +112,56 @@ fn the_after_field_can_imply_a_snapshot() {
         Guarantee::LogMatching,
     );
 
-    // Here a's line comes before the line that shows b's conflicting entry.
+    // There is no doubt if a's line comes before the line that shows b's conflicting entry.
     let early = "a leader   1 a [1,1] 1
                  a follower 2 - []    2 after=2
                  b leader   2 b [1,2] 2";
     check_correct(early);
 
-    // The rest of the run is still judged.
-    let elected = format!("{start} \n a follower 2 - [] 3 after=3 \n a leader 3 a [] 3 after=3");
-    check(&elected, &[Guarantee::LeaderCompleteness], &[doubt]);
+    // The rest of the run is still judged: a is elected without the committed entry 4.
+    let elected = "a leader   1 a [1,1,1]   1
+                   b leader   2 b [1,2,2,2] 4
+                   a follower 2 - []        3 after=3
+                   a leader   3 a []        3 after=3";
+    check(elected, &[Guarantee::LeaderCompleteness], &[doubt]);
 }
 
 /// Row 3 shows that this program uses `after` to list only its new entries.
 #[test]
 fn incremental_logs_imply_no_snapshot() {
-    let start = "a leader 1 a [1,1]   1
-                 b leader 2 b [1,2,2] 2
-                 b leader 2 b [2]     2 after=3";
-    check_broken(
-        &format!("{start} \n a follower 2 - [2] 1 after=2"),
-        Guarantee::LogMatching,
-    );
-    check_doubt(&format!("{start} \n a follower 2 - [] 2 after=2"), Doubt::Snapshot, 4);
+    // Server a appends b's entry 3 after its own, conflicting entry 2.
+    let appends = "a leader   1 a [1,1]   1
+                   b leader   2 b [1,2,2] 2
+                   b leader   2 b [2]     2 after=3
+                   a follower 2 - [2]     1 after=2";
+    check_broken(appends, Guarantee::LogMatching);
+
+    // Here a lists no new entry and commits up to `after`, so it may have a snapshot after all.
+    let lists_nothing = "a leader   1 a [1,1]   1
+                         b leader   2 b [1,2,2] 2
+                         b leader   2 b [2]     2 after=3
+                         a follower 2 - []      2 after=2";
+    check_doubt(lists_nothing, Doubt::Snapshot, 4);
 }
 
+/// A table in which all servers start, and the second one elects the first. Each letter of `servers` is a server.
+fn first_election(servers: &str) -> String {
+    let leader = &servers[..1];
+    let voter = &servers[1..2];
+    let mut table = String::new();
+    for server in servers.chars() {
+        table += &format!("{server} follower 0 - [] 0 start\n");
+    }
+    table += &format!("{voter} follower 1 {leader} [] 0\n");
+    table += &format!("{leader} leader 1 {leader} [] 0\n");
+    table
+}
+
+/// Read as one run, each table would have two leaders in term 1. The second run must be recognized, at row 6.
 #[test]
 fn next_run_may_change_servers() {
-    // Each letter is a server. All start, and the second one elects the first.
-    let run = |servers: &str| {
-        let starts = servers.chars().map(|name| format!("{name} follower 0 - [] 0 start\n"));
-        let leader = &servers[..1];
-        let other = &servers[1..2];
-        starts.collect::<String>() + &format!("{other} follower 1 {leader} [] 0 \n {leader} leader 1 {leader} [] 0\n")
-    };
-
     for next in ["bacde", "edcba", "xyz", "cb"] {
-        let table = run("abc") + &run(next);
+        let table = first_election("abc") + &first_election(next);
         check_correct(&table);
         assert_eq!(read(&table).runs[1].guessed_at, Some(6), "{next}");
     }
@@ -149,15 +171,25 @@ fn next_run_may_change_servers() {
 /// does b lack the committed entry 2.
 #[test]
 fn term_0_entry_is_decided_by_indexes() {
-    let rest = "a leader 1 a [0,1,1,1,1] 2
-                b leader 2 b [0,1]       0";
-    check_correct(&format!("a follower 0 - [0] 1 \n {rest}"));
-    check_broken(
-        &format!("a leader 1 a [0,1] 1 \n {rest}"),
-        Guarantee::LeaderCompleteness,
-    );
-    check_doubt(rest, Doubt::FirstEntry, 2);
-    check_correct(&rest.replace("[0", r#"[{"term":0,"index":1}"#));
+    let ambiguous = "a leader 1 a [0,1,1,1,1] 2
+                     b leader 2 b [0,1]       0";
+    check_doubt(ambiguous, Doubt::FirstEntry, 2);
+
+    // Row 1 commits index 1 in a log of one entry, so that entry is real.
+    let real_entry = "a follower 0 - [0]         1
+                      a leader   1 a [0,1,1,1,1] 2
+                      b leader   2 b [0,1]       0";
+    check_correct(real_entry);
+
+    // A leader commits an entry from its own term, so in row 1, index 1 is the second entry.
+    let placeholder = "a leader 1 a [0,1]       1
+                       a leader 1 a [0,1,1,1,1] 2
+                       b leader 2 b [0,1]       0";
+    check_broken(placeholder, Guarantee::LeaderCompleteness);
+
+    let explicit_index = r#"a leader 1 a [{"term":0,"index":1},1,1,1,1] 2
+                            b leader 2 b [{"term":0,"index":1},1]       0"#;
+    check_correct(explicit_index);
 }
 
 /// A program can write a line after it has raised its term, but before it has updated its vote or role.
@@ -173,7 +205,13 @@ fn half_changed_state_is_no_violation() {
                   a  leader   2 a [] 0
                   +a follower 2 - [] 0";
     check_doubt(leader, Doubt::HalfChanged, 3);
-    check_broken(&leader.replace('+', ""), Guarantee::ElectionSafety);
+
+    // Without the `+`, a leads term 2 for 10 ms, which is too long for a half-finished update.
+    let slow = "a leader   1 a [] 0
+                b leader   2 b [] 0
+                a leader   2 a [] 0
+                a follower 2 - [] 0";
+    check_broken(slow, Guarantee::ElectionSafety);
 
     // Here b really is a candidate in term 2, so the first vote counts.
     let twice = "a  follower  1 b [] 0
@@ -194,23 +232,30 @@ fn a_killed_instance_can_time_out() {
     check_doubt(table, Doubt::KilledInstance, 4);
 
     // With the current state, row 4 is a second vote.
-    check_broken(&table.replace("a [1]   1", "a [1,2] 2"), Guarantee::OneVotePerTerm);
+    let current = "a follower  1 b [1]   1
+                   a follower  1 b [1]   0 start
+                   a follower  2 c [1,2] 2
+                   a candidate 2 a [1,2] 2
+                   a follower  2 c [1,2] 2";
+    check_broken(current, Guarantee::OneVotePerTerm);
 }
 
 #[test]
 fn restart_may_lose_unsent_candidacy() {
-    let before = "a follower  1 - [] 0
-                  a candidate 2 a [] 0";
-    let after = "a follower 1 - [] 0 start";
-    check_doubt(&format!("{before} \n {after}"), Doubt::Unsaved, 3);
+    let unsent = "a follower  1 - [] 0
+                  a candidate 2 a [] 0
+                  a follower  1 - [] 0 start";
+    check_doubt(unsent, Doubt::Unsaved, 3);
 
     // Once b has voted, the candidacy is known to have left the server.
-    check_broken(
-        &format!("{before} \n b follower 2 a [] 0 \n {after}"),
-        Guarantee::TermsNeverFall,
-    );
+    let sent = "a follower  1 - [] 0
+                a candidate 2 a [] 0
+                b follower  2 a [] 0
+                a follower  1 - [] 0 start";
+    check_broken(sent, Guarantee::TermsNeverFall);
 }
 
+/// These rows give only each log's length, so a may have replaced its two entries with b's.
 #[test]
 fn log_length_shows_only_missing_entries() {
     let table = "a leader   1 a 0 0
@@ -219,6 +264,8 @@ fn log_length_shows_only_missing_entries() {
                  b leader   2 b 2 2
                  a follower 2 - 2 2";
     check_correct(table);
+
+    // A log of one entry cannot hold the committed entry 2.
     check_broken(&format!("{table} \n c leader 3 c 1 0"), Guarantee::LeaderCompleteness);
 }
 
@@ -233,31 +280,56 @@ fn unreported_restart_may_lower_commit_index() {
                    a follower 1 a 2 0";
     check_doubt(lengths, Doubt::Restart, 3);
 
-    // A restart is no excuse if the program reports its starts, or if the server still leads.
-    check_broken(
-        &format!("a follower 0 - [] 0 start \n {table}"),
-        Guarantee::CommitsNeverFall,
-    );
-    check_broken(&table.replace("follower", "leader"), Guarantee::CommitsNeverFall);
+    // A program that reports its starts would have reported the restart too.
+    let reports_starts = "a follower 0 - []  0 start
+                          a leader   1 a [1] 1
+                          a follower 1 a [1] 0";
+    check_broken(reports_starts, Guarantee::CommitsNeverFall);
+
+    // A restarted server would no longer lead.
+    let still_leads = "a leader 1 a [1] 1
+                       a leader 1 a [1] 0";
+    check_broken(still_leads, Guarantee::CommitsNeverFall);
 }
 
+/// A leader compacts the first two of its three entries.
 #[test]
 fn log_start_is_optional() {
-    let table = |rest: &str| format!("a leader 2 a [1,1,2] 3 \n a leader 2 a {rest}");
-    check_correct(&table(r#"[{"term":2,"index":3}] 3"#));
-    check_doubt(&table("[2] 3 snapshot=2"), Doubt::LogStart, 2);
-    check_broken(&table("[] 3 snapshot=2 after=2"), Guarantee::LeaderAppendOnly);
+    let explicit_index = r#"a leader 2 a [1,1,2]                3
+                            a leader 2 a [{"term":2,"index":3}] 3"#;
+    check_correct(explicit_index);
+
+    // The log is shorter than the snapshot, so it cannot begin at index 1.
+    let no_index = "a leader 2 a [1,1,2] 3
+                    a leader 2 a [2]     3 snapshot=2";
+    check_doubt(no_index, Doubt::LogStart, 2);
+
+    let loses_entry_3 = "a leader 2 a [1,1,2] 3
+                         a leader 2 a []      3 snapshot=2 after=2";
+    check_broken(loses_entry_3, Guarantee::LeaderAppendOnly);
 }
 
 #[test]
 fn values_are_read_as_languages_print_them() {
-    check_correct("a Role.FOLLOWER 1 Some(b) [] 0 \n a follower 1 b [] 0");
-    let table = r#"a leader   1 a [{"term":1,"value":[{"x":1,"y":"z"}]}] 0
-                   b follower 1 a [{"term":1,"value":[{"y":"z","x":1}]}] 0"#;
+    // Row 1 has a Python enum and a Rust option, and means the same as row 2.
+    let table = "a Role.FOLLOWER 1 Some(b) [] 0
+                 a follower      1 b       [] 0";
     check_correct(table);
-    check_broken(&table.replacen('z', "w", 1), Guarantee::LogMatching);
 }
 
+#[test]
+fn key_order_in_a_value_makes_no_difference() {
+    let reordered = r#"a leader   1 a [{"term":1,"value":[{"x":1,"y":"z"}]}] 0
+                       b follower 1 a [{"term":1,"value":[{"y":"z","x":1}]}] 0"#;
+    check_correct(reordered);
+
+    let different = r#"a leader   1 a [{"term":1,"value":[{"x":1,"y":"w"}]}] 0
+                       b follower 1 a [{"term":1,"value":[{"y":"z","x":1}]}] 0"#;
+    check_broken(different, Guarantee::LogMatching);
+}
+
+/// At t=2, a is offered an entry 2 from term 1, which its empty log cannot accept. When the log grows to two entries at
+/// t=5, a leads term 2, so the new entry is its own.
 #[test]
 fn a_rejected_request_explains_no_entry_of_a_later_term() {
     let text = r#"{"t":1,"server":"a","role":"follower","term":1,"log":0}
@@ -272,6 +344,8 @@ fn a_rejected_request_explains_no_entry_of_a_later_term() {
     assert_eq!(history.entry(entry).term, Some(2));
 }
 
+/// Entry 2 is committed, and reaches b at t=3. No line of b says that b has accepted it, but that is no proof that b
+/// lacks the entry when it is elected at t=5.
 #[test]
 fn arrivals_alone_do_not_show_what_a_follower_has() {
     let text = r#"{"t":1,"server":"a","term":1,"receive":{"type":"AppendEntries","index":0,"entries":[1,1]},"commit":2}
@@ -312,6 +386,8 @@ fn a_vote_and_the_next_candidacy_in_one_step_are_two_terms() {
     assert_eq!(violations(10), 1, "the vote and the candidacy share a term");
 }
 
+/// The request from term 2 would replace S1's log, but the line that receives it (t=3) shows S1 in term 3. S1 therefore
+/// keeps its two entries, and can send them again as the leader at t=5.
 #[test]
 fn a_request_is_stale_if_its_own_line_shows_a_higher_term() {
     let text = r#"{"t":1,"server":"S1","role":"leader","term":1,

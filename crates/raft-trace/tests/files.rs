@@ -28,12 +28,13 @@ pub(crate) fn read(bytes: &[u8]) -> Trace {
     reader.finish()
 }
 
+/// The guarantees that the trace's runs violate.
 pub(crate) fn broken(trace: &Trace) -> Vec<Guarantee> {
     let violations = trace.runs.iter().flat_map(|run| raft_trace::check(&run.history));
     violations.map(|violation| violation.guarantee).collect()
 }
 
-fn events(trace: &Trace) -> usize {
+fn event_count(trace: &Trace) -> usize {
     trace.runs.iter().map(|run| run.history.events().len()).sum()
 }
 
@@ -43,14 +44,12 @@ fn encodings_and_line_ends_make_no_difference() {
     let expected = read(plain.as_bytes());
     assert!(broken(&expected).contains(&Guarantee::OneVotePerTerm));
 
-    let gzip = compress(&plain);
-
     for (name, bytes) in [
         ("CRLF", plain.replace('\n', "\r\n").into_bytes()),
         ("BOM", format!("\u{feff}{plain}").into_bytes()),
         ("UTF-16 LE", utf16(&plain, u16::to_le_bytes)),
         ("UTF-16 BE", utf16(&plain, u16::to_be_bytes)),
-        ("gzip", gzip.clone()),
+        ("gzip", compress(&plain)),
         ("no last line end", plain.trim_end().as_bytes().to_vec()),
     ] {
         let trace = raft_trace::read(&bytes[..]).unwrap();
@@ -62,9 +61,13 @@ fn encodings_and_line_ends_make_no_difference() {
         );
         assert_eq!(broken(&trace), broken(&expected), "{name}");
     }
+}
 
+#[test]
+fn a_truncated_gzip_file_is_still_read() {
+    let gzip = compress(&trace_without_rule("persist-vote"));
     let cut = raft_trace::read(&gzip[..gzip.len() / 2]).unwrap();
-    assert!(events(&cut) > 0, "a truncated gzip file is read up to the cut");
+    assert!(event_count(&cut) > 0, "a truncated gzip file is read up to the cut");
 }
 
 /// Encodes the text with a byte order mark.
@@ -81,20 +84,24 @@ fn compress(text: &str) -> Vec<u8> {
 
 #[test]
 fn other_output_is_counted_and_named() {
-    let text = "--- a test\n\
-        2026/12/21 12:35:27 {\"server\":\"a\",\"role\":\"leader\",\"term\":1}\n\
-        {\"level\":\"info\",\"msg\":\"started\"}\n\
-        {\"t\":2,\"server\":\"a\",\"votedFor\":\"b\",\"commit\":\"x\"}\n\
-        ok  \n\
-        {\"t\":3,\"server\":\"b\",\"ter";
+    let lines = [
+        "--- a test",
+        r#"2026/12/21 12:35:27 {"server":"a","role":"leader","term":1}"#, // An event after a logger's prefix.
+        r#"{"level":"info","msg":"started"}"#,
+        r#"{"t":2,"server":"a","votedFor":"b","commit":"x"}"#, // An event, despite two bad fields.
+        "ok  ",
+        r#"{"t":3,"server":"b","ter"#,
+    ];
+    let text = lines.join("\n");
     let trace = read(text.as_bytes());
 
-    assert_eq!(events(&trace), 2);
+    assert_eq!(event_count(&trace), 2);
     let skipped: Vec<_> = trace
         .skipped
         .iter()
         .map(|skipped| (&skipped.problem, &skipped.lines[..]))
         .collect();
+    // Each problem, with the numbers of its lines.
     let expected = [
         (&Problem::NotJson, &[1, 5][..]),
         (&Problem::Lacks("server"), &[3]),
@@ -119,6 +126,7 @@ fn tests_in_one_file_are_separate_runs() {
     assert_ne!(raft_trace::check(&trace.runs[1].history), []);
 }
 
+/// If no line announces a run, `guessed_at` is the line at which the reader assumes that it begins.
 #[test]
 fn unmarked_runs_in_one_file_are_told_apart() {
     let run = trace_of(&scenario("persist-vote").with_all_rules());
@@ -138,15 +146,16 @@ fn all_in_term(term: u32, at_s: u32) -> String {
         .collect()
 }
 
-/// A cluster moves from term 0 to term 1, writes the given lines at 2 s, and is in term 1 at 3 s.
-fn read_around(lines: &str) -> Trace {
+/// A cluster moves from term 0 to term 1, writes the given lines at 2 s, and is in term 1 at 3 s. The given lines
+/// begin at line 7.
+fn read_with_lines_in_term_1(lines: &str) -> Trace {
     let text = all_in_term(0, 0) + &all_in_term(1, 1) + lines + &all_in_term(1, 3);
     read(text.as_bytes())
 }
 
 #[test]
 fn a_cluster_that_is_all_in_term_0_again_is_a_new_run() {
-    let trace = read_around(&all_in_term(0, 2));
+    let trace = read_with_lines_in_term_1(&all_in_term(0, 2));
 
     let first_lines: Vec<_> = trace.runs.iter().map(|run| run.guessed_at).collect();
     assert_eq!(first_lines, [None, Some(7)]);
@@ -155,7 +164,7 @@ fn a_cluster_that_is_all_in_term_0_again_is_a_new_run() {
 
 #[test]
 fn one_server_in_term_0_again_is_a_violation() {
-    let trace = read_around("{\"t\":2,\"server\":\"S1\",\"term\":0}\n");
+    let trace = read_with_lines_in_term_1("{\"t\":2,\"server\":\"S1\",\"term\":0}\n");
 
     assert_eq!(trace.runs.len(), 1);
     assert_ne!(broken(&trace), []);
@@ -166,6 +175,7 @@ fn with_wrong_clock(text: &str, server: &str, ahead_s: u64) -> String {
     let server_field = format!("\"server\":\"{server}\"");
     let mut skewed = String::new();
     for line in text.lines() {
+        // A line begins like `{"t":1.25,`. Only the whole seconds change.
         if line.contains(&server_field)
             && let Some(from_time) = line.strip_prefix("{\"t\":")
             && let Some((seconds, rest)) = from_time.split_once('.')
@@ -180,25 +190,27 @@ fn with_wrong_clock(text: &str, server: &str, ahead_s: u64) -> String {
     skewed
 }
 
+/// A clock that is 7 s ahead neither changes the verdict nor makes the run much longer.
 #[test]
 fn clock_skew_is_harmless() {
     for name in ["persist-vote", "commit-own-term-only"] {
         let text = trace_without_rule(name);
         let expected = read(text.as_bytes());
-        let length = |trace: &Trace| trace.runs[0].history.events().last().unwrap().at_us;
+        let end_us = |trace: &Trace| trace.runs[0].history.events().last().unwrap().at_us;
         let skewed = with_wrong_clock(&text, "S2", 7);
 
-        let mixed = read(skewed.as_bytes());
+        let corrected = read(skewed.as_bytes());
 
-        assert_eq!(broken(&mixed), broken(&expected), "{name}");
+        assert_eq!(broken(&corrected), broken(&expected), "{name}");
         assert!(
-            length(&mixed) < length(&expected) * 3 / 2,
+            end_us(&corrected) < end_us(&expected) * 3 / 2,
             "{name}: {} us",
-            length(&mixed)
+            end_us(&corrected)
         );
     }
 }
 
+/// Each server has written its own file, so neither the times nor the order of the lines give the order of events.
 #[test]
 fn clock_skew_is_harmless_in_concatenated_files() {
     for name in ["persist-vote", "commit-own-term-only"] {

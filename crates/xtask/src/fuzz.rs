@@ -1,5 +1,7 @@
-//! `cargo xtask fuzz core` and `cargo xtask fuzz code`: run `cargo-fuzz`, which searches for bytes that cause a panic.
-//! `cargo xtask fuzz` without a target simulates clusters instead.
+//! `cargo xtask fuzz TARGET` runs `cargo-fuzz`, which searches for bytes that cause a panic. The target `core` turns
+//! the bytes into messages for a Raft server, and `code` decodes them as a recording, as found in a shared link.
+//!
+//! With neither a target nor `--seconds`, the command simulates clusters under random faults instead (see `campaign`).
 //!
 //! The fuzzer needs a nightly toolchain, which the user has to install. The same checks run with random
 //! bytes as tests, on the stable toolchain.
@@ -19,34 +21,34 @@ pub(crate) struct FuzzTarget {
     /// Its name on the command line.
     pub(crate) word: &'static str,
     /// What is fuzzed, for the progress message.
-    what: &'static str,
+    description: &'static str,
     folder: &'static str,
     /// The binary's name in the target's `Cargo.toml`.
-    name: &'static str,
+    binary: &'static str,
     /// The arguments of `cargo test` for the test that needs no fuzzer.
-    test: &'static str,
-    /// Additional flags of the fuzzer.
-    flags: &'static [&'static str],
+    stable_test_args: &'static str,
+    /// Passed on to libFuzzer.
+    fuzzer_flags: &'static [&'static str],
 }
 
 /// The first is the default.
 pub(crate) const TARGETS: &[FuzzTarget] = &[
     FuzzTarget {
         word: "core",
-        what: "the core",
+        description: "the core",
         folder: "crates/raft-core/fuzz",
-        name: "any_messages",
-        test: "-p raft-core --test any_bytes",
-        flags: &[],
+        binary: "any_messages",
+        stable_test_args: "-p raft-core --test any_bytes",
+        fuzzer_flags: &[],
     },
     FuzzTarget {
         word: "code",
-        what: "the recording code",
+        description: "the recording code",
         folder: "crates/raft-sim/fuzz",
-        name: "any_code",
-        test: "-p raft-sim --test any_code",
-        // The length of the longest codes. The memory limit includes what the fuzzer itself needs.
-        flags: &["-max_len=70000", "-rss_limit_mb=256"],
+        binary: "any_code",
+        stable_test_args: "-p raft-sim --test any_code",
+        // Inputs can be as long as the longest recordings. The memory limit includes the fuzzer's own needs.
+        fuzzer_flags: &["-max_len=70000", "-rss_limit_mb=256"],
     },
 ];
 
@@ -71,14 +73,20 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
         .iter()
         .find(|target| word.is_some_and(|word| word == target.word));
     let target = named.unwrap_or(&TARGETS[0]);
-    if process::try_read(process::program("rustup").args(["run", "nightly", "rustc", "--version"])).is_none() {
-        return Err(missing_nightly(target));
+    fuzz(target, seconds.copied().unwrap_or(DEFAULT_SECONDS))
+}
+
+/// Checks for the tools, then builds the target and fuzzes it for `seconds`.
+fn fuzz(target: &FuzzTarget, seconds: u64) -> TaskResult {
+    let nightly_version = process::try_read(process::program("rustup").args(["run", "nightly", "rustc", "--version"]));
+    if nightly_version.is_none() {
+        return Err(missing_nightly_message(target));
     }
     tools::require(&[&tools::CARGO_FUZZ])?;
-    let seconds = seconds.copied().unwrap_or(DEFAULT_SECONDS);
+
     say::step(&format!(
         "fuzzing {}: about 1 minute to build, {seconds} seconds to run",
-        target.what
+        target.description
     ));
     let corpus = process::root().join(target.corpus());
     std::fs::create_dir_all(&corpus)
@@ -86,22 +94,22 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
     process::run(command(target, seconds))
 }
 
-fn missing_nightly(target: &FuzzTarget) -> String {
+fn missing_nightly_message(target: &FuzzTarget) -> String {
     format!(
         "the fuzzer needs the nightly toolchain, which is not installed. Install it with: rustup toolchain install \
          nightly --profile minimal\n       \
          To run the same test on random bytes without nightly: cargo test {}",
-        target.test
+        target.stable_test_args
     )
 }
 
-/// Runs without sanitizers, because our crates have no unsafe code.
+/// The `cargo fuzz` command. It needs no sanitizers, because our crates have no unsafe code.
 fn command(target: &FuzzTarget, seconds: u64) -> Command {
     let mut command = process::program("rustup");
     command.args(["run", "nightly", "cargo", "fuzz", "run", "--fuzz-dir", target.folder]);
     command.args(["--sanitizer", "none", "--target-dir", "target/fuzz"]);
-    command.args([target.name, &target.corpus(), "--"]);
-    command.args(target.flags);
+    command.args([target.binary, &target.corpus(), "--"]);
+    command.args(target.fuzzer_flags);
     command.arg(format!("-max_total_time={seconds}"));
     command.env("PATH", tools::path());
     command
@@ -116,7 +124,10 @@ mod tests {
         for target in TARGETS {
             let manifest = process::root().join(target.manifest());
             let manifest = std::fs::read_to_string(manifest).expect("a file of the repository");
-            assert!(manifest.contains(&format!("name = \"{}\"", target.name)), "{manifest}");
+            assert!(
+                manifest.contains(&format!("name = \"{}\"", target.binary)),
+                "{manifest}"
+            );
             assert!(manifest.contains("cargo-fuzz = true"), "{manifest}");
         }
     }
@@ -134,9 +145,12 @@ mod tests {
     #[test]
     fn missing_nightly_toolchain_is_explained() {
         for target in TARGETS {
-            let text = missing_nightly(target);
+            let text = missing_nightly_message(target);
             assert!(text.contains("rustup toolchain install nightly"), "{text}");
-            assert!(text.contains(&format!("cargo test {}", target.test)), "{text}");
+            assert!(
+                text.contains(&format!("cargo test {}", target.stable_test_args)),
+                "{text}"
+            );
         }
     }
 }

@@ -1,5 +1,9 @@
 //! Reports scene changes to the host page, to screen readers, and to the panels, which preserve their focus and scroll
 //! positions.
+//!
+//! A [`Scene`] is everything that the playground shows at one moment. Changes come from two sources: the player's
+//! [`Notice`]s, which are events in the cluster, and the [`SceneChange`]s found by comparing two scenes. The host page
+//! gets both through the custom element's JavaScript, the [`ElementScript`].
 
 use playground_text::controls;
 use raft_playground::model::{MarkKind, Scene};
@@ -20,6 +24,8 @@ impl App {
         let script = &ctx.props().script;
         let locale = self.ui.locale;
         let root = self.root.element();
+
+        // Report a newly solved puzzle.
         practice::report(self.session.get_mut(), script, self.appearance.is_full_page);
         // The script can ask playback to run until a condition holds.
         let wait_outcome = self.session.get_mut().take_wait().map(|wait| match wait {
@@ -29,31 +35,38 @@ impl App {
 
         let has_lesson_changed = self.update_lesson_progress();
         let has_new_rule_highlights = self.update_lights();
-        let mut spoken = self.player().announcements(self.appearance.layers);
+
+        // Collect what has happened since the last report, and whether the time was reached by a seek.
+        let mut announcements = self.player().announcements(self.appearance.layers);
         let notices = self.player().notices();
         let now_us = self.now().us;
         let has_jumped = self.drawing.has_jumped_to(now_us);
         self.drawing.ran_to_us.set(Some(now_us));
 
         let scene = &*self.drawing.scene;
-        if !std::ptr::eq(before, scene) && !scene.differs_in_motion_only(before) {
+        let has_new_content = !std::ptr::eq(before, scene) && !scene.differs_in_motion_only(before);
+        if has_new_content {
+            // The next render may remove the focused element, so the panels look at the focus now.
             self.panels.log_scroll.note_focus(root.as_ref());
             self.panels.focus.plan_move(root.as_ref(), before, scene);
         }
         if scene.branches > before.branches {
-            spoken.push(controls::new_branch());
+            announcements.push(controls::new_branch());
         }
 
-        let scene_changes = changes(before, scene, has_jumped.then_some(now_us));
+        // Tell the host page.
+        let jumped_to_us = has_jumped.then_some(now_us);
+        let scene_changes = changes(before, scene, jumped_to_us);
         self.send_change_events(script, &notices, scene_changes, now_us);
         if let Some(wait_outcome) = wait_outcome {
             script.notify("change", &ChangeEvent::between_scenes(&wait_outcome, now_us, locale));
         }
 
+        // Tell screen readers about every notice except commits.
         let announced = notices.into_iter().filter(|notice| notice.kind != MarkKind::Committed);
-        spoken.extend(announced.map(|notice| notice.text));
+        announcements.extend(announced.map(|notice| notice.text));
         let has_new_symbols = self.extend_open_legend(root.as_ref());
-        let has_announcement = self.announcer.say(&spoken, locale);
+        let has_announcement = self.announcer.say(&announcements, locale);
         has_announcement || has_new_symbols || has_lesson_changed || has_new_rule_highlights
     }
 
@@ -86,6 +99,7 @@ impl App {
         legend::add(&mut self.panels.legend_signs, &self.drawing.scene, &[])
     }
 
+    /// Brings the ring's picture up to date, and remembers which element has the focus.
     pub(super) fn before_render(&mut self) {
         let Drawing { picture, scene, .. } = &mut self.drawing;
         *picture = picture.updated(scene, self.appearance.ring_size, self.appearance.layers, self.ui.locale);
@@ -94,7 +108,7 @@ impl App {
         self.panels.focus.remember_focus(self.root.element().as_ref());
     }
 
-    /// Called once the log table shows this scene and has been laid out.
+    /// Updates the log table's scroll position. Call this once the table shows `scene` and has been laid out.
     pub(super) fn after_logs_render(&mut self, scene: &Scene) {
         let root = self.root.element();
         let highlighted = self.drawing.picture.pointed_at(scene).first_index();

@@ -2,6 +2,10 @@
 //!
 //! The drawing is done in `raft_playground`. This module translates the page's appearance into its inputs: a [`Look`]
 //! for a [`Clip`], which is a copy of the history that can draw any moment, or a [`Still`] for the current scene alone.
+//!
+//! A *figure* is an embedded playground that shows only some *parts* (`show`): the ring of servers, the log table, the
+//! sequence diagram and so on. *Layers* are the details within the ring, such as terms and votes. The parts and layers
+//! come from the element's attributes, or else from the open example's *presentation*.
 
 use playground_text::{Lang, share};
 use raft_playground::clip::{Clip, Look};
@@ -41,17 +45,19 @@ impl App {
     fn clip_look(&self) -> Look {
         let appearance = &self.appearance;
         let scene = &self.drawing.scene;
-        // The full page shows every part, so its clip uses the parts that the example asks for.
+        // The full page shows every part, so its clip uses the parts that the example asks for. Any other
+        // clip has the ring alone, or the logs alone if they are the only picture on screen.
         let (show, arrangement) = match scene.presentation().show {
             Some(show) if appearance.is_full_page => (show, Arrangement::of(show)),
             _ if Arrangement::of(appearance.show) == Arrangement::LogsOnly => (appearance.show, Arrangement::LogsOnly),
             _ => (appearance.show, Arrangement::RingOnly),
         };
-        // `appearance.layers` may apply to the current caption only. A clip spans several, so it uses the example's.
-        let layers = if appearance.stop_picture != StopPicture::Sequence {
-            scene.presentation().layers.unwrap_or(Layers::DEFAULT)
-        } else {
-            appearance.layers
+        let layers = match appearance.stop_picture {
+            // The current caption has replaced the sequence diagram, and may have layers of its own. A clip spans
+            // several captions, so it uses the example's layers.
+            StopPicture::Ring | StopPicture::Logs => scene.presentation().layers.unwrap_or(Layers::DEFAULT),
+            // The default, which also applies if there is no diagram.
+            StopPicture::Sequence => appearance.layers,
         };
         let is_dark = appearance.is_dark();
         Look {
@@ -102,7 +108,8 @@ impl App {
         let is_dark = self.appearance.is_dark() && purpose != Purpose::Print;
         let theme = if is_dark { Theme::Dark } else { Theme::Light };
 
-        if purpose == Purpose::Print && show != PartSet::ALL {
+        let is_figure = show != PartSet::ALL;
+        if purpose == Purpose::Print && is_figure {
             let (mut clip, look, _) = self.clip();
             let look = Look {
                 theme,
@@ -117,6 +124,11 @@ impl App {
             return clip.sequence_so_far(&Look { theme, ..look });
         }
 
+        self.draw_ring_and_logs(purpose, theme)
+    }
+
+    /// Draws the current scene's logs, and its ring if the playground shows one.
+    fn draw_ring_and_logs(&self, purpose: Purpose, theme: Theme) -> Element {
         let still = Still {
             size: if purpose == Purpose::Script {
                 self.appearance.ring_size

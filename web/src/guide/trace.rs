@@ -3,40 +3,50 @@
 //! A trace is an event log written by any Raft implementation. It can hold several runs, of which one is shown.
 
 use playground_text::{controls, trace as words};
-use raft_playground::model::trace::{TraceCause, TraceHandle, TraceViolation};
+use raft_playground::model::trace::{OpenTrace, TraceCause, TraceHandle, TraceViolation};
 use raft_playground::session::Action;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::ui::{Intent, Ui, dom};
 
+/// The trace's name and size, and the controls that open another run or file.
 pub(crate) fn summary((trace, ui): &(TraceHandle, Ui)) -> Html {
     let Some(trace) = trace.open() else {
         return Html::default();
     };
     let locale = ui.locale;
-    let on_run = ui.on(|event: Event| {
-        let chosen = dom::target_as::<HtmlSelectElement>(&event);
-        Action::OpenRun(chosen.map_or(0, |chosen| chosen.selected_index().max(0) as usize))
-    });
     html! {
         <div class="actions about-trace">
             <p><b title={trace.name.to_string()}>{ &*trace.name }</b><span>{ trace.summary.text(locale) }</span></p>
             if trace.runs.len() > 1 {
-                <select aria-label={words::run().text(locale)} onchange={on_run}>
-                    { for trace.runs.iter().enumerate().map(|(index, (name, is_broken))| html! {
-                        <option selected={index == trace.run}>
-                            { if *is_broken { "✗ " } else { "" } }
-                            { name.text(locale) }
-                        </option>
-                    }) }
-                </select>
+                { run_selector(trace, ui) }
             }
             <div class="rest">
                 <button onclick={ui.click(Intent::Share("open"))}>{ words::open_another().text(locale) }</button>
                 { ui.icon_button(&words::close(), "icon", "✕", Intent::CloseTrace) }
             </div>
         </div>
+    }
+}
+
+/// A drop-down list of the trace's runs. A cross marks those that violate a guarantee.
+fn run_selector(trace: &OpenTrace, ui: &Ui) -> Html {
+    let locale = ui.locale;
+    let on_run = ui.on(|event: Event| {
+        let chosen = dom::target_as::<HtmlSelectElement>(&event);
+        // The index is -1 if nothing is selected.
+        Action::OpenRun(chosen.map_or(0, |chosen| chosen.selected_index().max(0) as usize))
+    });
+    html! {
+        <select aria-label={words::run().text(locale)} onchange={on_run}>
+            { for trace.runs.iter().enumerate().map(|(index, (name, is_broken))| html! {
+                <option selected={index == trace.run}>
+                    { if *is_broken { "✗ " } else { "" } }
+                    { name.text(locale) }
+                </option>
+            }) }
+        </select>
     }
 }
 
@@ -50,13 +60,13 @@ pub(crate) fn violations((trace, ui): &(TraceHandle, Ui)) -> Html {
         <section class="broken" role="tabpanel" aria-label={words::guarantees().text(locale)}>
             if let Some((first, others)) = trace.broken.split_first() {
                 { explanation(first, ui) }
-                // The consequences of the first violation, then the unrelated violations.
-                { other_violations(others, true, ui) }
-                { other_violations(others, false, ui) }
+                { other_violations(others, Relation::Consequence, ui) }
+                { other_violations(others, Relation::Unrelated, ui) }
             } else {
                 <h2>{ trace.all_hold.text(locale) }</h2>
                 <p>{ trace.checked.text(locale) }</p>
             }
+            // Caveats: what the trace leaves open, why a new run was assumed, and which lines could not be read.
             { for trace.doubts.iter().map(|doubt| html! { <p class="hint">{ doubt.text(locale) }</p> }) }
             if let Some(guessed) = &trace.guessed {
                 <p class="hint">{ guessed.text(locale) }</p>
@@ -73,17 +83,24 @@ pub(crate) fn violations((trace, ui): &(TraceHandle, Ui)) -> Html {
     }
 }
 
-/// Lists the violations that follow from the first one if `are_consequences` is true, and the unrelated ones otherwise.
-fn other_violations(others: &[TraceViolation], are_consequences: bool, ui: &Ui) -> Html {
+/// How a later violation relates to the first one.
+#[derive(Clone, Copy)]
+enum Relation {
+    /// The mistake behind the first violation explains this one too.
+    Consequence,
+    Unrelated,
+}
+
+/// Lists the violations with this relation to the first one, each collapsed to its headline.
+fn other_violations(others: &[TraceViolation], relation: Relation, ui: &Ui) -> Html {
+    let (heading, is_consequence) = match relation {
+        Relation::Consequence => (words::consequences(), true),
+        Relation::Unrelated => (words::also_broken(), false),
+    };
     let others: Vec<&TraceViolation> = others
         .iter()
-        .filter(|violation| violation.is_consequence == are_consequences)
+        .filter(|violation| violation.is_consequence == is_consequence)
         .collect();
-    let heading = if are_consequences {
-        words::consequences()
-    } else {
-        words::also_broken()
-    };
     html! {
         if !others.is_empty() {
             <h3>{ heading.text(ui.locale) }</h3>
@@ -105,9 +122,9 @@ fn explanation(violation: &TraceViolation, ui: &Ui) -> Html {
                 <h3>{ words::what_led_to_it().text(locale) }</h3>
                 <ol role="list">{ for violation.steps.iter().map(|step| cause_item(step, ui)) }</ol>
             }
-            if let Some(usually) = &violation.usually {
+            if let Some(usual_cause) = &violation.usually {
                 <p class="look">
-                    { usually.text(locale) }
+                    { usual_cause.text(locale) }
                     if let Some((rule, example)) = &violation.rule {
                         <br />{ words::see_rule().text(locale) }
                         // Opens in a new tab, so that the trace stays open.

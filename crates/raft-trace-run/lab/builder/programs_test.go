@@ -19,46 +19,62 @@ func TestProgramsBehaveAsUnderTheRealRuntime(t *testing.T) {
 		version := version
 		t.Run(fmt.Sprint("go1.", version), func(t *testing.T) {
 			t.Parallel()
-			root, home := newProject(t, version, "programs")
-			if forgetsFileVersions && version < loopVariableVersion {
-				// loopFlags cannot help a package that mixes both kinds of loops.
-				check(t, os.Remove(filepath.Join(home, "go123.go")))
-				check(t, os.Remove(filepath.Join(home, "go125.go")))
-			}
-			s, err := prepared(t, home)
-			check(t, err)
-			program := filepath.Join(t.TempDir(), "program.exe")
-			check(t, s.compile(program))
-
-			// Build and run the original, to get the expected output.
-			main := "package main\n\nimport subject \"course/subject\"\n\nfunc main() { subject.Make() }\n"
-			check(t, (&solution{folder: root}).write("main.go", main))
-			original := filepath.Join(root, "original.exe")
-			output(t, root, "", "go", "build", "-trimpath", "-o", original, ".")
-			// With one thread, real timers fire in order.
-			want := output(t, home, "GOMAXPROCS=1", original)
-			if !strings.HasSuffix(want, "all programs have ended\n") {
-				t.Fatalf("the original ends early:\n%s", want)
-			}
-
-			for seed := 0; seed < 20; seed++ {
-				settings, err := json.Marshal(map[string]any{"Seed": seed, "Stalls": seed%2 == 1, "Project": s.project()})
-				check(t, err)
-				checkLines(t, output(t, root, "RAFT_TRACE_LAB="+string(settings), program), want)
-			}
+			compareWithRealRuntime(t, version)
 		})
 	}
 }
 
+// compareWithRealRuntime builds testdata/programs as a Go 1.version module, both rewritten and as it is. It expects
+// the same output under 20 schedules.
+func compareWithRealRuntime(t *testing.T, version int) {
+	moduleDir, packageDir := newProject(t, version, "programs")
+	if forgetsFileVersions && version < loopVariableVersion {
+		// These files ask for a newer Go, in which each iteration has its own loop variable. The installed compiler
+		// can forget a rewritten file's version, so one package cannot mix old and new loops.
+		check(t, os.Remove(filepath.Join(packageDir, "go123.go")))
+		check(t, os.Remove(filepath.Join(packageDir, "go125.go")))
+	}
+	rewritten, err := prepared(t, packageDir)
+	check(t, err)
+	program := filepath.Join(t.TempDir(), "program.exe")
+	check(t, rewritten.compile(program))
+
+	want := runOriginal(t, moduleDir, packageDir)
+	for seed := 0; seed < 20; seed++ {
+		// With every other seed, the simulator also delays goroutines at random.
+		stalls := seed%2 == 1
+		settings, err := json.Marshal(map[string]any{"Seed": seed, "Stalls": stalls, "Project": rewritten.project()})
+		check(t, err)
+		checkLines(t, runCommand(t, moduleDir, "RAFT_TRACE_LAB="+string(settings), program), want)
+	}
+}
+
+// runOriginal builds the package without rewriting it, runs it and returns its output.
+func runOriginal(t *testing.T, moduleDir, packageDir string) string {
+	t.Helper()
+	main := "package main\n\nimport subject \"course/subject\"\n\nfunc main() { subject.Make() }\n"
+	check(t, (&solution{folder: moduleDir}).write("main.go", main))
+	original := filepath.Join(moduleDir, "original.exe")
+	runCommand(t, moduleDir, "", "go", "build", "-trimpath", "-o", original, ".")
+
+	// With one thread, real timers fire in order.
+	text := runCommand(t, packageDir, "GOMAXPROCS=1", original)
+	if !strings.HasSuffix(text, "all programs have ended\n") {
+		t.Fatalf("the original ends early:\n%s", text)
+	}
+	return text
+}
+
+// Each line that testdata/chance prints would vary from run to run under Go's own runtime.
 func TestTheSeedDecidesWhatGoLeavesToChance(t *testing.T) {
 	t.Parallel()
-	root, home := newProject(t, installedVersion, "chance")
-	s, err := prepared(t, home)
+	moduleDir, packageDir := newProject(t, installedVersion, "chance")
+	rewritten, err := prepared(t, packageDir)
 	check(t, err)
-	program := filepath.Join(root, "program.exe")
-	check(t, s.compile(program))
+	program := filepath.Join(moduleDir, "program.exe")
+	check(t, rewritten.compile(program))
 	play := func(seed int) string {
-		return output(t, root, fmt.Sprintf(`RAFT_TRACE_LAB={"Seed":%d}`, seed), program)
+		return runCommand(t, moduleDir, fmt.Sprintf(`RAFT_TRACE_LAB={"Seed":%d}`, seed), program)
 	}
 
 	// The same seed gives the same output.
@@ -74,8 +90,8 @@ func TestTheSeedDecidesWhatGoLeavesToChance(t *testing.T) {
 	}
 }
 
-// output runs a command with one more environment variable, if that is not empty.
-func output(t *testing.T, folder, variable, program string, args ...string) string {
+// runCommand runs a program in folder and returns its output. variable is empty, or a NAME=value for its environment.
+func runCommand(t *testing.T, folder, variable, program string, args ...string) string {
 	t.Helper()
 	command := exec.Command(program, args...)
 	command.Dir, command.Env = folder, append(os.Environ(), variable)

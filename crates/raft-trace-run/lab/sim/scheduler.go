@@ -18,21 +18,26 @@ import (
 	"strings"
 )
 
+// The limits on busy loops, which Loop applies. A spin is a loop iteration or a scheduling point, and a task's spins
+// are counted from the last time that it chose to wait.
 const (
-	// A task that passes this many scheduling points without waiting is spinning, so time must pass.
+	// A task without locks is made to sleep after this many spins, so that time passes.
 	spinsMax = 1_000
-	// After a forced sleep, a spinning task gets this many rounds before its next one.
+	// After such a forced sleep, the task gets only this many spins before the next one.
 	spinsAfterSleep = 4
 	// Time must also pass for tasks that keep waking each other, after this many scheduling points on their server.
 	stepsMax = 5_000
-	// A task that spins with a lock keeps everyone else out. It may just be computing, so time passes only after this
-	// many rounds, in case it waits for the clock or for another task.
+	// A task with a lock may just be computing, and would keep everyone else out while it slept. It gets this many
+	// spins before it is made to sleep, in case it waits for the clock or for another task.
 	lockedSpinsFree = 1_000_000
-	// A task that spins with a lock fails after this many rounds, which take two seconds.
+	// A task with a lock fails after this many spins. By then it has slept for two simulated seconds.
 	lockedSpinsMax = 3_000_000
-	// A loop that counts up to a limit computes rather than waits, so this many of its rounds take no time.
+	// A loop that counts up to a limit computes rather than waits, so this many of its iterations are not spins.
 	countedRoundsFree = 1_000_000
-	// With stalls, this share of the scheduling points holds a task up, for at most stallMax nanoseconds.
+)
+
+// With Server.Stalls, this share of the scheduling points holds a task up, for at most stallMax nanoseconds.
+const (
 	stallsPerMille = 20
 	stallMax       = 20_000_000
 )
@@ -52,7 +57,8 @@ type Server struct {
 	tasks  []*Task
 	// marks holds the places where a TinyKV solution has queued its latest messages.
 	marks []Site
-	// The solution has its own generator, so that its use of random numbers does not change the schedule.
+	// schedule draws the order of tasks and their delays. random serves the solution, so that its use of random
+	// numbers does not change the schedule.
 	schedule, random *rand.Rand
 	seed             uint64
 }
@@ -80,7 +86,8 @@ type Failure struct {
 	Kind    string
 	Details []string
 	Server  int
-	At      []string
+	// At is the failing task's call stack.
+	At []string
 }
 
 var (
@@ -104,6 +111,7 @@ func init() {
 
 // NewServer returns a server without tasks.
 func NewServer(index int, seed uint64, now int64) *Server {
+	// Find the sync.Once values in package variables, which all servers share, before this server's code runs.
 	findShared()
 	return &Server{Index: index, clock: now, seed: seed, schedule: newRandom(seed), random: newRandom(^seed)}
 }
@@ -182,6 +190,7 @@ func Yield() {
 	if server.Stalls && len(task.locks) == 0 && server.schedule.Intn(1_000) < stallsPerMille {
 		pause(server.schedule.Int63n(stallMax))
 	} else if len(ready) > 0 {
+		// Join the ready tasks, so that this one can be drawn too.
 		task.Wake()
 		handOver()
 	}
@@ -195,11 +204,14 @@ func Loop() {
 	case task == driver:
 		// The driver cannot sleep, because it is the one that advances the clock.
 	case len(task.locks) == 0 && (task.spins > spinsMax || task.server.steps > stepsMax):
+		// The task is probably polling. Let time pass, and do so again soon if it keeps spinning.
 		pause(timerMin)
 		task.spins = min(task.spins, spinsMax-spinsAfterSleep)
 	case task.spins > lockedSpinsMax:
+		// Only a task with a lock gets this far. Sleeping has not helped, so its loop counts as endless.
 		Fail("loop")
 	case task.spins > lockedSpinsFree && task.spins%spinsMax == 0:
+		// A task with a lock has used up its free spins, and now sleeps once every spinsMax spins.
 		pause(timerMin)
 	}
 }
@@ -240,6 +252,7 @@ func handOver() {
 // chooseNextTask removes a random task from the ready list. It returns the driver if no task can run, or the run has
 // failed.
 func chooseNextTask() *Task {
+	// Show watchForHangs that the run is making progress.
 	choices.Add(1)
 	for len(ready) > 0 && Failed == nil {
 		task := drawReadyTask()
@@ -279,7 +292,7 @@ func runTask(task *Task) {
 		}
 		task.isDone = true
 		task.body = nil
-		// After runtime.Goexit, the goroutine is gone.
+		// Reuse the goroutine only after a normal return: runtime.Goexit ends it, and a panic ends the run.
 		if hasReturned {
 			idle = append(idle, task.resume)
 		}

@@ -1,4 +1,7 @@
 //! The search finds each planted bug, blames the right rule, and finds nothing in a correct server.
+//!
+//! The server under test is a small Raft in which one `Bug` can be switched on ("planted"). For each seed, the search
+//! runs a cluster through a random script of faults and requests. It then shrinks a failing script and reports it.
 
 use std::time::Instant;
 
@@ -22,6 +25,7 @@ fn find_with(bug: Bug, options: &Options) -> Found {
 
 /// Plants the bug in a correct server, and expects a finding within 1,000 seeds.
 pub(super) fn find(bug: Bug) -> Found {
+    // Begin at seed 1, or where `RAFT_SEEDS` says.
     let first = seeds(0).start;
     let began = Instant::now();
     let options = Options {
@@ -37,6 +41,7 @@ pub(super) fn find(bug: Bug) -> Found {
     found
 }
 
+/// Reads back the trace of the failing run.
 fn history(found: &Found) -> History {
     let mut trace = raft_trace::read(found.trace.as_bytes()).unwrap();
     assert_eq!(trace.skipped, []);
@@ -94,29 +99,21 @@ fn vote_for_an_older_log() {
     check_blame(Bug::VotesForOlderLog, &[Rule::LogUpToDate, Rule::CompareTermFirst]);
 }
 
+/// This bug makes the server panic, and the report quotes the panic.
 #[test]
 fn next_index_from_a_late_rejection() {
     let found = find(Bug::NextIndexFromLateRejection);
     assert_eq!(found.finding, Finding::Stopped);
-    assert!(
-        found
-            .to_string()
-            .contains("stopped: panic: the next index is at least 1")
-    );
+    let report = found.to_string();
+    assert!(report.contains("stopped: panic: the next index is at least 1"));
 }
 
 #[test]
 fn stale_read() {
     let found = find(Bug::ReadsLocally);
     assert_eq!(found.finding, Finding::NotLinearizable);
-    assert!(
-        found
-            .trace
-            .lines()
-            .last()
-            .unwrap()
-            .contains("Linearizability is broken: read")
-    );
+    let last_line = found.trace.lines().last().unwrap();
+    assert!(last_line.contains("Linearizability is broken: read"));
 }
 
 #[test]
@@ -137,6 +134,7 @@ fn no_false_alarm() {
         Outcome::Passed(totals) => {
             println!("The correct server in Rust. {totals}");
             assert_eq!(totals.seeds, options.seeds.end - options.seeds.start);
+            // Passing means little unless the clusters have done some work.
             assert!(
                 totals.elections > totals.seeds && totals.replies > totals.seeds,
                 "{totals}"
@@ -147,7 +145,7 @@ fn no_false_alarm() {
 
 #[test]
 fn a_finding_depends_only_on_its_seed() {
-    let find = |seeds, jobs| {
+    let find_with_jobs = |seeds, jobs| {
         let options = Options {
             seeds,
             jobs,
@@ -156,11 +154,15 @@ fn a_finding_depends_only_on_its_seed() {
         find_with(Bug::VotesForOlderLog, &options)
     };
 
-    let found = find(1..1_001, 4);
-    assert_eq!(found.trace, find(1..1_001, 1).trace);
-    assert_eq!(found.trace, find(found.seed..found.seed + 1, 1).trace);
+    let parallel = find_with_jobs(1..1_001, 4);
+    let sequential = find_with_jobs(1..1_001, 1);
+    assert_eq!(parallel.trace, sequential.trace);
+
+    let single_seed = find_with_jobs(parallel.seed..parallel.seed + 1, 1);
+    assert_eq!(parallel.trace, single_seed.trace);
 }
 
+/// A server forgets its vote only in a crash, so without crashes the bug stays hidden.
 #[test]
 fn faults_can_be_left_out() {
     let options = Options {
@@ -192,8 +194,9 @@ fn the_trace_tells_which_links_are_cut() {
                 continue;
             };
             let message = history.messages()[id.0 as usize].message;
-            let cut = history.state(event).server(message.from.unwrap()).cut;
-            let is_cut = cut.is_some_and(|cut| history.cut(cut).contains(&message.to.unwrap()));
+            let sender_cut = history.state(event).server(message.from.unwrap()).cut;
+            // `History::cut` lists the servers that the sender cannot reach.
+            let is_cut = sender_cut.is_some_and(|cut| history.cut(cut).contains(&message.to.unwrap()));
             assert_eq!(is_cut, matches!(change, Change::Lost(_)));
             lost += u32::from(is_cut);
         }
@@ -209,6 +212,7 @@ fn commits_in_both_halves_blame_the_majority_rule() {
 {"t":1,"server":3,"role":"leader","term":2,"log":[2]}
 {"t":1,"server":4,"term":2,"log":[2],"send":{"type":"AppendEntriesReply","to":3,"term":2,"ok":true,"index":1}}
 "#;
+    // It must not matter which leader commits first.
     for order in [[1, 3], [3, 1]] {
         let commits = order.map(|leader| format!("{{\"t\":1,\"server\":{leader},\"commit\":1}}\n"));
         let text = halves.to_owned() + &commits.concat();

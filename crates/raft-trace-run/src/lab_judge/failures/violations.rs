@@ -3,6 +3,11 @@
 //! A violation comes with the trace's steps that have led to it. This module words those steps, finds the line of the
 //! student's code behind each one (a `Place`), and asks the detectors for a proven cause. One violation can follow from
 //! another, and the detectors then examine the earlier one.
+//!
+//! A *violation* is a broken guarantee, such as two leaders in one term. A *mistake* is a single wrong action that the
+//! trace shows, whether or not it has broken a guarantee. An [`Inquiry`] answers questions about the failed run from
+//! its trace and its *journal*, which lists each write to the solution's fields. A *detector* looks there for proof of
+//! a known bug.
 
 use command_text::lab_code as texts;
 use command_text::language::shown as localize;
@@ -23,15 +28,19 @@ use crate::solution::place::Place;
 const STEPS_MAX: usize = 5;
 
 /// Explains a violation that the course's tests can see, or that is shown as a warning.
-pub(in crate::lab_judge) fn explain(inquiry: Inquiry<'_>, violation: &Violation, broken: &[Violation]) -> Explanation {
+pub(in crate::lab_judge) fn explain(
+    inquiry: Inquiry<'_>,
+    violation: &Violation,
+    all_violations: &[Violation],
+) -> Explanation {
     let names = names(inquiry.history);
-    let sentence = |step: &Step| {
+    let time_and_sentence = |step: &Step| {
         let what = describe::sentence(inquiry.history, &names, step);
         (inquiry.at_us(step.event), localize(&what))
     };
-    let facts: Vec<_> = violation.contradiction.iter().map(sentence).collect();
+    let contradiction: Vec<_> = violation.contradiction.iter().map(time_and_sentence).collect();
 
-    // A violation about votes is explained on its own, even if it follows from an earlier one.
+    // Only a violation about logs is traced back to an earlier one. Any other is explained on its own.
     let is_about_logs = violation.guarantee.is_about_logs();
     let violation = &Violation {
         follows_from: if is_about_logs { violation.follows_from } else { None },
@@ -41,20 +50,21 @@ pub(in crate::lab_judge) fn explain(inquiry: Inquiry<'_>, violation: &Violation,
     let what_happened = describe::headline(&names, violation);
     Explanation {
         headline: command_text::report::broken(localize(&guarantee_name), localize(&what_happened)),
-        facts: timed(&facts),
-        ..explain_origin(inquiry, violation, broken, &facts)
+        facts: timed(&contradiction),
+        ..explain_origin(inquiry, violation, all_violations, &contradiction)
     }
 }
 
 /// Explains how a violation came about: the steps before it, their lines of code and the cause. The report already has
-/// the `listed_steps`, so they are left out.
+/// the `listed_steps` (each a time in microseconds and a sentence), so they are left out.
 pub(super) fn explain_origin(
     inquiry: Inquiry<'_>,
     violation: &Violation,
-    broken: &[Violation],
+    all_violations: &[Violation],
     listed_steps: &[(u64, String)],
 ) -> Explanation {
-    let related = related_violations(violation, broken);
+    let related = related_violations(violation, all_violations);
+    // Look for the bug in the violation that this one follows from, if there is one.
     let root = related
         .iter()
         .find(|other| Some(other.guarantee) == violation.follows_from)
@@ -72,8 +82,8 @@ pub(super) fn explain_origin(
 
 /// The violations that may have led to this one. For a violation about logs, that excludes a second vote, which would
 /// be taken for the cause even if it was harmless.
-fn related_violations(violation: &Violation, broken: &[Violation]) -> Vec<Violation> {
-    let mut related = broken.to_vec();
+fn related_violations(violation: &Violation, all_violations: &[Violation]) -> Vec<Violation> {
+    let mut related = all_violations.to_vec();
     if violation.guarantee.is_about_logs() {
         related.retain(|other| other.guarantee != Guarantee::OneVotePerTerm);
     }
@@ -109,7 +119,8 @@ fn describe_lead_up(inquiry: Inquiry<'_>, diagnosis: &Diagnosis, listed_steps: &
     if steps.is_empty() {
         return String::new();
     }
-    texts::lead_up().to_owned() + &timed(&steps[steps.len().saturating_sub(STEPS_MAX)..])
+    let first_shown = steps.len().saturating_sub(STEPS_MAX);
+    texts::lead_up().to_owned() + &timed(&steps[first_shown..])
 }
 
 /// Explains a mistake that is not tied to a violation.
@@ -132,7 +143,9 @@ pub(in crate::lab_judge) fn of_mistake(inquiry: Inquiry<'_>, mistake: Mistake) -
 fn suspicious_step(inquiry: Inquiry<'_>, violation: &Violation) -> Option<Place> {
     let is_suspicious = |step: &Step| matches!(step.fact, Fact::Removed { .. } | Fact::AcknowledgedWithout { .. });
     let step = violation.steps().into_iter().find(is_suspicious)?;
-    place_of_step(inquiry, &step).filter(|place| inquiry.run.has_journal && place.is_known(&inquiry.run.outline))
+    let place = place_of_step(inquiry, &step)?;
+    let can_show_line = inquiry.run.has_journal && place.is_known(&inquiry.run.outline);
+    can_show_line.then_some(place)
 }
 
 /// The line of the student's code behind a step, if the run shows it.
@@ -158,16 +171,18 @@ fn place_of_step(inquiry: Inquiry<'_>, step: &Step) -> Option<Place> {
 
 /// What the journal cannot show about this violation, for a report without a proven cause.
 fn blind_spot(inquiry: Inquiry<'_>, violation: &Violation) -> BlindSpot {
-    let (kind, name) = match (violation.rule, violation.guarantee) {
+    // Find the field that would show the bug. If the journal has recognized that field, all that remains hidden is
+    // which conditions the code checks.
+    let (field, name_in_paper) = match (violation.rule, violation.guarantee) {
         (Some(Rule::PersistVote | Rule::PersistBeforeAcknowledge), _) => return BlindSpot::Restoring,
         (_, Guarantee::OneVotePerTerm) => (Field::Vote, "votedFor"),
         (_, Guarantee::ElectionSafety) => (Field::Role, "role"),
         (Some(Rule::Majority | Rule::HintIsNotMatch), _) => (Field::Match, "matchIndex"),
         _ => return BlindSpot::Conditions,
     };
-    if inquiry.run.journal.knows(kind) {
+    if inquiry.run.journal.knows(field) {
         BlindSpot::Conditions
     } else {
-        BlindSpot::Field(name)
+        BlindSpot::Field(name_in_paper)
     }
 }
