@@ -2,12 +2,16 @@
 
 use playground_text::{Arg, Text};
 use raft_core::{Index, NodeId, Position, Term};
+use raft_playground::model::details::{Field, FieldName};
 use raft_sim::ClientId;
 
 use super::cluster::Count;
 
 /// A text's topic and name.
 pub(super) type Kind = (&'static str, &'static str);
+
+/// Takes the place of the topic in the kind of an inspector's row. The name is the name of the row's label.
+pub(super) const ROW: &str = "row";
 
 /// The server, client or entry that a text is shown next to, and may refer to as “it”. Fields that do not apply are 0.
 #[derive(Clone, Copy, Debug, Default)]
@@ -33,6 +37,8 @@ pub(super) struct Claim {
     pub(super) kind: Kind,
     pub(super) args: Vec<(&'static str, Arg)>,
     pub(super) subject: Subject,
+    /// If the text is the label of a row, the values next to it.
+    pub(super) values: Vec<Text>,
 }
 
 impl Claim {
@@ -42,6 +48,7 @@ impl Claim {
             kind: text.kind(),
             args: text.args(),
             subject,
+            values: Vec::new(),
         };
         match outer.kind {
             // These quote a text from an earlier moment, which need not be true any more.
@@ -57,6 +64,20 @@ impl Claim {
         }
         claims.push(outer);
         claims
+    }
+
+    /// What a row in a server's inspector claims.
+    pub(super) fn of_row(row: &Field, server: u64) -> Claim {
+        let (name, args) = match &row.name {
+            FieldName::Paper(name) => (*name, Vec::new()),
+            FieldName::Words(label) => (label.name(), label.args()),
+        };
+        Claim {
+            kind: (ROW, name),
+            args,
+            subject: Subject::server(server),
+            values: row.values.clone(),
+        }
     }
 
     fn arg(&self, name: &str) -> &Arg {

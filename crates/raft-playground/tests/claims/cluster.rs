@@ -3,6 +3,7 @@
 //! The checks are also run on garbled claims, which may name a server that does not exist. The methods therefore return
 //! `None` or a default for such a server instead of panicking.
 
+mod disks;
 mod logs;
 mod majorities;
 mod writes;
@@ -10,6 +11,7 @@ mod writes;
 use raft_core::{HardState, Instant, Leader, Node, NodeId, Role, Term};
 use raft_sim::{Server, World, kv};
 
+pub(super) use self::disks::Unsaved;
 pub(super) use self::majorities::Count;
 pub(super) use self::writes::is_write_of;
 

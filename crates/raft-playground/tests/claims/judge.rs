@@ -11,7 +11,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use playground_text::{Arg, Text, story};
-use raft_core::{NodeId, Random};
+use raft_core::{NodeId, Position, Random};
 
 use super::checks::{self, Check};
 use super::claim::{Claim, Kind, Subject};
@@ -25,7 +25,7 @@ pub(super) struct Judge {
 /// A check, and how far it has been exercised.
 struct TrackedCheck {
     check: Check,
-    /// The latest claim that passed the check. Mutants are made from it.
+    /// The latest claim that passed the check while it had unproven conditions. Mutants are made from it.
     last_claim: Option<Claim>,
     /// The positions of the conditions that have not yet been the only one to reject a mutant.
     unproven: BTreeSet<usize>,
@@ -50,21 +50,21 @@ impl Judge {
             let Some(tracked) = self.checks.get_mut(&claim.kind) else {
                 continue;
             };
-            let conditions = (tracked.check)(oracle, &claim);
-            if conditions.contains(&false) {
-                return Err(format!(
-                    "{:?} is false: {conditions:?} in “{text:?}” about {subject:?}",
-                    claim.kind
-                ));
-            }
-
-            // Only running a check reveals how many conditions it has. They all start out unproven.
-            let is_first_claim = tracked.last_claim.replace(claim).is_none();
-            if is_first_claim {
-                tracked.unproven.extend(0..conditions.len());
-            }
+            tracked
+                .run(oracle, &claim)
+                .map_err(|failure| format!("{failure} in “{text:?}” about {subject:?}"))?;
         }
         Ok(())
+    }
+
+    /// Fails if a row of the inspector is false or has no check.
+    pub(super) fn judge_row(&mut self, oracle: &Oracle, row: &Claim) -> Result<(), String> {
+        let Some(tracked) = self.checks.get_mut(&row.kind) else {
+            return Err(format!("{:?} has no check", row.kind));
+        };
+        tracked
+            .run(oracle, row)
+            .map_err(|failure| format!("{failure} in {:?} about {:?}", row.values, row.server()))
     }
 
     /// Runs each check that still has unproven conditions on mutants of its last true claim.
@@ -74,7 +74,7 @@ impl Judge {
         for tracked in self.checks.values_mut().filter(|tracked| !tracked.unproven.is_empty()) {
             let claim = tracked.last_claim.as_ref().expect("conditions are known from a claim");
             for _ in 0..MUTANTS_PER_CHECK {
-                let conditions = (tracked.check)(oracle, &mutate(claim, &mut self.random));
+                let conditions = (tracked.check)(oracle, &mutate(claim, oracle, &mut self.random));
                 let rejecting: Vec<usize> = (0..conditions.len()).filter(|&nth| !conditions[nth]).collect();
                 if let [only] = rejecting[..] {
                     tracked.unproven.remove(&only);
@@ -97,11 +97,29 @@ impl Judge {
     }
 }
 
+impl TrackedCheck {
+    fn run(&mut self, oracle: &Oracle, claim: &Claim) -> Result<(), String> {
+        let conditions = (self.check)(oracle, claim);
+        if conditions.contains(&false) {
+            return Err(format!("{:?} is false: {conditions:?}", claim.kind));
+        }
+
+        // Only running a check reveals how many conditions it has. They all start out unproven.
+        if self.last_claim.is_none() {
+            self.unproven.extend(0..conditions.len());
+        }
+        if !self.unproven.is_empty() {
+            self.last_claim = Some(claim.clone());
+        }
+        Ok(())
+    }
+}
+
 /// Copies a claim, and replaces each of its n parts (the arguments and the subject) with probability 1 / (n + 1).
 ///
 /// The new values are plausible ones, because an absurd value would fail several conditions at once. An unchanged copy
 /// is useful too: the cluster may have moved on since the claim was true.
-fn mutate(claim: &Claim, random: &mut Random) -> Claim {
+fn mutate(claim: &Claim, oracle: &Oracle, random: &mut Random) -> Claim {
     let mut mutant = claim.clone();
     let parts = mutant.args.len() as u64 + 1;
     for (_, arg) in &mut mutant.args {
@@ -116,6 +134,10 @@ fn mutate(claim: &Claim, random: &mut Random) -> Claim {
     }
     if random.between(0, parts) == 0 {
         mutant.subject.server = NodeId(random.between(1, 5));
+    }
+    let is_about_entry = claim.subject.entry != Position::default();
+    if is_about_entry && random.between(0, parts) == 0 {
+        mutant.subject.entry = oracle.now.last_position(mutant.server());
     }
     mutant
 }

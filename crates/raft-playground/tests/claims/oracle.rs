@@ -17,7 +17,7 @@ use raft_sim::{
     ClientId, Command, Event, EventKind, MessageId, Operation, Packet, Recording, Replayer, RetryReason, kv,
 };
 
-use super::cluster::Cluster;
+use super::cluster::{Cluster, Unsaved};
 
 pub(crate) struct Oracle {
     replayer: Replayer,
@@ -44,8 +44,17 @@ pub(crate) struct Oracle {
     first_members: Configuration,
     /// The servers whose disks have been erased.
     pub(super) erased: HashSet<NodeId>,
+    /// Each server's last crash.
+    pub(super) crashes: HashMap<NodeId, Crash>,
     /// The deadline that each server was last made to reach, by its own clock.
     forced_deadlines: HashMap<NodeId, Instant>,
+}
+
+pub(super) struct Crash {
+    pub(super) at: Instant,
+    pub(super) lost: Unsaved,
+    /// Whether the disk was erased in the crash or before the restart.
+    pub(super) was_disk_erased: bool,
 }
 
 struct SentMessage {
@@ -105,6 +114,7 @@ impl Oracle {
             arrivals: HashMap::new(),
             read_starts: Vec::new(),
             erased: HashSet::new(),
+            crashes: HashMap::new(),
             forced_deadlines: HashMap::new(),
         }
     }
@@ -151,7 +161,13 @@ impl Oracle {
             EventKind::TurnedAway { client, why, .. } => {
                 self.request_mut(client).attempts.last_mut().unwrap().refusal = Some(why);
             }
-            EventKind::Commanded(Command::EraseDisk { .. }) => _ = self.erased.insert(server),
+            EventKind::Commanded(Command::EraseDisk { .. }) => {
+                self.erased.insert(server);
+                self.crashes
+                    .entry(server)
+                    .and_modify(|crash| crash.was_disk_erased = true);
+            }
+            EventKind::Crashed { .. } => self.record_crash(server, event.at),
             EventKind::Commanded(Command::TimeOut { .. }) => {
                 if let Some(reading) = self.now.clock(server, event.at) {
                     self.forced_deadlines.insert(server, reading);
@@ -162,6 +178,17 @@ impl Oracle {
             EventKind::Because(reason) => self.record_decision(server, reason, event.at),
             _ => {}
         }
+    }
+
+    fn record_crash(&mut self, server: NodeId, at: Instant) {
+        let node = self.before.node(server).expect("only a running server can crash");
+        let is_erasure = |event: &Event| matches!(event.kind, EventKind::Commanded(Command::EraseDisk { .. }));
+        let crash = Crash {
+            at,
+            lost: self.now.unsaved(node),
+            was_disk_erased: self.step.iter().any(is_erasure),
+        };
+        self.crashes.insert(server, crash);
     }
 
     fn record_arrival(&mut self, server: NodeId, id: MessageId, at: Instant) {

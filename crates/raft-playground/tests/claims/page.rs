@@ -3,16 +3,16 @@
 //! A text often says "it" for the server, client or entry next to which it appears, so each text is paired with that
 //! `Subject`. `overview` covers the picture of the cluster, and `inspector` the panel with the selection's details.
 
-use playground_text::{Text, picture as words};
+use playground_text::{Text, picture as words, server, story};
 use raft_core::{Index, Position, Term};
-use raft_playground::model::details::{Details, EntryDetails, MessageDetails, ServerDetails};
+use raft_playground::model::details::{Details, EntryDetails, Field, FieldName, MessageDetails, ServerDetails};
 use raft_playground::model::lag::Lag;
 use raft_playground::model::{AnswerView, Cargo, Scene};
 use raft_playground::picture::{Clock, Picture};
 use raft_playground::view::{Layers, headline};
 use raft_sim::{Command, Event, EventKind};
 
-use super::claim::Subject;
+use super::claim::{Claim, Subject};
 
 /// The names of the texts that explain a server's last role change and read like statements about the present. They
 /// must stay true for as long as they are shown.
@@ -124,6 +124,27 @@ pub(super) fn inspector(scene: &Scene, step: &[Event]) -> Vec<(Text, Subject)> {
         }
         _ => Vec::new(),
     }
+}
+
+/// The rows in the details of the selected server, including a leader's row for each follower.
+pub(super) fn rows(scene: &Scene) -> Vec<Claim> {
+    let Some(Details::Server(details)) = scene.details.as_deref() else {
+        return Vec::new();
+    };
+    let fields = details.sections.iter().flat_map(|section| &section.fields);
+    let mut rows: Vec<Claim> = fields.map(|field| Claim::of_row(field, details.id)).collect();
+    for peer in &details.peers {
+        let field = Field {
+            name: FieldName::Words(story::server(peer.server)),
+            values: vec![
+                server::number(peer.next_index),
+                server::number(peer.match_index),
+                peer.state.clone(),
+            ],
+        };
+        rows.push(Claim::of_row(&field, details.id));
+    }
+    rows
 }
 
 /// The values of a server's fields, the reason for its last role change, and the note on its membership.

@@ -79,6 +79,9 @@ impl Visit {
         for (text, subject) in overview.into_iter().chain(page::inspector(scene, &oracle.step)) {
             judge.judge(oracle, &text, subject)?;
         }
+        for row in page::rows(scene) {
+            judge.judge_row(oracle, &row)?;
+        }
         for selection in reader::minor_events(&oracle.step) {
             session.update(Action::Select(selection));
             for (text, subject) in page::inspector(&session.scene(), &oracle.step) {

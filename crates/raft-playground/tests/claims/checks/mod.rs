@@ -3,15 +3,17 @@
 //! A `Claim` is a text with its arguments, and its `Kind` is its topic and name in `playground_text`. The `Oracle`
 //! knows what really happened in the cluster.
 
+mod completeness;
 mod headline;
 mod inspector;
 mod labels;
 mod reasons;
+mod rows;
 mod rule_off;
 mod story;
 mod tallies;
 
-use super::claim::{Claim, Kind};
+use super::claim::{Claim, Kind, ROW};
 use super::oracle::Oracle;
 
 /// Evaluates a claim's conditions, all of which must hold. They are returned separately, so that the tests can verify
@@ -26,6 +28,11 @@ pub(super) fn all() -> impl Iterator<Item = (Kind, Check)> {
         ("story", story::STORY),
         ("rule_off", rule_off::RULE_OFF),
         ("server", inspector::SERVER),
+        (ROW, rows::state::PAPER),
+        (ROW, rows::state::CHECKS),
+        (ROW, rows::state::CLIENTS_AND_FOLLOWERS),
+        (ROW, rows::timers::CHECKS),
+        (ROW, rows::disk::CHECKS),
         ("logs", inspector::ENTRY),
         ("picture", tallies::PICTURE),
         ("picture", labels::CLIENTS),
@@ -36,16 +43,4 @@ pub(super) fn all() -> impl Iterator<Item = (Kind, Check)> {
         .into_iter()
         .chain(reasons::TABLES.iter().map(|&table| ("reasons", table)))
         .flat_map(|(topic, table)| table.iter().map(move |&(name, check)| ((topic, name), check)))
-}
-
-#[test]
-fn every_headline_and_reason_is_checked_or_listed_as_unchecked() {
-    for (topic, unchecked) in [("headline", headline::UNCHECKED), ("reasons", reasons::UNCHECKED)] {
-        let without_check =
-            playground_text::names().filter(|&kind| kind.0 == topic && all().all(|(checked, _)| checked != kind));
-        assert_eq!(
-            Vec::from_iter(without_check.map(|(_, name)| name)),
-            Vec::from_iter(unchecked.split_whitespace())
-        );
-    }
 }

@@ -137,6 +137,14 @@ pub(super) const PICTURE: Table = &[
             oracle.now.any(|id| supporters(id).contains(&claimed)),
         ]
     }),
+    // "No majority: 2 of 5 voters connected, 3 needed"
+    ("no_majority", |oracle, claim| {
+        let counts_so = |id| {
+            oracle.now.tally(id, |voter| oracle.now.supports(voter, id)) == [claim.count("connected", "needed")]
+                && oracle.now.voter_groups(id)[0].len() as u64 == claim.number("voters")
+        };
+        vec![!oracle.now.has_majority(), oracle.now.any(counts_so)]
+    }),
     // "5 voters · a majority is 3"
     ("voters", |oracle, claim| {
         vec![
