@@ -11,6 +11,10 @@ crate::texts! {
     try_like(examples: Text) = "try something like {examples}", "请仿照{examples}来写";
     with_omission(message: Text, words: &str, lines: Text) = "{message} (valid without \"{words}\", if that keeps your meaning: {lines})",
         "{message}（如果去掉“{words}”不影响原意，可以写成{lines}）";
+    with_lines_on_topic(message: Text, lines: Text) = "{message} (depending on what you mean, you can write {lines})",
+        "{message}（根据想表达的意思，可以写成{lines}）";
+    name_former_leader = "refer to a former leader by its name", "请直接写出原 Leader 的名字";
+    change_other_line(written: &str, line: u64) = "change or remove \"{written}\" (line {line})", "请修改或删除第 {line} 行的“{written}”";
 
     // Missing lines.
     add_title = "begin with a line like \"title: My first scenario\"", "第一行可以写“标题: 第一个场景”";

@@ -39,9 +39,10 @@ const ADVICE: &[Row] = &[
     (&["reconnect S# to", "reconnect S# with"], || try_like("heal S1 <-> S2")),
     (&["set x=#", "put x=#"], || try_like("write x=1")),
     (&["drop #"], || try_like("loss 10 %")),
-    (&["the old leader", "the former leader"], || {
+    (&["restart the old leader", "restart the former leader"], || {
         try_like("restart the crashed server")
     }),
+    (&["the old leader", "the former leader"], hints::name_former_leader),
     (
         &[
             "on pre-vote",
@@ -69,7 +70,10 @@ const ADVICE: &[Row] = &[
         &["timers", "the timers", "timeout never", "timeout off"],
         hints::manual_timeouts,
     ),
-    (&["but S#", "but the leader"], hints::no_exceptions),
+    (
+        &["but S#", "but the leader", "except S#", "except the leader"],
+        hints::no_exceptions,
+    ),
     (&["the next #"], hints::drop_each),
     (
         &[

@@ -114,6 +114,7 @@ impl ParseError {
             Some(NearestLines::Rewordings(_)) => mistakes::with_nearest(message, one_of(&lines)),
             Some(NearestLines::Example(line)) => mistakes::with_example(message, grammar::quoted(line)),
             Some(NearestLines::Omissions { words, .. }) => hints::with_omission(message, words, one_of(&lines)),
+            Some(NearestLines::OnTopic(_)) => hints::with_lines_on_topic(message, one_of(&lines)),
             None => message,
         };
         message.shortened()
@@ -122,7 +123,9 @@ impl ParseError {
     /// The valid lines that are most like the refused one, best first.
     pub fn nearest(&self) -> &[String] {
         match self.nearest.as_deref() {
-            Some(NearestLines::Rewordings(lines) | NearestLines::Omissions { lines, .. }) => lines,
+            Some(
+                NearestLines::Rewordings(lines) | NearestLines::OnTopic(lines) | NearestLines::Omissions { lines, .. },
+            ) => lines,
             Some(NearestLines::Example(line)) => std::slice::from_ref(line),
             None => &[],
         }
@@ -241,6 +244,8 @@ pub(crate) enum NearestLines {
     Rewordings(Vec<String>),
     /// At least one line that is valid because it leaves out `words`. Only the author knows whether those words matter.
     Omissions { words: String, lines: Vec<String> },
+    /// At least one line on the same topic as the author's. The lines differ in meaning.
+    OnTopic(Vec<String>),
     /// A line that resembles the author's, but may well mean something else.
     Example(String),
 }

@@ -8,7 +8,8 @@
 //! 3. Correct the notation, such as "←" for "=".
 //! 4. Reword the clause, from a list of idioms or by a beam search. The search builds *drafts* from the author's own
 //!    values and the phrases that the editor would offer, and scores them by their likeness to the clause.
-//! 5. Give up on the author's meaning, and show an example of how the line could go on.
+//! 5. If that would be a guess, show several lines on the same topic.
+//! 6. Give up on the author's meaning, and show an example of how the line could go on.
 
 mod beam;
 mod clause;
@@ -16,6 +17,7 @@ mod draft;
 mod idioms;
 mod notation;
 mod timing;
+mod topics;
 
 use std::cmp::Reverse;
 use std::collections::HashSet;
@@ -70,7 +72,7 @@ pub(crate) fn with_nearest(mut error: ParseError, written: &str, grammar: &Gramm
     }
     let clause = Clause::at(written, error.column, grammar.is_header);
     let mut steps = timing::as_steps(&clause).into_iter();
-    let mut other_notations = notation::other_notations(written, error.column, grammar.zones).into_iter();
+    let mut other_notations = notation::other_notations(written).into_iter();
     let nearest = if let Some((step, hint)) = steps.find(|(step, _)| grammar.accepts(step)) {
         error = error.with_hint(hint);
         Some(NearestLines::Rewordings(vec![step]))
@@ -78,6 +80,8 @@ pub(crate) fn with_nearest(mut error: ParseError, written: &str, grammar: &Gramm
         error = error.with_hint(hints::wait_for_new_leader());
         Some(NearestLines::Example(line))
     } else if let Some(line) = other_notations.find(|line| grammar.accepts(line)) {
+        Some(NearestLines::Rewordings(vec![line]))
+    } else if let Some(line) = grammar.with_zone_keywords(&clause) {
         Some(NearestLines::Rewordings(vec![line]))
     } else if let Some(lines) = grammar.find_rewordings(&clause) {
         Some(lines)
@@ -96,25 +100,32 @@ impl Grammar<'_> {
         self.replace_clause(clause, &format!("{} leads{rest}", successors.join(" or ")))
     }
 
+    fn with_zone_keywords(&self, clause: &Clause) -> Option<String> {
+        self.replace_clause(clause, &notation::with_zone_keywords(&clause.text, self.zones?)?)
+    }
+
     /// The lines that may say what the author meant, best first.
     fn find_rewordings(&self, clause: &Clause) -> Option<NearestLines> {
+        // The script's server names are only available through a line, so prepare an empty one.
+        let names = (self.source)("").line().names();
         if !self.is_header {
-            if timing::has_delay(clause) || idioms::has_exception(&clause.text) {
-                // The search would change the meaning: "after 5 ms" to "for 5 ms", or "everybody but S1" to "S1".
+            // The search would change the meaning: "after 5 ms" to "for 5 ms", or "everybody but S1" to "S1".
+            if timing::has_delay(clause) {
                 return None;
+            }
+            if idioms::has_exception(&clause.text) {
+                // "except" counts as a negation, which would put the negated lines first.
+                let words = Words::of(&clause.text.replace(" except ", " "), names)?;
+                return self.examples(clause, None, &words);
             }
             if let Some(wording) = idioms::reword(&clause.text) {
                 return Some(NearestLines::Rewordings(vec![self.replace_clause(clause, &wording)?]));
             }
         }
-        self.search_for_rewordings(clause)
+        self.search_for_rewordings(clause, Words::of(&clause.text, names)?)
     }
 
-    fn search_for_rewordings(&self, clause: &Clause) -> Option<NearestLines> {
-        // The script's server names are only available through a line, so prepare an empty one.
-        let names = (self.source)("").line().names();
-        let mut words = Words::of(&clause.text, names)?;
-
+    fn search_for_rewordings(&self, clause: &Clause, mut words: Words) -> Option<NearestLines> {
         let mut drafts = self.search(&clause.before, &clause.after, &mut words);
         if clause.has_advice {
             // This common mistake already has a hint, so only suggest drafts that keep every meaningful word.
@@ -123,17 +134,33 @@ impl Grammar<'_> {
         drafts.sort_by_key(|draft| Reverse(draft.score));
 
         self.best_lines(clause, &drafts, &words)
+            .or_else(|| self.examples(clause, drafts.first(), &words))
+    }
+
+    /// Lines on the clause's topic. The search's best `guess` is only shown if there are none, or if it keeps more of
+    /// the author's words than they do and invents none.
+    fn examples(&self, clause: &Clause, guess: Option<&Draft>, words: &Words) -> Option<NearestLines> {
+        let mut lines = self.lines_on_topic(clause, words);
+        if let Some(guess) = guess
+            && let Some(line) = self.replace_clause(clause, &guess.text)
+            && (self.fits_cluster)(&line)
+        {
+            let Some(first) = lines.first() else {
+                return Some(NearestLines::Example(line));
+            };
+            if !guess.has_new_word() && words.count_shared(&line) > words.count_shared(first) {
+                lines.insert(0, line);
+            }
+        }
+        (!lines.is_empty()).then_some(NearestLines::OnTopic(lines))
     }
 
     /// Turns drafts, sorted best first, into suggestions. A draft is plausible if it scores close to the best one and
-    /// keeps the author's meaning. If none is plausible, the best draft is offered only as an example.
+    /// keeps the author's meaning.
     fn best_lines(&self, clause: &Clause, drafts: &[Draft], words: &Words) -> Option<NearestLines> {
         let best = drafts.first()?;
         let is_plausible = |draft: &&Draft| draft.scores_close_to(best) && !draft.may_change_meaning(words);
-        let Some(first) = drafts.iter().find(is_plausible) else {
-            let guess = self.replace_clause(clause, &best.text)?;
-            return (self.fits_cluster)(&guess).then_some(NearestLines::Example(guess));
-        };
+        let first = drafts.iter().find(is_plausible)?;
 
         // The message names the omitted words once, so all of its lines must omit the same ones.
         let omitted = first.omitted_words(words);

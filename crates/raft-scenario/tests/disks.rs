@@ -160,7 +160,12 @@ fn unreachable_disks_are_refused_at_their_line() {
 fn an_impossible_log_is_shortened_until_it_fits() {
     for (above, refused, suggested) in [
         ("", "log of S1: 0", "log of S1: empty"),
-        ("", "log of S1, S2: [1:x=3, 2, 1]", "log of S1, S2: 1:x=3 2"),
+        ("", "log of S1, S2: [1:x=3, 2, 1]", "log of S1, S2: 1:x=3, 2"),
+        (
+            "",
+            r#"log of S1: 1:x="a b" 2:y="c, d" 1"#,
+            r#"log of S1: 1:x="a b" 2:y="c, d""#,
+        ),
         ("", "log of S1: 1 100", "log of S1: 1"),
         ("log of S1: 1 2", "log of S2: 1 1 2 # a comment", "log of S2: 1 1"),
         ("term of S2, S3: 1", "log of S1: 1 2", "log of S1: 1"),

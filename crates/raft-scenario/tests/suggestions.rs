@@ -58,6 +58,63 @@ fn the_first_suggestion_is_what_was_meant() {
 }
 
 #[test]
+fn what_was_meant_is_among_the_suggestions() {
+    let above = "zones: London: 2 + New York: 1\nnames: A, 乙, 丙\nthen: say: Look.";
+    for (line, meant) in [
+        ("when 乙 leaves joint consensus", "when 乙 is not in joint consensus"),
+        ("resume the disk of S2", "unstall the disk of S2"),
+        ("crash everybody except S1", "crash S2, S3"),
+        ("remove A from the cluster", "remove A"),
+        ("crash two followers", "crash S1, S2"),
+        ("add learner S4 in New York", r#"add learner S4 in zone "New York""#),
+        (
+            "partition London | New York",
+            r#"partition zone London | zone "New York""#,
+        ),
+        ("look at entries 3-5 of S3", "look at entry 3 to 5 and S3"),
+        ("note on the old leader: stale", "note on S1: stale"),
+        ("note on the old leader", "note on S1: some text"),
+        ("when S3 truncates its log", "when S3 removed 3 entries"),
+        ("when all logs match", "when everybody has the same log"),
+        ("expect x is not 1 on S2", "expect S2 does not have x=1"),
+        ("expect S2 has an empty log", "expect S2 has no entries"),
+        ("when 乙 或 丙 当选", "when 乙 or 丙 was elected"),
+        ("注 乙: 已宕机", "note 乙: 已宕机"),
+    ] {
+        let suggestions = checked_suggestions(above, line);
+        assert!(
+            suggestions.iter().any(|other| other == meant),
+            "{line}: {suggestions:?}"
+        );
+    }
+}
+
+#[test]
+fn an_error_quotes_what_is_in_the_way() {
+    for (lines, quoted) in [
+        ("then: crash the old leader", r#"found "the old""#),
+        (
+            "servers: 3\nlog of S1: 1 1\nvote of S1: S1\nterm of S2,S3: 0",
+            r#""term of S2,S3: 0" (line 5)"#,
+        ),
+    ] {
+        let message = error_message(lines);
+        assert!(message.contains(quoted), "{message}");
+    }
+}
+
+#[test]
+fn a_route_before_the_key_needs_no_suggestion() {
+    let action = |line: &str| {
+        let scenario = Scenario::parse(&format!("title: t\nthen: {line}")).expect(line);
+        scenario.script[0].actions[0].2.clone()
+    };
+    assert_eq!(action("write to S1 x=1 by c2"), action("write x=1 by c2 to S1"));
+    assert_eq!(action("read from S2 x locally"), action("read x locally from S2"));
+    assert_eq!(action("write to=1"), action(r#"write "to"=1"#));
+}
+
+#[test]
 fn a_stray_word_is_left_out_wherever_it_is() {
     for line in [
         "delay the next vote to S1 by 5 ms",
@@ -164,7 +221,6 @@ fn error_message(lines: &str) -> String {
 fn a_suggestion_names_the_words_that_it_leaves_out() {
     for (line, word) in [
         ("then: expect S1 always leads", "always"),
-        ("then: crash two followers", "two"),
         ("then: drop the second vote", "second"),
     ] {
         let message = error_message(line);

@@ -62,7 +62,7 @@ const ACTIONS: &[(&str, Outcome)] = &[
     ("write x=1 20 times", Refused("no loops")),
     ("cut the link from S1 to S2", Means("cut S1 -> S2")),
     ("expect the term of S1 is still 1", Means("expect S1 is in term 1")),
-    ("expect x=1 is gone", Refused("an example of a valid line")),
+    ("expect x=1 is gone", Refused("S1 does not have x=1")),
     ("wait 100 ms", Refused("\"+100 ms:\"")),
     ("expect S3 catches up with S1", Means("expect S3 has the log of S1")),
     ("expect c1 gets x=1", Means("expect c1 was told x=1")),

@@ -14,8 +14,8 @@ use crate::server_selector::ServerSelector;
 impl Instruction {
     /// Parses "x=1", "x=2 if x=1" or "x=2 if no x", each optionally with "by c2" and "to S2".
     pub(super) fn parse_write(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
+        let mut route = Route::parse_before_key(line);
         let (key, value) = line.key_value()?;
-        let mut route = Route::default();
         route.parse_clauses(line)?;
         let write = match line.after_keyword(&["if"], |line| parse_expected_value(line, &key))? {
             Some(expected) => kv::Write::CompareAndSet { key, expected, value },
@@ -40,12 +40,12 @@ impl Instruction {
 
     /// Parses "x", "x locally" or "x with lease", each optionally with "by c2" and "to S2".
     pub(super) fn parse_read(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
+        let mut route = Route::parse_before_key(line);
         // "read locally" lacks its key. It does not read a key named "locally".
         if line.quiet_copy().accept("locally") {
             return Err(line.expected(grammar::key()));
         }
         let key = line.word(grammar::key())?.into();
-        let mut route = Route::default();
         route.parse_clauses(line)?;
         let mode = if line.accept("locally") {
             ReadMode::Local
@@ -67,6 +67,19 @@ struct Route {
 }
 
 impl Route {
+    /// Reads the "to S1" of "write to S1 x=1". Reads nothing in "write to=1", where "to" is the key.
+    fn parse_before_key(line: &mut Line<'_>) -> Route {
+        let parse = |line: &mut Line<'_>| {
+            let mut route = Route::default();
+            route.parse_clauses(line).map(|()| route)
+        };
+        // Look ahead quietly, so that completions and suggestions keep the usual order.
+        match line.quiet_copy().optional(parse) {
+            Some(route) if route != Route::default() => line.optional(parse).unwrap_or_default(),
+            _ => Route::default(),
+        }
+    }
+
     /// Reads the clauses that are still missing. It runs both before and after a clause like "if x=1" or "locally".
     fn parse_clauses(&mut self, line: &mut Line<'_>) -> Result<(), ParseError> {
         loop {

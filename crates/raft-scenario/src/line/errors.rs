@@ -88,7 +88,8 @@ impl Line<'_> {
         }
     }
 
-    /// The next word or, if no word follows, the next character. Empty at the end of the line.
+    /// The next word or, if no word follows, the next character. Empty at the end of the line. An article is rarely
+    /// the mistake, so it is quoted together with the word after it.
     fn next_token_as_written(&self) -> String {
         let word = self.peek();
         if self.is_at_end() {
@@ -96,7 +97,11 @@ impl Line<'_> {
         } else if word.is_empty() {
             self.rest_as_written().chars().take(1).collect()
         } else {
-            self.source.original(self.at, self.at + word.len()).to_string()
+            let mut last = *self;
+            if ["a", "an", "the"].contains(&word) {
+                last.token();
+            }
+            self.source.original(self.at, last.at + last.peek().len()).to_string()
         }
     }
 

@@ -73,8 +73,11 @@ pub(super) struct Draft {
     negations: usize,
     /// Whether the last phrase has none of the author's words.
     ends_with_addition: bool,
-    /// Whether the draft has added a word that is not a filler.
-    has_new_word: bool,
+    /// How many words the draft has added, apart from fillers.
+    new_words: u8,
+    new_fillers: u8,
+    /// How many of the author's words the draft has replaced with similar ones.
+    respelled_words: u8,
 }
 
 /// The words of a refused clause.
@@ -97,7 +100,8 @@ struct Word {
 }
 
 impl Words {
-    /// Splits a clause into words and signs, expanding "n't" and dropping brackets. `None` if there are too many.
+    /// Splits a clause into words and signs, expanding "n't" and "3-5" and dropping brackets. `None` if there are too
+    /// many.
     pub(super) fn of(clause: &str, names: ServerNames) -> Option<Words> {
         let mut text = in_ascii(clause)
             .replace('’', "'")
@@ -107,12 +111,32 @@ impl Words {
         for sign in [":", ",", "|", "%"] {
             text = text.replace(sign, &format!(" {sign} "));
         }
-        let words: Vec<Word> = text.trim_end_matches('.').split_whitespace().map(Word::new).collect();
+        let mut words = Vec::new();
+        for word in text.trim_end_matches('.').split_whitespace() {
+            match word.split_once('-') {
+                Some((first, last)) if first.parse::<u64>().is_ok() && last.parse::<u64>().is_ok() => {
+                    words.extend([first, "to", last].map(Word::new));
+                }
+                _ => words.push(Word::new(word)),
+            }
+        }
         (words.len() <= WORDS_MAX).then(|| Words {
             words,
             names,
             matches: HashMap::new(),
         })
+    }
+
+    /// How many of the words, apart from fillers, occur in `text` in some form.
+    pub(super) fn count_shared(&self, text: &str) -> usize {
+        let occurs = |word: &Word| {
+            text.split([' ', ',', ':', ';'])
+                .any(|other| word.penalty_for(other).is_some())
+        };
+        self.words
+            .iter()
+            .filter(|word| word.is_significant() && occurs(word))
+            .count()
     }
 
     /// Continues a draft with each of the author's values and each phrase that the grammar offers.
@@ -200,10 +224,13 @@ impl Words {
         let unused = matches.iter().filter(|word| !draft.has_used(word.position));
         match unused.min_by_key(|word| (word.penalty, word.position < draft.next)) {
             Some(&Match { position, penalty }) => draft.use_word(position, self.words[position].worth, penalty),
-            None if FILLERS.contains(&keyword) => draft.penalize(ADDED_FILLER_PENALTY),
+            None if FILLERS.contains(&keyword) => {
+                draft.penalize(ADDED_FILLER_PENALTY);
+                draft.new_fillers += 1;
+            }
             None => {
                 draft.penalize(ADDED_PENALTY);
-                draft.has_new_word = true;
+                draft.new_words += 1;
             }
         }
     }
@@ -260,10 +287,20 @@ impl Draft {
         words.unused_worth(self) < WORD_SCORE && self.penalty <= 2 * ADDED_PENALTY
     }
 
-    /// Whether the draft probably means something else: it drops a value, or swaps a word for an unrelated one.
+    /// Whether the draft could well mean something else: it drops a value, or it drops or invents a word and also makes
+    /// another change.
     pub(super) fn may_change_meaning(&self, words: &Words) -> bool {
+        let changes = self.new_words + self.respelled_words;
+        if self.has_new_word() && changes > 1 {
+            return true;
+        }
+        // Even a filler matters when it takes a word's place, as "is in" does for "leaves".
         let mut omitted = words.unused(self).filter(|(_, word)| word.is_significant());
-        omitted.any(|(_, word)| self.has_new_word || word.text.contains(char::is_numeric))
+        omitted.any(|(_, word)| changes + self.new_fillers > 0 || word.text.contains(char::is_numeric))
+    }
+
+    pub(super) fn has_new_word(&self) -> bool {
+        self.new_words > 0
     }
 
     /// The author's words that the draft leaves out, apart from fillers.
@@ -317,6 +354,7 @@ impl Draft {
     /// Uses up the author's word at this position, and scores it.
     fn use_word(&mut self, position: usize, worth: i32, penalty: i32) {
         self.score += worth;
+        self.respelled_words += u8::from(penalty > 0);
         self.penalize(penalty);
         match position.cmp(&self.next) {
             Ordering::Less => self.penalize(MOVED_BACK_PENALTY),

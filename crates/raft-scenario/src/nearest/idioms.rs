@@ -92,7 +92,7 @@ pub(super) fn after_new_leader(clause: &str) -> Option<&str> {
 
 /// Whether the clause excludes something, as in "crash everybody but S1".
 pub(super) fn has_exception(clause: &str) -> bool {
-    [" but ", " unless ", " without "]
+    [" but ", " except ", " unless ", " without "]
         .iter()
         .any(|word| clause.contains(word))
 }

@@ -3,10 +3,10 @@
 
 use raft_sim::Zones;
 
-use crate::line::SourceLine;
+use crate::spelling::len_of_name;
 
-/// Other notations for a line with an error in this column, in order of preference. They may be invalid.
-pub(super) fn other_notations(written: &str, column: usize, zones: Option<&Zones>) -> Vec<String> {
+/// Other notations for a line, in order of preference. They may be invalid.
+pub(super) fn other_notations(written: &str) -> Vec<String> {
     let line = written.trim();
     let mut lines = vec![
         with_server_lists(line),
@@ -14,7 +14,6 @@ pub(super) fn other_notations(written: &str, column: usize, zones: Option<&Zones
         line.replace('←', "="),
         line.replacen(" then ", ": ", 1),
     ];
-    lines.extend(zones.and_then(|zones| with_zone_keyword(written, column, zones)));
     lines.retain(|other| other != line);
     lines.push(format!("at 0 ms: {line}"));
     lines
@@ -84,17 +83,25 @@ fn with_quotes(line: &str) -> String {
     line.split(' ').map(respell).collect::<Vec<_>>().join(" ")
 }
 
-/// Turns "isolate east" into "isolate zone east", if the cluster has such a zone.
-fn with_zone_keyword(written: &str, column: usize, zones: &Zones) -> Option<String> {
-    let source = SourceLine::new(1, written);
-    let mut line = source.line();
-    // Move to the first zone name at or after the error. Returns `None` if the line ends first.
-    while line.column() < column || zones.named(line.peek()).is_none() {
-        line.token()?;
+/// Turns `partition London | New York` into `partition zone London | zone "New York"`, if the cluster has such zones.
+/// Returns `None` if that changes nothing.
+pub(super) fn with_zone_keywords(clause: &str, zones: &Zones) -> Option<String> {
+    let is_in_word = |char: char| char.is_alphanumeric() || "-_".contains(char);
+    let mut changed = String::new();
+    let mut rest = clause;
+    while let Some(next) = rest.chars().next() {
+        let name = rest.strip_prefix("zone ").unwrap_or(rest).trim_start_matches('"');
+        let lens = zones.list.iter().filter_map(|zone| len_of_name(name, &zone.name));
+        if !changed.ends_with(is_in_word)
+            && let Some(len) = lens.filter(|&len| !name[len..].starts_with(is_in_word)).max()
+        {
+            let quote = if name[..len].chars().all(is_in_word) { "" } else { "\"" };
+            changed.extend(["zone ", quote, &name[..len], quote]);
+            rest = name[len..].trim_start_matches('"');
+        } else {
+            changed.push(next);
+            rest = &rest[next.len_utf8()..];
+        }
     }
-    Some(format!(
-        "{} zone {}",
-        line.written_since(&source.line()),
-        line.rest_as_written()
-    ))
+    (changed != clause).then_some(changed)
 }

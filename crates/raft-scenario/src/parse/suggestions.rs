@@ -17,8 +17,10 @@ pub(super) fn with_suggestions(mut error: ParseError, text: &str, names: ServerN
         let names = Parser::new(text).names.or(names);
         error.hint = repeated::hint(&above.collect::<Vec<_>>(), written, names).or(error.hint);
     } else if matches!(error.kind, ParseErrorKind::Config(ConfigError::InitialDisk(_))) && error.hint.is_none() {
-        let line = impossible_log::shortened(text, error.line, names);
-        error.nearest = line.map(|line| Box::new(NearestLines::Example(line)));
+        match impossible_log::shortened(text, error.line, names) {
+            Some(line) => error.nearest = Some(Box::new(NearestLines::Example(line))),
+            None => error.hint = impossible_log::conflicting_line(text, names),
+        }
     } else if error.is_about_wording()
         && let Ok(parser) = Parser::parse_lines(text, names, above)
     {
