@@ -21,6 +21,17 @@ crate::texts! {
     down(who: Vec<Text>) = "{who} {who|is|are} down", "{who} 已宕机";
     voted_for(who: Vec<Text>, candidate) = "{who} voted for {candidate:name}", "{who} 投票给了 {candidate:name}";
     not_voted(who: Vec<Text>) = "{who} voted for nobody", "{who} 没有投票";
+    on_disk(vote: Text) = "{vote} (on disk)", "{vote}，已落盘";
+    term_not_on_disk(vote: Text, term) = "{vote}, and term {term} is not yet on disk", "{vote}，任期 {term} 尚未落盘";
+    votes(who: Vec<Text>, count) = "{who} {who|has|have} {count} {count|vote|votes}", "{who} 得到了 {count} 票";
+    not_counting_votes(who: Vec<Text>) = "{who} {who|is|are} not counting votes, because only candidates do",
+        "{who} 不是 Candidate，没有在计票";
+
+    // Links and events.
+    no_cut_links(who: Vec<Text>) = "no link from {who} is cut", "从 {who} 出发的链路都是通的";
+    cut_links(who: Vec<Text>, peers: Vec<Text>) = "{who} cannot reach {peers}", "{who} 到 {peers} 的链路不通";
+    event_count(who: Vec<Text>, count) = "it has happened {count} {count|time|times} on {who}",
+        "该事件在 {who} 上发生过 {count} 次";
 
     // Logs and state machines.
     entries(who: Vec<Text>, count) = "{who} {who|has|have} {count} {count|entry|entries}", "{who} 有 {count} 个条目";
@@ -31,6 +42,8 @@ crate::texts! {
     no_entry(who: Vec<Text>, index) = "{who} {who|has|have} no entry {index}", "{who} 没有条目 {index}";
     log(who: Vec<Text>, terms: &str) = "{who} {who|has|have} log {terms}", "{who} 各条目的任期是 {terms}";
     logged(who: Vec<Text>, writes: &str) = "{who} logged {writes}", "{who} 的日志里有“{writes}”";
+    logged_and_compacted(who: Vec<Text>, write: &str) = "{who} logged {write}, which is now in a snapshot",
+        "{who} 日志里的“{write}”已压缩进快照";
     not_logged(who: Vec<Text>, key: &str) = "{who} logged no {key}", "{who} 的日志里没有“{key}”";
     committed(who: Vec<Text>, index) = "{who} {who|has|have} committed {index}", "{who} 已提交到条目 {index}";
     snapshot(who: Vec<Text>, index) = "{who} {who|has|have} a snapshot up to entry {index}", "{who} 有到条目 {index} 为止的快照";

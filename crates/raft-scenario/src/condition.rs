@@ -109,7 +109,9 @@ pub enum ServerState {
     HasCommittedInTerm,
     /// It is a leader that holds a lease by its own clock.
     HasLease,
-    /// Its term and its vote are on its disk.
+    /// Its term is on its disk, and so is its vote if it has voted.
+    HasTermAndVoteOnDisk,
+    /// It has voted in its term, and that vote is on its disk.
     HasVoteOnDisk,
     /// It has a snapshot, up to this entry if one is named.
     HasSnapshot(Option<Index>),

@@ -3,19 +3,22 @@
 //! A condition about state reads the [`World`], and a condition about events reads the [`EventTally`]. The result is a
 //! [`Truth`]: true, false or unknown. Unknown is its `Err`, so `?` passes it on, and "not" leaves it unknown.
 
+mod peers;
 mod server;
 
 use raft_core::{Configuration, Index, NodeId, Position, Term};
 
 use crate::condition::{ClientState, Condition, EventFilter, MemberList, Membership, ServerEvent, ServerState};
+use crate::message_filter::MessageFilter;
 use crate::server_selector::{ServerSelector, current_configuration};
 use crate::tally::{Epoch, EventTally};
 use crate::times::Times;
 use crate::truth::{self, Truth};
-use raft_sim::{Client, Property, PropertyKind, World};
+use peers::Polarity;
+use raft_sim::{Client, ClientId, Property, PropertyKind, World};
 use server::term_of;
 
-pub(crate) use server::vote_of;
+pub(crate) use server::{count_votes, has_logged, vote_of};
 
 /// What conditions are evaluated against.
 #[derive(Clone, Copy)]
@@ -29,11 +32,15 @@ pub(crate) struct Context<'a> {
 impl Condition {
     /// Whether the condition is known to be true.
     pub(crate) fn holds(&self, context: Context<'_>) -> bool {
-        self.evaluate(context) == Ok(true)
+        self.evaluate(Polarity::Positive, context) == Ok(true)
     }
 
     pub(crate) fn truth_of_all(conditions: &[Condition], context: Context<'_>) -> Truth {
-        truth::all(conditions.iter().map(|condition| condition.evaluate(context)))
+        truth::all(
+            conditions
+                .iter()
+                .map(|condition| condition.evaluate(Polarity::Positive, context)),
+        )
     }
 
     /// The servers whose events, messages and links the condition asks about. Only servers that are named directly
@@ -61,44 +68,45 @@ impl Condition {
         }
     }
 
-    fn evaluate(&self, context: Context<'_>) -> Truth {
+    fn evaluate(&self, polarity: Polarity, context: Context<'_>) -> Truth {
         let Context { world, tally, since } = context;
         tally.add_work(1);
         for who in self.other_servers().into_iter().flatten() {
             who.check_zone(world)?;
         }
         Ok(match self {
-            Condition::Not(condition) => !condition.evaluate(context)?,
+            Condition::Not(condition) => !condition.evaluate(Polarity::Negated, context)?,
             Condition::Either(groups) => {
-                truth::any(groups.iter().map(|group| Condition::truth_of_all(group, context)))?
+                let evaluate = |condition: &Condition| condition.evaluate(polarity, context);
+                truth::any(groups.iter().map(|group| truth::all(group.iter().map(evaluate))))?
             }
-            Condition::Server(who, state) => servers_are_in_state(who, state, context)?,
+            Condition::Server(who, state) => servers_are_in_state(who, state, polarity, context)?,
 
             // Events on servers.
             Condition::Happened(who, event) => {
-                who.holds_for(world, |id| event.has_happened(id, Times::AtLeast(1), context))?
+                who.holds_for(world, |id| event.has_happened(id, Times::AtLeast(1), polarity, context))?
             }
             // "somebody crashed twice" adds up the events of all servers.
-            Condition::HappenedTimes(who @ ServerSelector::Anybody, event, times) => {
+            Condition::HappenedTimes(who @ ServerSelector::Anybody, event, times)
+                if !event.peers().is_some_and(|peers| polarity.checks_each(peers)) =>
+            {
                 let count = |id| tally.event_count(event, id, since, world);
                 times.fit(who.ids(world).into_iter().map(count).sum())
             }
             Condition::HappenedTimes(who, event, times) => {
-                who.holds_for(world, |id| event.has_happened(id, *times, context))?
+                who.holds_for(world, |id| event.has_happened(id, *times, polarity, context))?
             }
             Condition::Ever(event) => event.has_ever_happened(context) || event.is_committed_at_start(context),
 
             // Clients.
             Condition::Client(client, ClientState::Waits) => world.client(*client).and_then(Client::call).is_some(),
-            Condition::Client(client, ClientState::Believes(leader)) => refers_to(
+            Condition::Client(client, ClientState::Believes(leader)) => polarity.refers_to(
                 leader.as_ref(),
                 world.client(*client).and_then(Client::known_leader),
                 world,
             )?,
-            Condition::Client(client, state) => tally.client_event_count(*client, state, since, world) > 0,
-            Condition::ClientTimes(client, state, times) => {
-                times.fit(tally.client_event_count(*client, state, since, world))
-            }
+            Condition::Client(client, state) => state.has_happened(*client, Times::AtLeast(1), polarity, context)?,
+            Condition::ClientTimes(client, state, times) => state.has_happened(*client, *times, polarity, context)?,
 
             // The cluster as a whole.
             Condition::Member(who, membership) => {
@@ -106,10 +114,7 @@ impl Condition {
                 who.holds_for(world, |id| Ok(membership.applies_to(id, &configuration)))?
             }
             Condition::Members(members) => members.equal_to(&current_configuration(world)),
-            Condition::InFlight(filter) => {
-                let mut in_flight = world.in_flight().inspect(|_| tally.add_work(1));
-                in_flight.any(|in_flight| !in_flight.lost && filter.matches(in_flight, world))
-            }
+            Condition::InFlight(filter) => is_in_flight(filter, polarity, context)?,
             Condition::NobodyLeads => world.leader().is_none(),
             Condition::TwoLead => count_leaders(world) >= 2,
             Condition::SplitVote => is_vote_split(world),
@@ -166,17 +171,63 @@ impl EventFilter {
     }
 
     /// With a group as its peer, as in "got a vote from everybody", the event must involve each server of the group.
-    fn has_happened(&self, on: NodeId, times: Times, context: Context<'_>) -> Truth {
+    fn has_happened(&self, on: NodeId, times: Times, polarity: Polarity, context: Context<'_>) -> Truth {
         let Context { world, tally, since } = context;
         let fits = |peer| Ok(times.fit(tally.event_count_with_peer(self, on, peer, since, world)));
         match self.peers() {
-            Some(group) if group.is_group() => group.holds_for_peers(on, world, |peer| fits(Some(peer))),
+            Some(group) if polarity.checks_each(group) => group.holds_for_peers(on, world, |peer| fits(Some(peer))),
             _ => fits(None),
         }
     }
 }
 
-fn servers_are_in_state(who: &ServerSelector, state: &ServerState, context: Context<'_>) -> Truth {
+impl ClientState {
+    fn has_happened(&self, client: ClientId, times: Times, polarity: Polarity, context: Context<'_>) -> Truth {
+        let Context { world, tally, since } = context;
+        let fits = |event: &ClientState| Ok(times.fit(tally.client_event_count(client, event, since, world)));
+        let ClientState::TurnedAway { by, to } = self else {
+            return fits(self);
+        };
+        polarity.involves(by.as_ref(), world, |by| {
+            polarity.involves(to.as_ref(), world, |to| {
+                fits(&ClientState::TurnedAway {
+                    by: by.cloned(),
+                    to: to.cloned(),
+                })
+            })
+        })
+    }
+}
+
+fn is_in_flight(filter: &MessageFilter, polarity: Polarity, context: Context<'_>) -> Truth {
+    let Context { world, tally, .. } = context;
+    let [senders, receivers] = filter.servers();
+    let names_several = filter
+        .servers()
+        .into_iter()
+        .flatten()
+        .any(|end| polarity.checks_each(end));
+    let is_between = |from: Option<&ServerSelector>, to: Option<&ServerSelector>| {
+        // "from S1 to everybody" needs no message from S1 to itself.
+        if names_several && from.zip(to).is_some_and(|(from, to)| from.ids(world) == to.ids(world)) {
+            return true;
+        }
+        let mut filter = filter.clone();
+        if let Some(from) = from {
+            filter = filter.sent_by(from.clone());
+        }
+        if let Some(to) = to {
+            filter = filter.received_by(to.clone());
+        }
+        let mut in_flight = world.in_flight().inspect(|_| tally.add_work(1));
+        in_flight.any(|in_flight| !in_flight.lost && filter.matches(in_flight, world))
+    };
+    polarity.involves(senders, world, |from| {
+        polarity.involves(receivers, world, |to| Ok(is_between(from, to)))
+    })
+}
+
+fn servers_are_in_state(who: &ServerSelector, state: &ServerState, polarity: Polarity, context: Context<'_>) -> Truth {
     let world = context.world;
     // Without a leader, "the leader leads" is false rather than unknown.
     if matches!((who, state), (ServerSelector::Leader, ServerState::Leads(_))) && world.leader().is_none() {
@@ -188,16 +239,9 @@ fn servers_are_in_state(who: &ServerSelector, state: &ServerState, context: Cont
         if must_be_up && world.node_of(id).is_none() {
             Ok(false)
         } else {
-            state.evaluate(id, context)
+            state.evaluate(id, polarity, context)
         }
     })
-}
-
-/// Whether `who` selects the server `meant`. Without a selector, whether `meant` is `None`.
-fn refers_to(who: Option<&ServerSelector>, meant: Option<NodeId>, world: &World) -> Truth {
-    let Some(who) = who else { return Ok(meant.is_none()) };
-    who.check_zone(world)?;
-    Ok(meant.is_some_and(|id| who.ids(world).contains(&id)))
 }
 
 /// Whether all voters have voted in the same term, and no candidate has a majority.

@@ -75,15 +75,35 @@ impl Aspect {
             Condition::Client(client, _) | Condition::ClientTimes(client, ..) => Aspect::Client(*client),
             Condition::Server(_, state) => ServerAspect::of(state).map_or(Aspect::Roles, Aspect::Servers),
             Condition::Ever(_) => Aspect::Servers(ServerAspect::Committed),
-            Condition::Happened(_, event) | Condition::HappenedTimes(_, event, _)
-                if matches!(event, EventFilter::Event(ServerEvent::SteppedDown, _)) =>
-            {
-                Aspect::SteppingDown
+            Condition::Happened(_, event) => Aspect::of_event(event),
+            Condition::HappenedTimes(_, event, _) => {
+                Aspect::Servers(ServerAspect::EventCount(event.clone())).add_to(aspects);
+                Aspect::of_event(event)
             }
             _ => Aspect::Roles,
         };
-        if aspects.len() < ASPECTS_MAX && !aspects.contains(&asked) {
-            aspects.push(asked);
+        asked.add_to(aspects);
+    }
+
+    /// The state that best explains why an event has or has not happened.
+    fn of_event(filter: &EventFilter) -> Aspect {
+        let EventFilter::Event(event, _) = filter else {
+            return Aspect::Roles;
+        };
+        match event {
+            ServerEvent::SteppedDown => Aspect::SteppingDown,
+            ServerEvent::Applied(_) => Aspect::Servers(ServerAspect::Committed),
+            ServerEvent::AppliedWrite(key, _) => Aspect::Servers(ServerAspect::Value(key.clone())),
+            ServerEvent::TookSnapshot => Aspect::Servers(ServerAspect::Snapshots),
+            // A leader only sends its snapshot if it has compacted entries that the follower lacks.
+            ServerEvent::InstalledSnapshot | ServerEvent::Truncated(_) => Aspect::Servers(ServerAspect::Log),
+            _ => Aspect::Roles,
+        }
+    }
+
+    fn add_to(self, aspects: &mut Vec<Aspect>) {
+        if aspects.len() < ASPECTS_MAX && !aspects.contains(&self) {
+            aspects.push(self);
         }
     }
 
@@ -93,7 +113,7 @@ impl Aspect {
             Aspect::SteppingDown => situations::semicolon(describe_roles(context.world), hints::stepping_down()),
             Aspect::Members => describe_members(&current_configuration(context.world)),
             Aspect::Client(client) => describe_client(context, *client),
-            Aspect::Servers(aspect) => aspect.describe_all(context.world),
+            Aspect::Servers(aspect) => aspect.describe_all(context),
         }
     }
 }

@@ -3,7 +3,7 @@
 use playground_text::Lang;
 use raft_scenario::{FailureKind, Scenario};
 
-use crate::support::HEAD;
+use crate::support::{HEAD, parse_error};
 
 /// The expectations that are false at the end of a script.
 fn unmet_expectations(script: &str, expectations: &[&str]) -> Vec<String> {
@@ -160,6 +160,17 @@ fn a_failure_describes_the_subject_of_its_condition() {
             "S1 has committed 1; S2 has committed 0; S3 is down",
         ),
         ("S1 voted for S2", "S1, S2 and S3 voted for S1"),
+        (
+            "S1 has 3 votes",
+            "S1 and S2 are not counting votes, because only candidates do; S3 is down",
+        ),
+        ("S1 has no vote on disk", "S1, S2 and S3 voted for S1 (on disk)"),
+        ("S2 is isolated", "S1 cannot reach S2 and S3; S2 and S3 cannot reach S1"),
+        ("S2 installed a snapshot", "S1 has log 1 1; S2 and S3 have log 1"),
+        (
+            "S1 applied x=1 only once",
+            "it has happened 0 times on S1, S2 and S3; S1 and S2 have no x; S3 is down",
+        ),
         ("S3 is no member", "the members are S1, S2, S3"),
         (
             "S2 leads or S2 has x=1",
@@ -168,4 +179,52 @@ fn a_failure_describes_the_subject_of_its_condition() {
     ] {
         assert_eq!(situation(expected), described, "{expected}");
     }
+}
+
+#[test]
+fn one_peer_does_not_stand_for_several() {
+    let script = "at 0 ms: isolate S3; time out S1\n\
+        when S2 follows S1: write x=1 to S2\n\
+        when c1 was told x=1: write y=1\n\
+        when S2 has entry 3 on disk";
+    let true_conditions = [
+        "S2 voted for somebody",
+        "S2 did not vote for S2, S3",
+        "S1 sent RequestVote to S2, S3",
+        "c1 was refused by S2",
+        "an acknowledgement from a majority to S1 is in flight",
+    ];
+    assert_eq!(unmet_expectations(script, &true_conditions), [""; 0]);
+    let false_conditions = [
+        "S2 voted for everybody",
+        "S2 voted for S1, S3",
+        "S2 did not vote for S1, S3",
+        "S2 follows a majority",
+        "S2 believes everybody leads",
+        "c1 believes everybody leads",
+        "c1 was refused by everybody",
+        "c1 was redirected to S1, S3",
+        "S1 got a vote from S2, S3",
+        "S1 never got a vote from S2, S3",
+        "somebody got a vote from everybody once",
+        "an acknowledgement from everybody to S1 is in flight",
+    ];
+    assert_eq!(unmet_expectations(script, &false_conditions), false_conditions);
+}
+
+#[test]
+fn a_vote_must_be_cast_to_be_on_disk() {
+    let conditions = [
+        "S1 has no vote on disk",
+        "S1 has its term and vote on disk",
+        "S1 has its vote on disk",
+    ];
+    assert_eq!(unmet_expectations("at 0 ms", &conditions), ["S1 has its vote on disk"]);
+}
+
+#[test]
+fn only_a_past_form_follows_the_auxiliary_has() {
+    let parses = |predicate| parse_error(&format!("then: expect S1 has {predicate}")) == "no error";
+    assert_eq!(["leads", "is down", "has x=1", "can reach S2"].map(parses), [false; 4]);
+    assert_eq!(["voted", "been elected", "lost its quorum"].map(parses), [true; 3]);
 }

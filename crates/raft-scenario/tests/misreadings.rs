@@ -136,7 +136,7 @@ fn a_condition_on_compacted_entries_is_reported() {
              then: write x=1\n\
              +100 ms: take a snapshot on S1\n\
              +100 ms: expect not S1 logged x=1",
-            "S1 has compacted",
+            "S1 logged x=1, which is now in a snapshot",
         ),
         (
             "compaction keeps: 0 entries\n\

@@ -46,6 +46,7 @@ const OPPOSITES: &[&[&str]] = &[
     &["S1 can reach S2", "S1 cannot reach S2", "S1 can't reach S2"],
     &["S1 can reach somebody", "S1 cannot reach anybody", "S1 cannot reach S2, S3"],
     &["S1 can reach everybody", "S1 cannot reach everybody"],
+    &["S2 has its vote on disk", "S2 has no vote on disk"],
     &["S1 is up", "S1 is down", "S1 is not up"],
     &["S3 is a voter", "S3 is no voter", "S3 is not a voter"],
     &["S1 has crashed", "S1 never crashed", "S1 did not crash", "S1 crashed 0 times"],
@@ -290,5 +291,20 @@ fn a_snapshot_hides_what_its_entries_were() {
             ("S2 logged x=1", compacted),
             ("S2 has log 1 1 1", compacted),
         ],
+    );
+}
+
+#[test]
+fn a_snapshot_on_disk_can_be_read() {
+    assert_truths(
+        "take a snapshot on S2\n+20 ms: write z=1\nwhen S2 has z=1: crash S2",
+        &[
+            ("S2 has x=1 and S2 has committed 3", Ok(true)),
+            ("S2 has z=1", Err(Unknown::Down(NodeId(2)))),
+        ],
+    );
+    assert_truths(
+        "take a snapshot on S1, S2\n+20 ms: crash S2",
+        &[("S1, S2 logged a value", Ok(true))],
     );
 }

@@ -15,7 +15,7 @@ use std::process::ExitCode;
 
 use clap::{Arg, ArgAction, Command, value_parser};
 use encoding_rs::Encoding;
-use playground_text::{Lang, Locale, Text, problems};
+use playground_text::{Lang, Locale, ServerNames, Text, problems};
 use raft_scenario::{Attempts, DecodedFile, Findings, Play, Puzzle, Scenario, SizeLimit};
 
 /// The usual address of `cargo xtask serve`.
@@ -132,7 +132,13 @@ fn load_scenario(options: &Options) -> Result<LoadedScenario, String> {
     let file = path.display();
     let bytes = read_up_to_limit(path).map_err(|error| format!("cannot read {file}: {error}"))?;
     let decoded = decode(&bytes).map_err(|error| format!("{file}: {}", error.text(Lang::En)))?;
-    let mut scenario = Scenario::parse(&decoded.text).map_err(|error| format!("{file}: {error}"))?;
+    let mut scenario = Scenario::parse(&decoded.text).map_err(|error| {
+        let locale = Locale {
+            lang: Lang::En,
+            names: declared_names(&decoded.text),
+        };
+        format!("{file}: {}", error.describe().text(locale))
+    })?;
     let presentation = raft_playground::view::presentation(&scenario).map_err(|error| format!("{file}: {error}"))?;
     let locale = Locale {
         lang: Lang::En,
@@ -152,6 +158,18 @@ fn load_scenario(options: &Options) -> Result<LoadedScenario, String> {
         scenario,
         locale,
     })
+}
+
+/// The servers' names in a script that does not parse, provided that its `names:` line does.
+fn declared_names(text: &str) -> ServerNames {
+    let is_names = |line: &&str| {
+        line.split([':', '：'])
+            .next()
+            .is_some_and(|heading| heading.trim().eq_ignore_ascii_case("names"))
+    };
+    let line = text.lines().map(str::trim).find(is_names).unwrap_or_default();
+    let header = Scenario::parse_without_suggestions(&format!("title: t\n{line}\nat 0 ms"), ServerNames::default());
+    header.map(|header| header.presentation.names).unwrap_or_default()
 }
 
 /// Prints a line to standard error. Unlike `eprintln!`, it does not panic if the pipe is closed.

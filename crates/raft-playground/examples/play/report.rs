@@ -3,10 +3,10 @@
 use std::fmt::Write as _;
 
 use playground_text::{Lang, Locale, shortened};
-use raft_playground::model::property;
+use raft_playground::model::{property, prose};
 use raft_playground::session::link_problem;
 use raft_playground::view::{role, transcribe};
-use raft_scenario::{Findings, Play, Puzzle, Scenario};
+use raft_scenario::{FailureKind, Findings, Play, Puzzle, Scenario};
 use raft_sim::{Code, EventKind, Index, Instant, Server};
 
 /// Adds each event with its time and, on a second line, its reason.
@@ -89,7 +89,11 @@ pub(crate) fn failures(file: &str, play: &Play, locale: Locale, out: &mut String
         1 => "\n1 failure:\n",
         _ => "\nFailures:\n",
     };
-    for failure in &play.failures {
+    for mut failure in play.failures.iter().cloned() {
+        // A request is worded like a script, with "S2" for a server.
+        if let FailureKind::Refused { request, .. } = &mut failure.kind {
+            *request = prose::plain(request, locale.names);
+        }
         let what = failure.describe().text(locale);
         let _ = writeln!(out, "{file}: {what}\n    ({})", failure.situation.text(locale));
     }

@@ -72,10 +72,8 @@ const STATES: &[(&[&str], ServerState)] = &[
         &["has a leader"],
         ServerState::Believes(Belief::Leader(Some(ServerSelector::Anybody))),
     ),
-    (
-        &["has its vote on disk", "has its term and vote on disk"],
-        ServerState::HasVoteOnDisk,
-    ),
+    (&["has its vote on disk"], ServerState::HasVoteOnDisk),
+    (&["has its term and vote on disk"], ServerState::HasTermAndVoteOnDisk),
 ];
 
 impl ServerState {

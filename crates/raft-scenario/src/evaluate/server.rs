@@ -7,7 +7,7 @@ use std::sync::Arc;
 use raft_core::{Index, Node, NodeId, Payload, Role, Term};
 use raft_sim::{Server, World, kv};
 
-use super::{Context, refers_to};
+use super::{Context, Polarity};
 use crate::condition::{Belief, ServerState};
 use crate::tally::key_and_value;
 use crate::truth::{self, Truth, Unknown};
@@ -24,7 +24,7 @@ impl ServerState {
     }
 
     /// Whether the server `id` is in this state. An arm that uses `server?` is unknown if there is no such server.
-    pub(super) fn evaluate(&self, id: NodeId, context: Context<'_>) -> Truth {
+    pub(super) fn evaluate(&self, id: NodeId, polarity: Polarity, context: Context<'_>) -> Truth {
         let Context { world, tally, .. } = context;
         let existing = |id| world.server(id).ok_or(Unknown::NoServer(id));
         let server = existing(id);
@@ -37,13 +37,13 @@ impl ServerState {
         let leader = node.and_then(Node::leader_state);
         let in_term = |term: &Option<Term>| term.is_none() || *term == node.map(Node::current_term);
         Ok(match self {
-            Self::Not(state) => !state.evaluate(id, context)?,
+            Self::Not(state) => !state.evaluate(id, Polarity::Negated, context)?,
             Self::Leads(term) => leader.is_some() && in_term(term),
             Self::IsCandidate(term) => matches!(role, Some(Role::Candidate(_))) && in_term(term),
             Self::Follows(None) => matches!(role, Some(Role::Follower(_))),
-            Self::Follows(who) => refers_to(who.as_ref(), role.and_then(followed_leader), world)?,
+            Self::Follows(who) => polarity.refers_to(who.as_ref(), role.and_then(followed_leader), world)?,
             Self::FollowsInTerm(who, term) => {
-                Self::Follows(who.clone()).evaluate(id, context)? && in_term(&Some(*term))
+                Self::Follows(who.clone()).evaluate(id, polarity, context)? && in_term(&Some(*term))
             }
             Self::Waits => matches!(role, Some(Role::Follower(follower)) if follower.waits_to_stand),
             Self::IsDown => server?.node().is_none(),
@@ -56,11 +56,11 @@ impl ServerState {
             Self::HasVotes(votes) => role.and_then(count_votes) == Some(*votes),
             Self::HasCommittedInTerm => leader.is_some() && node.is_some_and(has_committed_in_term),
             Self::HasLease => has_lease(server?, world),
-            // Neither the term nor the vote is only in memory.
-            Self::HasVoteOnDisk => server?.volatile_state() == (None, None),
+            Self::HasTermAndVoteOnDisk => server?.volatile_state() == (None, None),
+            Self::HasVoteOnDisk => vote_of(server?).is_some() && server?.volatile_state() == (None, None),
             Self::HasSnapshot(last) => has_snapshot(server?, *last),
             Self::IsJoint => server?.configuration().is_joint(),
-            Self::Believes(belief) => belief.is_held_by(server?, world)?,
+            Self::Believes(belief) => belief.is_held_by(server?, polarity, world)?,
             Self::Reaches(who, is_reachable) => {
                 let fits = |peer| Ok(world.network().is_cut(id, peer) != *is_reachable);
                 // A server always reaches itself.
@@ -73,7 +73,7 @@ impl ServerState {
             Self::IsIsolated => is_isolated(server?.id(), world),
             Self::InTerm(term) => term_of(server?) == *term,
             Self::PastTerm(term) => term_of(server?) > *term,
-            Self::VotedFor(who) => refers_to(who.as_ref(), vote_of(server?), world)?,
+            Self::VotedFor(who) => polarity.refers_to(who.as_ref(), vote_of(server?), world)?,
 
             // The log and the state machine.
             Self::Entries(entries) => server?.log().last_index().0 == *entries,
@@ -86,19 +86,19 @@ impl ServerState {
                 who.holds_for_peers(id, world, |peer| Ok(tally.have_same_log(server?, existing(peer)?)))?
             }
             Self::Logged(key, value) => has_logged(server?, key, value, context)?,
-            Self::LoggedAnyValue => has_logged_any_value(server?)?,
-            Self::AnyValue => query_memory(server?, |_, state| state.iter().next().is_some())?,
-            Self::Committed(index) => query_memory(server?, |commit_index, _| commit_index >= *index)?,
-            Self::CommitIndex(index) => query_memory(server?, |commit_index, _| commit_index == *index)?,
-            Self::Value(key, None) => query_memory(server?, |_, state| state.get(key).is_some())?,
-            Self::Value(key, value) => query_memory(server?, |_, state| state.get(key) == value.as_ref())?,
+            Self::LoggedAnyValue => has_logged_any_value(server?, context)?,
+            Self::AnyValue => has_any_value(server?, context)?,
+            Self::Committed(index) => query_state(server?, context, |commit_index, _| commit_index >= *index)?,
+            Self::CommitIndex(index) => query_state(server?, context, |commit_index, _| commit_index == *index)?,
+            Self::Value(key, None) => query_state(server?, context, |_, state| state.get(key).is_some())?,
+            Self::Value(key, value) => query_state(server?, context, |_, state| state.get(key) == value.as_ref())?,
             Self::AllMatched => node.is_some_and(have_followers_caught_up),
         })
     }
 }
 
 impl Belief {
-    fn is_held_by(&self, server: &Server, world: &World) -> Truth {
+    fn is_held_by(&self, server: &Server, polarity: Polarity, world: &World) -> Truth {
         let node = server.node();
         let leader = node.and_then(Node::leader_state);
         let progress = |id| match leader.and_then(|leader| leader.progress.get(id)) {
@@ -112,7 +112,7 @@ impl Belief {
                 who.holds_for(world, |id| Ok(membership.applies_to(id, &configuration)))
             }
             Belief::LeadsItself => Ok(leader.is_some()),
-            Belief::Leader(who) => refers_to(who.as_ref(), node.and_then(Node::leader), world),
+            Belief::Leader(who) => polarity.refers_to(who.as_ref(), node.and_then(Node::leader), world),
             Belief::HasEntry(who, index) => who.holds_for(world, |id| {
                 if id == server.id() {
                     return Ok(leader.is_some() && server.log().last_index() >= *index);
@@ -136,7 +136,7 @@ fn followed_leader(role: &Role) -> Option<NodeId> {
 }
 
 /// The votes that a candidate has been granted; `None` for any other role.
-fn count_votes(role: &Role) -> Option<u64> {
+pub(crate) fn count_votes(role: &Role) -> Option<u64> {
     let Role::Candidate(candidate) = role else { return None };
     Some(candidate.votes.values().filter(|&&granted| granted).count() as u64)
 }
@@ -190,18 +190,38 @@ pub(crate) fn vote_of(server: &Server) -> Option<NodeId> {
     server.node().map_or(durable.voted_for, Node::voted_for)
 }
 
-/// Evaluates `has` on the commit index and the state machine, which are only in memory.
+/// Evaluates `has` on the commit index and the state machine.
 ///
-/// For a crashed server, "has x=1" is false if it was false at the crash. Otherwise it is unknown: the value is gone
-/// for now, but can come back after a restart.
-fn query_memory(server: &Server, has: impl Fn(Index, &kv::Store) -> bool) -> Truth {
+/// For a crashed server, "has x=1" is false if it was false at the crash, and true if the snapshot on its disk has the
+/// value too. Otherwise it is unknown: the value is gone for now, but can come back after a restart.
+fn query_state(server: &Server, context: Context<'_>, has: impl Fn(Index, &kv::Store) -> bool) -> Truth {
     if let Some((node, state)) = server.node().zip(server.state()) {
         return Ok(has(node.commit_index(), state));
     }
-    match server.lost_state() {
-        Some((commit_index, state)) if !has(*commit_index, state) => Ok(false),
+    if server
+        .lost_state()
+        .is_some_and(|(commit_index, state)| !has(*commit_index, state))
+    {
+        return Ok(false);
+    }
+    match stored_snapshot(server, context) {
+        Some((last, state)) if has(last, &state) => Ok(true),
         _ => Err(Unknown::Down(server.id())),
     }
+}
+
+/// The last index and the state machine in the snapshot on a server's disk, if there is one.
+fn stored_snapshot(server: &Server, context: Context<'_>) -> Option<(Index, kv::Store)> {
+    const BYTES_PER_UNIT_OF_WORK: usize = 64;
+    let snapshot = &server.disk().stable().snapshot;
+    context
+        .tally
+        .add_work((snapshot.data.len() / BYTES_PER_UNIT_OF_WORK) as u64);
+    (snapshot.last.index > Index(0)).then(|| (snapshot.last.index, kv::Store::restore(&snapshot.data)))
+}
+
+fn has_any_value(server: &Server, context: Context<'_>) -> Truth {
+    query_state(server, context, |_, state| state.iter().next().is_some())
 }
 
 /// Whether the server has an entry at `index`, from `term` if one is given. Compacted entries count, but only the last
@@ -233,7 +253,7 @@ fn has_log(server: &Server, terms: &[Term]) -> Truth {
     Ok(log.iter_from(Index(1)).map(|(_, entry)| &entry.term).eq(terms))
 }
 
-fn has_logged(server: &Server, key: &Arc<str>, value: &Arc<str>, context: Context<'_>) -> Truth {
+pub(crate) fn has_logged(server: &Server, key: &Arc<str>, value: &Arc<str>, context: Context<'_>) -> Truth {
     // Compare the payload where possible: if one of Raft's rules is switched off, different entries can
     // have the same index and term.
     let has_write = |(index, term)| match server.log().get(index) {
@@ -243,12 +263,15 @@ fn has_logged(server: &Server, key: &Arc<str>, value: &Arc<str>, context: Contex
     truth::any(context.tally.positions_of(key, value).map(has_write))
 }
 
-fn has_logged_any_value(server: &Server) -> Truth {
+fn has_logged_any_value(server: &Server, context: Context<'_>) -> Truth {
     let mut entries = server.log().iter_from(Index(1));
     let has_write = entries.any(|(_, entry)| matches!(entry.payload, Payload::Command(_)));
     let is_whole_log = server.log().base().index == Index(0);
     if has_write || is_whole_log {
         Ok(has_write)
+    } else if has_any_value(server, context) == Ok(true) {
+        // The value can only have come from a compacted entry.
+        Ok(true)
     } else {
         Err(Unknown::Compacted(server.id()))
     }

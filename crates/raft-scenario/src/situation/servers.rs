@@ -7,8 +7,8 @@ use raft_core::{Index, Node};
 use raft_sim::{Server, World};
 
 use super::describe_members;
-use crate::condition::{Belief, ServerState};
-use crate::evaluate::vote_of;
+use crate::condition::{Belief, EventFilter, ServerState};
+use crate::evaluate::{Context, count_votes, has_logged, vote_of};
 use crate::lists::join;
 use crate::quantities::percent;
 use crate::tally::key_and_value;
@@ -17,11 +17,18 @@ use crate::tally::key_and_value;
 #[derive(Clone, PartialEq, Eq)]
 pub(super) enum ServerAspect {
     Votes,
+    DurableVotes,
+    /// How many votes each candidate has.
+    VoteCounts,
+    /// Which servers each one cannot reach.
+    Links,
+    /// How often this event has happened on each server.
+    EventCount(EventFilter),
     Entries,
     Entry(Index),
     Log,
-    /// The writes to this key in each log.
-    Logged(Arc<str>),
+    /// The writes to this key in each log, and the write of this value if it has been compacted.
+    Logged(Arc<str>, Arc<str>),
     Committed,
     Snapshots,
     Disks,
@@ -40,18 +47,23 @@ pub(super) enum ServerAspect {
 impl ServerAspect {
     pub(super) fn of(state: &ServerState) -> Option<ServerAspect> {
         Some(match state.positive() {
-            ServerState::VotedFor(_) | ServerState::HasVotes(_) => Self::Votes,
+            ServerState::VotedFor(_) => Self::Votes,
+            ServerState::HasVotes(_) => Self::VoteCounts,
+            ServerState::HasVoteOnDisk | ServerState::HasTermAndVoteOnDisk => Self::DurableVotes,
+            ServerState::Reaches(..) | ServerState::IsIsolated => Self::Links,
             ServerState::Entries(_) => Self::Entries,
             ServerState::Entry { index, .. } => Self::Entry(*index),
             ServerState::Log(_) | ServerState::SameLog(_) => Self::Log,
-            ServerState::Logged(key, _) => Self::Logged(key.clone()),
+            ServerState::Logged(key, value) => Self::Logged(key.clone(), value.clone()),
             ServerState::Committed(_) | ServerState::CommitIndex(_) => Self::Committed,
             ServerState::HasSnapshot(_) => Self::Snapshots,
             ServerState::DiskIsStalled | ServerState::IsWriting => Self::Disks,
             ServerState::ClockRuns(_) => Self::Clocks,
             ServerState::IsJoint | ServerState::Believes(Belief::Members(_) | Belief::Member(..)) => Self::KnownMembers,
             ServerState::Believes(Belief::Leader(_)) => Self::KnownLeaders,
-            ServerState::Believes(Belief::HasEntry(..) | Belief::MatchIndex(..)) => Self::KnownLogs,
+            ServerState::AllMatched | ServerState::Believes(Belief::HasEntry(..) | Belief::MatchIndex(..)) => {
+                Self::KnownLogs
+            }
             ServerState::Believes(Belief::NextIndex(..)) => Self::NextIndexes,
             ServerState::Value(key, _) => Self::Value(key.clone()),
             _ => return None,
@@ -59,11 +71,11 @@ impl ServerAspect {
     }
 
     /// Describes all servers. Those in the same state share a sentence: "S1 has x=1; S2 and S3 have no x".
-    pub(super) fn describe_all(&self, world: &World) -> Text {
+    pub(super) fn describe_all(&self, context: Context<'_>) -> Text {
         // Two servers are in the same state if their sentences are equal apart from the subject.
-        let state = |server| self.describe(server, Vec::new());
+        let state = |server| self.describe(server, Vec::new(), context);
         let mut groups: Vec<(&Server, Vec<Text>)> = Vec::new();
-        for server in world.servers() {
+        for server in context.world.servers() {
             let name = situations::server(server.id().0);
             match groups.iter_mut().find(|(first, _)| state(first) == state(server)) {
                 Some((_, names)) => names.push(name),
@@ -71,7 +83,7 @@ impl ServerAspect {
             }
         }
         let sentence = |(first, subject): (&Server, Vec<Text>)| {
-            let known = self.describe(first, subject.clone());
+            let known = self.describe(first, subject.clone(), context);
             known.unwrap_or_else(|| situations::down(subject))
         };
         let sentences: Vec<Text> = groups.into_iter().map(sentence).collect();
@@ -80,18 +92,32 @@ impl ServerAspect {
 
     /// Describes a server's state in a sentence about `subject`. Returns `None` if the server is down and its disk does
     /// not have the answer.
-    fn describe(&self, server: &Server, subject: Vec<Text>) -> Option<Text> {
+    fn describe(&self, server: &Server, subject: Vec<Text>, context: Context<'_>) -> Option<Text> {
         let node = server.node();
         let log = server.log();
         Some(match self {
-            Self::Votes => match vote_of(server) {
-                Some(candidate) => situations::voted_for(subject, candidate.0),
-                None => situations::not_voted(subject),
+            Self::Votes => describe_vote(server, subject),
+            Self::DurableVotes => match server.volatile_state() {
+                (_, Some(_)) => situations::not_on_disk(describe_vote(server, subject)),
+                (Some(term), None) => situations::term_not_on_disk(describe_vote(server, subject), term.0),
+                (None, None) if vote_of(server).is_some() => situations::on_disk(describe_vote(server, subject)),
+                (None, None) => situations::not_voted(subject),
             },
+            Self::VoteCounts => match count_votes(node?.role()) {
+                Some(votes) => situations::votes(subject, votes),
+                None => situations::not_counting_votes(subject),
+            },
+            Self::Links => describe_links(server, subject, context.world),
+            Self::EventCount(event) => {
+                let count = context
+                    .tally
+                    .event_count(event, server.id(), context.since, context.world);
+                situations::event_count(subject, count as u64)
+            }
             Self::Entries => situations::entries(subject, log.last_index().0),
             Self::Entry(index) => describe_entry(server, *index, subject),
             Self::Log => describe_log(server, subject),
-            Self::Logged(key) => describe_logged_writes(server, key, subject),
+            Self::Logged(key, value) => describe_logged_writes(server, key, value, subject, context),
             Self::Committed => situations::committed(subject, node?.commit_index().0),
             Self::Snapshots => {
                 let snapshot = node.map_or(&*server.disk().stable().snapshot, Node::snapshot);
@@ -135,6 +161,30 @@ impl ServerAspect {
     }
 }
 
+fn describe_vote(server: &Server, subject: Vec<Text>) -> Text {
+    match vote_of(server) {
+        Some(candidate) => situations::voted_for(subject, candidate.0),
+        None => situations::not_voted(subject),
+    }
+}
+
+fn describe_links(server: &Server, subject: Vec<Text>, world: &World) -> Text {
+    let peers = world
+        .servers()
+        .iter()
+        .map(Server::id)
+        .filter(|&peer| peer != server.id());
+    let unreachable: Vec<Text> = peers
+        .filter(|&peer| world.network().is_cut(server.id(), peer))
+        .map(|peer| situations::server(peer.0))
+        .collect();
+    if unreachable.is_empty() {
+        situations::no_cut_links(subject)
+    } else {
+        situations::cut_links(subject, unreachable)
+    }
+}
+
 fn describe_entry(server: &Server, index: Index, subject: Vec<Text>) -> Text {
     let log = server.log();
     if log.last_index() < index {
@@ -151,8 +201,21 @@ fn describe_entry(server: &Server, index: Index, subject: Vec<Text>) -> Text {
     }
 }
 
-fn describe_logged_writes(server: &Server, key: &Arc<str>, subject: Vec<Text>) -> Text {
+fn describe_logged_writes(
+    server: &Server,
+    key: &Arc<str>,
+    value: &Arc<str>,
+    subject: Vec<Text>,
+    context: Context<'_>,
+) -> Text {
     let log = server.log();
+    let is_in_log = log
+        .iter_from(Index(1))
+        .any(|(_, entry)| key_and_value(&entry.payload) == Some((key, value)));
+    if !is_in_log && has_logged(server, key, value, context) == Ok(true) {
+        return situations::logged_and_compacted(subject, &format!("{key}={value}"));
+    }
+
     let entries = log.iter_from(Index(1));
     let writes = entries.filter_map(|(_, entry)| key_and_value(&entry.payload));
     let puts = writes
