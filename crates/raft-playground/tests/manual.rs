@@ -3,11 +3,12 @@
 use std::fmt::Write as _;
 
 use playground_text::Lang;
+use raft_playground::model::example::Example;
 use raft_playground::view::library;
 
 const PAGE: &str = "../../docs/examples.md";
 /// A caption is cut at the first comma, colon or period after this many bytes, so that it stays recognizable.
-const TOO_SHORT_BYTES: usize = 24;
+const CAPTION_BYTES_MIN: usize = 24;
 const HEAD: &str = "\
 # Examples and their steps
 
@@ -32,30 +33,35 @@ fn the_manual_lists_each_example_with_its_steps() {
     );
 }
 
+/// The page in Markdown, with a table of examples for each chapter.
 fn render_page() -> String {
     let mut page = HEAD.to_owned();
-    for chapter in library(Lang::En)
-        .chapters
-        .iter()
-        .filter(|chapter| !chapter.examples.is_empty())
-    {
-        write!(
-            page,
-            "\n## {}\n\n| name | title | steps |\n| --- | --- | --- |\n",
-            chapter.title
-        )
-        .unwrap();
+    for chapter in &library(Lang::En).chapters {
+        if chapter.examples.is_empty() {
+            continue;
+        }
+        writeln!(page, "\n## {}\n", chapter.title).unwrap();
+        page.push_str("| name | title | steps |\n| --- | --- | --- |\n");
         for example in &chapter.examples {
-            let steps = (1..)
-                .zip(&example.stops)
-                // The other captions of a puzzle give its solution away.
-                .take_while(|(step, _)| *step == 1 || example.puzzle().is_none())
-                .map(|(step, stop)| format!("**{step}** {}", beginning(&stop.text)));
-            let steps = steps.collect::<Vec<_>>().join("<br>").replace('|', "\\|");
+            let steps = steps_cell(example);
             writeln!(page, "| `{}` | {} | {steps} |", example.id, example.title).unwrap();
         }
     }
     page
+}
+
+/// A table cell with each step's number and the beginning of its caption.
+fn steps_cell(example: &Example) -> String {
+    let mut lines = Vec::new();
+    for (step, stop) in (1..).zip(&example.stops) {
+        lines.push(format!("**{step}** {}", beginning(&stop.text)));
+    }
+    // A puzzle's later captions give its solution away.
+    if example.puzzle().is_some() {
+        lines.truncate(1);
+    }
+    // An unescaped bar would end the cell.
+    lines.join("<br>").replace('|', "\\|")
 }
 
 /// The first clauses of a caption, enough to recognize it.
@@ -64,7 +70,7 @@ fn beginning(caption: &str) -> String {
     let ends = [". ", ", ", ": "].iter().flat_map(|mark| caption.match_indices(mark));
     let end = ends
         .map(|(offset, _)| offset)
-        .filter(|&end| end > TOO_SHORT_BYTES)
+        .filter(|&end| end > CAPTION_BYTES_MIN)
         .min();
     caption[..end.unwrap_or(caption.len())].trim_end_matches('.').to_owned()
 }

@@ -42,6 +42,7 @@ pub fn verdict(history: &History) -> Verdict {
 /// Checks a history incrementally, so that a page can stay responsive.
 #[derive(Debug)]
 pub struct Checker {
+    /// The cluster after the events that have been checked so far.
     state: State,
     /// The first leader of each term, and the event of its election.
     leaders: HashMap<u64, (ServerId, u32)>,
@@ -126,6 +127,8 @@ impl Checker {
     #[must_use]
     pub fn verdict(mut self, history: &History) -> Verdict {
         let mut violations = std::mem::take(&mut self.violations);
+
+        // If the logs are too uncertain to blame a server, violations that rest on them become doubts.
         if let Some(doubt) = history.logs_in_doubt {
             for violation in violations.extract_if(.., |violation| violation.guarantee.is_about_logs()) {
                 self.raise_doubt(doubt, violation.event);
@@ -144,20 +147,29 @@ impl Checker {
             self.raise_doubt(Doubt::WhichCheck, violation.event);
         }
 
-        let line_of = |event: u32| history.events()[event as usize].line;
-        let doubts = self.doubts.iter().map(|&(doubt, event)| (doubt, line_of(event)));
-        let doubts = doubts.chain(history.killed_instance_line.map(|line| (Doubt::KilledInstance, line)));
-        let doubts = doubts.chain(history.implicit_snapshot_line.map(|line| (Doubt::Snapshot, line)));
-        Verdict {
-            violations,
-            doubts: doubts.collect(),
+        let doubts = self.doubts_with_lines(history);
+        Verdict { violations, doubts }
+    }
+
+    /// The checker's doubts and those that arose while the trace was read, each with its line in the file.
+    fn doubts_with_lines(&self, history: &History) -> Vec<(Doubt, u32)> {
+        let mut doubts = Vec::new();
+        for &(doubt, event) in &self.doubts {
+            doubts.push((doubt, history.events()[event as usize].line));
         }
+        if let Some(line) = history.killed_instance_line {
+            doubts.push((Doubt::KilledInstance, line));
+        }
+        if let Some(line) = history.implicit_snapshot_line {
+            doubts.push((Doubt::Snapshot, line));
+        }
+        doubts
     }
 
     /// Applies and checks the next event. Returns whether there was one.
     fn check_next(&mut self, history: &History) -> bool {
-        let event = self.state.position();
-        let Some(&happened) = history.events().get(event) else {
+        let position = self.state.position();
+        let Some(&happened) = history.events().get(position) else {
             return false;
         };
         let id = happened.server;
@@ -169,8 +181,8 @@ impl Checker {
         };
         self.state.advance(history);
 
-        let event = event as u32;
-        let changes = history.changes(event as usize);
+        let event = position as u32;
+        let changes = history.changes(position);
 
         // The commit index is volatile, so it starts over after a restart.
         if changes.contains(&Change::Started) || before.role == Role::Down {
@@ -203,6 +215,7 @@ impl Checker {
     fn check_leadership(&mut self, event: u32, id: ServerId, before: Before, had_log: bool, history: &History) {
         let was_leader = before.role == Role::Leader;
         if was_leader && self.servers[usize::from(id.0)].is_half_changed {
+            // The old leader only seems to lead the new term: its next line completes the change.
             self.raise_doubt(Doubt::HalfChanged, event);
         } else if !was_leader || before.term != self.state.server(id).term {
             self.check_election(event, id, history);
@@ -231,12 +244,20 @@ impl Checker {
 
     /// Whether these changes could come from an unreported restart.
     fn may_have_restarted(&self, id: ServerId, changes: &[Change], history: &History) -> bool {
+        // A server that has reported one start is assumed to report them all.
+        let reports_starts = self.servers[usize::from(id.0)].reports_starts;
+
+        // A server that is just starting does not lead, and does not yet receive messages or remove entries.
+        let is_leader = self.state.server(id).role == Role::Leader;
         let is_active = changes.iter().any(|change| match *change {
-            Change::Log(slot) => history.log_change(slot).0.removes_from.is_some(),
+            Change::Log(slot) => {
+                let (log_change, _entries) = history.log_change(slot);
+                log_change.removes_from.is_some()
+            }
             Change::Received(_) => true,
             _ => false,
         });
-        !self.servers[usize::from(id.0)].reports_starts && !is_active && self.state.server(id).role != Role::Leader
+        !reports_starts && !is_active && !is_leader
     }
 
     fn record_mut(&mut self, server: ServerId) -> &mut ServerRecord {

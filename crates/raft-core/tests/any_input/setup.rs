@@ -14,7 +14,14 @@ pub(super) fn disk(voters: u64) -> impl Strategy<Value = Stable<String>> {
         terms.sort_unstable();
         terms
     });
-    (terms, 0..3u64, prop::option::of(1..=voters), 0..4u64).prop_map(move |(terms, slack, vote, snapshot_index)| {
+    let slack = 0..3u64;
+    let vote = prop::option::of(1..=voters);
+    let snapshot_index = 0..4u64;
+    (terms, slack, vote, snapshot_index).prop_map(move |(terms, slack, vote, snapshot_index)| {
+        // One small number serves for two independent choices.
+        let compaction_keeps = slack;
+        let terms_since_last_entry = slack;
+
         let configuration = Configuration::new((1..=voters).map(NodeId));
         let mut disk = Stable::new(configuration.clone());
         for &term in &terms {
@@ -24,11 +31,11 @@ pub(super) fn disk(voters: u64) -> impl Strategy<Value = Stable<String>> {
             });
         }
 
-        // Take a snapshot if the log has that entry, and keep up to `slack` of the entries that it covers.
+        // Take a snapshot if the log has that entry, and keep some of the entries that it covers.
         if let Some(last) = disk.log.position_at(Index(snapshot_index))
             && snapshot_index > 0
         {
-            disk.log.compact(Index(snapshot_index - slack.min(snapshot_index)));
+            disk.log.compact(Index(snapshot_index.saturating_sub(compaction_keeps)));
             disk.snapshot = Arc::new(Snapshot {
                 last,
                 configuration,
@@ -36,8 +43,8 @@ pub(super) fn disk(voters: u64) -> impl Strategy<Value = Stable<String>> {
             });
         }
 
-        // `slack` also sets how far the current term is above the last entry's. Nobody votes in term zero.
-        let current_term = Term(terms.last().copied().unwrap_or_default() + slack);
+        // Nobody votes in term zero.
+        let current_term = Term(terms.last().copied().unwrap_or_default() + terms_since_last_entry);
         disk.hard_state = HardState {
             current_term,
             voted_for: if current_term > Term(0) { vote.map(NodeId) } else { None },
@@ -48,14 +55,24 @@ pub(super) fn disk(voters: u64) -> impl Strategy<Value = Stable<String>> {
 
 /// Valid settings, with limits that are often small enough for a short test to reach.
 pub(super) fn settings() -> impl Strategy<Value = Settings> {
-    let sizes = (prop_oneof![Just(1), Just(20), Just(1_000)], 1..3usize, 0..3u64);
-    let commits = (any::<bool>(), prop_oneof![Just(30), Just(1_000_000)]);
+    let batch_bytes_max = prop_oneof![Just(1), Just(20), Just(1_000)];
+    let in_flight_max = 1..3usize;
+    let compaction_keeps = 0..3u64;
+    let sizes = (batch_bytes_max, in_flight_max, compaction_keeps);
+
+    let announce_commit = any::<bool>();
+    let uncommitted_bytes_max = prop_oneof![Just(30), Just(1_000_000)];
+    let commits = (announce_commit, uncommitted_bytes_max);
+
+    // Standard elections without and with PreVote, or two-stage elections without it.
     let elections = prop_oneof![
         2 => Just((ElectionStyle::Standard, false)),
         1 => Just((ElectionStyle::Standard, true)),
         1 => Just((ElectionStyle::TWO_STAGE, false)),
     ];
+    // No CheckQuorum, CheckQuorum alone, or CheckQuorum with leases that allow for 10% clock drift.
     let leases = prop_oneof![2 => Just((false, None)), 1 => Just((true, None)), 1 => Just((true, Some(100_000)))];
+
     (sizes, commits, elections, leases).prop_map(|(sizes, commits, elections, leases)| {
         let (batch_bytes_max, in_flight_max, compaction_keeps) = sizes;
         let (announce_commit, uncommitted_bytes_max) = commits;

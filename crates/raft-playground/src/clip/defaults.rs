@@ -8,8 +8,6 @@
 //!
 //! Consequences are followed until the cluster has *settled*, that is, until no message has carried news for a while.
 //! A range that would play for too long is shortened. All ranges are in simulated microseconds.
-//!
-//! A clip's *steps* are its captions. `Moment::step` is unrelated: it counts the steps of the simulation.
 
 use super::motion::Motion;
 use super::{Clip, Look, Range};
@@ -18,7 +16,7 @@ use crate::session::{Moment, Position};
 /// Commands this close together count as one action by the reader, such as the two timeouts that cause a split vote.
 const SAME_ACTION_US: u64 = 20_000;
 /// A clip without stops has at most this many captions and lasts at most this long.
-const STEPS_MAX: usize = 6;
+const CAPTIONS_MAX: usize = 6;
 const DURATION_MS_MAX: u64 = 30_000;
 /// Only this many commands of a script are examined. A clip has no room for more, and examining all the commands of
 /// a long script would take many seconds.
@@ -37,9 +35,15 @@ pub(super) struct Script {
 }
 
 impl Script {
-    /// The actions up to a simulation step, latest first. Each range runs from an action's first command to its last.
-    fn actions_until(&self, step: u64) -> impl Iterator<Item = Range> {
-        let mut commands = &self.commands[..self.commands.partition_point(|command| command.step <= step)];
+    /// The actions whose commands ran within the first `steps` steps of the simulation, latest first. Each range runs
+    /// from an action's first command to its last.
+    fn actions_within(&self, steps: u64) -> impl Iterator<Item = Range> {
+        // A command's moment counts the steps before it. Commands at the very start are included even if `steps` is 0.
+        let last_step = steps.saturating_sub(1);
+        let count = self.commands.partition_point(|command| command.step <= last_step);
+        let mut commands = &self.commands[..count];
+
+        // Split one action at a time off the end.
         std::iter::from_fn(move || {
             let last_us = commands.last()?.at.0;
             let action_start = commands.partition_point(|command| command.at.0 + SAME_ACTION_US < last_us);
@@ -55,16 +59,19 @@ impl Clip {
     /// into a clip: the whole example, the stretch that leads to the current stop, or that stop alone.
     pub(super) fn example_range(&mut self, script: &Script, reached: usize) -> Range {
         let whole = self.whole_example_range(script);
-        if self.duration_ms(&whole).is_some() {
+        if self.fits_in_clip(&whole) {
             return whole;
         }
 
-        // No stretch leads to the first stop, so use the second stop instead if there is one.
-        let current = reached.saturating_sub(1).max(1).min(self.stops.len() - 1);
-        let previous_us = self.stops[current.saturating_sub(1)].at_us;
-        let current_us = self.stops[current].at_us;
+        let (previous_us, current_us) = if let [only] = &self.stops[..] {
+            (only.at_us, only.at_us)
+        } else {
+            // No stretch leads to the first stop, so treat the second one as reached too.
+            let seen = reached.clamp(2, self.stops.len());
+            (self.stops[seen - 2].at_us, self.stops[seen - 1].at_us)
+        };
         let stretch = previous_us..=current_us;
-        if self.duration_ms(&stretch).is_some() {
+        if self.fits_in_clip(&stretch) {
             return stretch;
         }
         current_us..=current_us
@@ -79,8 +86,9 @@ impl Clip {
             return from_us.min(last_stop_us)..=to_us.max(last_stop_us);
         }
 
-        let step_before_first_stop = self.stops[0].pose.step.unwrap_or(0).saturating_sub(1);
-        let leading_action = script.actions_until(step_before_first_stop).next();
+        let first_stop_step = self.stops[0].pose.step.unwrap_or(0);
+        let leading_action = script.actions_within(first_stop_step).next();
+        // Start a microsecond early, so that the clip opens with the cluster as it was before the action.
         let from_us = leading_action.map_or(0, |action| action.start().saturating_sub(1));
         from_us..=last_stop_us
     }
@@ -97,19 +105,20 @@ impl Clip {
     /// The range of the last action before `now` that had any effect, including its consequences. Falls back to the
     /// first election.
     pub(super) fn last_action_range(&mut self, script: &Script, now: Moment) -> Range {
-        for action in script.actions_until(now.step.saturating_sub(1)).take(ACTIONS_MAX) {
+        for action in script.actions_within(now.step).take(ACTIONS_MAX) {
             let range = self.range_until_settled(action, script.timeout_us);
-            if !self.collect_steps(&range).is_empty() {
+            let captions = self.collect_steps(&range);
+            if !captions.is_empty() {
                 return range;
             }
         }
         self.range_until_settled(0..=0, script.timeout_us)
     }
 
-    /// The range of the steps that led up to `now_us`, filled up with later steps if there are too few.
+    /// The range of the captions that led up to `now_us`, filled up with later ones if there are too few.
     pub(super) fn range_around(&mut self, now_us: u64) -> Option<Range> {
-        let mut times = self.times_before(now_us, STEPS_MAX);
-        times.extend(self.times_after(now_us, STEPS_MAX - times.len()));
+        let mut times = self.times_before(now_us, CAPTIONS_MAX);
+        times.extend(self.times_after(now_us, CAPTIONS_MAX - times.len()));
         Some(self.shorten_range(*times.first()?..=*times.last()?, &times))
     }
 
@@ -119,21 +128,26 @@ impl Clip {
         film.ok().map(|film| film.delays_ms().sum())
     }
 
+    /// Whether a range is short enough to be filmed at all. It may still last longer than `DURATION_MS_MAX`.
+    fn fits_in_clip(&mut self, range: &Range) -> bool {
+        self.duration_ms(range).is_some()
+    }
+
     /// The range from the first command until the cluster has settled after the last one.
     fn range_until_settled(&mut self, commands: Range, timeout_us: u64) -> Range {
         let (first_us, last_us) = commands.into_inner();
         let settled_us = self.find_settling_time(last_us, timeout_us);
-        let steps = self.collect_steps(&(first_us..=settled_us));
-        let times: Vec<u64> = steps.iter().map(|step| step.at_us).collect();
+        let captions = self.collect_steps(&(first_us..=settled_us));
+        let times: Vec<u64> = captions.iter().map(|caption| caption.at_us).collect();
 
         let consequence_times = &times[times.partition_point(|&us| us < last_us)..];
         let has_workload = self.scene_at(Position::at(last_us)).cluster.writes_per_second > 0;
-        let end_us = if consequence_times.len() > STEPS_MAX {
+        let end_us = if consequence_times.len() > CAPTIONS_MAX {
             // Elections that nobody can win go on forever.
-            consequence_times[STEPS_MAX - 1]
-        } else if has_workload && let Some(last_step_us) = consequence_times.last() {
+            consequence_times[CAPTIONS_MAX - 1]
+        } else if has_workload && let Some(last_caption_us) = consequence_times.last() {
             // Automatic writes keep the cluster from settling, so end shortly after the last caption.
-            last_step_us + timeout_us / 10
+            last_caption_us + timeout_us / 10
         } else {
             settled_us
         };
@@ -152,14 +166,14 @@ impl Clip {
         }
     }
 
-    /// Drops steps from the end of a range until it plays within `DURATION_MS_MAX`. `times` are the steps' times.
+    /// Drops captions from the end of a range until it plays within `DURATION_MS_MAX`. `times` are the captions' times.
     fn shorten_range(&mut self, range: Range, times: &[u64]) -> Range {
         let (from, to) = range.into_inner();
         let mut fits = |end: u64| self.duration_ms(&(from..=end)).is_some_and(|ms| ms <= DURATION_MS_MAX);
         if fits(to) {
             return from..=to;
         }
-        // A longer range never takes less time to play, so a binary search finds the last step that fits.
+        // A longer range never takes less time to play, so a binary search finds the last caption that fits.
         let fitting = times.partition_point(|&end| end < to && fits(end));
         from..=times[..fitting].last().copied().unwrap_or(from)
     }

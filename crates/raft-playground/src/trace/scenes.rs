@@ -1,7 +1,9 @@
 //! Builds the scene at a trace's cursor.
 //!
-//! The ring and the panels beside it are rebuilt separately, and only when they are dirty. A part that comes out
-//! unchanged keeps its `Rc` from the last scene, so that the page can compare by pointer.
+//! A scene is what the page shows, as plain data. Its *ring* (the servers, links and messages) and its *panels* (the
+//! logs, story and diagrams) are rebuilt separately, and only when they are dirty.
+//!
+//! A part that comes out unchanged keeps its `Rc` from the last scene, so that the page can compare by pointer.
 
 use std::rc::Rc;
 
@@ -59,9 +61,10 @@ impl Viewer {
         let servers = ring::servers(run, &self.state);
         let mut leaders: Vec<u64> = ring::leaders(&self.state);
         leaders.truncate(LEADERS_MAX);
+        let activity = activity::activity(run, &self.state);
         Scene {
             servers: shared(&last.servers, servers),
-            activity: shared_rc(Some(&last.activity), Some(activity::activity(run, &self.state))).unwrap_or_default(),
+            activity: shared_rc(Some(&last.activity), Some(activity)).unwrap_or_default(),
             situation: Rc::new(Situation {
                 quorum: activity::quorum(run, &self.state),
                 ..Situation::default()
@@ -78,10 +81,14 @@ impl Viewer {
     /// Replaces the panels of `scene`, and shares the unchanged ones with `last`.
     fn rebuild_panels(&mut self, scene: Scene, last: &Scene) -> Scene {
         let run = &self.runs[self.run_index];
+
+        // The diagram starts at the beginning. Selecting an arrow moves the cursor back, but must not shorten it.
+        let from_us = 0;
         let end = self.position_before_selection.unwrap_or(self.state.position());
         let sequence = self
             .shows_sequence
-            .then(|| sequence::sequence(run, 0, end, self.selected));
+            .then(|| sequence::sequence(run, from_us, end, self.selected));
+
         let (story, story_before) = story(run, self.state.position());
         Scene {
             logs: shared(&last.logs, self.logs.rows(run, &self.state)),
@@ -104,15 +111,15 @@ impl Viewer {
     fn trace_handle(&self) -> TraceHandle {
         let run = self.current_run();
         let runs = self.runs.iter().map(|run| (run.title.clone(), !run.broken.is_empty()));
-        let count = self.skipped.iter().map(|skipped| skipped.count).sum();
-        let about = OpenTrace {
+        let skipped_lines = self.skipped.iter().map(|skipped| skipped.count).sum();
+        let trace = OpenTrace {
             name: self.name.clone(),
             names: ServerNames::new(&run.names),
             summary: describe::summary(&run.history),
             runs: runs.collect(),
             run: self.run_index,
             guessed: run.guessed.clone(),
-            not_read: (count > 0).then(|| words::lines_not_read(count)),
+            not_read: (skipped_lines > 0).then(|| words::lines_not_read(skipped_lines)),
             skipped: self.skipped.iter().map(describe::skipped).collect(),
             doubts: run.doubts.clone(),
             all_hold: describe::all_hold(&self.skipped),
@@ -120,30 +127,34 @@ impl Viewer {
             broken: run.broken.clone(),
         };
         match &self.last_scene.trace {
-            Some(last) if last.open() == Some(&about) => last.clone(),
-            _ => TraceHandle::new(about),
+            Some(last) if last.open() == Some(&trace) => last.clone(),
+            _ => TraceHandle::new(trace),
         }
     }
 }
 
-/// The latest lines, newest first, and the number of lines before them.
+/// The story of a run's first `position` events, which has a line for each notable one. Returns the latest lines,
+/// newest first, and the number of earlier lines that are left out.
 fn story(run: &PreparedRun, position: usize) -> (Vec<Story>, u64) {
     let notes = &run.overview.notes;
     let end = notes.partition_point(|note| (note.event as usize) < position);
     let from = end.saturating_sub(STORY_LINES);
-    let line = |note: &Note| {
-        let event = &run.history.events()[note.event as usize];
-        let server = u64::from(event.server.0) + 1;
-        Story {
-            missing_rule: None,
-            event: event_id(note.event),
-            at_us: event.at_us,
-            who: Actor::Server(server),
-            kind: note.what.kind(),
-            what: note.what.text(server, &run.history, &run.names),
-            why: messages::source(&run.history, note.event),
-            section: None,
-        }
-    };
-    (notes[from..end].iter().rev().map(line).collect(), from as u64)
+    let lines = notes[from..end].iter().rev().map(|note| story_line(run, note));
+    (lines.collect(), from as u64)
+}
+
+fn story_line(run: &PreparedRun, note: &Note) -> Story {
+    let event = &run.history.events()[note.event as usize];
+    // A trace numbers its servers from 0, and a scene from 1.
+    let server = u64::from(event.server.0) + 1;
+    Story {
+        missing_rule: None,
+        event: event_id(note.event),
+        at_us: event.at_us,
+        who: Actor::Server(server),
+        kind: note.what.kind(),
+        what: note.what.text(server, &run.history, &run.names),
+        why: messages::source(&run.history, note.event),
+        section: None,
+    }
 }

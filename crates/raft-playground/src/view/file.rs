@@ -22,10 +22,10 @@ pub enum OpenedFile {
 
 impl OpenedFile {
     /// Identifies a file, and also returns its encoding if that had to be guessed. Fails if a scenario or a document
-    /// cannot be decoded.
+    /// cannot be decoded. `guess` is the encoding to try if the bytes do not reveal theirs.
     pub fn identify(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<(OpenedFile, Option<String>), Text> {
         let decoded = decode(bytes, decoder, guess);
-        let guessed = match &decoded {
+        let guessed_encoding = match &decoded {
             Ok(decoded) if decoded.is_guess => Some(decoded.encoding.clone()),
             _ => None,
         };
@@ -35,18 +35,22 @@ impl OpenedFile {
             Err(_) => String::from_utf8_lossy(bytes).replace('\0', ""),
         };
 
-        let has_events = TRACE_FIELDS.iter().any(|field| text.contains(field));
+        let has_trace_events = TRACE_FIELDS.iter().any(|field| text.contains(field));
         let is_document = DOCUMENT_MARKS.iter().any(|mark| text.contains(mark));
+
+        // The strongest evidence comes first.
         let file = match decoded {
             Ok(_) if Scenario::parse(&text).is_ok() => OpenedFile::Scenario(text),
-            _ if has_events => OpenedFile::Trace,
+            _ if has_trace_events => OpenedFile::Trace,
+            // The text looks like a scenario but has mistakes, which are reported when it is opened.
             Ok(_) if Scenario::is_meant(&text) => OpenedFile::Scenario(text),
+            // Probably a scenario that was saved in the wrong format or encoding. `why` tells its author so.
             Err(why) if is_document || Scenario::is_meant(&text) => return Err(problems::bad_file(why)),
             // The file is JSON or binary, so let the trace reader diagnose it.
             _ if text.contains(ARCHIVE_MARKS) || text.contains("{\"") => OpenedFile::Trace,
             _ => OpenedFile::Other(text),
         };
-        Ok((file, guessed))
+        Ok((file, guessed_encoding))
     }
 }
 
@@ -79,18 +83,26 @@ mod tests {
     }
 
     #[test]
-    fn other_files_go_to_their_readers() {
-        for bytes in [
-            &b"title: v2.something\n{\"t\":1,\"server\":\"\xe9\"}"[..],
-            b"\x1f\x8b\x08\0",
-            b"PK\x03\x04",
-        ] {
+    fn events_and_archives_go_to_the_trace_reader() {
+        let latin_1_event = b"title: v2.something\n{\"t\":1,\"server\":\"\xe9\"}";
+        let gzip = b"\x1f\x8b\x08\0";
+        let zip = b"PK\x03\x04";
+        for bytes in [&latin_1_event[..], gzip, zip] {
             assert_eq!(identify(bytes), Ok(OpenedFile::Trace));
         }
+    }
+
+    #[test]
+    fn other_text_is_passed_on() {
         assert_eq!(
             identify(b"See #example=tour"),
             Ok(OpenedFile::Other("See #example=tour".into()))
         );
+    }
+
+    /// The Chinese errors say "save as UTF-8" and "rich text".
+    #[test]
+    fn a_scenario_in_latin_1_or_rtf_is_rejected() {
         assert!(identify(b"title: D\xe9j\xe0").unwrap_err().contains("请另存为 UTF-8"));
         assert!(identify(b"{\\rtf1 title: t}").unwrap_err().contains("富文本"));
     }

@@ -46,6 +46,7 @@ fn draw(session: &mut Session, still: &Still) -> Element {
 
 /// Plays a scenario up to a time.
 fn session_at(scenario: &str, ms: u64) -> Session {
+    // The last line only makes the history long enough to seek in.
     let script = format!("title: test\n{scenario}\nat 60 s: heal");
     let played = ScenarioRun::new(&script).and_then(|run| run.finish(Lang::En));
     let example = Rc::new(played.unwrap_or_else(|why| panic!("{}", why.text(Lang::En))).example);
@@ -75,34 +76,43 @@ fn frame(svg: &Element) -> Rect {
 
 /// Every text in the SVG, with its bounds in the root's coordinates.
 fn words(svg: &Element) -> Vec<Word> {
-    fn collect(element: &Element, origin: Point, message: Option<u64>, found: &mut Vec<Word>) {
-        // A text's own transform and its `textLength` cancel each other out.
-        let shift = if element.name == "text" {
-            None
-        } else {
-            attribute(element, "transform")
-        };
-        let shift = shift.map(numbers);
-        let origin = origin + shift.map_or(Point::ORIGIN, |shift| Point::new(shift[0], shift[1]));
-        let message = attribute(element, "data-message")
-            .map(|id| id.parse().unwrap())
-            .or(message);
-        if element.name == "text" && !element.text.is_empty() {
-            let [x, baseline, size] = ["x", "y", "font-size"].map(|name| numbers(attribute(element, name).unwrap())[0]);
-            let font = Font::regular(size).with_weight(attribute(element, "font-weight") == Some("700"));
-            let center = origin + Point::new(x, baseline - CENTER_ABOVE_BASELINE * size);
-            found.push(Word {
-                text: element.text.clone(),
-                // Shrink the bounds slightly, so that adjacent lines do not overlap after rounding.
-                bounds: Rect::around(center, font.width(&element.text), size).grown(-0.2),
-                message,
-            });
-        }
-        for child in &element.children {
-            collect(child, origin, message, found);
-        }
-    }
     let mut found = Vec::new();
-    collect(svg, Point::ORIGIN, None, &mut found);
+    collect_words(svg, Point::ORIGIN, None, &mut found);
     found
+}
+
+/// Adds the texts in an element and its descendants to `found`. `origin` and `message` are inherited from the parent.
+fn collect_words(element: &Element, mut origin: Point, mut message: Option<u64>, found: &mut Vec<Word>) {
+    let is_text = element.name == "text";
+
+    // A group's transform is a translation. A text's is ignored, because its `textLength` cancels it out.
+    if !is_text && let Some(transform) = attribute(element, "transform") {
+        let shift = numbers(transform);
+        origin = origin + Point::new(shift[0], shift[1]);
+    }
+    if let Some(id) = attribute(element, "data-message") {
+        message = Some(id.parse().unwrap());
+    }
+
+    if is_text && !element.text.is_empty() {
+        found.push(Word {
+            text: element.text.clone(),
+            bounds: text_bounds(element, origin),
+            message,
+        });
+    }
+    for child in &element.children {
+        collect_words(child, origin, message, found);
+    }
+}
+
+/// The bounds of a `<text>` element whose coordinates are relative to `origin`.
+fn text_bounds(element: &Element, origin: Point) -> Rect {
+    let number = |name: &str| numbers(attribute(element, name).unwrap())[0];
+    let size = number("font-size");
+    let is_bold = attribute(element, "font-weight") == Some("700");
+    let font = Font::regular(size).with_weight(is_bold);
+    let center = origin + Point::new(number("x"), number("y") - CENTER_ABOVE_BASELINE * size);
+    // Shrink the bounds slightly, so that adjacent lines do not overlap after rounding.
+    Rect::around(center, font.width(&element.text), size).grown(-0.2)
 }

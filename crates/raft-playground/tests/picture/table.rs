@@ -21,6 +21,12 @@ term of S1, S2, S3: 6
 at 0 ms: time out S1
 ";
 
+/// Every log ends up with a no-op at index 1 and x=1 at index 2.
+const ONE_WRITE: &str = "servers: 3
+at 0 ms: time out S1
+when S1 has all matched: write x=1 by c1
+when everybody has x=1: say: Done.";
+
 /// The table's words at the script's last caption.
 fn table(script: &str) -> Result<Vec<Word>, String> {
     let run = ScenarioRun::new(&format!("version: 2\ntitle: Test\nlayers: -timers\n{script}"));
@@ -77,9 +83,11 @@ fn text(row: &[&Word]) -> String {
 
 #[test]
 fn next_index_steps_back_in_its_own_row_even_past_the_end_of_a_log() {
+    // The new leader had ten entries, so nextIndex starts at 11.
     let elected = table(&format!("{GIVEN_LOGS}when S1 leads: say: Elected.")).unwrap();
     assert_eq!(text(&row(&elected, "S2")), "S2 follower 1 1 1 4 nextIndex");
-    assert!(POINTER_GAP.contains(&(pointer(&elected, "S2", "nextIndex").left - column(&elected, "11"))));
+    let distance = pointer(&elected, "S2", "nextIndex").left - column(&elected, "11");
+    assert!(POINTER_GAP.contains(&distance));
 
     // After a rejection, the pointer is just past the last entry that agrees with the leader's log.
     let step = "when S1 got rejection from S2 and S1 got rejection from S3: say: Refused.";
@@ -113,26 +121,31 @@ fn a_value_that_a_follower_lacks_is_named() {
 
 #[test]
 fn an_author_leaves_out_rows_and_no_ops() {
-    let script = "servers: 3\nat 0 ms: time out S1\nwhen S1 has all matched: write x=1 by c1\n\
-        when everybody has x=1: say: Done.";
-    let words = table(&format!("hide: S3, no-ops\n{script}")).unwrap();
+    let words = table(&format!("hide: S3, no-ops\n{ONE_WRITE}")).unwrap();
     for shown in ["S2", "2"] {
         assert!(contains_word(&words, shown), "{words:?}");
     }
     for hidden in ["S3", "no-op", "1"] {
         assert!(!contains_word(&words, hidden), "{words:?}");
     }
+}
 
-    // S3 has another entry at the no-op's index, so the column stays.
+#[test]
+fn a_no_op_is_hidden_even_if_its_column_stays() {
+    // S1's no-op is at index 11, where S3 has another entry.
     let words = table(&format!("hide: no-ops\n{GIVEN_LOGS}when S1 leads: say: Elected.")).unwrap();
     assert_eq!(text(&row(&words, "S1")), "S1 leader 1 1 1 4 4 5 5 6 6 6");
+}
 
-    // A pointer can be hidden too.
+#[test]
+fn an_author_hides_a_pointer() {
     let words = table(&format!("hide: nextIndex\n{GIVEN_LOGS}when S1 leads: say: Elected.")).unwrap();
     assert_eq!(text(&row(&words, "S2")), "S2 follower 1 1 1 4");
+}
 
-    // A server that does not exist cannot be hidden.
-    let why = table(&format!("hide: S4\n{script}")).unwrap_err();
+#[test]
+fn a_nonexistent_server_cannot_be_hidden() {
+    let why = table(&format!("hide: S4\n{ONE_WRITE}")).unwrap_err();
     assert!(why.contains("“S4” cannot be hidden") && why.contains("line 4"), "{why}");
 }
 

@@ -21,6 +21,12 @@ fn link(session: &mut Session, a: u64, b: u64) -> LinkView {
         .expect("the link exists")
 }
 
+/// Turns a dial to the stop for `value`, on the link between two servers or, with `None`, on the whole cluster.
+fn turn(session: &mut Session, dial: Dial, on: Option<(u64, u64)>, value: u64) {
+    let stop = dial.stop(value);
+    session.update(Action::SetDial { dial, on, stop });
+}
+
 #[test]
 fn every_pair_of_servers_has_one_link() {
     for servers in 1..=Config::SERVERS_MAX {
@@ -48,8 +54,8 @@ fn a_link_is_cut_in_both_directions_and_healed_again() {
         from: NodeId(5),
         to: NodeId(2),
     });
-    let half = link(&mut session, 2, 5);
-    assert!(!half.cut_a_to_b && half.cut_b_to_a);
+    let one_way = link(&mut session, 2, 5);
+    assert!(!one_way.cut_a_to_b && one_way.cut_b_to_a);
 
     session.update(Action::ToggleLink { a: 2, b: 5 });
     assert!(!link(&mut session, 2, 5).is_cut());
@@ -59,6 +65,7 @@ fn a_link_is_cut_in_both_directions_and_healed_again() {
 fn toggling_a_nonexistent_link_records_nothing() {
     let mut session = session_with_leader();
     let before = session.code();
+    // The servers are S1 to S5, and none has a link to itself.
     for (a, b) in [(2, 2), (0, 1), (5, 6)] {
         session.update(Action::ToggleLink { a, b });
     }
@@ -71,16 +78,15 @@ fn toggling_a_nonexistent_link_records_nothing() {
 #[test]
 fn dials_apply_to_one_link_or_to_all() {
     let mut session = session_with_leader();
-    let turn = |session: &mut Session, dial: Dial, on, value| {
-        let stop = dial.stop(value);
-        session.update(Action::SetDial { dial, on, stop });
-    };
 
     // A dial for one link changes both of its directions, and no other link.
     turn(&mut session, Dial::LatencyMin, Some((1, 2)), 50_000);
-    let set = session.world().network().link(NodeId(2), NodeId(1)).clone();
-    assert_eq!(set.latency_us_min, 50_000);
-    assert_eq!(set.latency_us_max, 50_000, "the maximum latency follows the minimum");
+    let reverse = session.world().network().link(NodeId(2), NodeId(1)).clone();
+    assert_eq!(reverse.latency_us_min, 50_000);
+    assert_eq!(
+        reverse.latency_us_max, 50_000,
+        "the maximum latency follows the minimum"
+    );
     assert!(link(&mut session, 1, 2).has_own_settings);
     assert!(session.scene().signs(&[]).contains(&Sign::LinkSetAlone));
     assert!(!link(&mut session, 1, 3).has_own_settings);
@@ -98,6 +104,8 @@ fn dials_apply_to_one_link_or_to_all() {
             .iter()
             .all(|server| server.disk == DiskState::Slow)
     );
+
+    // The cluster's dials show the new loss and disk time, but still the default latency of 10 to 15 ms.
     let shown: Vec<_> = session
         .scene()
         .settings
@@ -119,6 +127,7 @@ fn dial_stops_round_trip() {
 
 #[test]
 fn a_selected_link_shows_its_settings() {
+    // Change only the direction from S4 to S3.
     let mut session = session_with_leader();
     session.issue(Command::Cut {
         from: NodeId(4),
@@ -129,6 +138,7 @@ fn a_selected_link_shows_its_settings() {
         to: NodeId(3),
     };
     session.issue(Command::SetLoss { on, ppm: 500_000 });
+
     session.update(Action::Select(Selection::Link(3, 4)));
     let scene = session.scene();
     let Some(Details::Link(details)) = scene.details.as_deref() else {
@@ -140,9 +150,10 @@ fn a_selected_link_shows_its_settings() {
         .iter()
         .find(|setting| setting.dial == Dial::Loss)
         .expect("a loss dial");
-    assert_eq!(loss.value, 0);
-    assert_eq!(loss.back, Some(500_000));
+    assert_eq!(loss.value, 0, "from S3 to S4");
+    assert_eq!(loss.back, Some(500_000), "from S4 to S3");
 
+    // A link is named with its lower server first, so the reverse selects nothing.
     session.update(Action::Select(Selection::Link(4, 3)));
-    assert_eq!(session.scene().details, None, "the lower number is first");
+    assert_eq!(session.scene().details, None);
 }

@@ -34,6 +34,23 @@ fn vote_states(scene: &Scene, candidate: u64) -> Vec<VoteState> {
     votes.iter().map(|vote| vote.state).collect()
 }
 
+/// Plays until some server leads, and returns its id.
+fn await_leader(session: &mut Session) -> u64 {
+    let scene = play_until(session, |scene| newest_leader(scene).is_some());
+    newest_leader(&scene).unwrap()
+}
+
+/// The story's latest line with this text.
+fn story_line<'a>(scene: &'a Scene, what: &Text) -> Option<&'a Story> {
+    scene.story.iter().find(|line| line.what == *what)
+}
+
+/// Whether a line says that its server waits to campaign in term 1, with any of the possible random delays.
+fn announces_delay(line: &Story) -> bool {
+    let server = line.who.server().unwrap();
+    (150..=300).any(|delay_ms| line.what == story::waits_to_campaign(server, 1, delay_ms))
+}
+
 #[test]
 fn a_session_opens_just_before_the_first_election() {
     for seed in 0..50 {
@@ -52,6 +69,7 @@ fn a_session_opens_just_before_the_first_election() {
         session.update(Action::Play);
         (0..120).for_each(|_| session.tick(16_667));
         let scene = session.scene();
+        // The story lists its newest line first.
         let first = scene.story.last().expect("something happens within two seconds");
         assert!(
             first.what == story::started_election(first.who.server().unwrap(), 1),
@@ -63,18 +81,21 @@ fn a_session_opens_just_before_the_first_election() {
 #[test]
 fn a_leader_crashes_and_another_one_is_elected() {
     let mut session = playing_session(7);
-    let first = newest_leader(&play_until(&mut session, |scene| newest_leader(scene).is_some())).unwrap();
+    let first = await_leader(&mut session);
     let term = server_view(&session.scene(), first).term;
+
+    // Toggling a running server crashes it.
     session.update(Action::Toggle { server: first });
     let scene = session.scene();
     assert_eq!(server_view(&scene, first).role, Role::Crashed);
     assert_eq!(scene.leader, None);
     assert_eq!(newest_leader(&scene), None);
 
-    let second = newest_leader(&play_until(&mut session, |scene| newest_leader(scene).is_some())).unwrap();
+    let second = await_leader(&mut session);
     assert_ne!(first, second);
     assert!(server_view(&session.scene(), second).term > term);
 
+    // The old leader restarts and follows the new one.
     session.update(Action::Toggle { server: first });
     let scene = play_until(&mut session, |scene| server_view(scene, first).leader == Some(second));
     assert_eq!(server_view(&scene, first).role, Role::Follower);
@@ -103,6 +124,8 @@ fn a_candidates_votes_are_on_their_way_then_granted() {
     let votes = &server_view(&scene, id).votes;
     let own = votes.iter().find(|vote| vote.state == VoteState::Granted).unwrap();
     assert_eq!(own.from, id);
+
+    // The votes disappear once the candidate has won.
     play_until(&mut session, |scene| newest_leader(scene) == Some(id));
     assert!(server_view(&session.scene(), id).votes.is_empty());
 }
@@ -129,6 +152,8 @@ fn pre_vote_is_shown_and_explained() {
         ..Settings::default()
     };
     let mut session = playing_session_with(raft, 7);
+
+    // The pre-candidate asks the four others, and has only its own pre-vote so far.
     let scene = play_until(&mut session, |scene| first_in_role(scene, Role::PreCandidate).is_some());
     let server = first_in_role(&scene, Role::PreCandidate).unwrap();
     assert_eq!(server.term, 0, "nothing is promised yet");
@@ -142,18 +167,18 @@ fn pre_vote_is_shown_and_explained() {
         assert_eq!(mark.state, expected);
     }
 
+    // It goes on to win, and the story gives the pre-votes as the reason for its election.
     let scene = play_until(&mut session, |scene| newest_leader(scene).is_some());
     let server = server.id;
     let term = 1;
     assert_eq!(newest_leader(&scene), Some(server));
-    let line = |what: Text| scene.story.iter().find(|line| line.what == what).unwrap();
-    // `line` panics if the story lacks the text.
-    line(story::started_pre_vote(server, term));
+    assert!(story_line(&scene, &story::started_pre_vote(server, term)).is_some());
+    let candidacy = story_line(&scene, &story::started_election(server, term)).unwrap();
     let would_win = reasons::majority_would_vote(3, 5);
-    assert_eq!(line(story::started_election(server, term)).why, Some(would_win));
+    assert_eq!(candidacy.why, Some(would_win));
 }
 
-/// The lecture's election: the term increases first, then a random delay runs out.
+/// In a two-stage election, a server first increments its term, and campaigns only after a random delay.
 #[test]
 fn two_stage_elections_are_shown_and_explained() {
     let raft = Settings {
@@ -161,11 +186,13 @@ fn two_stage_elections_are_shown_and_explained() {
         ..Settings::default()
     };
     let mut session = playing_session_with(raft, 7);
-    let waits = |scene: &Scene| {
+
+    // First stage: all servers wait as followers in term 1.
+    let all_wait = |scene: &Scene| {
         let mut timers = scene.servers.iter().map(|server| server.timer.map(|timer| timer.kind));
         timers.all(|kind| kind == Some(TimerKind::ElectionDelay))
     };
-    let scene = play_until(&mut session, waits);
+    let scene = play_until(&mut session, all_wait);
     assert!(
         scene
             .servers
@@ -173,16 +200,10 @@ fn two_stage_elections_are_shown_and_explained() {
             .all(|server| (server.role, server.term) == (Role::Follower, 1))
     );
 
-    let scene = play_until(&mut session, |scene| newest_leader(scene).is_some());
-    let server = newest_leader(&scene).unwrap();
-    let term = 1;
-    let is_wait = |line: &&Story| {
-        let mut delays = 150..=300;
-        let wait = |delay_ms| story::waits_to_campaign(line.who.server().unwrap(), 1, delay_ms);
-        delays.any(|delay_ms| wait(delay_ms) == line.what)
-    };
-    assert_eq!(scene.story.iter().filter(is_wait).count(), 5);
-    let candidacy = story::started_election(server, term);
-    let candidacy = scene.story.iter().find(|line| line.what == candidacy).unwrap();
+    // Second stage: one server's delay ends, and it wins that same term.
+    let leader = await_leader(&mut session);
+    let scene = session.scene();
+    assert_eq!(scene.story.iter().filter(|line| announces_delay(line)).count(), 5);
+    let candidacy = story_line(&scene, &story::started_election(leader, 1)).unwrap();
     assert_eq!(candidacy.why, Some(reasons::wait_ended()));
 }

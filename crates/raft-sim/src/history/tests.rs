@@ -24,24 +24,29 @@ fn checked(history: &CallHistory) -> impl Iterator<Item = &RecordedCall> {
 /// results. Calls that have not returned need not take effect.
 fn is_explained(history: &CallHistory, until: EventId) -> bool {
     let called: Vec<_> = checked(history).filter(|call| call.called_by <= until).collect();
+    // A call that returns after `until` counts as still open.
     let returned = |call: &RecordedCall| call.returned.clone().filter(|returned| returned.by <= until);
 
     let mut tried = BTreeSet::new();
     let mut unexplored = vec![(0_u64, Map::new())];
     while let Some((linearized, map)) = unexplored.pop() {
         let remaining = || (0..called.len()).filter(|index| linearized & (1 << index) == 0);
+        // The order is complete once only open calls remain.
         if remaining().all(|index| returned(called[index]).is_none()) {
             return true;
         }
         if !tried.insert((linearized, map.clone())) {
             continue;
         }
+
+        // Try each remaining call as the next one to take effect.
         for next in remaining() {
             // A call cannot take effect ahead of one that returned before it started.
             let is_before = |end: Returned| end.by < called[next].called_by;
             if remaining().any(|other| returned(called[other]).is_some_and(is_before)) {
                 continue;
             }
+            // Continue from here if the map gives the answer that the client got. An open call allows any answer.
             let mut map = map.clone();
             let answer = carry_out(&mut map, &called[next].operation);
             if returned(called[next]).is_none_or(|returned| returned.answer == answer) {
@@ -77,8 +82,7 @@ fn first_unexplained(history: &CallHistory) -> Option<CallId> {
 struct Parameters {
     clients: u64,
     keys: u64,
-    /// The number of distinct values. Zero means that every write has a new value.
-    values: u64,
+    values: Values,
     calls: usize,
     /// The percentage of local reads among the calls.
     local_percent: u64,
@@ -86,6 +90,15 @@ struct Parameters {
     compare_and_sets_percent: u64,
     /// The percentage of wrong answers.
     wrong_percent: u64,
+}
+
+/// The values that clients write.
+#[derive(Clone, Copy)]
+enum Values {
+    /// Every write has a new value.
+    Unique,
+    /// Writes reuse the values from 1 to this one.
+    UpTo(u64),
 }
 
 enum ClientState {
@@ -119,6 +132,7 @@ impl Parameters {
         let mut states: Vec<_> = (0..self.clients).map(|_| (Serial(0), ClientState::Idle)).collect();
         let mut event = 0;
         while history.calls.len() < self.calls {
+            // Advance a random client to its next state.
             let client = random.between(1, self.clients);
             let (serial, state) = &mut states[client as usize - 1];
             let client = ClientId(client);
@@ -177,11 +191,12 @@ impl Parameters {
         let mut draw_value = || self.recent_value(random, *written);
         let expected = draw_value();
         let reused_value = draw_value();
-        let value = if self.values == 0 {
-            *written += 1;
-            written.to_string().into()
-        } else {
-            reused_value.unwrap_or_else(|| "1".into())
+        let value = match self.values {
+            Values::Unique => {
+                *written += 1;
+                written.to_string().into()
+            }
+            Values::UpTo(_) => reused_value.unwrap_or_else(|| "1".into()),
         };
 
         if random.between(1, 100) <= self.local_percent {
@@ -202,7 +217,10 @@ impl Parameters {
 
     /// Draws one of the five highest values so far, where zero stands for no value.
     fn recent_value(&self, random: &mut Random, written: u64) -> Option<Arc<str>> {
-        let latest = if self.values == 0 { written } else { self.values };
+        let latest = match self.values {
+            Values::Unique => written,
+            Values::UpTo(highest) => highest,
+        };
         let value = random.between(latest.saturating_sub(4), latest);
         (value > 0).then(|| value.to_string().into())
     }
@@ -243,7 +261,7 @@ fn compare(parameters: &Parameters, seeds: u64) -> Verdicts {
 const SMALL: Parameters = Parameters {
     clients: 4,
     keys: 1,
-    values: 2,
+    values: Values::UpTo(2),
     calls: 12,
     local_percent: 0,
     compare_and_sets_percent: 30,
@@ -255,9 +273,12 @@ fn the_reference_model_agrees() {
     let cases = [
         SMALL,
         Parameters { keys: 2, ..SMALL },
-        Parameters { values: 0, ..SMALL },
         Parameters {
-            values: 3,
+            values: Values::Unique,
+            ..SMALL
+        },
+        Parameters {
+            values: Values::UpTo(3),
             clients: 6,
             calls: 14,
             ..SMALL
@@ -268,7 +289,7 @@ fn the_reference_model_agrees() {
         },
         Parameters {
             compare_and_sets_percent: 0,
-            values: 4,
+            values: Values::UpTo(4),
             clients: 6,
             ..SMALL
         },
@@ -289,6 +310,7 @@ fn the_reference_model_agrees() {
             "expected a mix: {linearizable} good, {violated} bad"
         );
 
+        // Without wrong answers, every history is linearizable.
         let correct = Parameters {
             wrong_percent: 0,
             ..parameters
@@ -307,7 +329,7 @@ fn a_single_wrong_answer_is_reported_at_most_once() {
         wrong_percent: 0,
         ..SMALL
     };
-    let mut found = 0;
+    let mut detected = 0;
     for seed in 0..2_000 {
         let mut history = correct.random_history(seed);
         // Falsify one early read, so that many correct answers follow it.
@@ -331,16 +353,17 @@ fn a_single_wrong_answer_is_reported_at_most_once() {
             }
         }
         assert!(violations <= 1, "seed {seed}");
-        found += violations;
+        detected += violations;
     }
-    assert!(found > 300, "{found}");
+    // The falsified answer can happen to be valid, so not every history has a violation.
+    assert!(detected > 300, "{detected}");
 }
 
 #[test]
 fn a_history_too_complex_to_check_is_undecided() {
     let busy = Parameters {
         clients: 16,
-        values: 3,
+        values: Values::UpTo(3),
         calls: 400,
         wrong_percent: 0,
         ..SMALL

@@ -26,9 +26,10 @@ impl World {
         cause: InputCause,
         observer: &mut dyn Observer,
     ) {
-        let id = Some(self.servers[pos].id());
-        let event = Some(cause.event);
+        let server = Some(self.servers[pos].id());
+        let caused_by = Some(cause.event);
         for effect in effects.drain() {
+            // `emit` attaches the rule to the next event.
             self.missing_rule = missing.of(&effect);
             match effect {
                 Effect::Persist { seq, write } => self.persist(pos, seq, write, led_before, cause.event, observer),
@@ -36,27 +37,28 @@ impl World {
                 Effect::Apply { index, entry } => self.apply(pos, index, &entry, cause.event, observer),
                 Effect::Restore { snapshot } => self.restore(pos, &snapshot, cause.event, observer),
                 Effect::Proposed { index, term } => {
-                    self.emit(event, id, EventKind::Proposed { index, term }, observer);
+                    self.emit(caused_by, server, EventKind::Proposed { index, term }, observer);
                     self.await_write(pos, index, term, cause.request);
                 }
                 Effect::Refused { why } => {
-                    let refused = self.emit(event, id, EventKind::Refused { why }, observer);
+                    let refused = self.emit(caused_by, server, EventKind::Refused { why }, observer);
                     if let Some((client, serial)) = cause.request {
                         self.reply(pos, client, serial, Err(RetryReason::Refused(why)), refused, observer);
                     }
                 }
-                Effect::ReadReady { id: read, index } => {
-                    let ready = self.emit(event, id, EventKind::ReadReady { id: read, index }, observer);
-                    self.answer_read(pos, read, Ok(()), ready, observer);
+                Effect::ReadReady { id, index } => {
+                    let ready = self.emit(caused_by, server, EventKind::ReadReady { id, index }, observer);
+                    self.answer_read(pos, id, Ok(()), ready, observer);
                 }
-                Effect::ReadRefused { id: read, why } => {
-                    let refused = self.emit(event, id, EventKind::ReadRefused { id: read, why }, observer);
-                    self.answer_read(pos, read, Err(why), refused, observer);
+                Effect::ReadRefused { id, why } => {
+                    let refused = self.emit(caused_by, server, EventKind::ReadRefused { id, why }, observer);
+                    self.answer_read(pos, id, Err(why), refused, observer);
                 }
                 Effect::Because(reason) => self.record_decision(pos, reason, cause.event, observer),
             }
         }
         self.reason = None;
+
         // If the leader has just stepped down, the clients that are waiting on its writes may need to retry.
         if led_before.is_some() {
             self.release_writers(pos, cause.event, observer);
@@ -94,12 +96,14 @@ impl World {
         observer: &mut dyn Observer,
     ) {
         let id = self.servers[pos].id();
+        // The first and the last index that are written, if the write changes the log.
         let entries = write.suffix.as_ref().map(|suffix| {
             let last = suffix.first_index.0 + suffix.entries.len() as u64 - 1;
             (suffix.first_index, Index(last))
         });
         let issued_by = self.emit(Some(cause), Some(id), EventKind::WriteIssued { seq, entries }, observer);
 
+        // Schedule the write's completion after a random time.
         let server = &mut self.servers[pos];
         let disk = &server.disk.config;
         let takes_us = self.random.between(disk.write_us_min, disk.write_us_max);
@@ -113,16 +117,29 @@ impl World {
         self.queue.schedule(done_at, done);
 
         if let Some((first, _)) = entries {
-            self.check_properties(issued_by, observer, |_, servers, found| {
-                let leads_now = servers[pos].node().and_then(leadership);
-                if let (Some(before), Some(after)) = (led_before, leads_now)
-                    && before.term == after.term
-                {
-                    Properties::leader_wrote(&servers[pos], first, before.last_index, found);
-                }
-                Properties::log_changed(servers, pos, first, found);
-            });
+            self.check_log_write(pos, first, led_before, issued_by, observer);
         }
+    }
+
+    /// Checks Leader Append-Only and Log Matching after a server has written its log from index `first` on.
+    fn check_log_write(
+        &mut self,
+        pos: usize,
+        first: Index,
+        led_before: Option<Leadership>,
+        issued_by: EventId,
+        observer: &mut dyn Observer,
+    ) {
+        self.check_properties(issued_by, observer, |_, servers, found| {
+            // A leader that stepped down in this call may overwrite its entries.
+            let leads_now = servers[pos].node().and_then(leadership);
+            if let (Some(before), Some(after)) = (led_before, leads_now)
+                && before.term == after.term
+            {
+                Properties::leader_wrote(&servers[pos], first, before.last_index, found);
+            }
+            Properties::log_changed(servers, pos, first, found);
+        });
     }
 
     /// Sends a message as soon as the write `after` is durable.
@@ -147,7 +164,7 @@ impl World {
         }
     }
 
-    /// Applies a committed entry to the state machine.
+    /// Applies a committed entry to the state machine, and answers the client that is waiting for it.
     fn apply(
         &mut self,
         pos: usize,
@@ -202,8 +219,9 @@ impl World {
             .expect("only a running node restores");
         running.state = kv::Store::restore(&snapshot.data);
         let last = snapshot.last;
-        // A snapshot does not say whether the pending writes at its indexes were applied. If former leaders stay
-        // silent, as in old links, those writes are forgotten here, and their clients time out and retry.
+
+        // A snapshot does not say whether the pending writes at its indexes were applied. Old recordings run without
+        // `former_leaders_answer`: those writes are then forgotten, and their clients time out and retry.
         if !self.config.former_leaders_answer {
             running.writes.retain(|write| write.index > last.index);
         }
@@ -212,6 +230,7 @@ impl World {
         let restored = self.emit(Some(cause), Some(id), EventKind::Restored { last }, observer);
         self.check_properties(restored, observer, |properties, servers, found| {
             properties.snapshot_installed(restored);
+            // The snapshot may have replaced the whole log.
             Properties::log_changed(servers, pos, Index(1), found);
         });
     }

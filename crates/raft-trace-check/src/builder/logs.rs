@@ -16,12 +16,18 @@ impl Builder {
     /// time.
     pub(super) fn replace_log(&mut self, server: ServerId, after: u64, entries: &[EntryId]) {
         self.pad_log(server, after, None);
+
+        // Skip the entries that are already in place.
         let log = &self.state.server(server).log;
         let is_same = |&(&entry, index): &(&EntryId, u64)| log.get(index) == Some(entry);
         let matching = entries.iter().zip(after + 1..).take_while(is_same).count();
         let last_kept = after + matching as u64;
-        let is_first_report = !std::mem::replace(&mut self.has_log[usize::from(server.0)], true);
-        if is_first_report || matching < entries.len() || last_kept < log.last_index() {
+        let adds_entries = matching < entries.len();
+        let removes_entries = last_kept < log.last_index();
+
+        let is_first_report = !self.has_log[usize::from(server.0)];
+        self.has_log[usize::from(server.0)] = true;
+        if is_first_report || adds_entries || removes_entries {
             self.write_log(server, last_kept, &entries[matching..]);
         }
     }
@@ -31,8 +37,11 @@ impl Builder {
     pub(super) fn set_last_index(&mut self, server: ServerId, index: u64, term_as_leader: Option<u64>) {
         let current = self.state.server(server);
         let still_leads = current.role == Role::Leader && current.term == term_as_leader;
+        // A log that is reported for the first time can have entries from any earlier term.
         let has_log = self.has_log[usize::from(server.0)];
         let term = if still_leads && has_log { term_as_leader } else { None };
+
+        // Extend a shorter log, or truncate a longer one.
         self.pad_log(server, index, term);
         self.replace_log(server, index, &[]);
     }
@@ -51,7 +60,8 @@ impl Builder {
     /// Marks a follower's uncommitted entries as unknown: a leader may have replaced them without the trace showing it.
     pub(super) fn forget_uncommitted(&mut self, server: ServerId) {
         let current = self.state.server(server);
-        if current.role != Role::Leader && self.term_at(server, current.log.last_index()).is_some() {
+        let ends_with_known_term = self.term_at(server, current.log.last_index()).is_some();
+        if current.role != Role::Leader && ends_with_known_term {
             self.forget_after(server, current.commit.unwrap_or(0));
         }
     }
@@ -68,7 +78,7 @@ impl Builder {
     }
 
     /// Appends entries as a follower does, truncating the log only at the first conflict. Returns the index after which
-    /// entries may have been overwritten.
+    /// entries may have been overwritten, or `None` if the log only grew or did not change.
     pub(super) fn append(&mut self, server: ServerId, after: u64, entries: &[EntryId]) -> Option<u64> {
         self.pad_log(server, after, None);
 
@@ -91,7 +101,8 @@ impl Builder {
             .zip(&entries[matching..])
             .any(|((_, mine), &entry)| !self.history.are_same(mine, entry));
         if !has_conflict {
-            new.extend(log.iter_from(after + entries.len() as u64 + 1).map(|(_, entry)| entry));
+            let last_new = after + entries.len() as u64;
+            new.extend(log.iter_from(last_new + 1).map(|(_, entry)| entry));
         }
 
         let overwrites = last_kept < log.last_index();
@@ -103,12 +114,19 @@ impl Builder {
     /// replaced, so they count even if they cannot be compared.
     fn certainly_has(&self, server: ServerId, index: u64, entry: EntryId) -> bool {
         let current = self.state.server(server);
-        let is_known = |entry: EntryId| self.history.entry(entry).term.is_some();
-        match current.log.get(index) {
-            Some(mine) if is_known(mine) && is_known(entry) => self.history.are_same(mine, entry),
-            Some(mine) => mine == entry || (is_known(mine) && current.commit.is_some_and(|commit| index <= commit)),
-            None => index <= current.log.base(),
+        let Some(mine) = current.log.get(index) else {
+            // The index is either compacted or beyond the end of the log.
+            return index <= current.log.base();
+        };
+
+        let has_term = |entry: EntryId| self.history.entry(entry).term.is_some();
+        if has_term(mine) && has_term(entry) {
+            return self.history.are_same(mine, entry);
         }
+
+        // The terms cannot be compared, but copies of an unknown entry share its ID.
+        let is_committed = current.commit.is_some_and(|commit| index <= commit);
+        mine == entry || (has_term(mine) && is_committed)
     }
 
     /// Learns an entry's term from a message. Terms never decrease along a log, which can determine earlier entries
@@ -149,6 +167,7 @@ impl Builder {
         self.history.entry(self.state.server(server).log.get(index)?).term
     }
 
+    /// Adds an entry with no content to the history, and returns its new ID.
     pub(super) fn unknown_entry(&mut self, term: Option<u64>) -> EntryId {
         self.new_entry(Entry {
             term,

@@ -17,15 +17,14 @@ use std::rc::Rc;
 use playground_text::{Text, problems};
 
 use self::index::Index;
-use self::ranking::Match;
 use super::Library;
 use crate::model::example::Example;
 
-/// A search result, with the index of the example's best-matching question. If the title contains every word of the
-/// query, the title describes the result best and there is no question.
+/// A search result.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SearchHit {
     pub example: Rc<Example>,
+    /// The index of the example's best-matching question, or `None` if the example is listed by its title.
     pub question: Option<usize>,
     /// Whether the example has so little in common with the query, or stands out so little, that it is often not the
     /// answer.
@@ -51,37 +50,54 @@ impl Library {
         }
     }
 
-    /// The examples that match a query, best first.
+    /// The examples that match a query. Those whose title contains the whole query come first, and the others
+    /// follow by score.
     pub fn search(&self, query: &str) -> Vec<SearchHit> {
         let index = self.index.0.get_or_init(|| Index::new(self));
         let query = index.query(query);
         let matches = ranking::rank(index, &query);
-        let anything_fits = matches.iter().any(|found| found.fits);
-        let score_min = matches.first().map_or(0.0, |best| best.score * SHARE_MIN);
-        let strong_min = STRONG_SCORE_MIN.max(matches.get(3).map_or(0.0, |fourth| fourth.score + STRONG_LEAD_MIN));
+        let has_relevant_match = matches.iter().any(|found| found.fits);
+
+        // Both thresholds are relative to the other matches, which are sorted best first.
+        let listed_score_min = matches.first().map_or(0.0, |best| best.score * SHARE_MIN);
+        let clear_lead_score = matches.get(3).map_or(0.0, |fourth| fourth.score + STRONG_LEAD_MIN);
+        let strong_score_min = STRONG_SCORE_MIN.max(clear_lead_score);
 
         let (mut by_title, others): (Vec<_>, Vec<_>) = matches
             .into_iter()
             .partition(|found| found.indexed.title_contains(&query));
-        // Shorter titles come first, because the query covers more of them.
-        by_title.sort_by_key(|found| found.indexed.title.len());
-        let hit = |found: &Match<'_>, question| SearchHit {
-            example: found.indexed.example.clone(),
-            question,
-            is_weak: found.score < strong_min && !found.indexed.title_contains(&query),
-        };
 
-        let mut hits: Vec<SearchHit> = by_title.iter().map(|found| hit(found, None)).collect();
-        // The best title match is also listed with its answer, for readers who want the answer without having to guess
-        // first.
+        // Title matches are never weak. Shorter titles come first, because the query covers more of them.
+        by_title.sort_by_key(|found| found.indexed.title.len());
+        let mut hits = Vec::with_capacity(by_title.len());
+        for found in &by_title {
+            hits.push(SearchHit {
+                example: found.indexed.example.clone(),
+                question: None,
+                is_weak: false,
+            });
+        }
+
+        // List the best title match again with its question, which takes the reader straight to the answer.
         if let Some(best) = by_title.first()
             && best.question.is_some()
         {
-            hits.push(hit(best, best.question));
+            hits.push(SearchHit {
+                example: best.indexed.example.clone(),
+                question: best.question,
+                is_weak: false,
+            });
         }
-        if anything_fits {
-            let close_to_best = others.iter().take_while(|found| found.score >= score_min);
-            hits.extend(close_to_best.map(|found| hit(found, found.question)));
+
+        // Even an unrelated query has a best score, so the others are listed only if some example is relevant.
+        if has_relevant_match {
+            for found in others.iter().take_while(|found| found.score >= listed_score_min) {
+                hits.push(SearchHit {
+                    example: found.indexed.example.clone(),
+                    question: found.question,
+                    is_weak: found.score < strong_score_min,
+                });
+            }
         }
         hits.truncate(RESULTS_MAX);
         hits

@@ -1,5 +1,9 @@
 //! Draws a sequence diagram's bands. A band goes across all lifelines, and stands for a change to the whole cluster or
-//! for time that passes.
+//! for time that passes. It has one of three looks:
+//!
+//! - a dashed line for a change such as a partition, with the text on a *plate* that hides the line behind it;
+//! - a solid banner for a violation, so that it does not look like a cut;
+//! - a gray *stripe* for a wait or for items that are left out.
 
 use playground_text::Text;
 
@@ -20,9 +24,16 @@ const TEXT_INSET: f64 = 20.0;
 const PLATE_MARGIN: f64 = 4.0;
 const PLATE_RADIUS: f64 = 4.0;
 
+const STRIPE_LINES_MAX: usize = 2;
+/// How much taller a stripe is than its text.
+const STRIPE_PADDING: f64 = 3.0;
+/// The space above and below a stripe.
+const STRIPE_MARGIN: f64 = 3.0;
+const STRIPE_RADIUS: f64 = 3.0;
+const STRIPE_OPACITY: f64 = 0.4;
+
 impl Canvas<'_> {
-    /// Draws a dashed line with the band's words in the middle. A violation is a solid banner instead, so that it does
-    /// not look like a cut.
+    /// Draws a band in a row of its own.
     pub(super) fn draw_band(&mut self, band: &Band) {
         let label = band_label(&band.kind);
         let points = vec![(Actor::Cluster, band.at)];
@@ -30,6 +41,7 @@ impl Canvas<'_> {
             return self.draw_stripe(&label, points);
         }
 
+        // Reserve a row that is tall enough for the wrapped text.
         let text = self.subject.localize(&label);
         let font = FONT.with_weight(true);
         let width = self.right - self.left;
@@ -51,6 +63,7 @@ impl Canvas<'_> {
             shapes.extend(text_block(&lines, center, font, color));
         }
 
+        // The walls that show cut links between the lifelines begin and end at bands.
         if self.subject.layers.has(Layers::LINKS) {
             self.move_walls(&band.kind, center.y);
         }
@@ -74,13 +87,15 @@ impl Canvas<'_> {
     fn draw_stripe(&mut self, text: &Text, points: Vec<(Actor, Stamp)>) {
         let text = self.subject.localize(text);
         let width = self.right - self.left;
-        let lines = wrap_lines(&text, SMALL_FONT, width - 2.0 * PADDING, 2);
-        let height = lines.len() as f64 * line_height(SMALL_FONT) + 3.0;
-        let area = self.find_full_row(height + 6.0);
-        let stripe = Rect::new(self.left, area.top + 3.0, width, height);
+        let lines = wrap_lines(&text, SMALL_FONT, width - 2.0 * PADDING, STRIPE_LINES_MAX);
+        let height = lines.len() as f64 * line_height(SMALL_FONT) + STRIPE_PADDING;
+        let area = self.find_full_row(height + 2.0 * STRIPE_MARGIN);
+        let stripe = Rect::new(self.left, area.top + STRIPE_MARGIN, width, height);
+
+        // The gray is translucent, so an opaque layer beneath it hides the lifelines.
         let mut shapes = vec![
-            Shape::filled(shape::rounded(stripe, 3.0), STAGE),
-            Shape::filled(shape::rounded(stripe, 3.0), FAINT).faded(0.4),
+            Shape::filled(shape::rounded(stripe, STRIPE_RADIUS), STAGE),
+            Shape::filled(shape::rounded(stripe, STRIPE_RADIUS), FAINT).faded(STRIPE_OPACITY),
         ];
         shapes.extend(text_block(&lines, stripe.center(), SMALL_FONT, MUTED));
         self.add(Part {

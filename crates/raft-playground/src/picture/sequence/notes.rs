@@ -20,33 +20,32 @@ impl Canvas<'_> {
         is_adjacent && next.badge == last.badge && next.at.us.abs_diff(last.at.us) <= SAME_ROW_US
     }
 
-    /// Draws one box across the lifelines of all `copies`.
+    /// Draws one box across the lifelines of all `copies`. A plain note is highlighted, and a conditional one, such as
+    /// "[if async] calls back", has a dashed outline.
     pub(super) fn draw_note(&mut self, copies: &[&Change]) {
         let first = copies[0];
         let (text, style) = match &first.badge {
             Some(Badge::Note(text)) => (text, Style::new(SPOT, SPOT, INK)),
             Some(Badge::Conditional(text)) => {
-                let outline = Pen::new(MUTED, 1.0).with(Dash::Dashed);
-                (
-                    text,
-                    Style {
-                        fill: PANEL,
-                        outline,
-                        ink: INK,
-                        is_fact: false,
-                    },
-                )
+                let style = Style {
+                    outline: Pen::new(MUTED, 1.0).with(Dash::Dashed),
+                    ..Style::new(PANEL, MUTED, INK)
+                };
+                (text, style)
             }
             _ => return,
         };
         if !self.can_share_row(first) {
             self.begin_row();
         }
+
+        // The text is wrapped as if it were a badge on the middle lifeline.
         let actors: Vec<Actor> = copies.iter().map(|copy| copy.actor).collect();
-        let lines = self.badge_lines(actors[actors.len() / 2], text, false);
+        let middle = actors[actors.len() / 2];
+        let lines = self.badge_lines(middle, text, style.is_fact);
         let part = self.badge_part(&actors, text, &lines, style);
         self.add(Part {
-            // An author's note has no event to select, which event 0 stands for.
+            // Event IDs start at 1. An author's note has 0, because there is no event to select.
             target: (first.at.event > 0).then_some(Target::Event(first.at.event)),
             points: copies.iter().map(|copy| (copy.actor, copy.at)).collect(),
             ..part
@@ -59,15 +58,12 @@ impl Canvas<'_> {
         let is_simultaneous = |part: &&Part| {
             part.points
                 .iter()
-                .any(|(_, at)| (at.step, at.event) == (note.at.step, note.at.event))
+                .any(|(_, at)| at.step == note.at.step && at.event == note.at.event)
         };
-        let tops: Vec<f64> = self
-            .parts
-            .iter()
-            .rev()
-            .take_while(is_simultaneous)
-            .map(|part| part.area.top)
-            .collect();
-        tops.first().is_some_and(|last| tops.iter().all(|top| top == last))
+        let mut simultaneous = self.parts.iter().rev().take_while(is_simultaneous);
+        let Some(latest) = simultaneous.next() else {
+            return false;
+        };
+        simultaneous.all(|part| part.area.top == latest.area.top)
     }
 }

@@ -17,6 +17,10 @@ pub(super) struct ArrowWording {
 }
 
 impl Canvas<'_> {
+    /// Words the arrow for `messages`, which are one message or the copies of a broadcast.
+    ///
+    /// `remark` is the [`fate_remark`] or "delayed". The caller passes `None` if the label must say neither. `fields`
+    /// is the line that lists the message's fields, if it is shown.
     pub(super) fn arrow_wording(
         &self,
         messages: &[&Message],
@@ -25,7 +29,9 @@ impl Canvas<'_> {
     ) -> ArrowWording {
         let mut status = self.in_flight_status(messages);
         let says_in_flight = status.is_some();
-        // As a remark, "lost" would seem to be about an entry, so it becomes the status.
+
+        // If all messages are lost, any remark is "lost". After a comma it would seem to be about an entry, so it
+        // becomes the status instead.
         let says_lost = remark.is_some() && fate_remark(messages).is_some();
         if says_lost {
             remark = None;
@@ -35,7 +41,7 @@ impl Canvas<'_> {
         let remark = remarks.reduce(words::with_comma);
         let label = self.subject.arrow_label(messages[0], remark, status);
 
-        // A screen reader cannot see the tips, so each receiver gets whatever fate the label does not mention.
+        // A screen reader cannot see the arrowheads, so each receiver gets any fate that the label omits.
         let mut receivers = Vec::with_capacity(messages.len());
         for message in messages {
             let name = self.lifeline_name(message.to);
@@ -55,9 +61,11 @@ impl Canvas<'_> {
         ArrowWording { label, spoken }
     }
 
-    /// Says which messages are in flight, but only at a caption, where the reader has time to wonder about an open tip.
+    /// Says which messages are in flight. The status appears only while an example is stopped at a caption, where the
+    /// reader has time to wonder why an arrow has not arrived.
     fn in_flight_status(&self, messages: &[&Message]) -> Option<Text> {
         self.subject.current_stop()?;
+
         let in_flight = messages.iter().filter(|message| message.end.is_none());
         let receivers: Vec<Text> = in_flight.map(|message| self.lifeline_name(message.to)).collect();
         match receivers.len() {
@@ -74,18 +82,25 @@ impl Canvas<'_> {
         let content = &messages[0].content;
         let layers = self.subject.layers;
         let term = content.term?;
-        let term_matters = |message: &&Message| {
-            let receiver = self.standing(message.to);
-            let is_at_odds = receiver.is_some_and(|receiver| {
-                // Term 0 means that the term is unknown.
-                let has_other_term = receiver.term > 0 && receiver.term != term;
-                has_other_term || receiver.role == Role::Candidate
-            });
-            is_at_odds && message.end.is_none_or(|(_, fate)| fate == Fate::Arrived)
-        };
         let is_from_leader = matches!(content.kind, MessageKind::Heartbeat | MessageKind::Entries(_));
-        let is_wanted = layers.has(Layers::STATES) && layers.has(Layers::TERMS) && !layers.has(Layers::FIELDS);
-        (is_from_leader && is_wanted && messages.iter().any(term_matters)).then(|| words::term(term))
+        let shows_server_terms = layers.has(Layers::STATES) && layers.has(Layers::TERMS);
+        // If the fields are shown, they already name the term.
+        if !is_from_leader || !shows_server_terms || layers.has(Layers::FIELDS) {
+            return None;
+        }
+
+        for message in messages {
+            let Some(receiver) = self.standing(message.to) else {
+                continue;
+            };
+            let may_arrive = message.end.is_none_or(|(_, fate)| fate == Fate::Arrived);
+            // Term 0 means that the term is unknown.
+            let has_other_term = receiver.term > 0 && receiver.term != term;
+            if may_arrive && (has_other_term || receiver.role == Role::Candidate) {
+                return Some(words::term(term));
+            }
+        }
+        None
     }
 }
 

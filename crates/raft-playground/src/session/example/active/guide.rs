@@ -2,11 +2,15 @@
 //!
 //! A caption can ask the user for a [`Guess`], which the next caption answers. The user can also have opened the
 //! example through a question in the list of examples, whose [`Answer`] is then shown above the caption.
+//!
+//! A *stop* is a moment at which the example pauses to show a caption. The user sees the stops as *steps*, numbered
+//! from 1, so the number of stops `reached` is also the step on screen.
 
 use raft_sim::Timeline;
 
 use super::{ActiveExample, Answer, Guess};
 use crate::model::example::{ExampleKind, OpenExample, Stop};
+use crate::model::exercise::Hint;
 use crate::model::practice::Practice;
 use crate::session::example::puzzle::PuzzleAttempt;
 use crate::session::playhead::Playhead;
@@ -18,7 +22,7 @@ impl ActiveExample {
         let is_offered = self
             .shown_stop()
             .and_then(Stop::choices)
-            .is_some_and(|(words, _)| choice < words.len());
+            .is_some_and(|(choices, _)| choice < choices.len());
         if is_offered && !self.is_running() && !self.has_left(bench.timeline()) {
             let step = self.reached;
             self.guess = Some(Guess { step, choice });
@@ -32,29 +36,39 @@ impl ActiveExample {
         self.answer = (question < self.example.questions.len()).then_some(Answer { step, question });
     }
 
+    /// The example as the page shows it. `wrote_too_early` means that the user tried to write without a leader.
     pub(crate) fn view(&self, playhead: &Playhead, wrote_too_early: bool) -> OpenExample {
         let timeline = playhead.timeline();
-        let usual_milli = self
-            .suggested_slowdown_milli()
-            .unwrap_or(playhead.playback.slowdown_milli());
+        let address = match self.attempt() {
+            Some(attempt) => attempt.address(),
+            None => self.address().into(),
+        };
         let is_at_stop = self.shown_stop().map(Stop::moment) == Some(timeline.moment()) && !self.has_diverged(timeline);
         OpenExample {
             example: self.example.clone(),
             awaits_break: self.has_break_before_next_stop(timeline),
-            address: self
-                .attempt()
-                .map_or_else(|| self.address().into(), PuzzleAttempt::address),
+            address,
             answer: self.shown_answer(),
             reached: self.reached,
             is_running: self.is_running(),
+            // Changing the cluster is part of the tour, so it never counts as leaving.
             has_left: self.kind != ExampleKind::Tour && !self.owns_cluster(timeline),
             kind: self.kind,
+            // A puzzle stays at its caption throughout the user's attempt.
             is_at_stop: is_at_stop || self.attempt().is_some(),
-            hint: match self.attempt() {
-                Some(attempt) => attempt.hint(playhead, usual_milli),
-                None => self.tour_step().map(|step| step.hint(playhead, wrote_too_early)),
-            },
+            hint: self.hint(playhead, wrote_too_early),
             subject: self.tour_step().and_then(|step| step.subject),
+        }
+    }
+
+    /// What the user should do next, in a puzzle or in the tour.
+    fn hint(&self, playhead: &Playhead, wrote_too_early: bool) -> Option<Hint> {
+        let usual_slowdown_milli = self
+            .suggested_slowdown_milli()
+            .unwrap_or(playhead.playback.slowdown_milli());
+        match self.attempt() {
+            Some(attempt) => attempt.hint(playhead, usual_slowdown_milli),
+            None => self.tour_step().map(|step| step.hint(playhead, wrote_too_early)),
         }
     }
 
@@ -75,16 +89,20 @@ impl ActiveExample {
 
     /// Whether the sequence diagram begins anew between the cursor and the next stop.
     fn has_break_before_next_stop(&self, timeline: &Timeline) -> bool {
-        let ahead = timeline.moment().step..self.example.stops.get(self.reached).map_or(0, |next| next.step);
+        let Some(next_stop) = self.example.stops.get(self.reached) else {
+            return false;
+        };
+        let simulation_steps = timeline.moment().step..next_stop.step;
         let breaks = &self.example.sequence.breaks;
-        breaks.iter().any(|(step, _)| ahead.contains(step))
+        breaks.iter().any(|(step, _)| simulation_steps.contains(step))
     }
 
     /// A guess is shown on the way to the caption that answers it, and at that caption.
     fn shown_guess(&self) -> Option<usize> {
         let Guess { step, choice } = self.guess?;
         let is_on_the_way = step == self.reached && self.is_running();
-        (is_on_the_way || step + 1 == self.reached).then_some(choice)
+        let is_at_answer = step + 1 == self.reached;
+        (is_on_the_way || is_at_answer).then_some(choice)
     }
 
     /// The answer is shown above the caption that its question opened, and above the last one. The steps in between

@@ -24,33 +24,29 @@ impl WriteDetails {
     /// The details of the selected write, or else of the latest write before the cursor. The user's clients take
     /// precedence.
     ///
-    /// `last` holds the details that were last shown in the same history. It avoids replaying an old write for every
-    /// scene.
+    /// `is_stuck` says that looking ahead found no progress for the write; it is ignored if the write has finished.
+    /// `last` holds the details that were last shown in the same history.
     pub(crate) fn of(
         timeline: &Timeline,
         selection: Selection,
         is_stuck: bool,
         last: Option<&WriteDetails>,
     ) -> WriteDetails {
+        let Some(write) = followed(timeline, selection) else {
+            return WriteDetails::not_found(selection);
+        };
+
         let world = timeline.world();
-        let details = match followed(timeline, selection) {
-            Some(write) if write.is_recorded(timeline) => write_details(world, timeline.events(), &write),
-            Some(write) => match last.filter(|last| last.selection == write.selection() && last.is_complete(world)) {
-                Some(last) => last.clone(),
-                None => write_details(world, &replay_old_events(timeline, &write), &write),
-            },
-            None => WriteDetails {
-                selection,
-                request: None,
-                index: None,
-                stages: Rc::default(),
-                outcome: match selection {
-                    Selection::Write { .. } => WriteOutcome::NotRecorded,
-                    _ => WriteOutcome::NothingWritten,
-                },
-                can_progress: false,
-                is_stuck: false,
-            },
+        let details = if write.is_recorded(timeline) {
+            write_details(world, timeline.events(), &write)
+        } else if let Some(last) = last
+            && last.selection == write.selection()
+            && last.is_complete(world)
+        {
+            // Reuse the details of a completed write, to avoid a replay for every scene.
+            last.clone()
+        } else {
+            write_details(world, &replay_old_events(timeline, &write), &write)
         };
         WriteDetails {
             is_stuck: is_stuck && details.can_progress,
@@ -58,14 +54,32 @@ impl WriteDetails {
         }
     }
 
+    /// Empty details, whose outcome says why there is no write to show.
+    fn not_found(selection: Selection) -> WriteDetails {
+        let outcome = match selection {
+            Selection::Write { .. } => WriteOutcome::NotRecorded,
+            _ => WriteOutcome::NothingWritten,
+        };
+        WriteDetails {
+            selection,
+            request: None,
+            index: None,
+            stages: Rc::default(),
+            outcome,
+            can_progress: false,
+            is_stuck: false,
+        }
+    }
+
     /// Whether every stage was completed before the cursor.
     fn is_complete(&self, world: &World) -> bool {
-        let is_past = |stage: &WriteStage| stage.done.is_some_and(|(event, _)| event <= world.events());
+        let latest_event = world.events();
+        let is_past = |stage: &WriteStage| stage.done.is_some_and(|(event, _)| event <= latest_event);
         !self.can_progress && self.stages.iter().all(is_past)
     }
 }
 
-/// A client's write request.
+/// The write that the details follow. Its client and serial number identify it across retries.
 pub(crate) struct FollowedWrite {
     client: ClientId,
     serial: Serial,
@@ -87,10 +101,10 @@ impl FollowedWrite {
 
     /// Whether the timeline still remembers the start of the request.
     fn is_recorded(&self, timeline: &Timeline) -> bool {
-        let mut events = timeline.events().iter();
-        events.any(
-            |event| matches!(event.kind, EventKind::Called { client, serial, .. } if self.is_request(client, serial)),
-        )
+        timeline.events().iter().any(|event| match event.kind {
+            EventKind::Called { client, serial, .. } => self.is_request(client, serial),
+            _ => false,
+        })
     }
 
     /// A selection that keeps pointing to this write even after later writes.
@@ -103,6 +117,7 @@ impl FollowedWrite {
 
     /// Whether the write came from one of the user's clients rather than from the workload.
     pub(crate) fn is_own(&self, timeline: &Timeline) -> bool {
+        // The workload's clients have the lowest IDs.
         self.client.0 > workload_clients(timeline.world())
     }
 }
