@@ -4,13 +4,16 @@
 //! A *group* is a set of servers that are connected by links that work in at least one direction. Walls pass through
 //! the gaps between groups. Two groups get one wall across the ring. More groups get a wall through each gap, starting
 //! from the ring's center, the *hub*.
+//!
+//! Links name servers by their IDs, which start at 1. The ring's *seats*, where the servers are drawn, start at 0.
+//! `group_of` gives each seat's group, which is identified by its lowest seat: `[0, 0, 2]` means S1 S2 | S3.
 
 use super::geometry::crossing;
 use super::{Curve, Point, Rect, Ring};
 use crate::model::LinkView;
 
 /// The number of straight segments that approximate a wall when it is intersected with a link.
-const PIECES: u32 = 12;
+const WALL_SEGMENTS: u32 = 12;
 /// Where a wall's control points are, as a share of the way from its gaps to the hub.
 const WALL_BEND: f64 = 0.7;
 /// Where a barrier is that cannot be in the middle of its link, as a share of the link's length.
@@ -50,36 +53,55 @@ impl Barriers {
         // Seats reserved for future servers join the last server's group, so they get no walls of their own.
         group_of.resize(ring.seats.len(), group_of[ring.spec.servers - 1]);
         let walls = walls_between(ring, &group_of);
-        let is_walled =
-            |link: &&LinkView| !walls.is_empty() && group_of[link.a as usize - 1] != group_of[link.b as usize - 1];
-        let unwalled = links.iter().filter(|link| link.is_cut() && !is_walled(link));
-        Barriers {
-            on_links: unwalled.map(|link| barrier_on(ring, link)).collect(),
-            walls,
+
+        let mut on_links = Vec::new();
+        for link in links.iter().filter(|link| link.is_cut()) {
+            let crosses_wall = !walls.is_empty() && group_of[seat_of(link.a)] != group_of[seat_of(link.b)];
+            if !crosses_wall {
+                on_links.push(barrier_on(ring, link));
+            }
         }
+        Barriers { walls, on_links }
     }
 
-    /// Where a message from one server to another is stopped, if it is.
+    /// Where a message from one server to another is stopped, if it is: at its link's barrier, or else at the first
+    /// wall on its way.
     pub fn stop(&self, ring: &Ring, from: u64, to: u64) -> Option<Point> {
         if let Some(barrier) = self.on_links.iter().find(|barrier| barrier.blocks(from, to)) {
             return Some(barrier.at);
         }
-        let link = [ring.center(from), ring.center(to)];
-        let pieces = self.walls.iter().flat_map(|wall| {
-            (0..PIECES).map(|nth| [nth, nth + 1].map(|end| wall.at(f64::from(end) / f64::from(PIECES))))
-        });
-        let crossings = pieces.filter_map(|piece| crossing(piece, link));
-        crossings.min_by(|one, other| one.distance(link[0]).total_cmp(&other.distance(link[0])))
+        let sender = ring.center(from);
+        let receiver = ring.center(to);
+        let segments = self.walls.iter().copied().flat_map(wall_segments);
+        let crossings = segments.filter_map(|segment| crossing(segment, [sender, receiver]));
+        crossings.min_by(|one, other| one.distance(sender).total_cmp(&other.distance(sender)))
     }
 }
 
-/// For each server, the lowest index among the servers that it is directly or indirectly connected to.
+fn wall_segments(wall: Curve) -> impl Iterator<Item = [Point; 2]> {
+    let joint = move |nth: u32| wall.at(f64::from(nth) / f64::from(WALL_SEGMENTS));
+    (0..WALL_SEGMENTS).map(move |nth| [joint(nth), joint(nth + 1)])
+}
+
+fn seat_of(server: u64) -> usize {
+    server as usize - 1
+}
+
+/// Returns each seat's group. Every server starts in a group of its own, and each working link merges two groups.
 fn group_servers(servers: usize, links: &[LinkView]) -> Vec<usize> {
     let mut group_of: Vec<usize> = (0..servers).collect();
-    for link in links.iter().filter(|link| !(link.cut_a_to_b && link.cut_b_to_a)) {
-        let (a, b) = (group_of[link.a as usize - 1], group_of[link.b as usize - 1]);
-        for member in group_of.iter_mut().filter(|member| **member == a.max(b)) {
-            *member = a.min(b);
+    for link in links {
+        if link.cut_a_to_b && link.cut_b_to_a {
+            continue;
+        }
+        let group_a = group_of[seat_of(link.a)];
+        let group_b = group_of[seat_of(link.b)];
+        let kept = group_a.min(group_b);
+        let absorbed = group_a.max(group_b);
+        for group in &mut group_of {
+            if *group == absorbed {
+                *group = kept;
+            }
         }
     }
     group_of
@@ -90,7 +112,7 @@ fn walls_between(ring: &Ring, group_of: &[usize]) -> Vec<Curve> {
     let servers = group_of.len();
     let hub = ring.hub();
     let gaps = gaps_between(ring, group_of);
-    // Each group has one server whose index is its label. A group that is scattered around the ring adds extra gaps.
+    // Count the groups by their lowest seats. There is one gap per group, unless a group is scattered around the ring.
     let group_count = (0..servers).filter(|&nth| group_of[nth] == nth).count();
     if gaps.len() != group_count {
         return Vec::new();
@@ -98,6 +120,7 @@ fn walls_between(ring: &Ring, group_of: &[usize]) -> Vec<Curve> {
 
     let outside = |gap: Point| extend_outward(ring, gap, hub.direction(gap));
     match gaps[..] {
+        // Two servers have both gaps at the same point, so the wall crosses their link at a right angle.
         [gap, _] if servers == 2 => {
             let across = ring.center(1).direction(ring.center(2)).right();
             vec![Curve::straight(

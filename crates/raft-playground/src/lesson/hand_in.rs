@@ -15,7 +15,11 @@ const VERSION: &str = "b1.";
 /// The task name shared by all homework lessons. One name is enough, because opening another lesson replaces the
 /// student's name and answer anyway.
 const HOMEWORK: &str = "homework";
+/// The limit for an unpacked record. The name is limited like a title and the answer like a note. A character takes up
+/// to four bytes in UTF-8, and one more character's worth leaves room for the separators.
+const RECORD_BYTES_MAX: usize = 4 * (TITLE_MAX + NOTE_MAX + 1);
 
+/// What a student hands in for a *task*: a puzzle, or a lesson that was set as homework.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HandIn {
     /// The task that the name and answer belong to, so that they don't follow the reader to the next puzzle. Either a
@@ -26,14 +30,17 @@ pub struct HandIn {
 }
 
 impl HandIn {
-    /// The name and answer for the open task, which are empty unless `last` belongs to that task. Returns `None` if no
-    /// task is open.
+    /// Returns the hand-in for the open task: `last` if it belongs to that task, and otherwise a blank one. Homework
+    /// takes precedence over an open puzzle. Returns `None` if neither is open.
     pub fn for_task(last: &HandIn, lesson: Option<&Lesson>, open: Option<&OpenExample>) -> Option<HandIn> {
         let task = if lesson.is_some_and(Lesson::is_homework) {
             HOMEWORK.into()
+        } else if let Some(open) = open
+            && open.kind == ExampleKind::Puzzle
+        {
+            open.example.id.clone()
         } else {
-            let puzzle = open.filter(|open| open.kind == ExampleKind::Puzzle)?;
-            puzzle.example.id.clone()
+            return None;
         };
         if task == last.task {
             return Some(last.clone());
@@ -50,29 +57,36 @@ impl HandIn {
 
     /// The text to append to a link; `None` if the name and the answer are both blank.
     pub fn suffix(&self) -> Option<String> {
+        if self.is_empty() {
+            return None;
+        }
         let mut record = String::new();
         records::write(&mut record, &[self.name.trim(), self.answer.trim()]);
-        (!self.is_empty()).then(|| format!("{FIELD}{VERSION}{}", pack(&record)))
+        Some(format!("{FIELD}{VERSION}{}", pack(&record)))
     }
 
     /// The name and the answer in a link. Returns `None` if the link has no `&by=` field, and an error if it is
     /// damaged.
     pub fn in_link(link: &str) -> Option<Result<HandIn, LinkError>> {
-        let packed = field_in(link, FIELD)?.strip_prefix(VERSION);
+        let code = field_in(link, FIELD)?;
+        // The field does not name its task, so take that from the rest of the link.
         let task = match Lesson::in_link(link) {
             Some(_) => HOMEWORK,
             None => field_in(link, "puzzle=").unwrap_or_default(),
         };
-        let read = || {
-            // The name is limited like a title and the answer like a note. A character takes up to four bytes in UTF-8.
-            let text = unpack(packed?, 4 * (TITLE_MAX + NOTE_MAX + 1))?;
-            let record = records::read(&text).next()?;
-            let [name, answer] = record.first_chunk()?;
-            Some(HandIn::of([task, name, answer]))
-        };
-        Some(read().ok_or(LinkError::Damaged))
+        Some(HandIn::decode(task, code).ok_or(LinkError::Damaged))
     }
 
+    /// Decodes the value of a link's `&by=` field. Returns `None` if it is damaged or has another version.
+    fn decode(task: &str, code: &str) -> Option<HandIn> {
+        let packed = code.strip_prefix(VERSION)?;
+        let text = unpack(packed, RECORD_BYTES_MAX)?;
+        let record = records::read(&text).next()?;
+        let [name, answer] = record.first_chunk()?;
+        Some(HandIn::of([task, name, answer]))
+    }
+
+    /// Rebuilds a hand-in from its [`fields`](HandIn::fields), and truncates a name or an answer that is too long.
     pub(super) fn of([task, name, answer]: [&str; 3]) -> HandIn {
         HandIn {
             task: task.into(),

@@ -4,11 +4,14 @@ use playground_text::{Text, picture as words};
 use raft_core::{Configuration, Index, Log, NodeId, Payload};
 use raft_sim::kv;
 
+/// The summary that labels a configuration entry, such as "add S4". The numbers are server IDs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum MemberChange {
     /// The server joins, as a voter or as a learner.
     Add(u64),
+    /// A learner becomes a voter.
     Promote(u64),
+    /// A voter becomes a learner.
     Demote(u64),
     Remove(u64),
     Replace {
@@ -33,26 +36,46 @@ impl MemberChange {
     }
 
     fn between(old: &Configuration, new: &Configuration) -> MemberChange {
-        use MemberChange as C;
         if old.is_joint() && !new.is_joint() {
-            return C::LeaveJoint;
+            return Self::LeaveJoint;
         }
         // A joint configuration is judged by the members that it leads to.
         let goal = new.leave_joint();
-        let leaving = old.members().filter(|&id| !goal.contains(id)).map(|id| C::Remove(id.0));
-        let change = |id: NodeId| match (old.is_voter(id), goal.is_voter(id)) {
-            _ if !old.contains(id) => Some(C::Add(id.0)),
-            (false, true) => Some(C::Promote(id.0)),
-            (true, false) => Some(C::Demote(id.0)),
-            _ => None,
-        };
-        let changes: Vec<MemberChange> = leaving.chain(goal.members().filter_map(change)).collect();
+        let changes = Self::per_server(old, &goal);
         match changes[..] {
             [only] if !new.is_joint() => only,
-            [C::Remove(old), C::Add(new) | C::Promote(new)] if goal.is_voter(NodeId(new)) => C::Replace { old, new },
-            _ if new.is_joint() => C::EnterJoint,
-            _ => C::Other,
+            // One server leaves, and another becomes a voter in its place.
+            [Self::Remove(leaving), Self::Add(successor) | Self::Promote(successor)]
+                if goal.is_voter(NodeId(successor)) =>
+            {
+                Self::Replace {
+                    old: leaving,
+                    new: successor,
+                }
+            }
+            _ if new.is_joint() => Self::EnterJoint,
+            _ => Self::Other,
         }
+    }
+
+    /// Lists one change for each server whose membership differs. Removals come first.
+    fn per_server(old: &Configuration, new: &Configuration) -> Vec<MemberChange> {
+        let mut changes = Vec::new();
+        for id in old.members() {
+            if !new.contains(id) {
+                changes.push(Self::Remove(id.0));
+            }
+        }
+        for id in new.members() {
+            if !old.contains(id) {
+                changes.push(Self::Add(id.0));
+            } else if !old.is_voter(id) && new.is_voter(id) {
+                changes.push(Self::Promote(id.0));
+            } else if old.is_voter(id) && !new.is_voter(id) {
+                changes.push(Self::Demote(id.0));
+            }
+        }
+        changes
     }
 
     pub fn text(self) -> Text {
@@ -79,13 +102,15 @@ pub(crate) struct KnownMembers {
 impl KnownMembers {
     /// The configuration that applies to the entry at `index`, unless compaction has discarded it.
     pub(crate) fn in_force_at<'a>(&'a self, log: &'a Log<kv::Command>, index: Index) -> Option<&'a Configuration> {
-        let mut earlier = (1..=index.0).rev().map_while(|index| log.get(Index(index)));
-        let in_log = earlier.find_map(|entry| match &entry.payload {
-            Payload::Configuration(configuration) => Some(configuration),
-            _ => None,
-        });
+        // Search backward for the latest configuration entry, as far as the log reaches.
+        for earlier in (1..=index.0).rev() {
+            let Some(entry) = log.get(Index(earlier)) else { break };
+            if let Payload::Configuration(configuration) = &entry.payload {
+                return Some(configuration);
+            }
+        }
         // Members that are only known for a later index say nothing about this one.
-        in_log.or((self.index <= index).then_some(&self.configuration))
+        (self.index <= index).then_some(&self.configuration)
     }
 }
 

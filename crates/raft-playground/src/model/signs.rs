@@ -18,12 +18,14 @@ pub enum Sign {
     Timer,
     /// A message in flight. [`MessageKind::Entries`] stands for any number of entries.
     Message(MessageKind),
+    /// A reply that reports nothing new, such as a heartbeat's.
     RoutineReply,
     /// One voter in a tally of votes or copies.
     Vote(VoteState),
     /// The bar in a tally.
     Majority,
     Client,
+    /// The line between the groups of a partitioned network.
     Wall,
     LinkCut,
     /// A link whose latency or faults override the network-wide settings.
@@ -31,11 +33,13 @@ pub enum Sign {
 
     // Unusual conditions of a server.
     Paused,
+    /// The leader is transferring its leadership.
     Transferring,
     /// The server violated a property.
     Accused,
     DiskSlow,
     DiskStalled,
+    /// The server's clock runs fast or slow.
     Clock,
     Learner,
     NotAMember,
@@ -53,6 +57,7 @@ pub enum Sign {
     NoOp,
     MatchIndex,
     NextIndex,
+    /// An entry that differs from the leader's at the same index.
     Differs,
     InSnapshot,
     /// An entry that repeats a write.
@@ -123,7 +128,7 @@ fn message_meaning(kind: MessageKind) -> Text {
 }
 
 impl Scene {
-    /// All signs on screen, without duplicates, plus those of the `latest` messages.
+    /// All signs on screen, without duplicates, plus those of the recent messages whose kinds are in `latest`.
     pub fn signs(&self, latest: &[MessageKind]) -> Vec<Sign> {
         deduplicated(self.ring_signs(latest).into_iter().chain(self.log_signs()))
     }
@@ -213,44 +218,56 @@ fn deduplicated(signs: impl IntoIterator<Item = Sign>) -> Vec<Sign> {
     kept
 }
 
+/// The signs for whatever is unusual about a server.
 fn condition_signs(server: &ServerView) -> impl Iterator<Item = Sign> {
-    let is_crashed = server.role == Role::Crashed;
-    let signs = [
-        server.paused.then_some(Sign::Paused),
-        (!is_crashed && !server.paused && server.transferring_to.is_some()).then_some(Sign::Transferring),
-        server.violates_property.then_some(Sign::Accused),
-        (server.disk == DiskState::Slow).then_some(Sign::DiskSlow),
-        (server.disk == DiskState::Stalled).then_some(Sign::DiskStalled),
-        (server.drift_ppm != 0).then_some(Sign::Clock),
-        (server.membership == Membership::Learner).then_some(Sign::Learner),
-        (server.membership == Membership::NotAMember).then_some(Sign::NotAMember),
-        (!is_crashed && (server.term_is_volatile || server.vote_is_volatile)).then_some(Sign::NotOnDisk),
-    ];
-    signs.into_iter().flatten()
+    let is_up = server.role != Role::Crashed;
+    let is_transferring = is_up && !server.paused && server.transferring_to.is_some();
+    let has_unsaved_state = is_up && (server.term_is_volatile || server.vote_is_volatile);
+    only_shown([
+        (Sign::Paused, server.paused),
+        (Sign::Transferring, is_transferring),
+        (Sign::Accused, server.violates_property),
+        (Sign::DiskSlow, server.disk == DiskState::Slow),
+        (Sign::DiskStalled, server.disk == DiskState::Stalled),
+        (Sign::Clock, server.drift_ppm != 0),
+        (Sign::Learner, server.membership == Membership::Learner),
+        (Sign::NotAMember, server.membership == Membership::NotAMember),
+        (Sign::NotOnDisk, has_unsaved_state),
+    ])
 }
 
+/// The signs on and below one log's visible entries.
 fn signs_in_log(row: &LogRow) -> impl Iterator<Item = Sign> {
     let first = row.last_index() + 1 - row.entries.len().min(VISIBLE_ENTRIES) as u64;
     let entries: Vec<_> = row.entries.latest(VISIBLE_ENTRIES).collect();
     let indexes = first..first + entries.len() as u64;
     let any_entry = |test: fn(&LogEntry) -> bool| entries.iter().any(test);
-    let lag = row.lag();
+    let has_uncommitted = !row.crashed && any_entry(|entry| !entry.committed && entry.durable);
 
-    let signs = [
-        any_entry(|entry| entry.committed && entry.durable).then_some(Sign::Committed),
-        (!row.crashed && any_entry(|entry| !entry.committed && entry.durable)).then_some(Sign::Uncommitted),
-        (row.crashed && !entries.is_empty()).then_some(Sign::Kept),
-        any_entry(|entry| !entry.durable).then_some(Sign::NotDurable),
-        indexes.contains(&row.commit_index).then_some(Sign::CommitIndex),
-        any_entry(|entry| &*entry.label == NO_OP_LABEL).then_some(Sign::NoOp),
-        lag.is_some_and(|lag| indexes.contains(&lag.match_index))
-            .then_some(Sign::MatchIndex),
-        lag.is_some().then_some(Sign::NextIndex),
-        indexes.clone().any(|index| row.differs(index)).then_some(Sign::Differs),
-        (!entries.is_empty() && first <= row.snapshot_index).then_some(Sign::InSnapshot),
-        any_entry(|entry| entry.is_copy).then_some(Sign::Copy),
-    ];
-    signs.into_iter().flatten()
+    // The leader's matchIndex and nextIndex are drawn only for a follower that has not caught up.
+    let lag = row.lag();
+    let shows_match_index = lag.is_some_and(|lag| indexes.contains(&lag.match_index));
+
+    only_shown([
+        (Sign::Committed, any_entry(|entry| entry.committed && entry.durable)),
+        (Sign::Uncommitted, has_uncommitted),
+        (Sign::Kept, row.crashed && !entries.is_empty()),
+        (Sign::NotDurable, any_entry(|entry| !entry.durable)),
+        (Sign::CommitIndex, indexes.contains(&row.commit_index)),
+        (Sign::NoOp, any_entry(|entry| &*entry.label == NO_OP_LABEL)),
+        (Sign::MatchIndex, shows_match_index),
+        (Sign::NextIndex, lag.is_some()),
+        (Sign::Differs, indexes.clone().any(|index| row.differs(index))),
+        (Sign::InSnapshot, !entries.is_empty() && first <= row.snapshot_index),
+        (Sign::Copy, any_entry(|entry| entry.is_copy)),
+    ])
+}
+
+/// Keeps the signs that are paired with `true`.
+fn only_shown<const N: usize>(signs: [(Sign, bool); N]) -> impl Iterator<Item = Sign> {
+    signs
+        .into_iter()
+        .filter_map(|(sign, is_shown)| is_shown.then_some(sign))
 }
 
 #[cfg(test)]
@@ -260,48 +277,67 @@ mod tests {
     use super::*;
     use crate::session::{Action, Session};
 
-    #[test]
-    fn legend_lists_only_visible_signs() {
-        let mut session = Session::new(7);
-        let signs = |session: &mut Session| (session.scene().ring_signs(&[]), session.scene().log_signs());
+    fn ring_and_log_signs(session: &mut Session) -> (Vec<Sign>, Vec<Sign>) {
+        let scene = session.scene();
+        (scene.ring_signs(&[]), scene.log_signs())
+    }
 
-        // At the start
-        let (ring, logs) = signs(&mut session);
+    fn step_until(session: &mut Session, is_done: impl Fn(&Scene) -> bool) {
+        let mut steps = 0;
+        while !is_done(&session.scene()) {
+            assert!(steps < 20_000, "too many iterations");
+            session.update(Action::StepForward);
+            steps += 1;
+        }
+    }
+
+    #[test]
+    fn legend_of_a_new_cluster_explains_only_followers() {
+        let mut session = Session::new(7);
+        let (ring, logs) = ring_and_log_signs(&mut session);
         assert_eq!(ring, [Sign::Role(Role::Follower), Sign::Term, Sign::Timer]);
         assert!(logs.is_empty(), "{logs:?}");
+    }
 
-        // During the first election
-        let mut rounds = 0..20_000;
-        while session.scene().servers.iter().all(|server| server.votes.is_empty()) {
-            rounds.next().expect("too many iterations");
-            session.update(Action::StepForward);
-        }
+    #[test]
+    fn legend_explains_votes_during_an_election() {
+        let mut session = Session::new(7);
+        step_until(&mut session, |scene| {
+            scene.servers.iter().any(|server| !server.votes.is_empty())
+        });
+        // After 5 ms, the candidate's requests are in flight.
         session.update(Action::SeekTo {
             us: session.now_us() + 5_000,
         });
-        let (ring, logs) = signs(&mut session);
+        let (ring, logs) = ring_and_log_signs(&mut session);
         let candidate = [Role::Candidate, Role::Follower].map(Sign::Role);
         assert!(ring.starts_with(&candidate), "{ring:?}");
         assert!(logs.is_empty(), "{logs:?}");
         assert!(ring.contains(&Sign::Message(MessageKind::VoteRequest)));
         assert!(ring.contains(&Sign::Vote(VoteState::Pending)));
+    }
 
-        // After a write, with S1 cut off
+    #[test]
+    fn legend_explains_a_write_and_a_partition() {
+        let mut session = Session::new(7);
         session.update(Action::SeekTo { us: 1_000_000 });
         session.update(Action::WriteNext);
         session.update(Action::SeekTo { us: 2_000_000 });
         session.update(Action::Isolate { server: 1 });
-        let (ring, logs) = signs(&mut session);
+        let (ring, logs) = ring_and_log_signs(&mut session);
         assert!(ring.contains(&Sign::Wall));
         assert!(!ring.contains(&Sign::Role(Role::Candidate)));
         assert!(ring.contains(&Sign::Majority));
         assert!(ring.contains(&Sign::LinkCut));
         assert!(ring.contains(&Sign::Client));
         assert!(!ring.contains(&Sign::LinkSetAlone));
+
         let usual = [Sign::Committed, Sign::CommitIndex, Sign::NoOp];
         assert!(usual.iter().all(|sign| logs.contains(sign)), "{logs:?}");
         assert!(!logs.contains(&Sign::Copy));
         assert!(!logs.contains(&Sign::InSnapshot));
+
+        // The signs also have Chinese texts.
         for sign in ring.into_iter().chain(logs).chain([Sign::Copy]) {
             assert!(!sign.text().text(Lang::Zh).is_empty());
         }
@@ -311,16 +347,13 @@ mod tests {
     fn legend_keeps_the_last_heartbeat_until_the_next() {
         let mut session = Session::new(7);
         session.update(Action::SeekTo { us: 1_000_000 });
-        let mut rounds = 0..20_000;
-        while session.scene().in_flight().next().is_some() {
-            rounds.next().expect("too many iterations");
-            session.update(Action::StepForward);
-        }
+        step_until(&mut session, |scene| scene.in_flight().next().is_none());
+
         let heartbeat = [MessageKind::Heartbeat, MessageKind::Accepted].map(Sign::Message);
-        let named = |signs: &[Sign]| heartbeat.iter().all(|sign| signs.contains(sign));
-        assert!(!named(&session.scene().signs(&[])));
+        let lists_heartbeat = |signs: &[Sign]| heartbeat.iter().all(|sign| signs.contains(sign));
+        assert!(!lists_heartbeat(&session.scene().signs(&[])));
         let signs = session.scene().signs(&session.latest_messages());
-        assert!(named(&signs), "{signs:?}");
+        assert!(lists_heartbeat(&signs), "{signs:?}");
         assert!(!signs.contains(&Sign::Message(MessageKind::VoteRequest)));
     }
 }

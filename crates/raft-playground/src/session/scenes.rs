@@ -1,4 +1,10 @@
-//! Collects what each part of the session adds to the scene.
+//! Produces the session's [`Scene`]: everything that the page shows, as plain data.
+//!
+//! This file gathers the session's own state, such as the selection and the open example, into a [`SessionView`]. The
+//! workbench (`bench`), which owns the simulated history, builds the scene from that view and caches it.
+//!
+//! There are two kinds of scenes. A *ring scene* updates only the ring of servers and its messages, which is cheap
+//! enough for every frame. A *complete scene* also updates the panels, such as the logs and the story (the event list).
 
 use std::rc::Rc;
 
@@ -15,17 +21,14 @@ impl Session {
         if let Some(scene) = self.bench.scenes.complete() {
             return scene;
         }
+
         self.bench.playhead.complete_story();
         let ring = self.ring_view();
-        let open = self.example.open();
-        let sequence = self.shows_sequence.then(|| {
-            let left_after = open.and_then(|open| open.left_after(self.bench.timeline()));
-            let plot = open.map(|open| open.plot().until(left_after));
-            Sequence {
-                left_after,
-                ..self.bench.sequence(plot.as_ref())
-            }
-        });
+        let sequence = self.build_visible_sequence();
+
+        // Fill in the panels' fields, which the ring's view leaves empty.
+        let open_example = self.example.open();
+        let wrote_too_early = self.feedback == Feedback::WroteTooEarly;
         let playhead = &self.bench.playhead;
         let view = SessionView {
             ring_only: false,
@@ -37,7 +40,7 @@ impl Session {
                 .update_ticks_and_list(&ring.situation, playhead.timeline()),
             next_write: self.requests().next_write(),
             next_read: self.requests().next_read(),
-            example: open.map(|open| open.view(playhead, self.feedback == Feedback::WroteTooEarly)),
+            example: open_example.map(|example| example.view(playhead, wrote_too_early)),
             practice: self.practice(),
             ..ring
         };
@@ -56,11 +59,29 @@ impl Session {
     /// A scene in which only the ring and its messages are guaranteed to be up to date, so that they can keep up while
     /// the user drags the timeline.
     pub fn ring_scene(&mut self) -> Rc<Scene> {
-        let cached = self.bench.scenes.ring();
-        cached.unwrap_or_else(|| self.bench.build_scene(&self.ring_view()))
+        if let Some(scene) = self.bench.scenes.ring() {
+            return scene;
+        }
+        self.bench.build_scene(&self.ring_view())
     }
 
-    /// The parts that are cheap enough to collect for every frame.
+    /// Builds the sequence diagram, unless its panel is hidden.
+    fn build_visible_sequence(&mut self) -> Option<Sequence> {
+        if !self.shows_sequence {
+            return None;
+        }
+        // An open example's plot says where the diagram begins and restarts. If the user has changed the example's
+        // history, the plot applies only up to `left_after`, the last step that both histories share.
+        let open_example = self.example.open();
+        let left_after = open_example.and_then(|example| example.left_after(self.bench.timeline()));
+        let plot = open_example.map(|example| example.plot().until(left_after));
+        Some(Sequence {
+            left_after,
+            ..self.bench.sequence(plot.as_ref())
+        })
+    }
+
+    /// The view for a ring scene.
     fn ring_view(&self) -> SessionView {
         let bench = &self.bench;
         SessionView {
@@ -81,6 +102,8 @@ impl Session {
             is_away: self.home.is_some(),
             span_us: bench.playhead.span_us(),
             branches: bench.timeline().branches().len() as u64,
+
+            // Only a complete scene needs the remaining fields.
             branch_list: None,
             sequence: None,
             first_steps: Default::default(),
@@ -91,7 +114,7 @@ impl Session {
         }
     }
 
-    /// `None` if nothing is asked of the user.
+    /// What the user is asked to do: the open example's exercise, or a prediction. `None` if nothing is asked.
     fn practice(&self) -> Option<Rc<Practice>> {
         let of_example = self.example.open().map(|open| open.practice(&self.bench));
         let practice = Practice {

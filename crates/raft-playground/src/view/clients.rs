@@ -10,44 +10,55 @@ use raft_sim::{ClientId, Event, EventKind, Fact, Operation, Properties, RetryRea
 use crate::model::{AnswerView, ClientView, Flaw, PendingCall, label};
 use crate::view::queries::workload_clients;
 
+/// Builds the clients' views from scratch, for a caller that keeps no [`LatestAnswers`].
 pub(super) fn clients(timeline: &Timeline) -> Vec<ClientView> {
     let mut answers = LatestAnswers::default();
     answers.update(timeline);
     clients_with_answers(timeline, &answers)
 }
 
+/// Builds the clients' views. `answers` must have been updated for this timeline.
 pub(super) fn clients_with_answers(timeline: &Timeline, answers: &LatestAnswers) -> Vec<ClientView> {
     let world = timeline.world();
-    let workload = workload_clients(world);
-    let client = |client: &raft_sim::Client| ClientView {
-        id: client.id().0,
-        is_own: client.id().0 > workload,
-        answer: answers.of(client.id()).map(|last| last.answer.clone()),
-        flaw: answers.of(client.id()).and_then(|last| flaw(world, last)),
-        refused_by: client
-            .call()
-            .and_then(|call| answers.refusals.get(&(client.id(), call.serial)).copied().flatten()),
-        call: client.call().map(|call| PendingCall {
-            label: label::operation(&call.operation),
-            asked: call.asked.0,
-            tries: call.tries,
-        }),
-        queued: client.queued() as u64,
-    };
-    world.clients().iter().map(client).collect()
+    // The automatic workload's clients have the lowest IDs. All others are the user's own.
+    let last_workload_id = workload_clients(world);
+    let mut views = Vec::with_capacity(world.clients().len());
+    for client in world.clients() {
+        let id = client.id();
+        let last_answer = answers.of(id);
+        views.push(ClientView {
+            id: id.0,
+            is_own: id.0 > last_workload_id,
+            answer: last_answer.map(|last| last.answer.clone()),
+            flaw: last_answer.and_then(|last| flaw(world, last)),
+            refused_by: client.call().and_then(|call| answers.refused_by(id, call.serial)),
+            call: client.call().map(|call| PendingCall {
+                label: label::operation(&call.operation),
+                asked: call.asked.0,
+                tries: call.tries,
+            }),
+            queued: client.queued() as u64,
+        });
+    }
+    views
 }
 
 /// What is wrong with an answer, if anything. A violated guarantee that names the call takes precedence over staleness.
 fn flaw(world: &World, last: &LastAnswer) -> Option<Flaw> {
     let violations = world.properties().into_iter().flat_map(Properties::violations);
-    let facts = violations.flat_map(|violation| &violation.facts);
-    let mut about_answer = facts.filter(|fact| fact.call() == Some((last.client, last.serial)));
-    let violation = about_answer.find_map(|fact| match fact {
-        Fact::Returned { .. } => Some(Flaw::Wrong),
-        Fact::Told { .. } => Some(Flaw::Lost),
-        _ => None,
-    });
-    violation.or(last.is_stale.then_some(Flaw::Stale))
+    for fact in violations.flat_map(|violation| &violation.facts) {
+        if fact.call() != Some((last.client, last.serial)) {
+            continue;
+        }
+        match fact {
+            // The answer is not linearizable.
+            Fact::Returned { .. } => return Some(Flaw::Wrong),
+            // The client was told that its write had succeeded, but a later leader lacks it.
+            Fact::Told { .. } => return Some(Flaw::Lost),
+            _ => {}
+        }
+    }
+    last.is_stale.then_some(Flaw::Stale)
 }
 
 #[derive(Debug)]
@@ -55,15 +66,23 @@ struct LastAnswer {
     client: ClientId,
     serial: Serial,
     answer: AnswerView,
+    /// Whether a local read returned a value that had already been replaced.
     is_stale: bool,
+}
+
+/// The state of one attempt to get a call answered.
+#[derive(Clone, Copy, Debug)]
+enum Attempt {
+    Sent,
+    Refused { server: u64 },
 }
 
 /// The last answer that each client received, updated incrementally.
 #[derive(Debug, Default)]
 pub(super) struct LatestAnswers {
     latest: Vec<LastAnswer>,
-    /// The server that refused each call's latest attempt, if one did.
-    refusals: BTreeMap<(ClientId, Serial), Option<u64>>,
+    /// The latest attempt at each call that has been made since its client's last answer.
+    attempts: BTreeMap<(ClientId, Serial), Attempt>,
     /// The last event that has been processed.
     seen: Option<Event>,
 }
@@ -73,10 +92,19 @@ impl LatestAnswers {
         self.latest.iter().find(|last| last.client == client)
     }
 
+    /// The server that refused a call's latest attempt, if one did.
+    fn refused_by(&self, client: ClientId, serial: Serial) -> Option<u64> {
+        match *self.attempts.get(&(client, serial))? {
+            Attempt::Sent => None,
+            Attempt::Refused { server } => Some(server),
+        }
+    }
+
     /// The index of the first unprocessed event; `None` if the last processed event is no longer among `events`.
     fn resume_index(&self, events: &[Event]) -> Option<usize> {
         let seen = self.seen.as_ref()?;
         let index = events.binary_search_by_key(&seen.id, |event| event.id).ok()?;
+        // On another branch of the history, the same ID can belong to a different event.
         (events[index] == *seen).then_some(index + 1)
     }
 
@@ -86,22 +114,24 @@ impl LatestAnswers {
             return;
         }
         let events = timeline.events();
-        let resume_index = self.resume_index(events);
-        if resume_index.is_none() {
+        if let Some(first_new) = self.resume_index(events) {
+            self.add_events(timeline, &events[first_new..]);
+        } else {
             self.latest.clear();
-            self.refusals.clear();
+            self.attempts.clear();
+            self.add_events(timeline, events);
         }
-        self.add_events(timeline, &events[resume_index.unwrap_or(0)..]);
         self.seen = events.last().cloned();
     }
 
     fn add_events(&mut self, timeline: &Timeline, events: &[Event]) {
-        // Search backward, because only each client's latest answer counts.
-        let clients = timeline.world().clients().len();
-        let mut newer: Vec<LastAnswer> = Vec::new();
-        let mut refusals = BTreeMap::new();
+        // Search backward, because only each client's latest answer and attempt count. Once a client's answer has been
+        // found, its earlier events are skipped.
+        let client_count = timeline.world().clients().len();
+        let mut new_answers: Vec<LastAnswer> = Vec::new();
+        let mut new_attempts = BTreeMap::new();
         for event in events.iter().rev() {
-            if newer.len() == clients {
+            if new_answers.len() == client_count {
                 break;
             }
             match event.kind {
@@ -111,7 +141,7 @@ impl LatestAnswers {
                     ref answer,
                     stale,
                     ..
-                } if has_no_answer(&newer, client) => newer.push(LastAnswer {
+                } if has_no_answer(&new_answers, client) => new_answers.push(LastAnswer {
                     client,
                     serial,
                     answer: answer_to(timeline, client, serial, answer),
@@ -122,22 +152,25 @@ impl LatestAnswers {
                     serial,
                     from,
                     why: RetryReason::Refused(_),
-                } if has_no_answer(&newer, client) => {
-                    refusals.entry((client, serial)).or_insert(Some(from.0));
+                } if has_no_answer(&new_answers, client) => {
+                    new_attempts
+                        .entry((client, serial))
+                        .or_insert(Attempt::Refused { server: from.0 });
                 }
-                // `None` records that the latest attempt has not been refused, which hides any earlier refusal.
-                EventKind::Asked { client, serial, .. } if has_no_answer(&newer, client) => {
-                    refusals.entry((client, serial)).or_insert(None);
+                // A retry hides the refusal that came before it.
+                EventKind::Asked { client, serial, .. } if has_no_answer(&new_answers, client) => {
+                    new_attempts.entry((client, serial)).or_insert(Attempt::Sent);
                 }
                 _ => {}
             }
         }
 
         // A new answer replaces everything that was known about its client.
-        self.refusals.retain(|&(client, _), _| has_no_answer(&newer, client));
-        self.refusals.append(&mut refusals);
-        self.latest.retain(|last| has_no_answer(&newer, last.client));
-        self.latest.append(&mut newer);
+        self.attempts
+            .retain(|&(client, _), _| has_no_answer(&new_answers, client));
+        self.attempts.append(&mut new_attempts);
+        self.latest.retain(|last| has_no_answer(&new_answers, last.client));
+        self.latest.append(&mut new_answers);
     }
 }
 

@@ -1,4 +1,6 @@
 //! Which actions replace the cluster, which are recorded, and which are ignored.
+//!
+//! The *trace hash* is a fingerprint of the history up to the cursor, so equal hashes mean equal histories.
 
 use raft_core::NodeId;
 use raft_playground::model::Selection;
@@ -25,10 +27,15 @@ fn changing_the_size_or_workload_resets_the_cluster() {
     session.seek_to_us(SECOND_US);
     assert!(session.scene().messages.len() > 20, "the workload is running");
 
+    // Going back to the defaults gives the same cluster as a new session.
     session.update(Action::SetWritesPerSecond { writes: 0 });
     session.update(Action::SetServers { servers: 5 });
     assert_eq!(session.trace_hash(), Session::new(7).trace_hash());
+}
 
+#[test]
+fn an_invalid_size_or_workload_is_ignored() {
+    let mut session = playing_session(7);
     session.seek_to_us(SECOND_US);
     let hash = session.trace_hash();
     for servers in [0, 10, u64::MAX] {
@@ -38,22 +45,23 @@ fn changing_the_size_or_workload_resets_the_cluster() {
     assert_eq!(session.trace_hash(), hash, "invalid values are ignored");
 }
 
-#[test]
-fn impossible_actions_are_ignored() {
+/// Returns a session of five servers, and its leader. The cursor is one second in the past, where any recorded action
+/// would start a branch.
+fn rewound_session() -> (Session, u64) {
     let mut session = playing_session(7);
     let scene = play_until(&mut session, |scene| scene.leader.is_some());
-    let leader = scene.leader.unwrap();
-
-    // Move the cursor into the past, where any recorded action would start a branch.
     session.advance_us(SECOND_US);
     session.seek_to_us(session.now_us() - SECOND_US);
+    (session, scene.leader.unwrap())
+}
+
+#[test]
+fn impossible_actions_are_ignored() {
+    let (mut session, leader) = rewound_session();
     let hash = session.trace_hash();
     let end = session.end_us();
-    let write_to = |server| Action::WriteTo {
-        server,
-        key: "x".into(),
-        value: "1".into(),
-    };
+
+    // Each action names a server that does not exist, or restarts one that is running.
     for action in [
         Action::Crash { server: 0 },
         Action::Crash { server: 6 },
@@ -62,7 +70,11 @@ fn impossible_actions_are_ignored() {
         Action::Restart { server: 6 },
         Action::Toggle { server: 6 },
         Action::Select(Selection::Server(6)),
-        write_to(6),
+        Action::WriteTo {
+            server: 6,
+            key: "x".into(),
+            value: "1".into(),
+        },
     ] {
         session.update(action.clone());
         assert_eq!(session.trace_hash(), hash, "{action:?}");
@@ -71,13 +83,23 @@ fn impossible_actions_are_ignored() {
     }
     assert_eq!(command_count(&session), 0);
     assert_eq!(session.timeline().branches().len(), 0);
+}
 
-    // Crashing a server twice records only the first crash.
+#[test]
+fn crashing_a_server_twice_records_only_the_first_crash() {
+    let (mut session, leader) = rewound_session();
     crash(&mut session, leader);
     let hash = session.trace_hash();
     session.update(Action::Crash { server: leader });
     assert_eq!(session.trace_hash(), hash);
     assert_eq!(command_count(&session), 1);
+}
+
+#[test]
+fn a_seek_goes_at_most_about_a_minute_beyond_the_history() {
+    let (mut session, leader) = rewound_session();
+    let end = session.end_us();
+    crash(&mut session, leader);
 
     session.seek_to_us(u64::MAX);
     assert!(
@@ -117,7 +139,8 @@ fn clusters_of_every_size_work() {
             scene.logs.iter().all(|row| applied_values(row) == "x=1"),
             "{servers} servers"
         );
-        assert!(scene.properties.len() == 9 && scene.properties.iter().all(|property| property.violation.is_none()));
+        assert_eq!(scene.properties.len(), 9, "every guarantee is checked");
+        assert!(scene.properties.iter().all(|property| property.violation.is_none()));
     }
 }
 
@@ -128,12 +151,17 @@ fn changes_cluster_is_true_exactly_for_recorded_actions() {
     let server = newest_leader(&play_until(&mut original, |scene| scene.leader.is_some())).unwrap();
     write(&mut original, "x", "1");
     let code = original.code();
+
+    // Tries the action on a fresh copy of the session.
     let is_recorded = |action: &Action| {
         let (mut session, _) = Session::with_code(&code).unwrap();
         let (before, _) = session.recorded();
         session.update(action.clone());
-        session.recorded().0 != before
+        let (after, _) = session.recorded();
+        after != before
     };
+
+    // These actions start a new cluster.
     for action in [
         Action::Reset { seed: 8 },
         Action::SetServers { servers: 7 },
@@ -143,6 +171,8 @@ fn changes_cluster_is_true_exactly_for_recorded_actions() {
         assert!(action.replaces_cluster() && action.changes_cluster(), "{action:?}");
         assert!(is_recorded(&action), "{action:?}");
     }
+
+    // These actions add a command to the current cluster's history.
     for action in [
         Action::WriteNext,
         Action::ReadNext,
@@ -154,6 +184,8 @@ fn changes_cluster_is_true_exactly_for_recorded_actions() {
         assert!(!action.replaces_cluster() && action.changes_cluster(), "{action:?}");
         assert!(is_recorded(&action), "{action:?}");
     }
+
+    // These actions only move the cursor or change the view.
     for action in [
         Action::Play,
         Action::StepForward,

@@ -1,5 +1,8 @@
 //! The branches of a timeline. A command in the past changes everything after it, so the old future is kept as a
 //! *branch*, which the user can return to or compare with the current one.
+//!
+//! Only the current branch has a world and checkpoints. An abandoned branch keeps its recording, so switching to it
+//! means going to the *fork*, the moment at which the two recordings diverge, and replaying from there.
 
 use raft_core::{NodeId, Term};
 
@@ -25,6 +28,13 @@ pub struct Branch {
     pub leader: Option<(NodeId, Term)>,
 }
 
+/// What happens to the current branch when the timeline switches to another.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum CurrentBranch {
+    Keep,
+    Discard,
+}
+
 impl Timeline {
     /// The maximum number of branches kept. The one that was abandoned first is dropped first.
     pub const BRANCHES_MAX: usize = 20;
@@ -48,7 +58,7 @@ impl Timeline {
             return false;
         }
         let branch = self.branches.remove(branch);
-        self.switch_to(branch.number, branch.recording, branch.end, true);
+        self.switch_to(branch.number, branch.recording, branch.end, CurrentBranch::Keep);
         true
     }
 
@@ -57,36 +67,50 @@ impl Timeline {
     ///
     /// The recording must have come from this timeline.
     pub fn restore(&mut self, recording: Recording, end: Moment) {
-        // A branch contains the current one if it starts with the same commands, and neither ends nor has another
-        // command before the current one ends.
-        let contains_current = |branch: &Branch| {
-            let branch_commands = &branch.recording.commands;
-            let current_commands = &self.recording.commands;
-            let shared_until = branch_commands
-                .get(current_commands.len())
-                .map_or(branch.end, |(moment, _)| *moment);
-            branch_commands.starts_with(current_commands) && self.end <= shared_until
+        let is_redundant = self.branches.iter().any(|branch| self.is_prefix_of(branch));
+        let current = if is_redundant {
+            CurrentBranch::Discard
+        } else {
+            CurrentBranch::Keep
         };
-        let keep_current = !self.branches.iter().any(contains_current);
+
+        // If an abandoned branch has this recording, resume that branch. Otherwise start a new one.
         match self.branches.iter().position(|branch| branch.recording == recording) {
             Some(pos) => {
                 let branch = self.branches.remove(pos);
-                self.switch_to(branch.number, recording, branch.end.max(end), keep_current);
+                self.switch_to(branch.number, recording, branch.end.max(end), current);
             }
             None => {
                 self.branches_begun += 1;
-                self.switch_to(self.branches_begun, recording, end, keep_current);
+                self.switch_to(self.branches_begun, recording, end, current);
             }
         }
     }
 
-    /// Moves to the end of another branch. The current branch is kept if `keep_current` is true.
-    fn switch_to(&mut self, number: u64, recording: Recording, end: Moment, keep_current: bool) {
+    /// Whether `branch` contains the whole current history: it starts with the same commands, and neither ends nor has
+    /// another command before the current branch ends.
+    fn is_prefix_of(&self, branch: &Branch) -> bool {
+        let Some(further_commands) = branch
+            .recording
+            .commands
+            .strip_prefix(self.recording.commands.as_slice())
+        else {
+            return false;
+        };
+        let shared_until = further_commands.first().map_or(branch.end, |(moment, _)| *moment);
+        self.end <= shared_until
+    }
+
+    /// Makes `recording` the current branch, with this number, and moves the cursor to `end`.
+    fn switch_to(&mut self, number: u64, recording: Recording, end: Moment, current: CurrentBranch) {
+        // Go to the fork. Recordings with the same commands share everything until the shorter history ends.
         let fork = self.recording.diverges_at(&recording).unwrap_or(self.end.min(end));
         self.seek(fork);
-        if keep_current {
+        if current == CurrentBranch::Keep {
             self.keep_branch();
         }
+
+        // The checkpoints up to the fork are valid for both branches. Drop the rest and replay the new recording.
         self.forget_future();
         self.recording = recording;
         self.branch_number = number;
@@ -99,10 +123,11 @@ impl Timeline {
     pub fn difference(&self, branch: usize) -> Option<Difference> {
         let other = &self.branches.get(branch)?.recording;
         let fork = self.recording.diverges_at(other).unwrap_or(self.moment());
-        let before = self
+        // Both histories are replayed from the last checkpoint that they share.
+        let shared_checkpoints = self
             .checkpoints
             .partition_point(|checkpoint| checkpoint.world.moment() <= fork);
-        let start = &self.checkpoints[before.saturating_sub(1)];
+        let start = &self.checkpoints[shared_checkpoints.saturating_sub(1)];
         let at = self.player.world.now();
         Some(Difference::between([&self.recording, other], start, at))
     }

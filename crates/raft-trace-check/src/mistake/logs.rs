@@ -1,7 +1,8 @@
 //! Finds a server that changes or describes its own log in a way that Raft does not allow.
 //!
 //! Each check looks at the scan's current event, and compares the server's state with its state `before` that event. It
-//! returns `None` if there is no mistake, or if the trace lacks a fact that the check needs.
+//! returns `None` if there is no mistake, or if the trace lacks a fact that the check needs. A mistake consists of
+//! what the server did, the likely bug ([`Cause`]), and the entries or the term that it can harm ([`Reach`]).
 
 use playground_text::trace as words;
 
@@ -30,14 +31,18 @@ impl Scan<'_> {
     fn detect_truncation_on_election(&self, before: &Before) -> Option<Mistake> {
         let current = self.server();
         let last = current.log.last_index();
-        let is_elected = (before.role, current.role) == (Role::Candidate, Role::Leader)
-            && self.received_message()?.kind == MessageKind::RequestVoteReply;
-        if is_elected && last < before.last_index {
-            let what = describe::removed(self.name(self.id), last + 1, before.last_index);
-            let cause = Cause::new(words::blame_leader_truncates());
-            return Some(self.new_mistake(what, cause, Reach::Entries(last + 1..=before.last_index)));
+        if before.role != Role::Candidate || current.role != Role::Leader {
+            return None;
         }
-        None
+        let received = self.received_message()?;
+        if received.kind != MessageKind::RequestVoteReply || last >= before.last_index {
+            return None;
+        }
+
+        let first_removed = last + 1;
+        let what = describe::removed(self.name(self.id), first_removed, before.last_index);
+        let cause = Cause::new(words::blame_leader_truncates());
+        Some(self.new_mistake(what, cause, Reach::Entries(first_removed..=before.last_index)))
     }
 
     /// A server that is not the leader appends a client's command: it gains an entry from the current term that no
@@ -61,13 +66,14 @@ impl Scan<'_> {
             .servers()
             .iter()
             .filter(|server| self.has_entry(server, last, entry));
-        let is_only_holder = holders.count() == 1;
-        if is_only_holder {
-            let what = words::appended_without_leading(self.name(self.id), last);
-            let cause = Cause::new(words::blame_follower_appends());
-            return Some(self.new_mistake(what, cause, Reach::Entries(last..=END_OF_LOG)));
+        // If another server has the entry too, it may have come from the leader.
+        if holders.count() != 1 {
+            return None;
         }
-        None
+
+        let what = words::appended_without_leading(self.name(self.id), last);
+        let cause = Cause::new(words::blame_follower_appends());
+        Some(self.new_mistake(what, cause, Reach::Entries(last..=END_OF_LOG)))
     }
 
     /// A client's request appears in a trace as a note, without a message.
@@ -75,70 +81,98 @@ impl Scan<'_> {
         self.received_message().is_none() && self.changes().iter().any(|change| matches!(change, Change::Noted(_)))
     }
 
-    /// A follower adds a request's first entry to the end of its log, although it already has that entry.
+    /// A follower adds a request's first entry to the end of its log, although it already has that entry. For
+    /// example, a repeated request for entry 2 turns the log `[a, b]` into `[a, b, b]`.
     fn detect_double_append(&self, before: &Before) -> Option<Mistake> {
         let log = &self.server().log;
         let request = self.received_message()?;
-        let first = request.index?.checked_add(1)?;
-        let appended_at = before.last_index.checked_add(1)?;
-        let old = log.get(first)?;
-        let new = log.get(appended_at)?;
-        // Two equal entries prove nothing if they have no value, or if the leader's log has the second one too.
-        let is_copy =
-            first < appended_at && self.history.are_same(old, new) && !self.history.entry(new).value.is_empty();
-        let is_from_leader = self.has_entry(self.state.server(request.from?), appended_at, new);
-        if request.kind == MessageKind::AppendEntries && is_copy && !is_from_leader {
-            let what = words::appended_twice(self.name(self.id), first, appended_at);
-            let cause = Cause::new(words::blame_appends_blindly());
-            return Some(self.new_mistake(what, cause, Reach::Entries(appended_at..=END_OF_LOG)));
+        if request.kind != MessageKind::AppendEntries {
+            return None;
         }
-        None
+
+        // Compare the entry at the index that the request names with the first one that the log has gained.
+        let prev_log_index = request.index?;
+        let belongs_at = prev_log_index.checked_add(1)?;
+        let appended_at = before.last_index.checked_add(1)?;
+        let existing = log.get(belongs_at)?;
+        let appended = log.get(appended_at)?;
+        if belongs_at >= appended_at || !self.history.are_same(existing, appended) {
+            return None;
+        }
+
+        // Two equal entries prove nothing if they have no value, or if the leader's log has the second one too.
+        let leader = self.state.server(request.from?);
+        if self.history.entry(appended).value.is_empty() || self.has_entry(leader, appended_at, appended) {
+            return None;
+        }
+
+        let what = words::appended_twice(self.name(self.id), belongs_at, appended_at);
+        let cause = Cause::new(words::blame_appends_blindly());
+        Some(self.new_mistake(what, cause, Reach::Entries(appended_at..=END_OF_LOG)))
     }
 
     /// A candidate claims a higher term for its last entry than the entry has.
     fn detect_wrong_last_term(&self) -> Option<Mistake> {
         let current = self.server();
         let request = self.sent_message()?;
-        let index = request.index?;
-        let claimed = request.index_term?;
-        // A matching index confirms that the program numbers its entries as the trace does.
-        let is_about_log = self.records[usize::from(self.id.0)].has_log && index == current.log.last_index();
-        // Some programs give an empty log term 1.
-        let actual = if index == 0 { 1 } else { self.term_at(current, index)? };
-        let reach = Reach::Leadership(request.term.or(current.term)?);
-        if request.kind == MessageKind::RequestVote && is_about_log && claimed > actual {
-            let what = words::misreported_last_term(self.name(self.id), claimed);
-            return Some(self.new_mistake(what, Cause::new(words::blame_wrong_last_term()), reach));
+        if request.kind != MessageKind::RequestVote {
+            return None;
         }
-        None
+        let claimed_index = request.index?;
+        let claimed_term = request.index_term?;
+
+        // A matching index confirms that the program numbers its entries as the trace does.
+        if !self.is_log_traced(self.id) || claimed_index != current.log.last_index() {
+            return None;
+        }
+        // Some programs give an empty log term 1.
+        let actual_term = if claimed_index == 0 {
+            1
+        } else {
+            self.term_at(current, claimed_index)?
+        };
+        if claimed_term <= actual_term {
+            return None;
+        }
+
+        let election_term = request.term.or(current.term)?;
+        let what = words::misreported_last_term(self.name(self.id), claimed_term);
+        let cause = Cause::new(words::blame_wrong_last_term());
+        Some(self.new_mistake(what, cause, Reach::Leadership(election_term)))
     }
 
     /// A restarting server treats its whole log as committed, although a majority lacks the last entry.
     fn detect_commit_on_start(&self) -> Option<Mistake> {
         let current = self.server();
-        let index = current.commit.filter(|&commit| commit == current.log.last_index())?;
+        let index = current.commit?;
+        let commits_whole_log = index == current.log.last_index() && self.changes().contains(&Change::Commit(index));
+        // If the members change, the entry may have been committed by a majority of other voters.
+        let has_fixed_members = self.history.members().len() <= 1;
+        if !commits_whole_log || !has_fixed_members {
+            return None;
+        }
         let entry = current.log.get(index)?;
 
-        let voter_ids = voters(self.history, current);
-        let is_up_without_entry = |id: &&ServerId| {
-            let other = self.state.server(**id);
-            self.records[usize::from(id.0)].has_log && other.role != Role::Down && !self.has_entry(other, index, entry)
+        // A voter that is down, or whose log is unknown, is assumed to have the entry.
+        let lacks_entry = |id: ServerId| {
+            let voter = self.state.server(id);
+            self.is_log_traced(id) && voter.role != Role::Down && !self.has_entry(voter, index, entry)
         };
-        let lacking = voter_ids.iter().filter(is_up_without_entry).count();
-        let voter_count = voter_ids.len();
-
-        let is_new = self.changes().contains(&Change::Commit(index));
-        let has_fixed_members = self.history.members().len() <= 1;
-        if is_new && lacking * 2 > voter_count && has_fixed_members {
-            let what = words::committed_early(
-                self.name(self.id),
-                index,
-                (voter_count - lacking) as u64,
-                voter_count as u64,
-            );
-            let cause = Cause::new(words::blame_commit_on_start());
-            return Some(self.new_mistake(what, cause, Reach::Entries(1..=index)));
+        let voter_ids = voters(self.history, current);
+        let voter_count = voter_ids.len() as u64;
+        let lacking = voter_ids.iter().filter(|&&id| lacks_entry(id)).count() as u64;
+        let majority_lacks_entry = lacking * 2 > voter_count;
+        if !majority_lacks_entry {
+            return None;
         }
-        None
+
+        let what = words::committed_early(self.name(self.id), index, voter_count - lacking, voter_count);
+        let cause = Cause::new(words::blame_commit_on_start());
+        Some(self.new_mistake(what, cause, Reach::Entries(1..=index)))
+    }
+
+    /// Whether the trace has shown this server's log yet.
+    fn is_log_traced(&self, server: ServerId) -> bool {
+        self.records[usize::from(server.0)].has_log
     }
 }

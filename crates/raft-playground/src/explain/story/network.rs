@@ -1,4 +1,8 @@
 //! Describes lost, duplicated and delayed messages for the story, the page's list of events.
+//!
+//! Each [`Story`] is one line of that list: what happened, optionally why (`because`), and where the paper covers it
+//! (`see`). A fault that the user causes gets a line. Random faults can be frequent, so they get one only if the
+//! message is *notable*, such as a vote request. The `_line` methods return `None` if there is nothing to tell.
 
 use playground_text::{Text, reasons, story};
 use raft_core::{Body, NodeId};
@@ -20,7 +24,10 @@ impl StepContext<'_> {
         if let Some(dropped) = self.dropped_message_line(event, Actor::Server(from.0), Actor::Server(to.0)) {
             return Some(dropped.because(reasons::network_loses()).see(Paper("5.1")));
         }
-        let (_, description, was_cut) = self.before.notable_messages.iter().find(|(id, ..)| *id == message)?;
+
+        // The message has left the network, so use the description that was saved before this step.
+        let notable = &self.before.notable_messages;
+        let (_, description, was_cut) = notable.iter().find(|(id, ..)| *id == message)?;
         let what = story::lost_message(from.0, to.0, description.clone());
         let why = if self.world().network().is_cut(from, to) {
             reasons::link_is_cut()
@@ -42,23 +49,26 @@ impl StepContext<'_> {
         Some(Story::new(event, from, story::dropped_message(name(from), name(to))))
     }
 
-    /// A duplicate gets a line if the user created it, or if losing the message would get a line.
+    /// The line about `message`, a new copy of `original`, if the user made the copy or the message is notable.
     pub(super) fn duplicate_line(&self, event: &Event, message: MessageId, original: MessageId) -> Option<Story> {
-        let is_command = |event: &Event| matches!(event.kind, EventKind::Commanded(Command::Duplicate { .. }));
-        let is_by_user = self.events.iter().any(is_command);
+        let is_duplicate_command =
+            |event: &Event| matches!(event.kind, EventKind::Commanded(Command::Duplicate { .. }));
+        let is_by_user = self.events.iter().any(is_duplicate_command);
         let copy = self.world().in_flight().find(|in_flight| in_flight.id == message)?;
         let is_notable = match &copy.packet {
             Packet::Raft(_) => notable_message(copy).is_some(),
+            // The user's own clients are notable, but those of the automatic workload are not.
             Packet::Request(request) => self.timeline.is_own(request.client),
             Packet::Reply(reply) => self.timeline.is_own(reply.client),
         };
+        if !is_by_user && !is_notable {
+            return None;
+        }
+
         let (from, to) = self.ends(message).or_else(|| self.ends(original))?;
-        let story = Story::new(event, from, story::duplicated_message(name(from), name(to)));
-        (is_by_user || is_notable).then(|| {
-            story
-                .because(self.reassurance_or_warning(reasons::network_duplicates()))
-                .see(Paper("5.1"))
-        })
+        let what = story::duplicated_message(name(from), name(to));
+        let why = self.reassurance_or_warning(reasons::network_duplicates());
+        Some(Story::new(event, from, what).because(why).see(Paper("5.1")))
     }
 
     pub(super) fn delay_line(&self, event: &Event, message: MessageId, by_us: u64) -> Option<Story> {
@@ -76,13 +86,14 @@ impl StepContext<'_> {
         }
     }
 
-    /// The sender and the receiver of a message in flight.
+    /// The sender and the receiver of the message with this ID, if it is still in flight.
     fn ends(&self, message: MessageId) -> Option<(Actor, Actor)> {
         let mut in_flight = self.world().in_flight();
         in_flight.find(|in_flight| in_flight.id == message).map(ends)
     }
 }
 
+/// A message's sender and receiver, in that order.
 pub(crate) fn ends(message: &InFlight) -> (Actor, Actor) {
     match &message.packet {
         Packet::Raft(message) => (Actor::Server(message.from.0), Actor::Server(message.to.0)),
@@ -107,6 +118,7 @@ pub(super) fn notable_message(in_flight: &InFlight) -> Option<Text> {
         Body::RequestPreVote { .. } => Some(story::pre_vote_request()),
         Body::RequestPreVoteReply { .. } => Some(story::pre_vote_reply()),
         Body::AppendEntries(request) => (!request.entries.is_empty()).then(story::log_entries),
+        // InstallSnapshot also serves to tell a server about its removal, and then carries no snapshot.
         Body::InstallSnapshot(piece) => (!piece.reports_removal()).then(story::snapshot_piece),
         Body::TimeoutNow => Some(story::timeout_now()),
         Body::AppendEntriesReply { .. } | Body::AppendEntriesRejected { .. } | Body::InstallSnapshotReply { .. } => {

@@ -1,4 +1,7 @@
 //! Editing a lesson, and encoding it in a link.
+//!
+//! A lesson is a teacher's list of *moments* to show. Each has a *target*, such as `step("a", 1)`, the first step of
+//! the example "a". *Homework* is a lesson with a single moment.
 
 use super::*;
 
@@ -9,10 +12,16 @@ fn a_link_of_version_1_opens_for_ever() {
         a7eXoVOjo6cLzY0Ptkz6-neyUC17_fM50yMKUmKyYuJyVNQy0ktLs7Ps1X4MH9mE1dqRWJuQU6qbVE-UFituCS1wNZILbHE1tDI2MTUjJOTq6C0\
         qgoon6hbkpkK5AIA";
     assert_eq!(Lesson::in_link(link), Some(Ok(sample_lesson())));
+}
 
-    // A link is found even in the middle of a sentence.
+#[test]
+fn a_link_is_found_in_the_middle_of_a_sentence() {
     let in_a_mail = format!("See https://example.org/#{}. Bye", sample_lesson().link().unwrap());
     assert_eq!(Lesson::in_link(&in_a_mail), Some(Ok(sample_lesson())));
+}
+
+#[test]
+fn a_link_to_an_example_has_no_lesson() {
     assert_eq!(Lesson::in_link("#example=roles&step=1"), None);
 }
 
@@ -24,46 +33,68 @@ fn a_damaged_link_never_opens_another_lesson() {
         assert_eq!(Lesson::decode(&code[..offset]), Err(LinkError::Damaged));
 
         for letter in ["A", "z", "-"] {
-            let changed = Lesson::decode(&[&code[..offset], letter, &code[offset + 1..]].concat());
+            let mut mistyped = code.clone();
+            mistyped.replace_range(offset..=offset, letter);
+            let changed = Lesson::decode(&mistyped);
+            // The change can be harmless, for example if the code already had this letter here.
             assert!(
                 changed == Err(LinkError::Damaged) || changed == Ok(sample_lesson()),
                 "{offset}"
             );
         }
     }
+}
 
-    // A later version is told apart from damage, but a lesson without moments counts as damaged.
+#[test]
+fn a_later_version_is_told_apart_from_damage() {
     assert_eq!(Lesson::decode("l2.AAAA"), Err(LinkError::Newer));
+}
+
+#[test]
+fn a_lesson_without_moments_counts_as_damaged() {
     let empty = format!("#v1.x&lesson={}", Lesson::default().encode());
     assert_eq!(Lesson::in_link(&empty), Some(Err(LinkError::Damaged)));
+}
 
-    // A target ignores the page's other parameters, and rejects characters that are not URL-safe.
+#[test]
+fn a_target_ignores_the_pages_other_parameters() {
     for link in ["example=roles&step=2&question=1", "example=roles&step=2&failure-table"] {
         assert_eq!(LinkTarget::read(link), Some(LinkTarget::step(&"roles".into(), 2)));
     }
+}
+
+#[test]
+fn a_target_rejects_characters_that_are_not_url_safe() {
     assert_eq!(LinkTarget::read("example=a\"b&step=1"), None);
 }
 
 #[test]
-fn edits_order_and_limit_the_moments() {
+fn edits_swap_and_remove_moments() {
     let mut edited = lesson(&[step("a", 1), step("b", 1), step("c", 1)]);
     assert!(edited.edit(Edit::Swap(1, 2), Lang::En));
     assert!(edited.edit(Edit::Remove(0), Lang::En));
     assert_eq!(edited, lesson(&[step("c", 1), step("b", 1)]));
+}
 
-    // An edit is refused if its index is out of range or it would add too many moments.
-    let many = vec![Moment::at(step("d", 1)); MOMENTS_MAX - 1];
-    for edit in [Edit::Swap(1, 2), Edit::Remove(2), Edit::Add(many)] {
+#[test]
+fn an_edit_is_refused_for_a_bad_index_or_too_many_moments() {
+    let mut edited = lesson(&[step("c", 1), step("b", 1)]);
+    let one_too_many = vec![Moment::at(step("d", 1)); MOMENTS_MAX - 1];
+    for edit in [Edit::Swap(1, 2), Edit::Remove(2), Edit::Add(one_too_many)] {
         assert!(!edited.edit(edit, Lang::En));
     }
+}
 
+#[test]
+fn homework_carries_its_note_and_language_into_links() {
+    let mut edited = lesson(&[step("c", 1), step("b", 1)]);
     // A long note is truncated, and the lesson takes its author's language.
     edited.edit(Edit::Note(1, "注".repeat(NOTE_MAX + 1).into()), Lang::Zh);
     let homework = edited.homework(1, None).unwrap();
     assert_eq!(homework.moments[0].note.chars().count(), NOTE_MAX);
     assert_eq!(&*homework.lang, Lang::Zh.tag());
 
-    // Only homework, a lesson of one moment, is appended to links.
+    // Homework is appended to links, but the longer lesson is not.
     assert_eq!(
         Lesson::in_link(&homework_suffix(&homework).unwrap()),
         Some(Ok(homework))

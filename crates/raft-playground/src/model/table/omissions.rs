@@ -1,4 +1,7 @@
 //! A scenario's `hide:` option, which removes servers, links, pointers, no-ops or retries from its pictures.
+//!
+//! The log table has a *row* for each server and a *column* for each index. A *pointer* marks an index below a row,
+//! such as the leader's nextIndex for that server.
 
 use playground_text::{ServerNames, Text, problems};
 use raft_sim::Config;
@@ -8,10 +11,13 @@ use super::PointerKind;
 use crate::model::sequence_options::SequenceOptions;
 use crate::model::{Actor, LogRow};
 
+/// The list that an error message suggests.
+const VALID_EXAMPLE: &str = "S4, no-ops, nextIndex, matchIndex, retries, S1 <-> S2";
+
 /// What an author leaves out of the table and the sequence diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Omissions {
-    /// One bit for each server, by its number.
+    /// Bit n is set if server n is hidden.
     rows: u16,
     /// One bit for each pair of servers whose messages are left out; see [`link_bit`].
     links: u128,
@@ -26,24 +32,25 @@ impl Omissions {
     /// Parses a list such as `S4, no-ops, retries, S1 <-> S2`.
     pub fn parse(text: &str, names: ServerNames, servers_max: u64) -> Result<Omissions, Text> {
         let mut omissions = Omissions::default();
-        let server = |word: &str| match SequenceOptions::parse_lifelines(word, names.given(), servers_max).as_deref() {
-            Ok(&[Actor::Server(server)]) => Some(server),
-            _ => None,
-        };
-        for word in text.split_terminator([',', '，', '、']).map(str::trim) {
-            let servers: Vec<Option<u64>> = word.replace('↔', "<->").split("<->").map(server).collect();
-            match (&*word.to_lowercase(), &servers[..]) {
-                ("no-op" | "no-ops", _) => omissions.no_ops = true,
-                ("matchindex", _) => omissions.match_index = true,
-                ("nextindex", _) => omissions.next_index = true,
-                ("retry" | "retries", _) => omissions.retries = true,
-                (_, [Some(server)]) => omissions.rows |= 1 << server,
-                (_, &[Some(one), Some(other)]) if one != other => omissions.links |= link_bit(one, other),
+        let parse_server =
+            |word: &str| match SequenceOptions::parse_lifelines(word, names.given(), servers_max).as_deref() {
+                Ok(&[Actor::Server(server)]) => Some(server),
+                _ => None,
+            };
+        for item in text.split_terminator([',', '，', '、']).map(str::trim) {
+            match item.to_lowercase().as_str() {
+                "no-op" | "no-ops" => omissions.no_ops = true,
+                "matchindex" => omissions.match_index = true,
+                "nextindex" => omissions.next_index = true,
+                "retry" | "retries" => omissions.retries = true,
+                // Anything else must be a server, or a link between two different servers.
                 _ => {
-                    return Err(problems::bad_hidden(
-                        word,
-                        "S4, no-ops, nextIndex, matchIndex, retries, S1 <-> S2",
-                    ));
+                    let servers: Vec<Option<u64>> = item.replace('↔', "<->").split("<->").map(parse_server).collect();
+                    match servers[..] {
+                        [Some(server)] => omissions.rows |= 1 << server,
+                        [Some(one), Some(other)] if one != other => omissions.links |= link_bit(one, other),
+                        _ => return Err(problems::bad_hidden(item, VALID_EXAMPLE)),
+                    }
                 }
             }
         }
@@ -74,12 +81,18 @@ impl Omissions {
     /// Whether the column at `index` is left out: it holds only hidden no-ops, and no follower's nextIndex points at
     /// it.
     pub fn hides_column(self, logs: &[LogRow], index: u64) -> bool {
-        let rows = || logs.iter().filter(|row| !self.hides_row(row.server));
-        let needs_column = |row: &LogRow| {
-            let is_pointed_at = row.lag().is_some_and(|lag| lag.next_index == index);
-            is_pointed_at || (index <= row.last_index() && !row.is_no_op(index))
-        };
-        self.no_ops && rows().any(|row| row.is_no_op(index)) && !rows().any(needs_column)
+        if !self.no_ops {
+            return false;
+        }
+        let visible_rows = || logs.iter().filter(|row| !self.hides_row(row.server));
+        if !visible_rows().any(|row| row.is_no_op(index)) {
+            return false;
+        }
+        visible_rows().all(|row| {
+            let is_next_index = row.lag().is_some_and(|lag| lag.next_index == index);
+            let is_past_end = index > row.last_index();
+            !is_next_index && (is_past_end || row.is_no_op(index))
+        })
     }
 
     /// Whether an entry in a visible column is left out. Only trailing no-ops are, so that no log seems to have a hole.
@@ -88,7 +101,8 @@ impl Omissions {
     }
 }
 
-/// The bit for a pair of servers, the same in either order.
+/// The bit for a pair of servers, the same in either order. The bits form a matrix, with the lower ID as the row and
+/// the higher one as the column. Neither ID may exceed [`Config::SERVERS_MAX`].
 fn link_bit(one: u64, other: u64) -> u128 {
     1 << (one.min(other) * Config::SERVERS_MAX + one.max(other))
 }

@@ -1,9 +1,11 @@
 //! Draws a table across a sequence diagram's lifelines that shows what each of them holds. Arrows alone cannot show
 //! what is in whose log.
 //!
-//! The table's first line has its title and a key to the looks of its entries. Below that are the rows from
+//! The table's first line has its title and a key: a legend for the entries. Below that are the rows from
 //! `state_rows`, with each cell centered on its lifeline. It is drawn from top to bottom, and each function moves `y`
 //! past what it draws.
+//!
+//! Headings and entries come in several *wordings*, from long to short. The longest one that fits is drawn.
 
 use playground_text::{Text, picture, sequence as words};
 
@@ -25,8 +27,11 @@ const BOXED_LINES_MAX: usize = 2;
 /// The space inside the table's frame, and outside it.
 const PADDING: f64 = 5.0;
 const CELL_WIDTH_MAX: f64 = 124.0;
-/// The space between two cells.
-const CELL_GAP: f64 = 3.0;
+const ROW_GAP: f64 = 3.0;
+const COLUMN_GAP_MIN: f64 = 6.0;
+/// The space between a heading and its row, and the least space between the heading and the frame.
+const HEADING_GAP: f64 = 4.0;
+const HEADING_INSET: f64 = 2.0;
 /// The room for the rows' headings, left of the first server's cells.
 pub(super) const HEADINGS_WIDTH: f64 = 48.0;
 /// The size of a sample entry in the key.
@@ -39,22 +44,30 @@ const MEANING_GAP: f64 = 10.0;
 /// Cells that are narrower than this use the small font.
 const NARROW_CELL_WIDTH: f64 = 100.0;
 const FRAME_RADIUS: f64 = 6.0;
+/// The space between the frame and the table's first line, and between its last row and the frame.
+const TOP_INSET: f64 = 2.0;
+const BOTTOM_INSET: f64 = 3.0;
+/// The opacity of the gray that sets the table apart from the diagram.
+const TINT_OPACITY: f64 = 0.06;
+/// The total space above and below the text in a cell or a row's title.
+const TEXT_PADDING_Y: f64 = 4.0;
 
 impl Canvas<'_> {
     /// The table, below everything that has been drawn.
     pub(super) fn states_table(&self, title: &Text, rows: &[StateRow]) -> Part {
         let top = self.next_row_top();
-        let mut y = top + PADDING + 2.0;
+        let mut y = top + PADDING + TOP_INSET;
         let mut content = self.draw_title_and_key(title, rows, &mut y);
         for row in rows {
             content.extend(self.draw_state_row(row, &mut y));
         }
 
+        // The frame's height is known only now, but its shapes go first, so that they are behind the content.
         let frame = Rect::new(
             self.left,
             top + PADDING,
             self.right - self.left,
-            y + 3.0 - top - PADDING,
+            y + BOTTOM_INSET - top - PADDING,
         );
         let mut shapes = vec![
             Shape::path(
@@ -62,7 +75,7 @@ impl Canvas<'_> {
                 Some(STAGE),
                 Some(Pen::new(EDGE, 1.0)),
             ),
-            Shape::filled(shape::rounded(frame, FRAME_RADIUS), MUTED).faded(0.06),
+            Shape::filled(shape::rounded(frame, FRAME_RADIUS), MUTED).faded(TINT_OPACITY),
         ];
         shapes.extend(content);
         Part {
@@ -90,6 +103,7 @@ impl Canvas<'_> {
         )];
         cursor.x += width + TITLE_GAP;
 
+        // Each item of the key is a few sample entries and their meaning. An item that does not fit starts a new line.
         let states = [
             EntryState::Committed,
             EntryState::Uncommitted,
@@ -149,13 +163,14 @@ impl Canvas<'_> {
             shapes.extend(self.draw_row_title(title, y));
         }
 
+        // All cells are as tall as the one with the most text.
         let lines: Vec<_> = row.cells.iter().map(|(_, cell)| self.cell_lines(cell, width)).collect();
         let heights = lines
             .iter()
-            .map(|(lines, font)| lines.len() as f64 * line_height(*font) + 4.0);
+            .map(|(lines, font)| lines.len() as f64 * line_height(*font) + TEXT_PADDING_Y);
         let height = heights.fold(LINE_HEIGHT, f64::max) + self.cell_growth;
         let middle = *y + height / 2.0;
-        *y += height + CELL_GAP;
+        *y += height + ROW_GAP;
 
         shapes.extend(self.row_heading(row, middle));
         for ((actor, cell), (lines, font)) in row.cells.iter().zip(&lines) {
@@ -165,6 +180,7 @@ impl Canvas<'_> {
         shapes
     }
 
+    /// Draws the box or mark that this kind of cell has, and then its text in the matching color.
     fn draw_cell(&self, kind: CellKind, area: Rect, lines: &[String], font: Font, shapes: &mut Vec<Shape>) {
         let ink = match kind {
             CellKind::Plain => INK,
@@ -198,7 +214,7 @@ impl Canvas<'_> {
     fn draw_row_title(&self, title: &Text, y: &mut f64) -> Vec<Shape> {
         let (left, right) = (self.left + PADDING, self.right - PADDING);
         let lines = wrap_lines(&self.subject.localize(title), FONT, right - left, LINES_MAX);
-        let height = lines.len() as f64 * line_height(FONT) + 4.0;
+        let height = lines.len() as f64 * line_height(FONT) + TEXT_PADDING_Y;
         let rule = shape::polyline([left, right].map(|x| Point::new(x, *y)));
         let mut shapes = vec![Shape::stroked(rule, Pen::new(EDGE, 1.0))];
         shapes.extend(text_block(
@@ -211,7 +227,7 @@ impl Canvas<'_> {
         shapes
     }
 
-    /// A crashed server's entries are gray. Their words still tell their terms.
+    /// An entry's outline and fill colors. Entries that are `Kept` on a crashed server's disk are gray in every term.
     fn entry_colors(&self, term: u64, state: EntryState) -> [Shade; 2] {
         let color = if state == EntryState::Kept {
             NO_TERM
@@ -221,10 +237,12 @@ impl Canvas<'_> {
         [color.line, color.fill]
     }
 
+    /// The width of all cells. A cell must clear its neighbors, which are `pitch` apart, and the last cell's right half
+    /// must stay inside the frame.
     fn cell_width(&self) -> f64 {
         let last = self.lifelines.last().map_or(self.left, |&actor| self.lifeline_x(actor));
         CELL_WIDTH_MAX
-            .min(self.pitch - 6.0)
+            .min(self.pitch - COLUMN_GAP_MIN)
             .min(2.0 * (self.right - last - PADDING))
     }
 
@@ -254,9 +272,9 @@ impl Canvas<'_> {
     fn row_heading(&self, row: &StateRow, y: f64) -> Option<Shape> {
         let servers = self.lifelines.iter().filter(|actor| actor.server().is_some());
         let first = servers.map(|&actor| self.lifeline_x(actor)).reduce(f64::min)?;
-        let right = first - self.cell_width() / 2.0 - 4.0;
+        let right = first - self.cell_width() / 2.0 - HEADING_GAP;
         let mut wordings = row.headings.iter().map(|text| self.subject.localize(text));
-        let text = wordings.find(|text| SMALL_FONT.width(text) <= right - self.left - 2.0)?;
+        let text = wordings.find(|text| SMALL_FONT.width(text) <= right - self.left - HEADING_INSET)?;
         let center = Point::new(right - SMALL_FONT.width(&text) / 2.0, y);
         Some(Shape::text(text, center, SMALL_FONT, MUTED))
     }
@@ -311,6 +329,7 @@ fn voter_mark(center: Point, is_counted: bool) -> Vec<Shape> {
     ]
 }
 
+/// The key's text for an entry's state. States with the same text share one item of the key.
 fn state_meaning(state: EntryState) -> Option<Text> {
     match state {
         EntryState::Committed => Some(picture::key_committed()),

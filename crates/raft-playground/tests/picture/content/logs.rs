@@ -1,54 +1,68 @@
 //! How the logs are laid out and highlighted, both in the table and in each server's tray: the entries drawn beside it.
 //!
-//! `after_start(script, ms)` elects S2, commits x=3, plays the script and pauses at `ms`.
+//! `after_start(script, ms)` elects S2, commits x=3, plays the script and pauses at `ms`. A [`Still`] holds the
+//! options for drawing a picture, and `words` lists the texts in the result.
 
 use playground_text::Lang;
 use raft_playground::layout::Rect;
 use raft_playground::model::Highlight;
 use raft_playground::picture::svg::Colors;
 use raft_playground::picture::{Arrangement, Still};
+use raft_playground::session::Session;
 
 use super::{after_start, assert_says, picture};
 use crate::picture::{draw, session_at, still, words};
 
+/// The options for a picture that highlights these targets, such as `S1 index 2`.
+fn highlighting(targets: &str) -> Still {
+    Still {
+        highlight: Highlight::parse(targets).unwrap(),
+        ..still(Still::SIZE, Lang::En)
+    }
+}
+
+/// How often exactly this text appears in the picture.
+fn count_text(session: &mut Session, still: &Still, text: &str) -> usize {
+    words(&draw(session, still))
+        .iter()
+        .filter(|word| word.text == text)
+        .count()
+}
+
 #[test]
 fn trays_are_numbered_when_an_index_is_highlighted() {
     let mut session = after_start("", 300);
-    let [without_index, with_index] = ["S1", "S1 index 2"].map(|targets| {
-        let still = Still {
-            highlight: Highlight::parse(targets).unwrap(),
-            ..still(Still::SIZE, Lang::En)
-        };
-        words(&draw(&mut session, &still))
-            .iter()
-            .filter(|word| word.text == "2")
-            .count()
-    });
-    assert_eq!(without_index, 0);
-    assert_eq!(with_index, 5, "each of the five trays shows the index");
+    assert_eq!(count_text(&mut session, &highlighting("S1"), "2"), 0);
+    // Each of the five trays shows the index.
+    assert_eq!(count_text(&mut session, &highlighting("S1 index 2"), "2"), 5);
 }
 
 #[test]
 fn a_table_that_is_too_long_shows_its_highlight_instead_of_its_end() {
+    // S1 has 30 entries from term 1.
     let mut session = session_at(&format!("servers: 3\nlog of S1: {}", "1 ".repeat(30)), 1);
-    let [plain, highlighted] = ["", "index 5"].map(|targets| {
-        let still = Still {
-            highlight: Highlight::parse(targets).unwrap(),
-            arrangement: Arrangement::LogsOnly,
-            ..still(Still::SIZE, Lang::En)
-        };
-        let words = words(&draw(&mut session, &still));
-        ["5", "30"].map(|index| words.iter().any(|word| word.text == index))
-    });
-    assert_eq!(plain, [false, true], "index 30 is shown, but not index 5");
-    assert_eq!(highlighted, [true, false], "index 5 is shown, but not index 30");
+    let table = |targets: &str| Still {
+        arrangement: Arrangement::LogsOnly,
+        ..highlighting(targets)
+    };
+
+    let plain = table("");
+    assert_eq!(count_text(&mut session, &plain, "5"), 0);
+    assert!(count_text(&mut session, &plain, "30") > 0);
+
+    let highlighted = table("index 5");
+    assert!(count_text(&mut session, &highlighted, "5") > 0);
+    assert_eq!(count_text(&mut session, &highlighted, "30"), 0);
 }
 
 #[test]
 fn an_index_has_the_same_column_in_every_log() {
+    // S3 misses the last write, so its log is shorter than the others.
     let mut session = after_start("at 210 ms: crash S3\nat 220 ms: write name=Ada by c1 to S2", 400);
     let ring = picture(&mut session).ring;
     let words = words(&draw(&mut session, &still(Still::SIZE, Lang::En)));
+
+    // How far x=3 is from a tray's left edge.
     let column = |log: Rect| {
         let word = words
             .iter()
@@ -71,23 +85,25 @@ fn each_highlighted_thing_gets_a_background_in_the_ring_and_in_the_table() {
     let mut session = after_start("", 300);
     let mut count_backgrounds = |targets: &str, arrangement| {
         let still = Still {
-            highlight: Highlight::parse(targets).unwrap(),
             arrangement,
             colors: Colors::Variable,
-            ..still(Still::SIZE, Lang::En)
+            ..highlighting(targets)
         };
+        // With CSS variables for colors, a highlight's background can be found by its variable's name.
         draw(&mut session, &still).to_string().matches("var(--spot)").count()
     };
     for (targets, in_ring, in_table) in [
         ("", 0, 0),
         ("S2", 1, 1),
+        // An index is in five trays, but is one column of the table.
         ("index 2", 5, 1),
         ("S1 index 1, S4 index 2", 2, 2),
+        // Adjacent entries share a background in a tray.
         ("S1 index 1, S1 index 2", 1, 2),
+        // None of these exist.
         ("S9, index 99, S9 index 1", 0, 0),
     ] {
-        let found =
-            [Arrangement::RingOnly, Arrangement::LogsOnly].map(|arrangement| count_backgrounds(targets, arrangement));
-        assert_eq!(found, [in_ring, in_table], "{targets}");
+        assert_eq!(count_backgrounds(targets, Arrangement::RingOnly), in_ring, "{targets}");
+        assert_eq!(count_backgrounds(targets, Arrangement::LogsOnly), in_table, "{targets}");
     }
 }

@@ -49,42 +49,79 @@ pub(super) fn rank<'a>(index: &'a Index, query: &Query) -> Vec<Match<'a>> {
     matches
 }
 
-fn best_match<'a>(indexed: &'a IndexedExample, query: &Query) -> Match<'a> {
-    let (question, own_score) = best_question(indexed, query).unzip();
-    let example_score = score(indexed, query, &|text| match text.question {
-        Some(_) if text.question != question => text.worth * OTHER_QUESTION_FACTOR,
-        _ => text.worth,
-    });
-    Match {
-        indexed,
-        question,
-        score: own_score.map_or(UNANSWERED_FACTOR * example_score, |own| {
-            example_score + OWN_QUESTION_FACTOR * own
-        }),
-        fits: fits(indexed, query),
+/// How well one question and its answer fit a query, without the rest of their example.
+#[derive(Clone, Copy)]
+struct QuestionScore {
+    question: usize,
+    score: f32,
+}
+
+impl QuestionScore {
+    /// The value by which an example's questions are compared. The bonus does not enter the example's score.
+    fn with_bonus(self) -> f32 {
+        if self.question == 0 {
+            self.score + FIRST_QUESTION_BONUS
+        } else {
+            self.score
+        }
     }
 }
 
-fn fits(indexed: &IndexedExample, query: &Query) -> bool {
-    let mut texts = indexed.texts.iter().zip(shared_weights(indexed, &query.terms));
-    coverage(indexed, &query.terms, &|text| text.worth) >= COVERAGE_MIN
-        || texts.any(|(text, shared)| text.worth * shared >= SHARED_WEIGHT_MIN)
+/// Picks the question to show for an example, and then scores the whole example with its other questions discounted.
+fn best_match<'a>(indexed: &'a IndexedExample, query: &Query) -> Match<'a> {
+    let best = best_question(indexed, query);
+    let question = best.map(|best| best.question);
+    let worth = |text: &IndexedText| {
+        let is_of_other_question = text.question.is_some() && text.question != question;
+        if is_of_other_question {
+            text.worth * OTHER_QUESTION_FACTOR
+        } else {
+            text.worth
+        }
+    };
+    let example_score = score(indexed, query, &worth);
+    Match {
+        indexed,
+        question,
+        score: match best {
+            Some(best) => example_score + OWN_QUESTION_FACTOR * best.score,
+            None => UNANSWERED_FACTOR * example_score,
+        },
+        fits: is_worth_listing(indexed, query),
+    }
 }
 
-/// The question that fits best, and its score. Only a question's own texts count, because the result shows nothing
-/// else.
-fn best_question(indexed: &IndexedExample, query: &Query) -> Option<(usize, f32)> {
-    let own_score = |nth| {
-        score(indexed, query, &|text| {
-            if text.question == Some(nth) { text.worth } else { 0.0 }
-        })
-    };
-    let preference = |&(nth, score): &(usize, f32)| if nth == 0 { score + FIRST_QUESTION_BONUS } else { score };
+/// Whether the example covers enough of the query, or has a single text that matches strongly.
+fn is_worth_listing(indexed: &IndexedExample, query: &Query) -> bool {
+    if coverage(indexed, &query.terms, &|text| text.worth) >= COVERAGE_MIN {
+        return true;
+    }
+    let mut texts = indexed.texts.iter().zip(shared_weights(indexed, &query.terms));
+    texts.any(|(text, shared)| text.worth * shared >= SHARED_WEIGHT_MIN)
+}
+
+/// The question that fits best, or the earliest of those that are tied. `None` if the example has no questions.
+fn best_question(indexed: &IndexedExample, query: &Query) -> Option<QuestionScore> {
     // Reversed, because `max_by` returns the last of equal elements.
     (0..indexed.example.questions.len())
         .rev()
-        .map(|nth| (nth, own_score(nth)))
-        .max_by(|one, other| preference(one).total_cmp(&preference(other)))
+        .map(|question| score_question(indexed, query, question))
+        .max_by(|one, other| one.with_bonus().total_cmp(&other.with_bonus()))
+}
+
+/// Only the question's own texts count, because a search result shows nothing else.
+fn score_question(indexed: &IndexedExample, query: &Query, question: usize) -> QuestionScore {
+    let worth = |text: &IndexedText| {
+        if text.question == Some(question) {
+            text.worth
+        } else {
+            0.0
+        }
+    };
+    QuestionScore {
+        question,
+        score: score(indexed, query, &worth),
+    }
 }
 
 /// An example's score, given how much a match in each text is worth.
@@ -97,12 +134,18 @@ fn score(indexed: &IndexedExample, query: &Query, worth: &dyn Fn(&IndexedText) -
 
 /// The weighted share of the features that the example has. Each feature is worth as much as the best text that
 /// contains it.
+///
+/// For example, take two features with weights 3 and 1. If only the first occurs, in a text worth 0.5, the coverage is
+/// 3 × 0.5 / (3 + 1).
 fn coverage(indexed: &IndexedExample, features: &[(Feature, f32)], worth: &dyn Fn(&IndexedText) -> f32) -> f32 {
-    let best = |feature| {
+    let best_worth = |feature| {
         let texts = indexed.texts_with(feature).iter();
         texts.map(|&text| worth(&indexed.texts[text])).fold(0.0, f32::max)
     };
-    let covered: f32 = features.iter().map(|(feature, weight)| weight * best(feature)).sum();
+    let covered: f32 = features
+        .iter()
+        .map(|(feature, weight)| weight * best_worth(feature))
+        .sum();
     covered / total_weight(features)
 }
 
