@@ -22,7 +22,7 @@ use messages::{Direction, read_message};
 const NS_PER_US: i64 = 1_000;
 const NS_PER_MS: i64 = 1_000_000;
 
-/// The kinds of readable lines.
+/// What a line of well-formed JSON turns out to be. A *run* is one execution of a cluster; a file can hold several.
 #[derive(Debug, PartialEq)]
 pub(crate) enum ParsedLine {
     /// Describes a server, optionally in a named run.
@@ -33,6 +33,7 @@ pub(crate) enum ParsedLine {
     End(String),
     /// Names no server, so it may be in another format. Holds the line's time, if it has one.
     Foreign(Option<i64>),
+    /// Has a `server` field, but must be skipped for this reason.
     Unread(Problem),
 }
 
@@ -43,8 +44,10 @@ enum FieldStatus {
     Unknown,
 }
 
+/// One line's fields, mostly under their JSON names. Lists and messages stay unparsed until the second pass.
 #[derive(Default)]
 struct NativeFields<'a> {
+    /// The time in the field `t`, `ms`, `us` or `ns`.
     at_ns: Option<i64>,
     /// The unit in which `t` was read, if it is too large to be in seconds.
     other_unit: Option<&'static str>,
@@ -60,18 +63,22 @@ struct NativeFields<'a> {
     vote: Option<JsonValue<'a>>,
     commit: Option<u64>,
     log: Option<JsonValue<'a>>,
+    /// The index before the first entry in `log`.
     after: Option<u64>,
     snapshot: Option<u64>,
     members: Option<JsonValue<'a>>,
     old_members: Option<JsonValue<'a>>,
+    /// The servers that this server's messages cannot reach.
     cut: Option<JsonValue<'a>>,
     send: Option<&'a [u8]>,
     receive: Option<&'a [u8]>,
     lose: Option<&'a [u8]>,
 }
 
-/// Reads the object at the start of a text, and also returns its length. A logger may have added a timestamp around it.
-/// Unknown and unreadable fields go into `problems`.
+/// Reads the JSON object at the start of `text` and adds its claims to `statements`. Returns the kind of line and the
+/// object's length in bytes. Unknown and unreadable fields go into `problems`.
+///
+/// `logged_ns` is a timestamp that a logger has put outside the object. It is used if the object has no time.
 pub(crate) fn read(
     text: &[u8],
     logged_ns: Option<i64>,
@@ -87,6 +94,7 @@ pub(crate) fn read(
         let is_null = value == JsonValue::Null;
         match fields.set(key, value) {
             FieldStatus::Read => (),
+            // Where `null` has no meaning of its own, the field counts as absent.
             FieldStatus::WrongValue if is_null => (),
             FieldStatus::WrongValue => problems.push(wrong_value(&lower_case(key))),
             FieldStatus::Unknown => problems.push(Problem::UnknownField(shortened(key))),
@@ -114,7 +122,7 @@ pub(crate) fn read(
     };
 
     problems.extend(fields.other_unit.map(Problem::OtherUnit));
-    fields.add_facts(server, statements, problems);
+    fields.add_claims(server, statements, problems);
     statements.end_record(at_ns, line, server);
     Ok((ParsedLine::Statement(run), len))
 }
@@ -182,15 +190,15 @@ impl<'a> NativeFields<'a> {
         }
     }
 
-    /// Adds the line's facts in the order in which they happened.
-    fn add_facts(&self, server: ServerId, statements: &mut Statements, problems: &mut Vec<Problem>) {
+    /// Adds the line's claims in the order in which they happened.
+    fn add_claims(&self, server: ServerId, statements: &mut Statements, problems: &mut Vec<Problem>) {
         if let Some(event) = &self.event {
-            let fact = match event.to_ascii_lowercase().as_str() {
+            let claim = match event.to_ascii_lowercase().as_str() {
                 "start" | "restart" => Claim::Started,
                 "crash" | "stop" => Claim::Stopped,
                 _ => Claim::Noted(statements.intern_note(event)),
             };
-            statements.facts.push(fact);
+            statements.facts.push(claim);
         }
         if let Some(source) = &self.source {
             let note = statements.intern_note(source);
@@ -233,11 +241,13 @@ impl<'a> NativeFields<'a> {
         statements.facts.extend(self.snapshot.map(Claim::Snapshot));
         if let Some(JsonValue::List(text)) = self.log {
             let mut log = read_entries(text, self.after.unwrap_or(0), statements, problems);
+            // Without an `after` field, the first entry's own index says where the list begins.
             if let (None, Some(first)) = (self.after, log.first_index) {
                 log.after = first.saturating_sub(1);
             }
+            let slot = statements.logs.len() as u32;
             statements.logs.push(log);
-            statements.facts.push(Claim::Log(statements.logs.len() as u32 - 1));
+            statements.facts.push(Claim::Log(slot));
         }
 
         // A number instead of a list is the log's length.
@@ -324,29 +334,27 @@ pub(crate) fn read_servers(value: &JsonValue<'_>, statements: &mut Statements) -
 }
 
 /// Reads a list of entries that follow the index `after`. Each is a bare term, or an object with `term` and `value`.
+/// The entries are appended to `statements.items`, and the result holds their range there.
 fn read_entries(text: &[u8], after: u64, statements: &mut Statements, problems: &mut Vec<Problem>) -> StatedEntries {
     let start = statements.items.len();
     let mut first_index = None;
-    let mut is_wrong = false;
-    let items = json::items(text, |item| {
-        let mut index = None;
-        let entry = match &item {
-            JsonValue::Object(text) => read_entry(text, &mut index, statements),
-            term => entry_term(term).map(|term| statements.intern_entry(term, "")),
-        };
+    let mut has_unreadable_entry = false;
+    let list_result = json::items(text, |item| {
+        let ListedEntry { entry, index } = read_entry(&item, statements);
         let is_first = statements.items.len() == start;
         if is_first {
             first_index = index;
         }
-        // `null` before entry 1 is a placeholder.
-        let is_placeholder = is_first && after == 0 && item == JsonValue::Null;
-        if !is_placeholder {
-            is_wrong |= entry.is_none();
-            let entry = entry.unwrap_or_else(|| statements.unknown_entry());
-            statements.items.push(entry);
+        // Programs that index their log from 1 can have `null` as a placeholder before entry 1.
+        if is_first && after == 0 && item == JsonValue::Null {
+            return;
         }
+        // An unreadable entry still takes up an index, so that the later entries keep theirs.
+        has_unreadable_entry |= entry.is_none();
+        let entry = entry.unwrap_or_else(|| statements.unknown_entry());
+        statements.items.push(entry);
     });
-    if is_wrong || items.is_err() {
+    if has_unreadable_entry || list_result.is_err() {
         problems.push(wrong_value("log"));
     }
     StatedEntries {
@@ -362,18 +370,35 @@ fn entry_term(value: &JsonValue<'_>) -> Option<u64> {
     value.as_u64().or((*value == JsonValue::Number("-1")).then_some(0))
 }
 
-/// Reads an entry's object. Sets `index` if the object states one, even if the entry is unreadable.
-fn read_entry(text: &[u8], index: &mut Option<u64>, statements: &mut Statements) -> Option<EntryId> {
+/// One item in a list of entries.
+struct ListedEntry {
+    /// `None` if the item is malformed or has no term.
+    entry: Option<EntryId>,
+    /// The index, if the item states one.
+    index: Option<u64>,
+}
+
+/// Reads an item such as `2` or `{"term":2,"index":5,"value":"x=1"}`.
+fn read_entry(item: &JsonValue<'_>, statements: &mut Statements) -> ListedEntry {
+    let JsonValue::Object(text) = item else {
+        let entry = entry_term(item).map(|term| statements.intern_entry(term, ""));
+        return ListedEntry { entry, index: None };
+    };
+
     let mut term = None;
+    let mut index = None;
     let mut content = String::new();
-    json::fields(text, |key, value| match &*lower_case(key) {
+    let result = json::fields(text, |key, value| match &*lower_case(key) {
         "term" => term = entry_term(&value),
-        "index" => *index = value.as_u64(),
+        "index" => index = value.as_u64(),
         "value" | "command" => content = entry_content(value),
         _ => (),
-    })
-    .ok()?;
-    Some(statements.intern_entry(term?, &content))
+    });
+    let entry = match term {
+        Some(term) if result.is_ok() => Some(statements.intern_entry(term, &content)),
+        _ => None,
+    };
+    ListedEntry { entry, index }
 }
 
 /// The text by which an entry's value is shown and compared.

@@ -1,9 +1,14 @@
 //! Generates messages that no server has sent. A node rejects most purely random ones (`forged`) as invalid, so
 //! `plausible` adapts a message to its receiver, which lets it reach the handlers.
+//!
+//! Every choice consumes bytes from a [`Script`], which is the fuzzer's input.
 
 use raft_core::{Body, Entry, Index, Message, Node, NodeId, Position, Term};
 
 use super::script::Script;
+
+/// How far a plausible snapshot can reach beyond its receiver's commit index, in entries.
+const SNAPSHOT_AHEAD_MAX: u64 = 8;
 
 /// A message with arbitrary fields. One in sixteen also has an arbitrary receiver.
 pub(super) fn forged(node: &Node<u64>, script: &mut Script) -> Message<u64> {
@@ -17,32 +22,50 @@ pub(super) fn forged(node: &Node<u64>, script: &mut Script) -> Message<u64> {
 
 /// A forged message that looks valid: from a member, with about the server's own term, and with positions in its log.
 pub(super) fn plausible(node: &Node<u64>, script: &mut Script) -> Message<u64> {
-    let members: Vec<NodeId> = node.configuration().members().collect();
-    let nth = usize::from(script.byte()).checked_rem(members.len());
-    let from = nth.map_or(NodeId(1), |nth| members[nth]);
-
-    // The term is the receiver's own in 14 of 16 cases, and otherwise higher by 1 or 2. Staying 3 below the maximum
-    // leaves room for that increase and for `term.next()`.
-    let terms_ahead = script.below(16).saturating_sub(13);
-    let term = Term(node.current_term().0.clamp(1, Term::VALID_MAX.0 - 3) + terms_ahead);
-
-    // Maps any position to one in the receiver's log.
-    let in_log = |position: Position| {
-        let base = node.log().base().index.0;
-        let last = node.log().last_index().0;
-        let index = Index(base + position.index.0 % (last - base + 1));
-        node.log().position_at(index).unwrap_or_default()
-    };
-
+    let from = plausible_sender(node, script);
+    let term = plausible_term(node, script);
     let mut body = script.body();
-    match &mut body {
+    adapt_body(&mut body, node, term);
+    Message {
+        from,
+        to: node.id(),
+        term,
+        body,
+    }
+}
+
+/// One of the members that the receiver knows, or server 1 if it knows none.
+fn plausible_sender(node: &Node<u64>, script: &mut Script) -> NodeId {
+    let members: Vec<NodeId> = node.configuration().members().collect();
+    let choice = usize::from(script.byte());
+    if members.is_empty() {
+        NodeId(1)
+    } else {
+        members[choice % members.len()]
+    }
+}
+
+/// Usually the receiver's own term, and sometimes one of the next two.
+fn plausible_term(node: &Node<u64>, script: &mut Script) -> Term {
+    let terms_ahead = match script.below(16) {
+        14 => 1,
+        15 => 2,
+        _ => 0,
+    };
+    // Staying 3 below the maximum leaves room for that increase and for a pre-vote's next term.
+    Term(node.current_term().0.clamp(1, Term::VALID_MAX.0 - 3) + terms_ahead)
+}
+
+/// Makes an arbitrary body consistent with the receiver's log and with the message's `term`.
+fn adapt_body(body: &mut Body<u64>, node: &Node<u64>, term: Term) {
+    match body {
         Body::RequestPreVote { next_term, last } => {
             *next_term = term.next();
-            *last = in_log(*last);
+            *last = wrap_into_log(node, *last);
         }
-        Body::RequestVote { last, .. } => *last = in_log(*last),
+        Body::RequestVote { last, .. } => *last = wrap_into_log(node, *last),
         Body::AppendEntries(request) => {
-            request.previous = in_log(request.previous);
+            request.previous = wrap_into_log(node, request.previous);
             // Terms must not decrease along the log, and should not exceed the message's term.
             let mut entry_term = request.previous.term.max(Term(1));
             let entries = request.entries.iter().map(|entry| {
@@ -58,12 +81,14 @@ pub(super) fn plausible(node: &Node<u64>, script: &mut Script) -> Message<u64> {
         Body::AppendEntriesRejected {
             previous_index, hint, ..
         } => {
-            *hint = in_log(*hint);
+            *hint = wrap_into_log(node, *hint);
             *previous_index = (*previous_index).max(hint.index);
         }
         Body::InstallSnapshot(chunk) => {
-            // The snapshot ends 1 to 8 entries after the commit index, at a valid index.
-            chunk.last.index = Index(node.commit_index().0.min(Index::VALID_MAX.0 - 9) + 1 + chunk.last.index.0 % 8);
+            // The snapshot ends a few entries after the commit index, but before the highest valid index.
+            let commit = node.commit_index().0.min(Index::VALID_MAX.0 - SNAPSHOT_AHEAD_MAX - 1);
+            let entries_ahead = 1 + chunk.last.index.0 % SNAPSHOT_AHEAD_MAX;
+            chunk.last.index = Index(commit + entries_ahead);
             chunk.last.term = chunk.last.term.clamp(Term(1), term);
         }
         Body::RequestPreVoteReply { next_term, .. } => *next_term = node.current_term().next(),
@@ -72,10 +97,12 @@ pub(super) fn plausible(node: &Node<u64>, script: &mut Script) -> Message<u64> {
         | Body::InstallSnapshotReply { .. }
         | Body::TimeoutNow => {}
     }
-    Message {
-        from,
-        to: node.id(),
-        term,
-        body,
-    }
+}
+
+/// Maps any position to one in the node's log, from its last compacted entry to its last entry.
+fn wrap_into_log(node: &Node<u64>, position: Position) -> Position {
+    let base = node.log().base().index.0;
+    let last = node.log().last_index().0;
+    let index = Index(base + position.index.0 % (last - base + 1));
+    node.log().position_at(index).unwrap_or_default()
 }

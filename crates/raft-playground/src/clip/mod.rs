@@ -8,6 +8,7 @@
 //! into frames. `defaults` chooses the range, `poster` draws a single step, and `strip` draws several.
 //!
 //! A *step* is a caption with its moment. A *stop* is a step that was chosen in advance, like an example's captions.
+//! The other steps come from the *story*, the page's list of events. The *reader* is the person who saves the clip.
 
 mod defaults;
 mod film;
@@ -84,6 +85,7 @@ impl Clip {
             timeout_us: session.world().settings().election_timeout_us_min,
         };
         let scene = session.scene();
+        // `clip.example` is set only if the history on screen is the open example's own.
         let (Some(open), Some(_)) = (&scene.example, &clip.example) else {
             clip.default_range = clip.last_action_range(&script, now);
             return clip;
@@ -106,7 +108,11 @@ impl Clip {
     pub fn of_moment(session: &mut Session, locale: impl Into<Locale>) -> Clip {
         let scene = session.scene();
         let locale = scene.locale(locale);
-        let open = (scene.example.as_ref()).filter(|open| session.shows_example() && !open.is_attempt());
+        // An example's captions do not describe another history, such as the reader's attempt at a puzzle.
+        let open = scene
+            .example
+            .as_ref()
+            .filter(|open| session.shows_example() && !open.is_attempt());
         let all_stops = open.iter().flat_map(|open| &open.example.stops).enumerate();
         let captioned = all_stops.filter(|(_, stop)| !stop.is_end && !stop.text.is_empty());
         Clip {
@@ -129,6 +135,8 @@ impl Clip {
         let mut player = viewer.copy();
         let scene = player.scene();
         let locale = scene.locale(locale);
+
+        // Find a violation that has one of its causes at the cursor. Its causes become the stops.
         let traces = scene.trace.iter().filter_map(|trace| trace.open());
         let mut violations = traces.flat_map(|trace| trace.broken.iter());
         let violation = violations.find(|violation| violation.steps.iter().any(|cause| cause.at_us == now_us));
@@ -179,16 +187,19 @@ impl Clip {
     pub fn choices(&mut self) -> Vec<(u64, String)> {
         let (from, to) = self.default_range().into_inner();
         let [_, end_us] = self.player.time_us();
+
+        // Widen the default range by up to `CHOICES` steps in each direction.
         let before = self.times_before(from, CHOICES);
         let after = self.times_after(to, CHOICES);
-        let reach = before.first().copied().unwrap_or(from)..=after.last().copied().unwrap_or(to);
-        let steps = self.collect_steps(&reach);
+        let widened = before.first().copied().unwrap_or(from)..=after.last().copied().unwrap_or(to);
+        let steps = self.collect_steps(&widened);
 
         let mut choices: Vec<(u64, String)> = (self.stops.iter().chain(&steps))
             .map(|step| (step.at_us, step.text()))
             .collect();
         choices.extend([from, to].map(|us| (us, String::new())));
-        if after.len() < CHOICES {
+        let reaches_end_of_history = after.len() < CHOICES;
+        if reaches_end_of_history {
             choices.push((end_us, String::new()));
         }
         // The sort is stable, so a stop takes precedence over a story line, and a story line over a bare time.
@@ -227,7 +238,8 @@ impl Clip {
         let mut scene = self.scene_at_stop(position, stop);
         // A paused picture moves its messages apart, which would make them jerk from frame to frame.
         let is_moving = film.frame(nth + 1).is_some_and(|next| next.position.us != position.us);
-        Rc::make_mut(&mut scene).playing = is_moving && position.us != step.pose.us;
+        let is_at_captioned_moment = position.us == step.pose.us;
+        Rc::make_mut(&mut scene).playing = is_moving && !is_at_captioned_moment;
         Some(sheet::frame(
             &still,
             &scene,
@@ -254,9 +266,12 @@ impl Clip {
     /// The target of a link to the start of a range. A link to a trace cannot specify a moment.
     pub fn link(&mut self, range: &Range) -> Option<LinkTarget> {
         let from = *range.start();
+        // An example that has an ID can be linked to by that ID.
         if let Some(example) = self.example.as_ref().filter(|example| !example.id.is_empty()) {
             return Some(link_into_example(example, from));
         }
+        // Otherwise the link carries the recording. It opens a microsecond early, so that the range's first event has
+        // not happened yet.
         self.player.go_to_position(Position::at(from.saturating_sub(1)));
         self.player
             .recording_code()
@@ -298,15 +313,25 @@ impl Clip {
     }
 }
 
+/// A link that names the example's stop at or before `start_us`, counting from 1. For stops at 10 and 20 ms:
+///
+/// | start | link |
+/// | --- | --- |
+/// | 5 ms | stop 1 |
+/// | 15 ms | stop 1, and the time |
+/// | 20 ms | stop 2 |
 fn link_into_example(example: &Example, start_us: u64) -> LinkTarget {
-    // Links count stops from 1, and name the stop at or before the start.
-    // For stops at 10 and 20 ms, a start at 20 ms gives step 2, and one at 15 ms gives step 1 and the time.
-    let before = example.stops.iter().take_while(|stop| stop.us < start_us).count();
-    let is_at_stop = example.stops.get(before).is_some_and(|stop| stop.us == start_us);
+    let stops_before = example.stops.iter().take_while(|stop| stop.us < start_us).count();
+    let is_at_stop = example.stops.get(stops_before).is_some_and(|stop| stop.us == start_us);
+    let (step, us) = if is_at_stop || stops_before == 0 {
+        (stops_before + 1, None)
+    } else {
+        (stops_before, Some(start_us))
+    };
     LinkTarget::Example {
         id: Rc::clone(&example.id),
-        step: (before + usize::from(is_at_stop)).max(1),
-        us: (!is_at_stop && before > 0).then_some(start_us),
+        step,
+        us,
     }
 }
 

@@ -1,7 +1,10 @@
 //! Draws one frame of a *clip*, which is an animated GIF of a history. A frame is a [`Still`], the picture of one
 //! moment, above a caption and a clock.
 //!
-//! The other saved images, posters and strips, share the helpers that place a still and draw a log table's key.
+//! The other saved images, posters and strips, share the helpers that place a still and draw a log table's *key*,
+//! which is its legend.
+//!
+//! Lengths are in layout units. A unit is one pixel, unless the clip is wider than [`WIDTH_MAX`].
 
 use std::rc::Rc;
 
@@ -28,26 +31,30 @@ const WIDTH_MAX: f64 = 640.0;
 /// The height of the ring's area, relative to its width.
 const HEIGHT_SHARE: f64 = 0.92;
 
+/// The text at the bottom of a frame.
 pub struct Caption<'a> {
     pub spans: &'a [Span],
     /// Whether the cluster has moved on from what the caption describes.
     pub is_past: bool,
+    /// The cluster's time, already formatted.
     pub clock: &'a str,
 }
 
 /// The sizes that all frames of a clip share.
 #[derive(Clone, Copy, Debug)]
 pub struct FrameLayout {
-    /// The size of the ring's area.
+    /// The width and height of the ring's area. It is as wide as the frame.
     pub area: (f64, f64),
+    /// Where the still and its key end, and the caption begins.
     caption_top: f64,
+    /// The height of the whole frame.
     height: f64,
     /// Pixels per unit.
     scale: f64,
 }
 
 impl FrameLayout {
-    /// Creates a layout with room for the longest caption.
+    /// Creates a layout that is `width` pixels wide, with room for the longest caption.
     pub fn new<'a>(
         width: f64,
         arrangement: Arrangement,
@@ -56,24 +63,26 @@ impl FrameLayout {
         captions: impl Iterator<Item = &'a [Span]>,
     ) -> FrameLayout {
         let layout_width = width.min(WIDTH_MAX);
-        let area = (layout_width, (layout_width * HEIGHT_SHARE).round());
+        let ring_height = (layout_width * HEIGHT_SHARE).round();
         let caption_top = match arrangement {
             Arrangement::LogsOnly => table::height(servers) + key_height(arrangement, layers),
-            Arrangement::LogsBelow => area.1 + table::height(servers),
-            Arrangement::RingOnly | Arrangement::Slide => area.1,
+            Arrangement::LogsBelow => ring_height + table::height(servers),
+            Arrangement::RingOnly | Arrangement::Slide => ring_height,
         };
-        let heights =
+        let caption_heights =
             captions.map(|spans| Paragraph::new(spans, FONT, caption_width(layout_width)).height() + 2.0 * MARGIN);
         FrameLayout {
-            area,
+            area: (layout_width, ring_height),
             caption_top,
-            height: caption_top + heights.fold(0.0, f64::max),
+            height: caption_top + caption_heights.fold(0.0, f64::max),
             scale: width / layout_width,
         }
     }
 
+    /// A frame's width and height in pixels.
     pub fn pixels(self) -> (f64, f64) {
-        ((self.area.0 * self.scale).round(), (self.height * self.scale).round())
+        let (width, _) = self.area;
+        ((width * self.scale).round(), (self.height * self.scale).round())
     }
 }
 
@@ -84,10 +93,12 @@ fn caption_width(frame_width: f64) -> f64 {
 
 /// Draws one frame of a clip.
 pub fn frame(still: &Still, scene: &Rc<Scene>, now_us: u64, caption: Option<&Caption>, layout: FrameLayout) -> Element {
-    let whole = Rect::new(0.0, 0.0, layout.area.0, layout.height);
+    let (width, _) = layout.area;
+    let whole = Rect::new(0.0, 0.0, width, layout.height);
     let colors = still.colors;
     let caption = caption.map(|caption| caption_elements(caption, layout, colors));
-    // The outline sets the clip apart from a page of the same color.
+    // The outline sets the clip apart from a page of the same color. It is inset by half its thickness, so that
+    // all of it is visible.
     let border = outline(whole.grown(-0.5));
     let (picture, _) = place_still(still, scene, now_us, Point::ORIGIN, layout.caption_top);
     let key_row = Rect::new(
@@ -120,22 +131,28 @@ fn caption_elements(caption: &Caption, layout: FrameLayout, colors: Colors) -> V
 
 /// The height to reserve for a key. A still with a ring needs none, because the ring has its own key.
 pub(super) fn key_height(arrangement: Arrangement, layers: Layers) -> f64 {
-    if arrangement == Arrangement::LogsOnly && layers.has(Layers::KEY) {
+    if has_table_key(arrangement, layers) {
         KEY_HEIGHT
     } else {
         0.0
     }
 }
 
+fn has_table_key(arrangement: Arrangement, layers: Layers) -> bool {
+    arrangement == Arrangement::LogsOnly && layers.has(Layers::KEY)
+}
+
+/// Draws one key in `row` for the log tables of all `scenes`, if the still needs one. There must be at least one scene.
 pub(super) fn table_key_elements(still: &Still, scenes: &[&Scene], row: Rect) -> Vec<Element> {
-    if key_height(still.arrangement, still.layers) == 0.0 {
+    if !has_table_key(still.arrangement, still.layers) {
         return Vec::new();
     }
     let marks = Picture::new(scenes[0], Still::SIZE, still.layers, still.locale).table_key(scenes, row);
     marks.iter().map(|mark| mark_element(mark, still.colors)).collect()
 }
 
-/// Returns a still as a group whose top left corner is at `corner`, together with its height.
+/// Draws a still in a box whose top left corner is at `corner`. The drawing is shrunk to `height_max` if necessary, and
+/// centered in the still's width. Returns the SVG group and its height.
 pub(super) fn place_still(
     still: &Still,
     scene: &Rc<Scene>,
@@ -143,14 +160,13 @@ pub(super) fn place_still(
     corner: Point,
     height_max: f64,
 ) -> (Element, f64) {
-    let (content, frame, scale) = still.content(scene, now_us);
-    let scale = scale.min(height_max / frame.height);
-    let left = corner.x + (still.size.0 - frame.width * scale) / 2.0;
+    let (content, bounds, natural_scale) = still.content(scene, now_us);
+    let scale = natural_scale.min(height_max / bounds.height);
+    let (box_width, _) = still.size;
+    let left = corner.x + (box_width - bounds.width * scale) / 2.0;
     let transform = format!("translate({} {}) scale({scale:.4})", tenths(left), tenths(corner.y));
-    (
-        Element::new("g").with("transform", transform).containing(content),
-        frame.height * scale,
-    )
+    let group = Element::new("g").with("transform", transform).containing(content);
+    (group, bounds.height * scale)
 }
 
 pub(super) fn outline(area: Rect) -> Shape {

@@ -1,6 +1,10 @@
-//! What has been replayed for the sequence diagram, and the arrow that the user has selected in it.
+//! The state of the panel that shows the sequence diagram.
+//!
+//! Each arrow in the diagram is a message, identified by the event that sent it. Selecting an arrow can rewind the
+//! cursor to when that message was in flight. The panel then remembers where the cursor came from, so that deselecting
+//! can return there.
 
-use raft_sim::{EventId, EventKind, MessageId, Moment, Timeline};
+use raft_sim::{EventId, EventKind, InFlight, MessageId, Moment, Timeline};
 
 use super::playhead::Playhead;
 use crate::model::Selection;
@@ -9,6 +13,7 @@ use crate::view::sequence::SequenceView;
 
 #[derive(Debug, Default)]
 pub(crate) struct SequencePanel {
+    /// The part of the diagram that has been built so far, by replaying the history.
     view: SequenceView,
     /// The event in which the selected message was sent.
     arrow: Option<u64>,
@@ -18,6 +23,7 @@ pub(crate) struct SequencePanel {
 }
 
 impl SequencePanel {
+    /// Builds the diagram. An event that is selected in the details takes precedence over the selected arrow.
     pub(crate) fn sequence(&mut self, timeline: &Timeline, plot: Option<&Plot>, selection: Selection) -> Sequence {
         let selected = match selection {
             Selection::Event(event) => Some(event),
@@ -27,6 +33,7 @@ impl SequencePanel {
         self.view.sequence(timeline, plot, until, selected)
     }
 
+    /// Selects the arrow of the message that was sent in `event`, without moving the cursor.
     pub(crate) fn select(&mut self, event: u64) {
         self.arrow = Some(event);
     }
@@ -42,18 +49,19 @@ impl SequencePanel {
             _ => return None,
         };
         let origin = *self.origin.get_or_insert(playhead.timeline().moment());
-        let halfway_us = |playhead: &Playhead| {
-            let message = playhead.world().in_flight().find(|message| message.id == id)?;
-            Some(message.sent_at.0.midpoint(message.arrives_at.0))
-        };
+
+        // Rewind to the sending, where the message's arrival time can be looked up. Then go halfway, unless the diagram
+        // ends first.
         playhead.go_to_event(event);
-        if let Some(us) = halfway_us(playhead)
+        let halfway_us = find_in_flight(playhead, id).map(|message| message.sent_at.0.midpoint(message.arrives_at.0));
+        if let Some(us) = halfway_us
             && us < origin.at.0
         {
             playhead.seek_to(us);
         }
+
         // The message may have been dropped before it got halfway.
-        if halfway_us(playhead).is_none() {
+        if find_in_flight(playhead, id).is_none() {
             playhead.go_to_event(event);
         }
         Some(id)
@@ -75,4 +83,8 @@ impl SequencePanel {
     pub(crate) fn history_changed(&mut self) {
         *self = SequencePanel::default();
     }
+}
+
+fn find_in_flight(playhead: &Playhead, id: MessageId) -> Option<&InFlight> {
+    playhead.world().in_flight().find(|message| message.id == id)
 }

@@ -1,4 +1,7 @@
-//! Raft's guarantees, whether they have held, and which answers to clients contradict each other.
+//! Turns the simulator's verdicts on its properties into what the page shows.
+//!
+//! A safety or liveness property, such as Election Safety, is shown with its violation if it has one. A *sometimes*
+//! property, such as "a leader is replaced", is shown with the event that satisfied it.
 
 use std::rc::Rc;
 
@@ -12,24 +15,24 @@ use crate::model::property::{contradiction, name, says};
 use crate::model::{Property, SometimesProperty, ViolationView};
 use crate::view::queries::disabled_rules;
 
-/// The guarantees. `last` holds those of an earlier scene of the same history, if there is one.
-pub(super) fn properties(timeline: &Timeline, last: Option<&[Property]>) -> Vec<Property> {
+/// The safety and liveness properties at the cursor. `cached` is an earlier result for the same history, if any.
+pub(super) fn properties(timeline: &Timeline, cached: Option<&[Property]>) -> Vec<Property> {
     SimProperty::ALL
         .iter()
         .filter(|property| property.kind() != PropertyKind::Sometimes)
         .map(|&property| Property {
             name: name(property),
             meaning: says(property),
-            violation: violation_view(timeline, property, last.unwrap_or_default()),
+            violation: violation_view(timeline, property, cached.unwrap_or_default()),
         })
         .collect()
 }
 
-/// `None` if the property has held.
-fn violation_view(timeline: &Timeline, property: SimProperty, last: &[Property]) -> Option<ViolationView> {
+/// Describes a property's violation, or returns `None` if the property has held.
+fn violation_view(timeline: &Timeline, property: SimProperty, cached: &[Property]) -> Option<ViolationView> {
     let violation = timeline.world().properties()?.violation(property)?;
-    // Finding the answers takes a while, and they never change.
-    let answers = match violation_named(last, &name(property)) {
+    // Finding the answers takes a while, and they never change, so reuse them if the violation is the same.
+    let answers = match violation_named(cached, &name(property)) {
         Some(known) if known.event == violation.event.0 => known.answers.clone(),
         _ => contradicting_answers(timeline, violation),
     };
@@ -53,19 +56,23 @@ fn violation_named<'a>(properties: &'a [Property], name: &Text) -> Option<&'a Vi
 fn rules_off(timeline: &Timeline, event: EventId) -> Rc<[Rule]> {
     let Recording { config, commands, .. } = timeline.recording();
     // Find the event's step through the violation's milestone, which is recorded in the same step.
-    let mut milestones = timeline.milestones().iter();
-    let step = milestones
-        .find(|milestone| milestone.event >= event)
-        .map(|milestone| milestone.moment.step);
-    let before = commands
-        .iter()
-        .take_while(|(moment, _)| step.is_none_or(|step| moment.step < step));
-    let rules = before.fold(config.raft.rules, |rules, (_, command)| match command {
-        Command::SetRule { rule, on: true } => rules.with(*rule),
-        Command::SetRule { rule, on: false } => rules.without(*rule),
-        Command::SetSettings(settings) if settings.check().is_ok() => settings.rules,
-        _ => rules,
-    });
+    let milestone = timeline.milestones().iter().find(|milestone| milestone.event >= event);
+    let event_step = milestone.map(|milestone| milestone.moment.step);
+
+    // Start with the initial rules, and apply the commands before that step. Without a milestone, apply them all.
+    let mut rules = config.raft.rules;
+    for (moment, command) in commands {
+        if event_step.is_some_and(|step| moment.step >= step) {
+            break;
+        }
+        match command {
+            Command::SetRule { rule, on: true } => rules = rules.with(*rule),
+            Command::SetRule { rule, on: false } => rules = rules.without(*rule),
+            // The simulator ignores invalid settings.
+            Command::SetSettings(settings) if settings.check().is_ok() => rules = settings.rules,
+            _ => {}
+        }
+    }
     disabled_rules(rules).collect()
 }
 
@@ -73,7 +80,7 @@ fn rules_off(timeline: &Timeline, event: EventId) -> Rc<[Rule]> {
 fn contradicting_answers(timeline: &Timeline, violation: &raft_sim::Violation) -> Rc<[EventLine]> {
     // A violation consists of two contradicting facts, each of which may be about a client's request.
     let calls = violation.facts.map(|fact| fact.call());
-    if calls == [None; 2] {
+    if calls.iter().all(Option::is_none) {
         return Rc::default();
     }
     let events = timeline.events().iter().take_while(|event| event.id <= violation.event);
@@ -90,14 +97,14 @@ fn contradicting_answers(timeline: &Timeline, violation: &raft_sim::Violation) -
 /// The properties that should hold in some runs rather than always. Each comes with the event that satisfied it in this
 /// run, if there is one.
 pub(super) fn sometimes_properties(world: &World) -> Vec<SometimesProperty> {
-    let event = |property| world.properties().and_then(|properties| properties.seen(property));
-    let sometimes = SimProperty::ALL
+    let satisfying_event = |property| world.properties()?.seen(property);
+    SimProperty::ALL
         .iter()
-        .filter(|property| property.kind() == PropertyKind::Sometimes);
-    let seen = sometimes.map(|&property| SometimesProperty {
-        name: name(property),
-        meaning: says(property),
-        event: event(property).map(|event| event.0),
-    });
-    seen.collect()
+        .filter(|property| property.kind() == PropertyKind::Sometimes)
+        .map(|&property| SometimesProperty {
+            name: name(property),
+            meaning: says(property),
+            event: satisfying_event(property).map(|event| event.0),
+        })
+        .collect()
 }

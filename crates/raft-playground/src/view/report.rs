@@ -13,12 +13,12 @@ use crate::explain::{event, flight};
 use crate::model::StoryKind::{Crashed, Elected, Restarted};
 use crate::model::details::{EventDetails, EventLine};
 
-/// This many of the latest events are listed in full, preceded by up to as many earlier commands, crashes, elections
-/// and decisions that a disabled rule changed.
-const LATEST_EVENTS_MAX: usize = 40;
+/// The most events in each of a report's two groups: the latest events, and the notable ones before them.
+const EVENTS_PER_GROUP: usize = 40;
 
 /// The list of events up to a moment, and each violated guarantee with what led to it.
 pub fn history(recording: &Recording, moment: Moment) -> Vec<String> {
+    // Replay step by step, so that the narrator can put each step's events into words.
     let mut timeline = Timeline::replay(recording.clone());
     let mut narrator = Narrator::new(&timeline);
     while timeline.moment().step < moment.step && timeline.step_forward() {
@@ -30,48 +30,53 @@ pub fn history(recording: &Recording, moment: Moment) -> Vec<String> {
     lines
 }
 
+/// Lists the latest events in full, preceded by the notable earlier ones: commands, crashes, restarts, elections, and
+/// decisions that a disabled rule changed. The oldest event comes first.
 fn event_lines(narrator: &Narrator) -> Vec<String> {
     let all = narrator.lines_between(0, u64::MAX);
-    let (earlier, latest) = all.split_at(all.len().saturating_sub(LATEST_EVENTS_MAX));
-    let notable = earlier.iter().rev().filter(|line| {
+    let (earlier, latest) = all.split_at(all.len().saturating_sub(EVENTS_PER_GROUP));
+    let notable = earlier.iter().filter(|line| {
         line.story.missing_rule.is_some()
             || matches!(line.event.kind, EventKind::Commanded(_))
             || matches!(line.story.kind, Crashed | Elected | Restarted)
     });
-    let shown: Vec<_> = latest.iter().rev().chain(notable.take(LATEST_EVENTS_MAX)).collect();
+    // If there are too many notable events, keep the most recent ones.
+    let mut shown: Vec<_> = notable.rev().take(EVENTS_PER_GROUP).collect();
+    shown.reverse();
+    shown.extend(latest);
 
     let mut lines = vec![format!("Events ({} of the last {}):", shown.len(), all.len())];
-    for story in shown.iter().rev().map(|line| &line.story) {
+    for story in shown.iter().map(|line| &line.story) {
         let why = story.why.as_ref().map(|why| why.sentence(Lang::En)).unwrap_or_default();
-        lines.push(with_timestamp(
-            story.at_us,
-            &format!("{}. {why}", story.what.text(Lang::En)),
-        ));
+        let what = story.what.text(Lang::En);
+        lines.push(with_timestamp(story.at_us, &format!("{what}. {why}")));
     }
     lines
 }
 
+/// Describes each violated property: the contradicting facts, the answers to clients that they mention, and the causes.
 fn violation_lines(timeline: &Timeline, narrator: &Narrator) -> Vec<String> {
     let mut lines = Vec::new();
     for property in properties(timeline, None) {
         let Some(violation) = property.violation else { continue };
         let name = property.name.sentence(Lang::En);
         let facts = violation.facts.sentence(Lang::En);
-        let format_line = |line: &EventLine| with_timestamp(line.at_us, &line.what.text(Lang::En));
         lines.extend([format!("{name} is violated:"), with_timestamp(violation.at_us, &facts)]);
         lines.extend(violation.answers.iter().map(format_line));
 
         lines.push("What led to it, latest first:".to_owned());
-        let details = EventDetails::of(timeline, narrator, violation.event);
-        lines.extend(
-            details
-                .iter()
-                .flat_map(|details| details.causes.iter().map(format_line)),
-        );
+        if let Some(details) = EventDetails::of(timeline, narrator, violation.event) {
+            lines.extend(details.causes.iter().map(format_line));
+        }
     }
     lines
 }
 
+fn format_line(line: &EventLine) -> String {
+    with_timestamp(line.at_us, &line.what.text(Lang::En))
+}
+
+/// Indents a text and prefixes it with the time in seconds, such as `1.250000`.
 fn with_timestamp(at_us: u64, text: &str) -> String {
     format!("  {}.{:06}  {}", at_us / 1_000_000, at_us % 1_000_000, text.trim_end())
 }

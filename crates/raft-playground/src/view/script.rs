@@ -1,8 +1,12 @@
 //! Plays the text of a scenario piece by piece, so that the page stays responsive.
 //!
-//! A run has two phases. First the script is played, more than once if `Attempts` asks for that. Then the best
-//! attempt's recording is replayed to the first caption, because the example's code contains the trace hash at that
-//! moment. A long history is replayed further, to the last caption, so that the page does not have to do that at once.
+//! The result is an [`Example`]: a history with captions. A run has two phases:
+//!
+//! 1. The script is played, which gives a recording. [`Attempts`] can ask for it to be played again, and picks the best
+//!    attempt.
+//! 2. That recording is replayed to the first caption. The example needs a [`Code`], which is a recording encoded for a
+//!    link, and the code contains a hash of all events up to that moment. A long history is replayed further, to the
+//!    last caption, so that the page does not have to do that at once.
 //!
 //! Call `advance` until it returns false, and then `finish`, which does any remaining work without a pause.
 
@@ -56,9 +60,11 @@ pub struct PlayedExample {
     pub note: Option<Text>,
     /// The history up to the last caption, if it is a long one.
     pub timeline: Option<Box<Timeline>>,
-    /// For the editor.
+    /// When each line ran, so that the editor can follow the playback.
     pub lines: ScriptLines,
+    /// All failures, for the editor to show at their lines.
     pub remarks: Vec<Remark>,
+    /// What the script's `image:` heading asks for.
     pub image: Option<ImageSetting>,
 }
 
@@ -73,7 +79,7 @@ impl ScenarioRun {
         ScenarioRun::parse(text, names).map_err(|error| problems::bad_file(error.describe()))
     }
 
-    /// Like [`ScenarioRun::new`], but the error is one for the editor.
+    /// Like [`ScenarioRun::new`], but the error has a line and a column for the editor.
     pub fn of_draft(text: &str, lang: Lang) -> Result<ScenarioRun, Remark> {
         ScenarioRun::parse(text, ServerNames::default()).map_err(|error| Remark::of_mistake(&error, lang))
     }
@@ -95,12 +101,12 @@ impl ScenarioRun {
     pub fn advance(&mut self) -> bool {
         match &mut self.phase {
             ScriptPhase::Playing(playing) => {
-                let play_piece = |playing: &mut Box<Playing>| (0..STEPS_PER_PIECE).all(|_| playing.advance());
-                let has_more = playing.as_mut().is_some_and(play_piece);
+                let has_more = playing.as_mut().is_some_and(|playing| play_piece(playing));
                 if !has_more {
                     let playing = playing.take().expect("it was playing");
-                    self.phase = self.phase_after(Box::new(ScriptReplay::new(*playing)));
+                    self.phase = self.end_attempt(Box::new(ScriptReplay::new(*playing)));
                 }
+                // At least the replay is still to come.
                 true
             }
             ScriptPhase::Replaying(replay) => replay.advance(),
@@ -108,11 +114,11 @@ impl ScenarioRun {
     }
 
     /// Judges a finished attempt. Begins the next attempt if there is one, or else the replay of the best.
-    fn phase_after(&mut self, run: Box<ScriptReplay>) -> ScriptPhase {
-        let Judged { is_best, is_last } = self.attempts.judge(&run.play);
+    fn end_attempt(&mut self, attempt: Box<ScriptReplay>) -> ScriptPhase {
+        let Judged { is_best, is_last } = self.attempts.judge(&attempt.play);
         let best = match self.best_attempt.take() {
             Some(earlier) if !is_best => earlier,
-            _ => run,
+            _ => attempt,
         };
         if is_last {
             return ScriptPhase::Replaying(best);
@@ -126,16 +132,18 @@ impl ScenarioRun {
             ScriptPhase::Playing(playing) => {
                 let progress = playing.as_ref().and_then(|playing| playing.progress());
                 let seconds = |at: Instant| at.0 / 1_000_000;
-                progress.map_or_else(
-                    || words::preparing(0),
-                    |at| words::playing(at.line as u64, seconds(at.now), seconds(at.until)),
-                )
+                match progress {
+                    Some(progress) => {
+                        words::playing(progress.line as u64, seconds(progress.now), seconds(progress.until))
+                    }
+                    None => words::preparing(0),
+                }
             }
             ScriptPhase::Replaying(replay) => words::preparing(replay.percent()),
         }
     }
 
-    /// Fails if the page cannot show the resulting history.
+    /// Builds the example. Fails if the page cannot show the resulting history.
     pub fn finish(mut self, lang: Lang) -> Result<PlayedExample, Text> {
         // Do whatever work remains.
         while self.advance() {}
@@ -152,21 +160,16 @@ impl ScenarioRun {
         } = *replay;
         let code = code.unwrap_or_default();
 
-        // An abort takes precedence over failed expectations. A code that cannot be decoded cannot be opened.
-        let mut failures = play.failures.iter();
-        let failure = failures.clone().find(|failure| is_abort(failure)).or(failures.next());
-        let was_aborted = failure.is_some_and(is_abort);
-        Code::decode(&code).map_err(|error| match failure {
-            Some(failure) if was_aborted => describe(failure),
-            _ => problems::too_many_commands(why_undecodable(&error)),
-        })?;
+        let failure = main_failure(&play);
+        check_decodable(&code, failure)?;
 
         let mut example = to_example(self.attempts.scenario(), &play, last, code.into(), lang);
+        // If the script has no captions, the example's last stop says how the script went.
         if play.stops.is_empty()
             && let Some(end) = example.stops.last_mut()
         {
             let result = match failure {
-                Some(_) if was_aborted => words::stopped_before(),
+                Some(failure) if is_abort(failure) => words::stopped_before(),
                 Some(_) => words::not_as_expected(),
                 None => words::as_expected(),
             };
@@ -193,6 +196,32 @@ impl ScenarioRun {
     }
 }
 
+/// Plays up to [`STEPS_PER_PIECE`] steps of a script. Returns whether there is more to do.
+fn play_piece(playing: &mut Playing) -> bool {
+    for _ in 0..STEPS_PER_PIECE {
+        if !playing.advance() {
+            return false;
+        }
+    }
+    true
+}
+
+/// The failure to report: the abort if there was one, or else the first failure.
+fn main_failure(play: &Play) -> Option<&Failure> {
+    let abort = play.failures.iter().find(|failure| is_abort(failure));
+    abort.or(play.failures.first())
+}
+
+/// Checks that the page can open a code, because a script can record more commands than the decoder accepts. If the
+/// check fails for an aborted script, the error describes the abort.
+fn check_decodable(code: &str, failure: Option<&Failure>) -> Result<(), Text> {
+    let Err(error) = Code::decode(code) else { return Ok(()) };
+    match failure {
+        Some(failure) if is_abort(failure) => Err(describe(failure)),
+        _ => Err(problems::too_many_commands(why_undecodable(&error))),
+    }
+}
+
 fn is_long(last: Moment) -> bool {
     last.step > STEPS_MAX_TO_REPLAY
 }
@@ -213,7 +242,8 @@ impl ScriptReplay {
     fn new(playing: Playing) -> ScriptReplay {
         let begun_at = playing.begun_at();
         let play = playing.finish();
-        // A history that was too long for the script is too long for the page as well.
+        // A history that was too long for the script is too long for the page as well, so it ends before the step
+        // of the script that exceeded the limit.
         let end = if play.failures.iter().any(is_abort) {
             begun_at
         } else {
@@ -230,13 +260,14 @@ impl ScriptReplay {
 
     /// Replays the next piece. Returns whether there is more to do.
     fn advance(&mut self) -> bool {
-        let target = if self.code.is_none() { self.first } else { self.last };
+        let has_reached_first = self.code.is_some();
+        let target = if has_reached_first { self.last } else { self.first };
         let step = target.step.min(self.timeline.moment().step + STEPS_PER_PIECE);
         self.timeline.seek(Moment { step, at: target.at });
         if step < target.step {
             return true;
         }
-        if self.code.is_some() {
+        if has_reached_first {
             return false;
         }
 

@@ -2,6 +2,7 @@
 //!
 //! A figure is a scenario with captions. A poster is a still picture of one of its captions, and a strip is one image
 //! with several such stills. An author can give the servers names, which must never change the history.
+//! Histories are compared by their `code`, which is the encoded recording. A `stop` is a caption's index, from 0.
 
 use raft_playground::clip::{Clip, Look};
 use raft_playground::model::example::Example;
@@ -33,10 +34,14 @@ when S1 or S2 has x=1
 +50 ms: crash a follower; restart S2
 ";
 
+/// Plays a script. The error is the message about its first mistake or failed expectation.
 fn example(script: &str) -> Result<Example, String> {
-    let played = ScenarioRun::new(script).and_then(|run| run.finish(Lang::En));
-    let played = played.and_then(|played| played.failure.map_or(Ok(played.example), Err));
-    played.map_err(|why| why.text(Lang::En))
+    let result = ScenarioRun::new(script).and_then(|run| run.finish(Lang::En));
+    let played = result.map_err(|why| why.text(Lang::En))?;
+    match played.failure {
+        Some(failure) => Err(failure.text(Lang::En)),
+        None => Ok(played.example),
+    }
 }
 
 /// [`SCRIPT`] with these comma-separated names in place of S1, S2 and so on.
@@ -45,6 +50,7 @@ fn named(names: &str) -> String {
     for (id, name) in (1..).zip(names.split(", ")) {
         script = script.replace(&format!("S{id}"), name);
     }
+    // Declare the names at the end of the header, just before the first instruction.
     script.replace("at 0 ms", &format!("names: {names}\nat 0 ms"))
 }
 
@@ -93,7 +99,10 @@ fn a_role_or_a_number_as_a_name_is_only_displayed() {
         +1 ms: expect S3 is down and S1 is in term 1";
     let code = |names: &str| example(&format!("version: 2\ntitle: t\n{names}\n{script}")).map(|example| example.code);
     assert!(code("").is_ok());
+    // In the script, "the leader" still means S3, and "1" still means a term.
     assert_eq!(code("names: Leader, 1, 0"), code(""));
+
+    // An instruction cannot use such a name, and the error says what to write instead.
     let error = example("title: t\nnames: a, Leader\nat 0 ms: crash Leader").unwrap_err();
     assert!(error.contains("write S2"), "{error}");
 }
@@ -159,7 +168,9 @@ fn names_and_notes_reach_the_picture_and_the_story() {
         "{story:?}"
     );
 
-    for svg in [&poster, &draw(&mut session, &still((348.0, 300.0), Lang::En))] {
+    // The names replace S1 to S4 everywhere, even in a small picture.
+    let on_phone = draw(&mut session, &still((348.0, 300.0), Lang::En));
+    for svg in [&poster, &on_phone] {
         let texts = texts(svg);
         for wanted in ["rabbit@host-1", "rabbit@host-3", "never started"] {
             assert!(texts.iter().any(|text| text == wanted), "{wanted}: {texts:?}");
@@ -167,8 +178,11 @@ fn names_and_notes_reach_the_picture_and_the_story() {
         let has_number = |text: &&String| (1..=4).any(|id| text.contains(&format!("S{id}")));
         assert_eq!(texts.iter().chain(&story).find(has_number), None);
     }
+
+    // The caption's `member add` is set as code, in a span of its own.
     assert!(poster.to_string().contains(">member add</tspan><tspan> raises"));
 
+    // A note disappears as soon as the cluster moves on.
     session.update(Action::StepForward);
     assert!(session.scene().notes().is_empty());
 }
@@ -201,11 +215,15 @@ fn a_strip_is_legible_in_a_column_and_describes_every_panel() {
         };
         let strip = clip.strip(&clip.default_range(), &look).unwrap();
 
+        // The strip fits an article's column, with hardly any shrinking.
         assert_eq!(attribute(&strip, "width"), Some("680"));
-
         assert!(smallest_panel_scale(&strip) >= 0.92);
+
+        // The first child is the text for screen readers.
         let description = &strip.children[0].text;
         assert!(example.stops.iter().all(|stop| description.contains(&*stop.text)));
+
+        // Not every SVG renderer supports this attribute.
         assert!(!strip.to_string().contains("paint-order"));
     }
 }
@@ -222,9 +240,11 @@ fn the_lines_of_a_caption_start_at_one_edge_whatever_the_font() {
     let script = format!("title: t\nat 0 ms: say: {}", "Again and again. ".repeat(12));
     let poster = clip_of(&script).poster(None, &Look::default());
     let lines = poster.children.iter().filter(|child| child.text.contains("again"));
-    let starts: Vec<_> = (lines.filter(|line| line.name == "text"))
+    let starts: Vec<_> = lines
+        .filter(|line| line.name == "text")
         .map(|line| (attribute(line, "text-anchor"), attribute(line, "x")))
         .collect();
+    // The caption wraps into three lines, all anchored at the left margin.
     assert_eq!(starts, [(Some("start"), Some("15")); 3]);
 }
 
@@ -240,7 +260,10 @@ fn an_image_turns_every_color_dark_and_counts_no_steps() {
             },
         )
     });
+    // The image has no counter such as "2 of 2".
     assert!(!texts(&light).iter().any(|text| text.ends_with(" of 2")));
+
+    // An image that follows the reader's theme is the light one plus a style sheet, which must give the dark one.
     let light_svg = light.to_string();
     let image = light.following_theme();
     let style_sheet = &image.children.last().unwrap().text;
@@ -251,8 +274,10 @@ fn an_image_turns_every_color_dark_and_counts_no_steps() {
 fn apply_dark_colors(svg: &str, style_sheet: &str) -> String {
     let mut switched = svg.to_owned();
     for rule in style_sheet.split("svg:root [").skip(1) {
-        let parts: Vec<&str> = rule.split(['=', '\'', ':', '}']).collect();
-        let (name, from, to) = (parts[0], parts[2], parts[4]);
+        let (name, rest) = rule.split_once("='").unwrap();
+        let (from, rest) = rest.split_once('\'').unwrap();
+        let (_, rest) = rest.split_once(':').unwrap();
+        let (to, _) = rest.split_once('}').unwrap();
         // The temporary prefix "dark" keeps a later rule from replacing the color again.
         switched = switched.replace(&format!(" {name}=\"{from}\""), &format!(" {name}=\"dark{to}\""));
     }
@@ -269,12 +294,16 @@ fn the_header_says_what_the_image_shows() {
             .map_err(|why| why.text(Lang::En))
     };
     assert_eq!(image_setting(SCRIPT), Ok(None));
+
+    // A new heading goes on line 3, after the comment and the version. Setting it again replaces it.
     let stepped = with_heading(&format!("# A comment.\r\nversion: 2\r\n{SCRIPT}"), "image", "step 2");
     assert_eq!(image_setting(&stepped), Ok(Some((3, Some(2)))));
     assert_eq!(
         image_setting(&with_heading(&stepped, "image", "Strip")),
         Ok(Some((3, None)))
     );
+
+    // The heading does not change the history.
     assert_eq!(
         example(&stepped).unwrap().code,
         example(&format!("version: 2\n{SCRIPT}")).unwrap().code
@@ -301,6 +330,8 @@ when S1 leads: write leader=rabbit-1234567 by c1 to S1
     for wanted in ["leader", "knows no better", "leader=rabbit-1234567"] {
         assert!(noted.iter().any(|text| text == wanted), "{wanted}: {noted:?}");
     }
+
+    // A responsive poster ends with its layout for phones.
     let responsive = clip.choose_poster(Some(0), &look).draw_responsive();
     let on_phone = texts(responsive.children.last().unwrap());
     assert!(on_phone.iter().any(|text| text == "no-op"), "{on_phone:?}");

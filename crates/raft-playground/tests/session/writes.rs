@@ -1,6 +1,7 @@
 //! What the scene shows of the user's writes: the client, the logs and the state machines.
 //!
 //! Each leader's first entry is a no-op, labelled "—". A server's position in the scene's lists is its id minus one.
+//! The *story* is the page's list of events, newest first. `is_like` compares texts without their arguments.
 
 use std::rc::Rc;
 
@@ -37,14 +38,14 @@ fn a_write_reaches_every_log_and_every_map() {
         assert_eq!(applied_values(row), "color=blue x=1");
         assert!(row.entries.iter().all(|entry| entry.committed && entry.durable));
     }
+
+    // The leader knows that every follower has all three entries. It tracks no progress for itself.
     let leader = scene.leader.unwrap();
-    for row in scene.logs.iter() {
-        // Each follower has a next index of 4 and a match index of 3.
-        let expected = (row.server != leader).then_some((4, 3));
-        assert_eq!(
-            row.progress.map(|progress| (progress.next_index, progress.match_index)),
-            expected
-        );
+    assert!(scene.logs[leader as usize - 1].progress.is_none());
+    for row in scene.logs.iter().filter(|row| row.server != leader) {
+        let progress = row.progress.unwrap();
+        assert_eq!(progress.next_index, 4);
+        assert_eq!(progress.match_index, 3);
     }
 }
 
@@ -53,6 +54,8 @@ fn crash_losses_are_shown() {
     let mut session = playing_session(7);
     let leader = play_until_leader(&mut session);
     play_until(&mut session, |scene| all_have_commit_index(scene, 1));
+
+    // Crash the leader while the write is in its log, but only the no-op is on its disk.
     let row = &write_next(&mut session).logs[leader as usize - 1];
     assert_eq!(row.durable_index, 1);
     assert!(!row.entries.get(1).unwrap().durable, "the write is not durable yet");
@@ -60,13 +63,19 @@ fn crash_losses_are_shown() {
     let scene = session.scene();
     let server = &scene.servers[leader as usize - 1];
     let row = &scene.logs[leader as usize - 1];
-    assert_eq!(server.log_after_crash.map(|log| (log.kept, log.had)), Some((1, 2)));
+
+    // The server has lost the write and all of its volatile state.
+    let log = server.log_after_crash.unwrap();
+    assert_eq!(log.had, 2);
+    assert_eq!(log.kept, 1);
     assert_eq!(server.timer, None);
     assert_eq!(server.leader, None);
     assert_eq!(server.commit_index, 0);
     assert!(row.crashed);
     assert_eq!(entry_labels(row), "—");
     assert_eq!(applied_values(row), "");
+
+    // The story explains the loss.
     assert_eq!(scene.story[0].what, story::crashed(leader));
     assert_eq!(scene.story[0].why, Some(reasons::log_partly_kept(1, 2)));
 }
@@ -112,23 +121,26 @@ fn without_a_leader_a_client_asks_one_server_after_the_other() {
     assert!(story_has(&story::client_retried(1, 1)));
 }
 
-/// The reader's client is separate from the workload's clients.
+/// The reader, who is the page's user, does not share a client with the automatic workload.
 #[test]
 fn the_reader_has_a_separate_client() {
-    // The reader's client gets the first id after those of the workload.
+    // The reader's client gets the first id after those of the workload, which has more clients at higher rates.
     for (writes, reader) in [(10, 2), (100, 11), (1_000, 16)] {
         let mut session = playing_session(7);
         session.update(Action::SetWritesPerSecond { writes });
         session.seek_to_us(SECOND_US);
         session.update(Action::WriteNext);
-        let known = story::client_received(reader, 1, story::written(""));
-        let knows = |line: &Story| line.who == Actor::Client(reader) && line.what.is_like(&known);
-        play_until(&mut session, |scene| scene.story.iter().any(&knows));
+
+        // The story reports the answer to the reader's write.
+        let answer = story::client_received(reader, 1, story::written(""));
+        let is_answer = |line: &Story| line.who == Actor::Client(reader) && line.what.is_like(&answer);
+        play_until(&mut session, |scene| scene.story.iter().any(&is_answer));
         session.seek_to_us(2 * SECOND_US);
         let scene = session.scene();
         assert_eq!(scene.clients.len() as u64, reader);
 
-        // The workload's writes get no lines in the story, but they fill the logs.
+        // The workload's writes get no lines in the story, but they fill the logs. The bounds are loose, because
+        // the first election takes up part of the two seconds.
         assert!(scene.story.iter().all(|line| line.who != Actor::Client(1)));
         let entries = scene.logs[0].commit_index;
         assert!(
@@ -142,7 +154,7 @@ fn the_reader_has_a_separate_client() {
 fn the_button_names_what_it_will_write() {
     let mut session = playing_session(7);
     play_until_leader(&mut session);
-    let opened = session.now_us();
+    let first_write_us = session.now_us();
     let mut named = Vec::new();
     for _ in 0..4 {
         let (key, value) = session.scene().next_write.clone();
@@ -155,6 +167,7 @@ fn the_button_names_what_it_will_write() {
     }
     assert_eq!(named, ["x=1", "y=2", "z=3", "x=4"]);
 
-    session.seek_to_us(opened - 1);
+    // Rewinding to before the first write starts the series again.
+    session.seek_to_us(first_write_us - 1);
     assert_eq!(session.scene().next_write, ("x".into(), "1".into()));
 }

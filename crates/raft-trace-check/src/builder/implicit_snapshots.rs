@@ -11,6 +11,7 @@ use super::Builder;
 use crate::history::{Role, ServerId};
 use crate::statement::ReportedState;
 
+/// What the lines so far reveal about which entries a snapshot could still replace.
 #[derive(Debug)]
 pub(super) struct ImplicitSnapshots {
     /// Whether the run reports commit indexes.
@@ -30,6 +31,22 @@ impl ImplicitSnapshots {
             reports_only_changes: false,
         }
     }
+
+    /// Raises a server's settled index according to a line's `commit` and `after` fields.
+    fn advance_settled(&mut self, server: ServerId, commit: Option<u64>, after: u64) {
+        let index = match commit {
+            Some(commit) => commit,
+            None if self.has_commits => return,
+            None => after,
+        };
+        let settled = &mut self.settled[usize::from(server.0)];
+        *settled = index.max(*settled);
+    }
+
+    /// The number of servers whose entry at `index` can no longer change.
+    fn servers_settled_at(&self, index: u64) -> usize {
+        self.settled.iter().filter(|&&settled| settled >= index).count()
+    }
 }
 
 impl Builder {
@@ -38,42 +55,49 @@ impl Builder {
         let Some(snapshots) = &mut self.implicit_snapshots else {
             return;
         };
-        let slot = usize::from(server.0);
         let current = self.state.server(server);
-        let settled = snapshots.settled[slot];
-        let log = reported.log.unwrap_or_default();
+        // A line without a log counts as having `after` 0, so it forgets nothing.
+        let listed = reported.log.unwrap_or_default();
+        let settled_before = snapshots.settled[usize::from(server.0)];
+        snapshots.advance_settled(server, reported.commit, listed.after);
 
-        let fallback = if snapshots.has_commits { 0 } else { log.after };
-        snapshots.settled[slot] = settled.max(reported.commit.unwrap_or(fallback));
+        // A leader installs no snapshots, but its lines show what `after` means in this run: an entry that nobody has
+        // committed cannot have been omitted because of compaction.
         if reported.role.unwrap_or(current.role) == Role::Leader {
-            snapshots.reports_only_changes |= snapshots.settled.iter().all(|&index| index < log.after);
+            if snapshots.servers_settled_at(listed.after) == 0 {
+                snapshots.reports_only_changes = true;
+            }
             return;
         }
 
-        // Logs that match at an entry also match before it (§5.3), so only the last retained entry is compared.
-        let last_kept = log.after.min(current.log.last_index());
-        let only_appends = snapshots.reports_only_changes && log.len > 0;
-        if last_kept <= settled || only_appends {
+        // The line would keep the entries up to `last_kept`. That is safe if they are all settled, or if the line is an
+        // ordinary append.
+        let last_kept = listed.after.min(current.log.last_index());
+        let only_appends = snapshots.reports_only_changes && listed.len > 0;
+        if last_kept <= settled_before || only_appends {
             return;
         }
         let Some(kept_entry) = current.log.get(last_kept) else {
             return;
         };
 
-        // If clocks disagree, a snapshot can come before the leader's commit, and there is nothing to compare with.
-        let is_first_to_settle = || snapshots.settled.iter().filter(|&&index| index >= last_kept).count() == 1;
-        let precedes_commit = reported.commit == Some(log.after) && is_first_to_settle();
-
-        // Compare with the servers whose entry at that index can no longer change.
+        // The first sign of a snapshot is that another server has settled on a different entry. Logs that match at an
+        // entry also match before it (§5.3), so only the last one is compared.
         let servers = self.state.servers().iter().zip(&snapshots.settled);
-        let mut committed = servers
-            .filter(|&(_, &other_settled)| last_kept <= other_settled)
-            .filter_map(|(other, _)| other.log.get(last_kept));
-        if committed.any(|theirs| !self.history.are_same(kept_entry, theirs)) {
+        let has_conflict = servers
+            .filter(|&(_, &settled)| last_kept <= settled)
+            .filter_map(|(other, _)| other.log.get(last_kept))
+            .any(|settled_entry| !self.history.are_same(kept_entry, settled_entry));
+
+        // The second sign is that this follower commits exactly the omitted entries before any other server does. If
+        // clocks disagree, a snapshot can come before the leader's commit, and there is nothing to compare with.
+        let is_first_to_commit = reported.commit == Some(listed.after) && snapshots.servers_settled_at(last_kept) == 1;
+
+        if has_conflict {
             self.history.implicit_snapshot_line.get_or_insert(line);
-            self.forget_after(server, settled);
-        } else if precedes_commit {
-            self.forget_after(server, settled);
+        }
+        if has_conflict || is_first_to_commit {
+            self.forget_after(server, settled_before);
         }
     }
 }

@@ -1,6 +1,9 @@
 //! Tests what the page says about a cluster that starts from the logs in the paper's figure 7.
+//!
+//! These entries are on the disks from the start: no client wrote them and no event appended them, so the page must not
+//! claim otherwise. An entry's *verdict* is the sentence that says whether it is committed, or what happened to it.
 
-use playground_text::{Lang, logs};
+use playground_text::{Lang, Text, logs};
 use raft_core::Index;
 use raft_sim::{Command, Config, InitialDisk, NodeId, Term};
 
@@ -35,41 +38,58 @@ fn figure_7() -> Session {
     session
 }
 
-fn details(session: &mut Session, selection: Selection) -> Details {
+/// Selects something afresh and returns what the details panel shows.
+fn select(session: &mut Session, selection: Selection) -> Details {
     session.update(Action::Select(Selection::default()));
     session.update(Action::Select(selection));
     let details = session.scene().details.clone();
     Details::clone(&details.unwrap_or_else(|| panic!("no details of {selection:?}")))
 }
 
-fn entry(session: &mut Session, NodeId(server): NodeId, Index(index): Index, Term(term): Term) -> EntryDetails {
-    match details(session, Selection::Entry { server, index, term }) {
+fn select_entry(session: &mut Session, NodeId(server): NodeId, Index(index): Index, Term(term): Term) -> EntryDetails {
+    match select(session, Selection::Entry { server, index, term }) {
         Details::Entry(details) => details,
         other => panic!("{other:?}"),
     }
+}
+
+fn verdict(session: &mut Session, server: NodeId, index: Index, term: Term) -> Text {
+    select_entry(session, server, index, term).verdict
+}
+
+/// Each of a disk's entries has a verdict and belongs to no write. While it is in the log, it is labeled as initial.
+fn assert_entries_are_initial(session: &mut Session, disk: &InitialDisk) {
+    for (index, term) in (1..).zip(&disk.log) {
+        let entry = select_entry(session, disk.server, Index(index), *term);
+        assert_eq!(entry.write, None);
+        if entry.is_there {
+            assert_eq!(entry.purpose, Some(logs::initial_entry()));
+        }
+        assert!(Lang::ALL.into_iter().all(|lang| !entry.verdict.text(lang).is_empty()));
+    }
+}
+
+/// Real clients are numbered from 1, so client 0 must not appear in any field of a server's details.
+fn assert_server_names_no_client(session: &mut Session, server: NodeId) {
+    let Details::Server(details) = select(session, Selection::Server(server.0)) else {
+        panic!("not a server");
+    };
+    let client_zero = format!("{:?}", playground_text::story::client(0));
+    assert!(!format!("{details:?}").contains(&client_zero));
 }
 
 #[test]
 fn no_details_name_a_client() {
     let mut session = figure_7();
     let disks = session.world().config().initial_disks.clone();
+    // Look before, during and after the election and the repair of the logs.
     for us in [0, 20_000, 45_000, 70_000, 100_000, 400_000, 5_000_000] {
         session.update(Action::SeekTo { us });
         for disk in &disks {
-            let server = disk.server.0;
-            for (index, term) in (1..).zip(&disk.log) {
-                let entry = entry(&mut session, disk.server, Index(index), *term);
-                assert_eq!(entry.write, None);
-                assert!(!entry.is_there || entry.purpose == Some(logs::initial_entry()));
-                assert!(Lang::ALL.into_iter().all(|lang| !entry.verdict.text(lang).is_empty()));
-            }
-            let Details::Server(server) = details(&mut session, Selection::Server(server)) else {
-                panic!("not a server");
-            };
-            let client = format!("{:?}", playground_text::story::client(0));
-            assert!(!format!("{server:?}").contains(&client));
+            assert_entries_are_initial(&mut session, disk);
+            assert_server_names_no_client(&mut session, disk.server);
         }
-        let Details::Write(write) = details(&mut session, Selection::LatestWrite) else {
+        let Details::Write(write) = select(&mut session, Selection::LatestWrite) else {
             panic!("not a write");
         };
         assert_eq!(write.outcome, WriteOutcome::NothingWritten);
@@ -79,38 +99,35 @@ fn no_details_name_a_client() {
 #[test]
 fn verdicts_follow_the_repair() {
     let mut session = figure_7();
+    // Entry 9 is on four of the seven disks. The fate of the entries that lack a majority depends on the next leader.
     assert_eq!(
-        entry(&mut session, NodeId(1), Index(9), Term(6)).verdict,
+        verdict(&mut session, NodeId(1), Index(9), Term(6)),
         logs::committed_at_start()
     );
-    assert_eq!(
-        entry(&mut session, NodeId(1), Index(10), Term(6)).verdict,
-        logs::no_leader()
-    );
-    assert_eq!(
-        entry(&mut session, NodeId(7), Index(4), Term(2)).verdict,
-        logs::no_leader()
-    );
-    assert_eq!(entry(&mut session, NodeId(1), Index(9), Term(6)).origin, None);
+    assert_eq!(verdict(&mut session, NodeId(1), Index(10), Term(6)), logs::no_leader());
+    assert_eq!(verdict(&mut session, NodeId(7), Index(4), Term(2)), logs::no_leader());
+    assert_eq!(select_entry(&mut session, NodeId(1), Index(9), Term(6)).origin, None);
 
     // By now, S1 leads term 8 and has repaired the other logs.
     session.update(Action::SeekTo { us: 400_000 });
+    let leader = 1;
+    let term = 8;
     assert_eq!(
-        entry(&mut session, NodeId(1), Index(9), Term(6)).verdict,
+        verdict(&mut session, NodeId(1), Index(9), Term(6)),
         logs::stored_on_majority(7, 7)
     );
     assert_eq!(
-        entry(&mut session, NodeId(7), Index(4), Term(2)).verdict,
-        logs::overwritten(1, 8, 7)
+        verdict(&mut session, NodeId(7), Index(4), Term(2)),
+        logs::overwritten(leader, term, 7)
     );
     assert_eq!(
-        entry(&mut session, NodeId(5), Index(12), Term(7)).verdict,
-        logs::removed(1, 8, 5)
+        verdict(&mut session, NodeId(5), Index(12), Term(7)),
+        logs::removed(leader, term, 5)
     );
 }
 
 #[test]
-fn every_event_has_details() {
+fn the_story_has_the_election_but_no_client_or_restart() {
     let mut session = figure_7();
     session.update(Action::SeekTo { us: 200_000 });
     let scene = session.scene();
@@ -121,11 +138,17 @@ fn every_event_has_details() {
             .iter()
             .any(|line| line.to_lowercase().contains("client") || line.contains("restarted"))
     );
+}
+
+#[test]
+fn every_event_has_details() {
+    let mut session = figure_7();
+    session.update(Action::SeekTo { us: 200_000 });
     let events: Vec<u64> = session.timeline().events().iter().map(|event| event.id.0).collect();
     assert!(events.len() > 100);
 
     for event in events {
-        let Details::Event(details) = details(&mut session, Selection::Event(event)) else {
+        let Details::Event(details) = select(&mut session, Selection::Event(event)) else {
             panic!("not an event");
         };
         assert!(details.causes.iter().all(|cause| cause.event < event));
@@ -142,7 +165,10 @@ fn the_saved_trace_raises_no_alarm() {
     let (recording, end) = session.recorded();
     let mut text = String::new();
     recording.write_trace(end, |_, lines| text += lines);
+    // The trace includes the initial entries. This is S5's entry 12, whose value is 100 * term + index.
     assert!(text.contains(r#"{"term":7,"value":"z=712"}"#));
+
+    // The checker reads every line and finds nothing wrong.
     let trace = raft_trace_check::read(text.as_bytes()).unwrap();
     assert_eq!(trace.runs.len(), 1);
     assert!(trace.skipped.is_empty());
@@ -152,6 +178,7 @@ fn the_saved_trace_raises_no_alarm() {
     );
 }
 
+/// A lane shows one server's roles and terms over time.
 #[test]
 fn lanes_begin_in_the_initial_terms() {
     let scene = figure_7().scene();

@@ -2,6 +2,10 @@
 //!
 //! A node gives a [`Reason`] for each decision. Those that a reader needs become badges, which are labels on the
 //! server's lifeline. The reason for a refusal is kept for the reply's arrow instead.
+//!
+//! A *fact* is a badge that is drawn only if its layer is on. A *routine* badge is also hidden when repeated elections
+//! are folded, and a *fault* marks damage, such as deleted entries. A server's *standing* is its role and term. A
+//! *story* is a diagram with captions or notes, which gets minor badges too.
 
 use playground_text::{Text, sequence as words, story};
 use raft_core::aliases::{NextIndexDecreased, ReadIndexStarted};
@@ -14,12 +18,14 @@ use crate::model::{Layers, Role};
 use crate::view::sequence::messages::{self, entries_of};
 
 impl Listener {
+    /// Adds to the diagram what `server` has decided in the simulator's step number `step`.
     pub(super) fn observe_decision(&mut self, world: &World, server: &Server, step: u64, reason: Reason) {
         let id = server.id().0;
         let has_workload = world.config().workload.is_some();
         match reason {
             // Elections and changes of role
             Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } | Reason::PreVoteBegan { .. } => {
+                // A pre-candidate got this badge when its pre-vote began.
                 if self.recorder.is_story() && self.recorded_role(id) != Some(Role::PreCandidate) {
                     self.add_badge(id, Badge::Routine(words::timer_runs_out(), Layers::TIMEOUTS));
                 }
@@ -28,10 +34,8 @@ impl Listener {
             Reason::LeaderHeard { .. } => self.update_standing(server, None),
             // In joint consensus, `votes` counts only one of the two groups, so it is not shown.
             Reason::Elected { votes, .. } => {
-                self.update_standing(
-                    server,
-                    (!server.configuration().is_joint()).then(|| words::votes(votes)),
-                );
+                let tally = (!server.configuration().is_joint()).then(|| words::votes(votes));
+                self.update_standing(server, tally);
             }
             Reason::HigherTerm { from, .. } => self.update_standing(server, Some(words::term_from(from.0))),
             Reason::QuorumLost { .. } => self.update_standing(server, Some(words::no_majority())),
@@ -59,6 +63,7 @@ impl Listener {
             // Replication
             Reason::EntriesRejected { from, by } => {
                 self.refusals.insert((id, from.0), messages::rejection(by));
+                // The logs do not match, so the leader has to repair this one. Show the log when it next changes.
                 if !matches!(by, EntriesRejection::LowerTerm { .. }) {
                     self.in_repair.insert(id);
                 }
@@ -76,6 +81,7 @@ impl Listener {
                 self.in_repair.remove(&id);
                 self.add_badge(id, Badge::Log(log_of(server)));
             }
+            // These get no badge, but the message that caused them is drawn even if it would otherwise be hidden.
             Reason::EntriesAccepted { appended: 1.., .. } | Reason::FollowerLostEntries { .. } => {
                 self.recorder.arrival_matters(id);
             }
@@ -86,6 +92,7 @@ impl Listener {
             // Commits
             Reason::MajorityMatched { index, servers, .. } => self.observe_commit(world, server, index, servers),
             Reason::CommitLearned { index, .. } => self.observe_learned_commit(world, server, index),
+            // The leader cannot commit an entry from an earlier term (§5.4.2). Do not repeat that for the same entry.
             Reason::CommitHeld { index, entry_term, .. } if self.held_commits.get(&id) != Some(&index) => {
                 self.held_commits.insert(id, index);
                 self.add_fact(
@@ -99,7 +106,7 @@ impl Listener {
             Reason::SnapshotInstalled { last, .. } => self.observe_snapshot(world, server, last.index),
             Reason::Compacted { last, .. } => self.add_fact(id, words::compacts(last.index.0), Layers::LOGS),
 
-            // Reads
+            // Reads. Those of an automatic workload would flood the diagram, so they are shown only if they must wait.
             Reason::ReadWaitsForCommit { .. } => self.add_fact(id, words::read_waits(), Layers::REQUESTS),
             Reason::LeaseHolds { .. } if !has_workload => {
                 self.add_fact(id, words::lease_holds(), Layers::REQUESTS);
@@ -128,8 +135,9 @@ impl Listener {
             Payload::NoOp | Payload::Command(_) => false,
         });
         let voters = configuration.voters().len() as u64;
+        let is_majority = 2 * copies > voters;
         // Where one majority does not explain the commit, the badge names the servers.
-        let text = if configuration.is_joint() || has_joint_entry || 2 * copies <= voters {
+        let text = if configuration.is_joint() || has_joint_entry || !is_majority {
             words::commits_on(entries, holders(world, server, index))
         } else {
             words::commits_with(entries, copies, voters)
@@ -153,12 +161,9 @@ impl Listener {
                 .is_some_and(|entry| matches!(entry.payload, Payload::Command(_)))
         };
         self.recorder.arrival_matters(id);
-        if let Some(first) = (first..=index.0).find(|&index| is_write(index)) {
-            self.add_fact(
-                id,
-                words::applies(entries_of(world, id, first, index.0)),
-                Layers::APPLYING,
-            );
+        if let Some(first_write) = (first..=index.0).find(|&index| is_write(index)) {
+            let entries = entries_of(world, id, first_write, index.0);
+            self.add_fact(id, words::applies(entries), Layers::APPLYING);
         }
     }
 
@@ -185,7 +190,8 @@ impl Listener {
         messages::entries(world, first.0, &entries)
     }
 
-    /// Remembers a server's new commit index, and returns the first index that is newly committed.
+    /// Remembers a server's new commit index, and returns the first index that is newly committed. If the commit
+    /// index has not risen, returns `index` itself.
     fn advance_commit(&mut self, server: u64, index: Index) -> u64 {
         let before = self.commits.insert(server, index.0).unwrap_or(0);
         (before + 1).min(index.0)
