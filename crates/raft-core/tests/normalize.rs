@@ -11,6 +11,16 @@ use raft_core::{
 /// The highest possible time, at which all deadlines are equal.
 const TIME_MAX: Instant = Instant(u64::MAX);
 
+const SERVERS: usize = 3;
+const CALLS_PER_RUN: u64 = 400;
+
+/// A call that a host makes to a node.
+#[allow(clippy::large_enum_variant, reason = "calls are never stored")]
+enum Call {
+    Tick,
+    Step(Input<u64>),
+}
+
 /// The same server twice: one node is normalized after each call.
 struct Pair {
     normalized: Node<u64>,
@@ -21,7 +31,7 @@ struct Pair {
 
 impl Pair {
     fn new(id: u64, settings: &Settings) -> Pair {
-        let stable = Stable::new(Configuration::new((1..=3).map(NodeId)));
+        let stable = Stable::new(Configuration::new((1..=SERVERS as u64).map(NodeId)));
         let normalized = Node::new(NodeId(id), settings.clone(), stable, id);
         Pair {
             original: normalized.clone(),
@@ -30,35 +40,32 @@ impl Pair {
         }
     }
 
-    /// Passes an input to both nodes, or ticks them if there is none. Compares their effects and returns the messages.
-    fn call(&mut self, input: Option<Input<u64>>) -> Vec<Message<u64>> {
+    /// Makes a call to both nodes and checks that their effects agree. Returns the messages sent.
+    fn call(&mut self, call: Call) -> Vec<Message<u64>> {
         let mut expected = Effects::new();
         let mut effects = Effects::new();
-        match input {
-            Some(input) => {
+        match call {
+            Call::Step(input) => {
                 let renumbered = match &input {
                     Input::Persisted { seq } => Input::Persisted {
-                        seq: self.renumber(*seq),
+                        seq: self.renumber_write(*seq),
                     },
                     other => other.clone(),
                 };
                 self.original.step(TIME_MAX, input, &mut expected);
                 self.normalized.step(TIME_MAX, renumbered, &mut effects);
             }
-            None => {
+            Call::Tick => {
                 self.original.tick(TIME_MAX, &mut expected);
                 self.normalized.tick(TIME_MAX, &mut effects);
             }
         }
 
-        let expected: Vec<Effect<u64>> = expected.drain().map(|effect| self.renumbered(effect)).collect();
+        let expected: Vec<Effect<u64>> = expected.drain().map(|effect| self.renumber_effect(effect)).collect();
         let effects: Vec<Effect<u64>> = effects.drain().collect();
         assert_eq!(effects, expected);
 
-        self.subtracted += self.normalized.normalize().0;
-        let mut original = self.original.clone();
-        original.normalize();
-        assert_eq!(self.normalized, original, "normalizing only once gives the same node");
+        self.normalize_and_compare();
 
         let messages = effects.into_iter().filter_map(|effect| match effect {
             Effect::Send { message, .. } => Some(message),
@@ -67,21 +74,29 @@ impl Pair {
         messages.collect()
     }
 
+    /// Normalizes the node again, and checks that it equals a copy of the original that is normalized only now.
+    fn normalize_and_compare(&mut self) {
+        self.subtracted += self.normalized.normalize().0;
+        let mut original = self.original.clone();
+        original.normalize();
+        assert_eq!(self.normalized, original, "normalizing only once gives the same node");
+    }
+
     /// The normalized node's number for one of the original node's writes.
-    fn renumber(&self, seq: Seq) -> Seq {
+    fn renumber_write(&self, seq: Seq) -> Seq {
         Seq(seq.0.saturating_sub(self.subtracted))
     }
 
     /// An effect of the original node, with the numbers of the normalized one.
-    fn renumbered(&self, effect: Effect<u64>) -> Effect<u64> {
+    fn renumber_effect(&self, effect: Effect<u64>) -> Effect<u64> {
         match effect {
             Effect::Persist { seq, write } => {
-                let seq = self.renumber(seq);
+                let seq = self.renumber_write(seq);
                 Effect::Persist { seq, write }
             }
             Effect::Send { message, after } => {
-                // A message that waits for a durable write waits for nothing.
-                let after = self.renumber(after);
+                // If the awaited write is already durable, its number becomes 0, which means "send at once".
+                let after = self.renumber_write(after);
                 Effect::Send { message, after }
             }
             effect => effect,
@@ -101,26 +116,42 @@ fn normalizing_changes_no_later_behaviour() {
             election_style,
             ..Settings::default()
         };
-        let mut random = Random::new(seed);
-        let mut draw = |below: usize| random.between(0, below as u64 - 1) as usize;
-        let mut servers: Vec<Pair> = (1..=3).map(|id| Pair::new(id, &settings)).collect();
-        let mut messages: Vec<Message<u64>> = Vec::new();
-
-        for number in 0..400 {
-            let server = draw(3);
-            // `None` is a tick. Messages are never removed, so each can arrive many times and at any server.
-            let input = match draw(20) {
-                0 => None,
-                1 => Some(Input::Propose(number)),
-                2..8 => Some(Input::Persisted {
-                    seq: servers[server].original.last_issued_write(),
-                }),
-                _ if messages.is_empty() => None,
-                _ => Some(Input::Message(messages[draw(messages.len())].clone())),
-            };
-            messages.extend(servers[server].call(input));
-            calls_as_leader += usize::from(servers[server].normalized.leader_state().is_some());
-        }
+        calls_as_leader += run_cluster(seed, &settings);
     }
     assert!(calls_as_leader > 1000, "too few leaders were tested: {calls_as_leader}");
+}
+
+/// Makes random calls to a cluster of pairs. Returns how many of the calls left their server as a leader.
+fn run_cluster(seed: u64, settings: &Settings) -> usize {
+    let mut random = Random::new(seed);
+    let mut servers: Vec<Pair> = (1..=SERVERS as u64).map(|id| Pair::new(id, settings)).collect();
+    // Messages are never removed, so each can arrive many times and at any server.
+    let mut messages: Vec<Message<u64>> = Vec::new();
+    let mut calls_as_leader = 0;
+
+    for command in 0..CALLS_PER_RUN {
+        let server = &mut servers[draw_below(&mut random, SERVERS)];
+        // Ticks are rare, because at `TIME_MAX` every timer is due, and constant timeouts would prevent elections.
+        let call = match draw_below(&mut random, 20) {
+            0 => Call::Tick,
+            1 => Call::Step(Input::Propose(command)),
+            2..8 => Call::Step(Input::Persisted {
+                seq: server.original.last_issued_write(),
+            }),
+            _ if messages.is_empty() => Call::Tick,
+            _ => {
+                let message = &messages[draw_below(&mut random, messages.len())];
+                Call::Step(Input::Message(message.clone()))
+            }
+        };
+        messages.extend(server.call(call));
+        if server.normalized.leader_state().is_some() {
+            calls_as_leader += 1;
+        }
+    }
+    calls_as_leader
+}
+
+fn draw_below(random: &mut Random, limit: usize) -> usize {
+    random.between(0, limit as u64 - 1) as usize
 }

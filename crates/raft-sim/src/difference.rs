@@ -1,5 +1,8 @@
 //! Compares two branches of a history: finds the first event in which they differ, and how their servers and clients
 //! differ at a given time.
+//!
+//! Both branches are replayed from a checkpoint that they share, at first in lockstep to compare their events, and then
+//! each on its own up to the given time. Throughout, an array of two holds one value for each history.
 
 use std::sync::Arc;
 
@@ -12,7 +15,8 @@ use crate::{Client, Event, Operation, Recording, Server, World, kv};
 /// The differences between two histories with a common start. In each pair, the first value is from the first history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// The first event of each history that the other one does not have; `None` if no event was left.
+    /// The first pair of events that differ. An event is `None` if its history has no more events up to `at`, so both
+    /// are `None` if the histories agree until then.
     pub first: [Option<Event>; 2],
     /// The time at which the clusters are compared.
     pub at: Instant,
@@ -84,28 +88,29 @@ pub enum ServerStatus {
 impl Difference {
     /// Replays two recordings from a common checkpoint up to a time.
     pub(crate) fn between(recordings: [&Recording; 2], start: &Replayer, at: Instant) -> Difference {
-        let [mut one, mut other] = [Replay::new(recordings[0], start), Replay::new(recordings[1], start)];
-        // Replay both histories in lockstep until their events differ or both reach `at`.
-        let first = loop {
-            match [one.next_event(at), other.next_event(at)] {
-                [None, None] => break [None, None],
-                [one, other] if one == other => (),
-                different => break different,
-            }
-        };
+        let mut one = Replay::new(recordings[0], start);
+        let mut other = Replay::new(recordings[1], start);
+        let first = first_differing_events(&mut one, &mut other, at);
 
+        // Replay the rest of each history, and compare the resulting clusters.
         one.player.advance_to(at, recordings[0], &mut ());
         other.player.advance_to(at, recordings[1], &mut ());
         let worlds = [&one.player.world, &other.player.world];
-        let ids = sorted_unique(worlds.iter().flat_map(|world| world.servers()).map(Server::id));
         Difference {
             first,
             at,
-            servers: ids
-                .into_iter()
-                .filter_map(|id| ServerDifference::of(id, worlds))
-                .collect(),
+            servers: differing_servers(worlds),
             clients: differing_clients(worlds),
+        }
+    }
+}
+
+/// Replays two histories in lockstep until their events differ or both reach `at`.
+fn first_differing_events(one: &mut Replay<'_>, other: &mut Replay<'_>, at: Instant) -> [Option<Event>; 2] {
+    loop {
+        let events = [one.next_event(at), other.next_event(at)];
+        if events[0] != events[1] || events.iter().all(Option::is_none) {
+            return events;
         }
     }
 }
@@ -141,6 +146,7 @@ impl Replay<'_> {
 }
 
 impl ServerDifference {
+    /// Compares a server in two clusters. Returns `None` if it is the same in both.
     fn of(server: NodeId, worlds: [&World; 2]) -> Option<ServerDifference> {
         let servers = worlds.map(|world| world.server(server));
         let difference = ServerDifference {
@@ -160,6 +166,7 @@ impl ServerSummary {
     #[must_use]
     pub fn of(server: &Server) -> ServerSummary {
         let Some(node) = server.node() else {
+            // A crashed server has only its disk. The commit index is not stored, but a snapshot is always committed.
             let stable = server.disk().stable();
             return ServerSummary {
                 condition: ServerStatus::Crashed,
@@ -205,25 +212,37 @@ fn sorted_unique<T: Ord + Copy>(items: impl Iterator<Item = T>) -> Vec<T> {
     sorted
 }
 
+fn differing_servers(worlds: [&World; 2]) -> Vec<ServerDifference> {
+    let ids = sorted_unique(worlds.iter().flat_map(|world| world.servers()).map(Server::id));
+    ids.into_iter()
+        .filter_map(|id| ServerDifference::of(id, worlds))
+        .collect()
+}
+
+/// Compares two state machines. A server that is missing or down counts as having no keys.
 fn differing_keys(servers: [Option<&Server>; 2]) -> Vec<DifferingKey> {
     let states = servers.map(|server| server.and_then(Server::state).cloned().unwrap_or_default());
     let keys = sorted_unique(states.iter().flat_map(kv::Store::iter).map(|(key, _)| key));
-    let values = |key: &Arc<str>| [0, 1].map(|position: usize| states[position].get(key).cloned());
-    let keys_with_values = keys.into_iter().map(|key| (key.clone(), values(key)));
-    keys_with_values.filter(|(_, [one, other])| one != other).collect()
+    let mut differences = Vec::new();
+    for key in keys {
+        let one = states[0].get(key);
+        let other = states[1].get(key);
+        if one != other {
+            differences.push((key.clone(), [one.cloned(), other.cloned()]));
+        }
+    }
+    differences
 }
 
+/// The clients whose pending calls differ. Two calls with the same operation still differ if their serial numbers do.
 fn differing_clients(worlds: [&World; 2]) -> Vec<ClientDifference> {
     let ids = sorted_unique(worlds.iter().flat_map(|world| world.clients()).map(Client::id));
-    let call = |world: &World, id| {
-        let call = world.client(id)?.call()?;
-        Some((call.serial, call.operation.clone()))
-    };
     let mut differences = Vec::new();
     for client in ids {
-        let calls = worlds.map(|world| call(world, client));
-        if calls[0] != calls[1] {
-            let waits_for = calls.map(|call| call.map(|(_, operation)| operation));
+        let calls = worlds.map(|world| world.client(client)?.call());
+        let serials = calls.map(|call| Some(call?.serial));
+        let waits_for = calls.map(|call| Some(call?.operation.clone()));
+        if serials[0] != serials[1] || waits_for[0] != waits_for[1] {
             differences.push(ClientDifference { client, waits_for });
         }
     }

@@ -33,6 +33,7 @@ pub(crate) struct Lines {
 #[derive(Debug)]
 struct OpenObject {
     text: Vec<u8>,
+    /// The number of the line on which the object begins.
     line: u32,
     /// How many braces are still open.
     depth: i64,
@@ -46,17 +47,19 @@ impl Lines {
         }
     }
 
+    /// Passes the lines that `bytes` completes to `out`, and keeps the unfinished rest for the next call.
     pub(crate) fn push(&mut self, mut bytes: &[u8], out: LineSink<'_>) -> Result<(), TooLarge> {
-        while let Some(end) = bytes
-            .iter()
-            .position(|&byte| byte == b'\n' || (byte == b'\r' && !self.has_line_feeds))
-        {
+        while let Some(end) = bytes.iter().position(|&byte| self.is_line_ending(byte)) {
             self.check_len(end)?;
+
+            // The first "\r\n" is found as two line endings, and the empty text between them is not a line. After that,
+            // only "\n" ends a line, and the "\r" is trimmed as whitespace.
             let is_feed = bytes[end] == b'\n';
-            let follows_return = mem::replace(&mut self.follows_return, !is_feed);
-            let completes_crlf = is_feed && follows_return && end == 0;
+            let completes_crlf = is_feed && self.follows_return && end == 0;
+            self.follows_return = !is_feed;
             self.has_line_feeds |= is_feed;
 
+            // A line needs copying only if it began in an earlier piece.
             if !self.partial_line.is_empty() {
                 let mut whole = mem::take(&mut self.partial_line);
                 whole.extend_from_slice(&bytes[..end]);
@@ -71,13 +74,16 @@ impl Lines {
         Ok(())
     }
 
+    fn is_line_ending(&self, byte: u8) -> bool {
+        byte == b'\n' || (byte == b'\r' && !self.has_line_feeds)
+    }
+
     /// Checks that the current line, together with the object that it may continue, can take `more` bytes.
     fn check_len(&self, more: usize) -> Result<(), TooLarge> {
-        let line = self
-            .open
-            .as_ref()
-            .map_or(self.count.saturating_add(1), |open| open.line);
-        let open_len = self.open.as_ref().map_or(0, |open| open.text.len());
+        let (line, open_len) = match &self.open {
+            Some(open) => (open.line, open.text.len()),
+            None => (self.count.saturating_add(1), 0),
+        };
         let bytes_max = self.limits.line_bytes;
         if open_len + self.partial_line.len() + more > bytes_max {
             return Err(TooLarge::Line { line, bytes_max });
@@ -85,22 +91,30 @@ impl Lines {
         Ok(())
     }
 
+    /// Passes on a last line that has no line ending, and an object that was never closed.
     pub(crate) fn finish(&mut self, out: LineSink<'_>) -> Result<(), TooLarge> {
         let partial_line = mem::take(&mut self.partial_line);
         if !partial_line.is_empty() {
             self.end_line(&partial_line, out)?;
         }
-        self.open.take().map_or(Ok(()), |open| out(&open.text, open.line))
+        if let Some(open) = self.open.take() {
+            out(&open.text, open.line)?;
+        }
+        Ok(())
     }
 
+    /// Counts a complete line, cleans it and passes it on.
     fn end_line(&mut self, line: &[u8], out: LineSink<'_>) -> Result<(), TooLarge> {
         self.count = self.count.saturating_add(1);
         if self.count as usize > self.limits.lines {
             return Err(TooLarge::Lines { max: self.limits.lines });
         }
         let line = without_colors(line.strip_prefix(BYTE_ORDER_MARK).unwrap_or(line));
-        let line = line.trim_ascii();
+        self.join_or_emit(line.trim_ascii(), out)
+    }
 
+    /// Passes a trimmed line to `out`. The lines of a multiline object are held back, and passed as one when it ends.
+    fn join_or_emit(&mut self, line: &[u8], out: LineSink<'_>) -> Result<(), TooLarge> {
         if let Some(mut open) = self.open.take() {
             if open.continues_with(line) {
                 open.text.push(b'\n');
@@ -136,11 +150,14 @@ impl OpenObject {
     /// or the `=== ` line with which Go announces a test.
     fn continues_with(&self, line: &[u8]) -> bool {
         match line.first() {
+            // A blank line, a key or a closing bracket cannot begin an event.
             None | Some(b'"' | b'}' | b']') => true,
+            // An opening bracket can begin an event, so it belongs here only where an array's next item is expected.
             Some(b'{' | b'[') => {
                 let text = self.text.trim_ascii_end();
                 text.ends_with(b"[") || text.ends_with(b"},") || text.ends_with(b"],")
             }
+            // This is a bare value such as a number, unless it looks like an event with a prefix or like Go's line.
             Some(_) => !line.contains(&b'{') && !line.starts_with(b"=== "),
         }
     }
@@ -164,6 +181,7 @@ fn brace_balance(line: &[u8]) -> i64 {
     depth
 }
 
+/// Removes ANSI color codes such as `\x1b[31m`.
 fn without_colors(line: &[u8]) -> Cow<'_, [u8]> {
     if !line.contains(&ESCAPE) {
         return Cow::Borrowed(line);

@@ -16,12 +16,21 @@ pub(super) type FormerLearners = ByNode<Timer>;
 /// distant learner may need several to answer.
 const REMEMBERED_TIMEOUTS: u64 = 10;
 
+/// What a server was in the last configuration that contained it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum LastMembership {
+    Voter,
+    Learner,
+    /// No configuration in the log or the snapshot contains the server.
+    Unknown,
+}
+
 impl<C: Command> Node<C> {
     /// A new leader cannot know whether a removed learner has heard about its removal, so it notifies each one that is,
     /// or recently was, in a configuration in its log or snapshot.
     pub(super) fn track_removed_learners(&mut self, now: Instant) {
         let progress = Progress::new(self.log.last_index(), now);
-        for id in self.learners(now) {
+        for id in self.current_and_former_learners(now) {
             // The learner needs no entries after the configuration that removed it, provided that this configuration is
             // committed.
             if !self.is_member(id)
@@ -29,11 +38,12 @@ impl<C: Command> Node<C> {
             {
                 self.tracking.leaving.insert(id, removed_at);
             }
+            // With a `Progress`, the learner is sent entries like any follower, and so learns of its removal.
             self.expect_leader_mut().progress.insert_if_new(id, progress.clone());
         }
     }
 
-    /// The index of the configuration since which a server has not been a member.
+    /// The index of the configuration since which a server has not been a member; `None` if it still is one.
     fn removal_index(&self, id: NodeId) -> Option<Index> {
         let newest_first = self.configurations.iter().rev();
         let without_server = newest_first.take_while(|entry| !entry.configuration.contains(id));
@@ -46,11 +56,12 @@ impl<C: Command> Node<C> {
             .settings
             .election_timeout_us_max
             .saturating_mul(REMEMBERED_TIMEOUTS);
-        let mut learners = self.learners(now);
+        let mut learners = self.current_and_former_learners(now);
         learners.retain(|&id| !self.configuration_at(index).contains(id));
+
         let timer = |id| match self.former_learners.get(id) {
             // A learner that was dropped by an earlier compaction keeps its timer.
-            Some(&running) if self.last_role_is_voter(id).is_none() => running,
+            Some(&running) if self.last_membership(id) == LastMembership::Unknown => running,
             _ => Timer::start(now, duration_us),
         };
         self.former_learners = learners.into_iter().map(|id| (id, timer(id))).collect();
@@ -61,14 +72,16 @@ impl<C: Command> Node<C> {
         if id == self.id {
             return false;
         }
-        match self.last_role_is_voter(id) {
-            Some(is_voter) => !is_voter,
-            None => self.former_learners.get(id).is_some_and(|timer| !timer.is_due(now)),
+        match self.last_membership(id) {
+            LastMembership::Voter => false,
+            LastMembership::Learner => true,
+            // The configuration may have been compacted recently.
+            LastMembership::Unknown => self.former_learners.get(id).is_some_and(|timer| !timer.is_due(now)),
         }
     }
 
     /// The other servers that are learners, or were when they were removed. A server can appear more than once.
-    fn learners(&self, now: Instant) -> Vec<NodeId> {
+    fn current_and_former_learners(&self, now: Instant) -> Vec<NodeId> {
         let configurations = self.configurations.iter().map(|entry| &entry.configuration);
         let named = configurations.flat_map(Configuration::learners).copied();
         let remembered = self.former_learners.iter().map(|(id, _)| id);
@@ -78,11 +91,12 @@ impl<C: Command> Node<C> {
             .collect()
     }
 
-    /// Whether a server is a voter in the last configuration that contains it; `None` if there is no such
-    /// configuration.
-    fn last_role_is_voter(&self, id: NodeId) -> Option<bool> {
+    fn last_membership(&self, id: NodeId) -> LastMembership {
         let mut configurations = self.configurations.iter().map(|entry| &entry.configuration);
-        let last_with_it = configurations.rfind(|configuration| configuration.contains(id));
-        last_with_it.map(|configuration| configuration.is_voter(id))
+        match configurations.rfind(|configuration| configuration.contains(id)) {
+            Some(configuration) if configuration.is_voter(id) => LastMembership::Voter,
+            Some(_) => LastMembership::Learner,
+            None => LastMembership::Unknown,
+        }
     }
 }

@@ -6,6 +6,9 @@
 //! - `CODE`
 //! - `example=ID&step=N`, optionally followed by `&at=MICROSECONDS`
 //! - `puzzle=ID`, optionally followed by `&CODE`
+//!
+//! An example pauses at each caption, which is why [`OpenExample`] calls it a *stop*. Stops are indexed from 0 and
+//! steps are numbered from 1, so step 1 is stop 0.
 
 use std::fmt;
 use std::rc::Rc;
@@ -36,20 +39,30 @@ pub enum LinkTarget {
 impl LinkTarget {
     /// The target for what a session is showing. An example keeps its captions unless the user has changed its cluster.
     pub fn of(session: &Session, open: Option<&OpenExample>) -> LinkTarget {
-        match open.filter(|open| !open.example.id.is_empty()) {
-            Some(open) if open.is_attempt() => LinkTarget::Puzzle {
-                id: open.example.id.clone(),
-                proof: session.proof().map(Rc::from),
-            },
-            Some(open) if !open.has_left && (open.is_at_stop || session.shows_example()) => LinkTarget::Example {
-                id: open.example.id.clone(),
-                step: open.reached.max(1),
-                us: (!open.is_at_stop && !open.is_running).then(|| session.now_us()),
-            },
-            _ => LinkTarget::Recording(session.code().into()),
+        // A link can name an example only if it has an ID.
+        if let Some(open) = open
+            && !open.example.id.is_empty()
+        {
+            let id = open.example.id.clone();
+            if open.is_attempt() {
+                let proof = session.proof().map(Rc::from);
+                return LinkTarget::Puzzle { id, proof };
+            }
+
+            let follows_example = !open.has_left && (open.is_at_stop || session.shows_example());
+            if follows_example {
+                // Link to the last caption reached, or to the first if none has been. The exact time is added unless
+                // the example is at a stop or playing toward the next one.
+                let step = open.reached.max(1);
+                let needs_time = !open.is_at_stop && !open.is_running;
+                let us = needs_time.then(|| session.now_us());
+                return LinkTarget::Example { id, step, us };
+            }
         }
+        LinkTarget::Recording(session.code().into())
     }
 
+    /// The target for exactly one of an example's captions.
     pub(super) fn step(id: &Rc<str>, step: usize) -> LinkTarget {
         LinkTarget::Example {
             id: id.clone(),
@@ -69,12 +82,15 @@ impl LinkTarget {
 
     /// The zero-based index of the target's caption, if it can be reached without reopening the example that is open.
     pub(super) fn stop_in(&self, open: &OpenExample) -> Option<usize> {
-        match self {
-            LinkTarget::Example { id, step, us: None } if *id == open.example.id && open.kind != ExampleKind::Tour => {
-                Some((*step).min(open.example.stops.len()).saturating_sub(1))
-            }
-            _ => None,
+        let LinkTarget::Example { id, step, us: None } = self else {
+            return None;
+        };
+        if *id != open.example.id || open.kind == ExampleKind::Tour {
+            return None;
         }
+        // A step beyond the example's end means its last stop.
+        let step = (*step).min(open.example.stops.len());
+        Some(step.saturating_sub(1))
     }
 
     /// Parses what [`Display`](fmt::Display) writes. Only URL-safe characters are accepted.
@@ -87,25 +103,39 @@ impl LinkTarget {
         let first = parts.next()?;
         let target = match first.split_once('=') {
             None => LinkTarget::Recording(url_safe(first).filter(|code| Code::decode(code).is_ok())?),
-            Some(("example", id)) => LinkTarget::Example {
-                id: url_safe(id)?,
-                step: parts.next()?.strip_prefix("step=")?.parse::<usize>().ok()?.max(1),
-                us: match parts.next() {
-                    Some(at) => Some(at.strip_prefix("at=")?.parse().ok()?),
-                    None => None,
-                },
-            },
-            Some(("puzzle", id)) => LinkTarget::Puzzle {
-                id: url_safe(id)?,
-                proof: match parts.next() {
-                    Some(code) => Some(url_safe(code)?),
-                    None => None,
-                },
-            },
+            Some(("example", id)) => read_example(id, parts.next()?, parts.next())?,
+            Some(("puzzle", id)) => read_puzzle(id, parts.next())?,
             Some(_) => return None,
         };
+
+        // Any further part makes the link invalid.
         parts.next().is_none().then_some(target)
     }
+}
+
+/// Parses an example's ID, its `step=N` part and its optional `at=MICROSECONDS` part. Step 0 is read as step 1.
+fn read_example(id: &str, step_part: &str, time_part: Option<&str>) -> Option<LinkTarget> {
+    let id = url_safe(id)?;
+    let step: usize = step_part.strip_prefix("step=")?.parse().ok()?;
+    let us = match time_part {
+        Some(part) => Some(part.strip_prefix("at=")?.parse().ok()?),
+        None => None,
+    };
+    Some(LinkTarget::Example {
+        id,
+        step: step.max(1),
+        us,
+    })
+}
+
+/// Parses a puzzle's ID and the optional code of its moves. The code is not decoded here.
+fn read_puzzle(id: &str, code: Option<&str>) -> Option<LinkTarget> {
+    let id = url_safe(id)?;
+    let proof = match code {
+        Some(code) => Some(url_safe(code)?),
+        None => None,
+    };
+    Some(LinkTarget::Puzzle { id, proof })
 }
 
 /// The text, if it is nonempty and needs no escaping in a URL.
@@ -121,11 +151,17 @@ impl fmt::Display for LinkTarget {
             LinkTarget::Recording(code) => f.write_str(code),
             LinkTarget::Example { id, step, us } => {
                 write!(f, "example={id}&step={step}")?;
-                us.map_or(Ok(()), |us| write!(f, "&at={us}"))
+                if let Some(us) = us {
+                    write!(f, "&at={us}")?;
+                }
+                Ok(())
             }
             LinkTarget::Puzzle { id, proof } => {
                 write!(f, "puzzle={id}")?;
-                proof.as_ref().map_or(Ok(()), |proof| write!(f, "&{proof}"))
+                if let Some(proof) = proof {
+                    write!(f, "&{proof}")?;
+                }
+                Ok(())
             }
         }
     }

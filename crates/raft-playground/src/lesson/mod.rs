@@ -5,6 +5,9 @@
 //! [`Remote`] steps through it. A [`Visit`] holds the state that must survive a reload. Students add a [`HandIn`] to
 //! their links, and the [`Grader`] checks them.
 //!
+//! An example or puzzle is either *built-in*, and found in the [`Library`] by its ID, or *custom*. A custom one's ID is
+//! its whole script, compressed, so anyone with the link can read the script and any solution in it.
+//!
 //! Nothing here changes a session by itself: a [`Navigation`] says what the page has to do.
 
 mod grader;
@@ -87,12 +90,51 @@ impl Moment {
         }
     }
 
-    /// The ID of the built-in puzzle whose solution is playing at this moment.
+    /// The ID of the built-in puzzle whose solution is playing at this moment. Opening a puzzle as an example plays its
+    /// solution.
     fn built_in_solution(&self, library: Option<&Library>) -> Option<&Rc<str>> {
         let LinkTarget::Example { id, .. } = &self.target else {
             return None;
         };
-        library?.find(id)?.puzzle().map(|_| id)
+        let is_puzzle = library?.find(id)?.puzzle().is_some();
+        is_puzzle.then_some(id)
+    }
+
+    /// The script of this moment's example or puzzle, if it is a custom one.
+    fn custom_script(&self) -> Option<String> {
+        let (id, _step) = self.target.example()?;
+        example_text(id)
+    }
+
+    /// Whether the moment contains a custom puzzle's solution, plays a built-in one's, or has an attempt's moves.
+    fn reveals_solution(&self, library: Option<&Library>) -> bool {
+        let custom_puzzle = self
+            .custom_script()
+            .and_then(|script| Scenario::parse(&script).ok()?.puzzle);
+        let solution_line = custom_puzzle.and_then(|puzzle| puzzle.line);
+        let has_moves = matches!(self.target, LinkTarget::Puzzle { proof: Some(_), .. });
+        solution_line.is_some() || self.built_in_solution(library).is_some() || has_moves
+    }
+
+    /// If the moment is in a puzzle, points it at the start of that puzzle, unsolved.
+    fn remove_solution(&mut self, library: Option<&Library>) {
+        // Open a built-in puzzle for solving instead of playing its solution.
+        if let Some(id) = self.built_in_solution(library).cloned() {
+            self.target = LinkTarget::Puzzle { id, proof: None };
+        }
+
+        // Cut the solution out of a custom puzzle's script, which gives the puzzle a new ID.
+        if let Some(script) = self.custom_script()
+            && let Some(student_script) = without_solution(&script)
+        {
+            let id = example_name(&student_script).into();
+            self.target = LinkTarget::Puzzle { id, proof: None };
+        }
+
+        // Drop the moves made so far.
+        if let LinkTarget::Puzzle { proof, .. } = &mut self.target {
+            *proof = None;
+        }
     }
 }
 
@@ -106,20 +148,11 @@ impl Lesson {
         }
     }
 
-    /// Turns one of this lesson's moments into homework. A puzzle loses any moves made so far, and the teacher's own
+    /// Turns one of this lesson's moments into homework. A puzzle loses any moves made so far, and a custom
     /// puzzle also loses its solution and its hint.
     pub fn homework(&self, nth: usize, library: Option<&Library>) -> Option<Lesson> {
         let mut moment = self.moments.get(nth)?.clone();
-        if let Some(id) = moment.built_in_solution(library).cloned() {
-            moment.target = LinkTarget::Puzzle { id, proof: None };
-        }
-        let source = moment.target.example().and_then(|(id, _)| example_text(id));
-        if let Some(student_source) = source.and_then(|source| without_solution(&source)) {
-            let id = example_name(&student_source).into();
-            moment.target = LinkTarget::Puzzle { id, proof: None };
-        } else if let LinkTarget::Puzzle { proof, .. } = &mut moment.target {
-            *proof = None;
-        }
+        moment.remove_solution(library);
         Some(Lesson {
             title: Rc::default(),
             lang: self.lang.clone(),
@@ -129,21 +162,15 @@ impl Lesson {
 
     /// Whether the lesson's link would give away all or part of a puzzle's solution.
     pub fn has_solution(&self, library: Option<&Library>) -> bool {
-        self.moments.iter().any(|moment| {
-            let source = moment.target.example().and_then(|(id, _)| example_text(id));
-            let puzzle = source.and_then(|source| Scenario::parse(&source).ok()?.puzzle);
-            // `line` is where the script's solution begins.
-            puzzle.is_some_and(|puzzle| puzzle.line.is_some())
-                || moment.built_in_solution(library).is_some()
-                || matches!(moment.target, LinkTarget::Puzzle { proof: Some(_), .. })
-        })
+        self.moments.iter().any(|moment| moment.reveals_solution(library))
     }
 
     pub fn is_homework(&self) -> bool {
         self.moments.len() == 1
     }
 
-    /// The lesson's title, or a fallback.
+    /// The lesson's title. An untitled lesson is named after its only moment or the built-in course that it equals,
+    /// and otherwise gets a generic name.
     pub fn name(&self, library: Option<&Library>, lang: Lang) -> String {
         if !self.title.is_empty() {
             return self.title.to_string();

@@ -2,6 +2,8 @@
 //!
 //! A [`Still`] holds the settings. For each scene, it lays out a new [`Picture`], stacks the picture's shapes and marks
 //! in the same order as the page, and adds the table of logs if its [`Arrangement`] has one.
+//!
+//! The *ring* is the drawing of the servers in a circle. *Marks* are its moving parts, such as messages and timers.
 
 use std::rc::Rc;
 
@@ -26,7 +28,8 @@ pub enum Arrangement {
 }
 
 impl Arrangement {
-    /// The arrangement that resembles an embed with these parts.
+    /// The arrangement that resembles an embedded playground with these parts. A still has no sequence diagram, so it
+    /// shows the ring instead, unless it can show the logs.
     pub fn of(show: PartSet) -> Arrangement {
         if show.has(PartSet::RING) && show.has(PartSet::LOGS) {
             Arrangement::LogsBelow
@@ -55,7 +58,7 @@ impl Still {
     /// A size at which the ring shows all its details.
     pub const SIZE: (f64, f64) = (680.0, 630.0);
 
-    /// Draws a complete scene as if it were paused; the layers are applied here.
+    /// Draws a scene as if it were paused, leaving out whatever `layers` hides.
     pub fn draw(&self, scene: &Rc<Scene>, now_us: u64) -> Element {
         let paused = Rc::new(Scene {
             playing: false,
@@ -72,26 +75,27 @@ impl Still {
         picture.highlight = self.highlight.clone();
         let colors = self.colors;
         let Areas { frame, stage, table } = self.arrange(picture.ring.frame, table::height(scene.table_rows()));
+        let is_table_alone = self.arrangement == Arrangement::LogsOnly;
 
-        let table = table.map(|place| {
-            let marks = picture.table(scene, place.width, self.arrangement == Arrangement::LogsOnly);
+        let table_element = table.map(|place| {
+            let marks = picture.table(scene, place.width, is_table_alone);
             Element::group_at(Point::new(place.left, place.top))
                 .containing(marks.iter().map(|mark| mark_element(mark, colors)))
         });
+
+        // Stack the elements from back to front. An SVG's title is its alternative text, and is not drawn.
         let title = Element::new("title").with_text(picture.summary(&scene.servers).text(picture.locale));
         let mut content = vec![title, background(frame, PANEL, colors)];
-        if self.arrangement != Arrangement::LogsOnly {
+        if !is_table_alone {
             content.extend([
                 background(stage, STAGE, colors),
                 picture.draw_ring(scene, now_us, colors),
             ]);
         }
-        content.extend(table);
-        let scale = if self.arrangement == Arrangement::LogsOnly {
-            1.0
-        } else {
-            picture.ring.scale
-        };
+        content.extend(table_element);
+
+        // A table on its own is laid out in pixels. With a ring, it uses the ring's units.
+        let scale = if is_table_alone { 1.0 } else { picture.ring.scale };
         (content, frame, scale)
     }
 
@@ -158,30 +162,24 @@ impl Picture {
         }
     }
 
-    /// The whole ring, in the order of the page's layers.
+    /// Draws the whole ring from back to front, in the same order as the page.
     fn draw_ring(&self, scene: &Scene, now_us: u64, colors: Colors) -> Element {
-        let group = |origin, shapes: Vec<Shape>| {
-            Element::group_at(origin).containing(shapes.iter().map(|shape| Element::of(shape, colors)))
-        };
         let behind = self.shapes_behind_servers(scene);
         let above = self.titles_and_zone_names(scene);
 
-        let each_server = |draw: fn(&Picture, &ServerView) -> Vec<Shape>| {
-            scene
-                .servers
-                .iter()
-                .map(move |server| group(self.ring.center(server.id), draw(self, server)))
-        };
-        Element::new("g")
-            .containing([group(Point::ORIGIN, behind)])
-            .containing(each_server(Picture::server))
-            .containing(
-                self.marks(scene, Clock::at(now_us))
-                    .iter()
-                    .map(|mark| mark_element(mark, colors)),
-            )
-            .containing(each_server(Picture::server_face))
-            .containing([group(Point::ORIGIN, above)])
+        // Each server is drawn in two parts, so that the marks pass over its body but under its face.
+        let mut elements = vec![shape_group(Point::ORIGIN, &behind, colors)];
+        for server in &scene.servers[..] {
+            elements.push(shape_group(self.ring.center(server.id), &self.server(server), colors));
+        }
+        let marks = self.marks(scene, Clock::at(now_us));
+        elements.extend(marks.iter().map(|mark| mark_element(mark, colors)));
+        for server in &scene.servers[..] {
+            let face = self.server_face(server);
+            elements.push(shape_group(self.ring.center(server.id), &face, colors));
+        }
+        elements.push(shape_group(Point::ORIGIN, &above, colors));
+        Element::new("g").containing(elements)
     }
 
     fn shapes_behind_servers(&self, scene: &Scene) -> Vec<Shape> {
@@ -207,11 +205,14 @@ impl Picture {
     }
 }
 
+/// Groups shapes whose coordinates are relative to `origin`.
+fn shape_group(origin: Point, shapes: &[Shape], colors: Colors) -> Element {
+    Element::group_at(origin).containing(shapes.iter().map(|shape| Element::of(shape, colors)))
+}
+
 /// The root of an image. `scale` is in pixels per unit.
 pub(super) fn svg_root(frame: Rect, scale: f64, colors: Colors, locale: Locale) -> Element {
-    let [light, dark] = [Theme::Light, Theme::Dark].map(custom_properties);
-    let themes = format!("svg{{{light}}}@media(prefers-color-scheme:dark){{svg{{{dark}}}}}");
-    let root = Element::new("svg")
+    let mut root = Element::new("svg")
         .with("xmlns", svg::NAMESPACE)
         .with(
             "viewBox",
@@ -222,10 +223,20 @@ pub(super) fn svg_root(frame: Rect, scale: f64, colors: Colors, locale: Locale) 
         .with("lang", locale.lang.tag())
         .with("direction", "ltr")
         .with("role", "img");
-    let root = svg::INHERITED
-        .into_iter()
-        .fold(root, |root, (name, value)| root.with(name, value));
-    root.containing((colors == Colors::Variable).then(|| Element::new("style").with_text(themes)))
+    for (name, value) in svg::INHERITED {
+        root = root.with(name, value);
+    }
+    if colors == Colors::Variable {
+        root = root.containing([theme_style()]);
+    }
+    root
+}
+
+/// Defines the colors as CSS variables that follow the reader's light or dark theme.
+fn theme_style() -> Element {
+    let [light, dark] = [Theme::Light, Theme::Dark].map(custom_properties);
+    let css = format!("svg{{{light}}}@media(prefers-color-scheme:dark){{svg{{{dark}}}}}");
+    Element::new("style").with_text(css)
 }
 
 /// A background of the area's size. It always begins at the origin.
@@ -240,10 +251,12 @@ pub(super) fn mark_element(mark: &Mark, colors: Colors) -> Element {
     let (shapes, origin, opacity) = mark.shapes();
     let mut elements = shapes.iter().map(|shape| Element::of(shape, colors));
     match mark {
+        // A stamp is a small picture whose shapes are moved and faded together.
         Mark::Stamp { message, .. } => Element::group_at(origin)
             .with_some("opacity", svg::opacity_attribute(opacity))
             .with_some("data-message", *message)
             .containing(elements),
+        // Any other mark is one shape that already has its position and opacity.
         _ => elements.next().unwrap_or_else(|| Element::new("g")),
     }
 }

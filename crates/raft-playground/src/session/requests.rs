@@ -25,14 +25,16 @@ impl<'a> Requests<'a> {
     }
 
     pub(crate) fn write(&self, key: &str, value: &str) -> Command {
-        self.to_leader(Command::put(self.client(), key, value))
+        self.to_leader(Command::put(self.least_busy_client(), key, value))
     }
 
+    /// The write button's request.
     pub(crate) fn write_next(&self) -> Command {
         let (key, value) = self.next_write();
         self.write(&key, &value)
     }
 
+    /// The read button's request: a lease read if leases are enabled, and otherwise a ReadIndex read.
     pub(crate) fn read_next(&self) -> Command {
         let has_leases = self.timeline.world().settings().lease_drift_ppm_max.is_some();
         let mode = if has_leases {
@@ -40,19 +42,26 @@ impl<'a> Requests<'a> {
         } else {
             ReadMode::ReadIndex
         };
-        self.to_leader(Command::read(self.client(), self.next_read(), mode))
+        self.to_leader(Command::read(self.least_busy_client(), self.next_read(), mode))
     }
 
-    /// Reads the most recently written key that has a value on this server.
+    /// Reads from a given server, if possible a key for which that server has a value.
     pub(crate) fn read_from(&self, server: NodeId, mode: ReadMode) -> Command {
-        let state = self.timeline.world().server(server).and_then(Server::state);
-        let has_value = |key: &&str| state.is_some_and(|state| state.get(key).is_some());
-        let any_key = || state?.iter().next().map(|(key, _)| &**key);
-        let key = self.written_keys().filter(has_value).last().or_else(any_key);
-        Command::read(self.client(), key.map_or_else(|| self.next_read(), str::to_owned), mode).to(server)
+        let key = self.key_stored_on(server).unwrap_or_else(|| self.next_read());
+        Command::read(self.least_busy_client(), key, mode).to(server)
     }
 
-    /// The key and the value that the write button writes next.
+    /// Of the keys in a server's state machine, the one that the user wrote last, or else the first.
+    fn key_stored_on(&self, server: NodeId) -> Option<String> {
+        let state = self.timeline.world().server(server).and_then(Server::state)?;
+        if let Some(key) = self.written_keys().filter(|key| state.get(key).is_some()).last() {
+            return Some(key.to_owned());
+        }
+        let (first_key, _) = state.iter().next()?;
+        Some(first_key.to_string())
+    }
+
+    /// The key and the value that the write button writes next: x=1, y=2, z=3, x=4, and so on.
     pub(crate) fn next_write(&self) -> (String, String) {
         let writes = self.written_keys().count();
         (KEYS[writes % KEYS.len()].to_owned(), (writes + 1).to_string())
@@ -67,16 +76,22 @@ impl<'a> Requests<'a> {
 
     /// The first of the user's clients that is not waiting for an answer, so that the user can write to both sides of a
     /// partition. If all are waiting, the request joins the shortest queue.
-    fn client(&self) -> ClientId {
-        let world = self.timeline.world();
-        let workload = workload_clients(world);
+    fn least_busy_client(&self) -> ClientId {
+        // The user's clients are numbered after the automatic workload's.
+        let workload = workload_clients(self.timeline.world());
         let first = (workload + 1).min(Config::CLIENTS_MAX);
         let last = (workload + USER_CLIENTS_MAX).min(Config::CLIENTS_MAX);
-        let waiting = |id: &u64| {
-            let client = world.clients().iter().find(|client| client.id().0 == *id);
-            client.map_or(0, |client| client.queued() + usize::from(client.call().is_some()))
-        };
-        ClientId((first..=last).min_by_key(waiting).unwrap_or(first))
+        let least_busy = (first..=last).min_by_key(|&id| self.unanswered_requests(ClientId(id)));
+        ClientId(least_busy.unwrap_or(first))
+    }
+
+    /// Counts the request that a client has sent and those queued behind it.
+    fn unanswered_requests(&self, id: ClientId) -> usize {
+        match self.timeline.world().client(id) {
+            Some(client) => client.queued() + usize::from(client.call().is_some()),
+            // A client does not exist until its first request.
+            None => 0,
+        }
     }
 
     fn to_leader(&self, request: Command) -> Command {
@@ -86,6 +101,7 @@ impl<'a> Requests<'a> {
         }
     }
 
+    /// The key of each write before the cursor, oldest first.
     fn written_keys(&self) -> impl Iterator<Item = &'a str> {
         commands_before_cursor(self.timeline)
             .filter_map(written)

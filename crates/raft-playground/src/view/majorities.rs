@@ -1,7 +1,8 @@
 //! Majorities: whose votes count, and which of those voters a server can reach.
 //!
 //! Each server counts by its own configuration, so during a membership change the servers can disagree about who votes.
-//! Where the page needs a single answer, it takes the configuration of one server, the *witness*.
+//! Where the page needs a single answer, it takes the configuration of one server, the *reference server*.
+//! Other modules call it the *witness*.
 //!
 //! An `Electorate` is a configuration's voters: one group, or two in joint consensus. A `Tally` marks each voter, and
 //! is met if every group has enough marks. Tallies count the votes that won an election, the copies of an entry, and a
@@ -15,6 +16,7 @@ use crate::model::{Electorate, Tally};
 
 /// The groups whose agreement a server needs under the given rules.
 pub(super) fn electorate(configuration: &Configuration, rules: Rules) -> Electorate {
+    // With a rule off, learners count as voters, or the old voters of a joint configuration are ignored.
     let mut voters = configuration.voters().to_vec();
     if !rules.has(Rule::OnlyVotersCount) {
         voters.extend(configuration.learners());
@@ -24,13 +26,16 @@ pub(super) fn electorate(configuration: &Configuration, rules: Rules) -> Elector
     } else {
         &[]
     };
-    let group = |voters: &[NodeId]| {
-        let needed = votes_needed(voters, rules)?;
-        Some((voters.iter().map(|id| id.0).collect(), needed as u64))
-    };
-    Electorate {
-        groups: [outgoing, &voters].into_iter().filter_map(group).collect(),
+
+    let mut groups = Vec::new();
+    for group in [outgoing, &voters] {
+        // An empty group has no quorum and is left out. `outgoing` is empty except in joint consensus.
+        if let Some(needed) = votes_needed(group, rules) {
+            let ids: Vec<u64> = group.iter().map(|id| id.0).collect();
+            groups.push((ids, needed as u64));
+        }
     }
+    Electorate { groups }
 }
 
 /// The size of a group's smallest quorum. This asks the core, because a disabled rule can lower it.
@@ -55,7 +60,7 @@ pub(super) fn candidate_electorate(node: &Node<kv::Command>) -> Electorate {
 
 /// The server whose configuration the page shows. That is the leader, unless there is none or a later leader has
 /// appended entries. Otherwise it is the server with the most up-to-date log, which has every committed entry (§5.4.1).
-fn witness(world: &World) -> Option<&Server> {
+fn reference_server(world: &World) -> Option<&Server> {
     // Among equals, take the first: a server that has just been added may not know the members.
     let newest = world
         .servers()
@@ -69,16 +74,17 @@ fn witness(world: &World) -> Option<&Server> {
 }
 
 pub(super) fn current_members(world: &World) -> Configuration {
-    witness(world).map(Server::configuration).unwrap_or_default()
+    reference_server(world).map(Server::configuration).unwrap_or_default()
 }
 
 /// The configuration that decides whether a server is labeled a voter, a learner or a non-member. A removal or demotion
 /// shows only once it is in the server's own log or is committed.
 pub(super) fn members_for(world: &World, server: &Server) -> Configuration {
-    // A voter ranks above a learner, and a learner above a server that is not a member.
-    let rank = |members: &Configuration| (members.contains(server.id()), members.is_voter(server.id()));
+    let rank = |members: &Configuration| Rank::of(server.id(), members);
     let current = current_members(world);
     let own = server.configuration();
+
+    // If neither the server's own configuration nor the committed one has the demotion yet, use the lower of those two.
     if rank(&own) > rank(&current)
         && let Some(committed) = members_before_pending_change(world)
         && rank(&committed) > rank(&current)
@@ -88,12 +94,33 @@ pub(super) fn members_for(world: &World, server: &Server) -> Configuration {
     current
 }
 
+/// What a server is in a configuration, from lowest to highest.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    NotAMember,
+    Learner,
+    Voter,
+}
+
+impl Rank {
+    fn of(server: NodeId, members: &Configuration) -> Rank {
+        if members.is_voter(server) {
+            Rank::Voter
+        } else if members.contains(server) {
+            Rank::Learner
+        } else {
+            Rank::NotAMember
+        }
+    }
+}
+
 /// The last committed configuration, unless the [`current_members`] are known to be committed themselves.
 fn members_before_pending_change(world: &World) -> Option<Configuration> {
-    let witness = witness(world)?;
-    let log = witness.log();
-    let commit_index = witness.node().map_or(log.base().index, Node::commit_index);
-    // The witness may not have heard of a commit, or may have forgotten it in a crash.
+    let reference = reference_server(world)?;
+    let log = reference.log();
+    let commit_index = reference.node().map_or(log.base().index, Node::commit_index);
+    // The reference server may not have heard of a commit, or may have forgotten it in a crash. So also consult the
+    // simulator's property checker, which records every commit.
     let is_committed = |index| {
         index <= commit_index
             || world
@@ -104,11 +131,13 @@ fn members_before_pending_change(world: &World) -> Option<Configuration> {
     if changes_after(log, commit_index).all(|(index, _)| is_committed(index)) {
         return None;
     }
+
+    // A change is pending. Use the last committed change in the log, or else the configuration in a snapshot.
     let committed = changes_after(log, log.base().index).take_while(|&(index, _)| is_committed(index));
     if let Some((_, members)) = committed.last() {
         return Some(members.clone());
     }
-    let node = witness.node().or_else(|| running_nodes(world).next())?;
+    let node = reference.node().or_else(|| running_nodes(world).next())?;
     Some(node.snapshot().configuration.clone())
 }
 
@@ -121,17 +150,17 @@ fn changes_after(log: &Log<kv::Command>, last: Index) -> impl Iterator<Item = (I
         })
 }
 
-/// The witness's id, if a server that matters disagrees with the witness about who votes. A server matters if it is one
-/// of the witness's voters, or if it is campaigning or leading.
+/// The reference server's ID, if a server that matters disagrees with it about who votes. A server matters if it is one
+/// of the reference server's voters, or if it is campaigning or leading.
 pub(super) fn disputed_witness(world: &World) -> Option<u64> {
-    let witness = witness(world)?;
-    let shown = witness.configuration();
+    let reference = reference_server(world)?;
+    let shown = reference.configuration();
     let disagrees = |node: &Node<_>| {
         let own = node.configuration();
         let matters = shown.is_voter(node.id()) || !matches!(node.role(), Role::Follower(_));
         matters && *own != shown && electorate(own, world.rules()) != electorate(&shown, world.rules())
     };
-    running_nodes(world).any(disagrees).then_some(witness.id().0)
+    running_nodes(world).any(disagrees).then_some(reference.id().0)
 }
 
 /// Whether any server could still gather a majority if `absent` crashed.

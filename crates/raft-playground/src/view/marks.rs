@@ -9,33 +9,27 @@ use crate::model::{Mark, MarkKind};
 /// Beyond this many, commits cannot be told apart on the slider.
 const COMMIT_MARKS_MAX: u64 = 400;
 
-/// Beyond this many, marks of any other kind cannot be told apart in a lane.
+/// Beyond this many, marks of any other kind cannot be told apart in a server's row of the slider.
 const MARKS_MAX: u64 = 150;
 
 /// Marks for elections, crashes, restarts, violations and committed writes, thinned out so that they can be told apart.
-///
-/// Every new leader appends a no-op entry. If a commit covers no more entries than there have been elections since the
-/// previous commit, it is assumed to hold only no-ops and gets no mark.
 pub(super) fn marks(milestones: &[Milestone], span_us: u64) -> Vec<Mark> {
     let mut marks: Vec<Mark> = Vec::new();
-    let mut commit_index = 0;
-    let mut elections_since_commit = 0;
+    let mut commits = CommitTracker::default();
     let mut next_commit_mark_us = 0;
     for milestone in milestones {
         let at_us = milestone.moment.at.0;
         let kind = match milestone.kind {
             MilestoneKind::Elected(_) => {
-                elections_since_commit += 1;
+                commits.record_election();
                 MarkKind::Elected
             }
             MilestoneKind::Crashed => MarkKind::Crashed,
             MilestoneKind::Started(_) => MarkKind::Restarted,
             MilestoneKind::Violated => MarkKind::Violated,
             MilestoneKind::Committed(index) => {
-                let is_write = index.0 > commit_index + elections_since_commit;
-                elections_since_commit = 0;
-                commit_index = index.0;
-                if !is_write || at_us < next_commit_mark_us {
+                let has_write = commits.record_commit(index.0);
+                if !has_write || at_us < next_commit_mark_us {
                     continue;
                 }
                 next_commit_mark_us = at_us + span_us / COMMIT_MARKS_MAX;
@@ -54,6 +48,30 @@ pub(super) fn marks(milestones: &[Milestone], span_us: u64) -> Vec<Mark> {
         }
     }
     marks
+}
+
+/// Tells commits of clients' writes from commits of no-ops. A milestone has only the commit index, not the entries.
+#[derive(Default)]
+struct CommitTracker {
+    commit_index: u64,
+    elections_since_commit: u64,
+}
+
+impl CommitTracker {
+    fn record_election(&mut self) {
+        self.elections_since_commit += 1;
+    }
+
+    /// Records a new commit index, and returns whether the commit seems to include a write.
+    ///
+    /// Every new leader appends one no-op, so any entries beyond one per election are taken for writes. After one
+    /// election, for example, going from index 4 to 5 commits only the no-op, but going to 6 also commits a write.
+    fn record_commit(&mut self, index: u64) -> bool {
+        let has_write = index > self.commit_index + self.elections_since_commit;
+        self.commit_index = index;
+        self.elections_since_commit = 0;
+        has_write
+    }
 }
 
 /// Whether the server has a mark of the same kind just before. Violations are always shown, and commits have their own

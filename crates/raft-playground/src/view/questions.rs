@@ -41,6 +41,7 @@ pub(crate) struct Question {
 }
 
 /// The question to ask right after the reader's commands, which must be the last ones before the cursor.
+/// `had_leader` is the server that was the leader before those commands.
 pub(crate) fn after(timeline: &Timeline, commands: &[Command], had_leader: Option<NodeId>) -> Option<Question> {
     let ahead = Lookahead { timeline };
     match commands.last()? {
@@ -82,6 +83,7 @@ fn is_repair(command: &Command) -> bool {
     )
 }
 
+/// Finds answers by simulating from the timeline's cursor up to the *horizon*, [`TIMEOUTS_AHEAD`] timeouts later.
 #[derive(Clone, Copy)]
 struct Lookahead<'a> {
     timeline: &'a Timeline,
@@ -105,28 +107,38 @@ impl Lookahead<'_> {
             return None;
         }
 
-        let (first, at) = self.search(|world, _| campaigning_server(world)).ok()?;
-        let right = servers.iter().position(|&server| server == first)?;
-        let choices: Vec<_> = servers.iter().map(|server| story::server(server.0)).collect();
+        let (first, decided_at) = self.search(|world, _| campaigning_server(world)).ok()?;
+        let correct_choice = servers.iter().position(|&server| server == first)?;
 
-        // Each heartbeat that is still in flight will reset a timer to a new random timeout, so the question waits
-        // until none is left.
-        let is_quiet = |world: &World| !self.has_earlier_message_in_flight(world, leader, &servers);
-        // If there is no other timer to compare with, the lead is unlimited and the race is never close.
-        let lead_us_in = |world: &World| timer_lead_us(world, first, &servers).unwrap_or(u64::MAX);
-        let (lead_us, asked_at) = if is_quiet(world) {
-            (lead_us_in(world), self.timeline.moment())
-        } else {
-            self.search(|world, _| is_quiet(world).then(|| lead_us_in(world)))
-                .ok()?
-        };
+        // The question is fair only if the timers show the answer before the campaign begins.
+        let (margin_us, asked_at) = self.settled_timer_margin(leader, first, &servers)?;
+        if asked_at >= decided_at {
+            return None;
+        }
 
-        let answer = (right, words::asked_first(first.0));
-        (asked_at < at).then(|| Question {
-            is_close: lead_us < world.settings().election_timeout_us_max / TIMER_RESOLUTION,
+        let choices = servers.iter().map(|server| story::server(server.0)).collect();
+        let answer = (correct_choice, words::asked_first(first.0));
+        Some(Question {
+            is_close: margin_us < world.settings().election_timeout_us_max / TIMER_RESOLUTION,
             asked_at,
-            ..self.question(words::who_asks_first(leader.0), choices, answer, at)
+            ..self.question(words::who_asks_first(leader.0), choices, answer, decided_at)
         })
+    }
+
+    /// Runs ahead until none of the leader's last heartbeats is in flight, because each resets a timer to a new random
+    /// timeout. Returns how many microseconds `first`'s timer is then ahead of the others, and that moment.
+    fn settled_timer_margin(self, leader: NodeId, first: NodeId, servers: &[NodeId]) -> Option<(u64, Moment)> {
+        let margin_if_settled = |world: &World| {
+            if self.has_earlier_message_in_flight(world, leader, servers) {
+                return None;
+            }
+            // If there is no other timer to compare with, the margin is unlimited.
+            Some(timer_margin_us(world, first, servers).unwrap_or(u64::MAX))
+        };
+        match margin_if_settled(self.timeline.world()) {
+            Some(margin_us) => Some((margin_us, self.timeline.moment())),
+            None => self.search(|world, _| margin_if_settled(world)).ok(),
+        }
     }
 
     /// Whether a message that `from` had sent by the cursor's time is still on its way to one of the servers in `to`.
@@ -142,11 +154,12 @@ impl Lookahead<'_> {
 
     /// Asks who will become leader, after a server was made to time out.
     fn ask_who_leads(self) -> Option<Question> {
+        // The choices are the candidates in the highest term, followed by "nobody".
         let is_candidate = |node: &&Node<_>| matches!(node.role(), Role::Candidate(_));
-        let candidates = || active_nodes(self.timeline.world()).filter(is_candidate);
-        let term = candidates().map(Node::current_term).max()?;
-        let candidates = candidates().filter(|node| node.current_term() == term);
-        let candidates: Vec<NodeId> = candidates.map(Node::id).collect();
+        let all_candidates = || active_nodes(self.timeline.world()).filter(is_candidate);
+        let term = all_candidates().map(Node::current_term).max()?;
+        let in_term = all_candidates().filter(|node| node.current_term() == term);
+        let candidates: Vec<NodeId> = in_term.map(Node::id).collect();
 
         let (result, at) = self
             .search(|world, events| election_result(world, events, &candidates, term))
@@ -170,6 +183,8 @@ impl Lookahead<'_> {
         if !has_fault(world) {
             return None;
         }
+
+        // The write must be the client's only open request, so that the client's next answer is for this write.
         let mut clients = world.clients().iter();
         let caller = clients.find(|other| other.id() == client)?;
         if caller.call().is_none() || caller.queued() > 0 {
@@ -201,17 +216,9 @@ impl Lookahead<'_> {
             write,
         } = first_disputed_write(self.timeline.world())?;
 
-        let fate = |world: &World, _: &[Event]| {
-            let node = world.server(server)?.node()?;
-            let stays = node.log().term_at(index) == Some(term);
-            // A snapshot does not reveal whether the entry stayed.
-            if index < node.log().first_index() {
-                return None;
-            }
-            let is_decided = !stays || node.commit_index() >= index;
-            is_decided.then_some(stays)
-        };
-        let (stays, at) = self.search(fate).ok()?;
+        let (stays, at) = self
+            .search(|world, _| entry_survives(world, server, index, term))
+            .ok()?;
         let answer = if stays {
             (YES, words::has_stayed())
         } else {
@@ -229,13 +236,17 @@ impl Lookahead<'_> {
         let horizon = now.at.after_us(self.horizon_us());
         let stopped = self.timeline.find_ahead(horizon, |world, events| {
             last = world.moment();
+            // `events` also has the events of earlier steps.
             let step_start = events.partition_point(|event| event.step < world.steps());
             found = check(world, &events[step_start..]);
             found.is_some() || last.step > now.step + STEPS_AHEAD_MAX
         });
+
+        // Unless the closure stopped it, the search has checked every step up to the horizon.
+        let reached_horizon = stopped.is_none() && last > now;
         match found {
             Some(found) => Ok((found, last)),
-            None if stopped.is_none() && last > now => Err(NotFound::ByHorizon(last)),
+            None if reached_horizon => Err(NotFound::ByHorizon(last)),
             None => Err(NotFound::Inconclusive),
         }
     }
@@ -244,6 +255,7 @@ impl Lookahead<'_> {
         TIMEOUTS_AHEAD * self.timeline.world().settings().election_timeout_us_max
     }
 
+    /// A question that is asked immediately, at the cursor.
     fn question(self, words: Text, choices: Vec<Text>, answer: (usize, Text), decided_at: Moment) -> Question {
         Question {
             words,
@@ -289,6 +301,18 @@ fn is_disputed(world: &World, index: Index, term: Term) -> bool {
     !active_nodes(world).all(has_entry) && !active_nodes(world).any(has_committed)
 }
 
+/// Whether a server has committed an entry (`true`) or removed it (`false`). Returns `None` while that is unknown.
+fn entry_survives(world: &World, server: NodeId, index: Index, term: Term) -> Option<bool> {
+    let node = world.server(server)?.node()?;
+    // A snapshot does not reveal whether the entry stayed.
+    if index < node.log().first_index() {
+        return None;
+    }
+    let has_entry = node.log().term_at(index) == Some(term);
+    let is_decided = !has_entry || node.commit_index() >= index;
+    is_decided.then_some(has_entry)
+}
+
 /// Whether a command can keep the leader's heartbeats from a follower.
 fn can_silence(command: &Command, leader: NodeId) -> bool {
     match *command {
@@ -317,7 +341,7 @@ fn campaigning_server(world: &World) -> Option<NodeId> {
 }
 
 /// How much earlier `first`'s timer expires than any other of these servers' timers.
-fn timer_lead_us(world: &World, first: NodeId, servers: &[NodeId]) -> Option<u64> {
+fn timer_margin_us(world: &World, first: NodeId, servers: &[NodeId]) -> Option<u64> {
     let deadline_us = |id| {
         let server = world.server(id)?;
         Some(server.clock().time_of(server.node()?.next_deadline()?).0)

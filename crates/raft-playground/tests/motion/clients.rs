@@ -15,13 +15,26 @@ fn selected_client(session: &mut Session) -> ClientDetails {
     }
 }
 
-#[test]
-fn requests_and_answers_are_shown_in_flight() {
+/// A session in which client 1 has just sent the write `x=1`, a little over a second in. Also returns the leader.
+fn session_with_request() -> (Session, u64) {
     let mut session = session_with_heartbeats();
     session.update(Action::WriteNext);
+    let leader = session.scene().leader.unwrap();
+    (session, leader)
+}
+
+/// Like [`session_with_request`], but the client has just received its answer.
+fn session_with_answer() -> (Session, u64) {
+    let (mut session, leader) = session_with_request();
+    step_until(&mut session, |scene| scene.clients[0].answer.is_some());
+    (session, leader)
+}
+
+#[test]
+fn a_request_is_shown_in_flight_while_its_client_waits() {
+    let (mut session, leader) = session_with_request();
     let scene = session.scene();
     assert_eq!(scene.requests.len(), 1);
-    let leader = scene.leader.unwrap();
     assert_eq!(scene.requests[0].ends(), (Actor::Client(1), Actor::Server(leader)));
     assert_eq!(
         scene.requests[0].text.text(Lang::En),
@@ -31,8 +44,12 @@ fn requests_and_answers_are_shown_in_flight() {
     assert!(client.is_own);
     assert!(client.call.is_some());
     assert!(client.answer.is_none());
+}
 
-    // The leader sends its answer.
+#[test]
+fn an_answer_is_shown_in_flight() {
+    let (mut session, leader) = session_with_request();
+    // `requests` has the messages between clients and servers, in both directions.
     step_until(&mut session, |scene| {
         scene.requests.iter().any(|message| message.kind == MessageKind::Answer)
     });
@@ -41,13 +58,20 @@ fn requests_and_answers_are_shown_in_flight() {
 
     session.update(Action::Select(Selection::Message(scene.requests[0].id)));
     assert_eq!(selected_message(&mut session).title, words::client_answer());
+}
 
-    // The answer arrives.
-    step_until(&mut session, |scene| scene.clients[0].answer.is_some());
+#[test]
+fn an_answer_ends_the_call() {
+    let (mut session, _) = session_with_answer();
     let scene = session.scene();
-    assert!(scene.requests.is_empty() && scene.clients[0].call.is_none());
+    assert!(scene.requests.is_empty());
+    assert!(scene.clients[0].call.is_none());
     assert_eq!(scene.clients[0].answer, Some(AnswerView::Written("x=1".into())));
+}
 
+#[test]
+fn details_show_the_known_leader_and_the_history() {
+    let (mut session, leader) = session_with_answer();
     session.update(Action::Select(Selection::Client(1)));
     let details = selected_client(&mut session);
     assert_eq!(details.known_leader, Some(leader));
@@ -59,9 +83,14 @@ fn requests_and_answers_are_shown_in_flight() {
         "{history:?}"
     );
     assert_eq!(history[1], format!("Client 1 asked S{leader} to write x=1"));
+}
 
-    // The client does not exist before its request, and is unchanged after seeking forward again.
+#[test]
+fn seeking_removes_and_restores_a_client() {
+    let (mut session, _) = session_with_answer();
     let now_us = session.now_us();
+
+    // The client does not exist before its first request.
     session.seek_to_us(1_000_000);
     assert!(session.scene().clients.is_empty());
 
@@ -77,9 +106,11 @@ fn a_busy_client_shows_its_last_answer() {
     let mut session = Session::new(7);
     session.update(Action::SetWritesPerSecond { writes: 10 });
     session.update(Action::Play);
+    // Play in real time.
     session.update(Action::SetSlowdown { milli: 1_000 });
 
-    // Building the scene incrementally and from scratch gives the same result.
+    // The scene's clients are updated from frame to frame, but a client's details are built from scratch. Check now and
+    // then that the two agree.
     for frame in 0..200 {
         session.tick(16_000);
         session.scene_while_playing();

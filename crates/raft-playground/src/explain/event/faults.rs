@@ -9,35 +9,32 @@ use raft_sim::{Command, Config, Event, EventKind, Links, Operation};
 /// The faults in the cluster that commands have caused.
 #[derive(Default)]
 pub(super) struct Faults {
-    server_faults: HashSet<(NodeId, ServerFault)>,
-    /// Links that are cut, by sender and receiver.
-    cut: HashSet<(NodeId, NodeId)>,
-    /// Whether all messages are lost.
+    down: HashSet<NodeId>,
+    paused: HashSet<NodeId>,
+    stalled_disks: HashSet<NodeId>,
+    cut: HashSet<Link>,
+    /// Whether the whole network's loss rate is 100%.
     loses_all: bool,
-    /// Links that lose all messages.
-    dead_links: HashSet<(NodeId, NodeId)>,
+    /// The links whose own loss rate is 100%. Unlike cut links, they stay dead when the network is healed.
+    dead_links: HashSet<Link>,
 }
 
-/// Why a server does not respond or cannot write.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
-enum ServerFault {
-    Down,
-    Paused,
-    DiskStalled,
-}
+/// A link in one direction: the sender and the receiver.
+type Link = (NodeId, NodeId);
 
 impl Faults {
     /// Records the fault that an event begins or ends. `members` is needed to turn a partition into cut links.
     pub(super) fn update(&mut self, event: &Event, members: &[NodeId]) {
+        // The events that use `server` below always have one.
         let server = event.server.unwrap_or_default();
         match &event.kind {
             EventKind::Crashed { .. } => {
-                self.server_faults.insert((server, ServerFault::Down));
-                self.server_faults.remove(&(server, ServerFault::Paused));
+                self.down.insert(server);
+                self.paused.remove(&server);
             }
-            EventKind::Started { .. } => _ = self.server_faults.remove(&(server, ServerFault::Down)),
-            EventKind::Paused => _ = self.server_faults.insert((server, ServerFault::Paused)),
-            EventKind::Resumed => _ = self.server_faults.remove(&(server, ServerFault::Paused)),
+            EventKind::Started { .. } => _ = self.down.remove(&server),
+            EventKind::Paused => _ = self.paused.insert(server),
+            EventKind::Resumed => _ = self.paused.remove(&server),
             EventKind::Commanded(command) => self.apply_command(command, members),
             _ => {}
         }
@@ -45,16 +42,13 @@ impl Faults {
 
     fn apply_command(&mut self, command: &Command, members: &[NodeId]) {
         match command {
-            Command::StallDisk { server } => _ = self.server_faults.insert((*server, ServerFault::DiskStalled)),
-            Command::UnstallDisk { server } => _ = self.server_faults.remove(&(*server, ServerFault::DiskStalled)),
+            Command::StallDisk { server } => _ = self.stalled_disks.insert(*server),
+            Command::UnstallDisk { server } => _ = self.stalled_disks.remove(server),
             Command::Cut { from, to } => _ = self.cut.insert((*from, *to)),
             Command::Heal { from, to } => _ = self.cut.remove(&(*from, *to)),
             Command::HealAll => self.cut.clear(),
-            Command::Partition { groups } => {
-                let is_together = |a, b| groups.iter().any(|group| group.contains(&a) && group.contains(&b));
-                let links = members.iter().flat_map(|&a| members.iter().map(move |&b| (a, b)));
-                self.cut = links.filter(|&(a, b)| a != b && !is_together(a, b)).collect();
-            }
+            Command::Partition { groups } => self.cut = links_cut_by_partition(groups, members),
+            // A loss rate for the whole network overrides the links' own rates.
             Command::SetLoss { on: Links::All, ppm } => {
                 self.loses_all = *ppm >= Config::PPM_MAX;
                 self.dead_links.clear();
@@ -84,18 +78,39 @@ impl Faults {
         operation: Option<&Operation>,
         is_quorum: impl Fn(&dyn Fn(NodeId) -> bool) -> bool,
     ) -> bool {
-        let has_fault = |id, why| self.server_faults.contains(&(id, why));
-        let is_running = |id| !has_fault(id, ServerFault::Down) && !has_fault(id, ServerFault::Paused);
-        let is_write = matches!(operation, Some(Operation::Write(_)));
-        let is_link_up = |from, to| !self.cut.contains(&(from, to)) && !self.dead_links.contains(&(from, to));
-        let is_connected = |id| id == server || (is_link_up(server, id) && is_link_up(id, server));
-        let answers = |id| is_running(id) && is_connected(id) && !(is_write && has_fault(id, ServerFault::DiskStalled));
+        if !self.is_running(server) || self.loses_all {
+            return false;
+        }
 
-        let can_answer_alone = match operation {
+        let responds = |voter| self.is_running(voter) && self.are_connected(server, voter);
+        match operation {
             None => true,
-            Some(Operation::Read { mode, .. }) => *mode == ReadMode::Local,
-            Some(Operation::Write(_)) => false,
-        };
-        is_running(server) && !self.loses_all && (can_answer_alone || is_quorum(&answers))
+            Some(Operation::Read { mode, .. }) => *mode == ReadMode::Local || is_quorum(&responds),
+            Some(Operation::Write(_)) => is_quorum(&|voter| responds(voter) && !self.stalled_disks.contains(&voter)),
+        }
     }
+
+    fn is_running(&self, server: NodeId) -> bool {
+        !self.down.contains(&server) && !self.paused.contains(&server)
+    }
+
+    /// Whether the links in both directions work. A server is always connected to itself.
+    fn are_connected(&self, one: NodeId, other: NodeId) -> bool {
+        let works = |link: Link| !self.cut.contains(&link) && !self.dead_links.contains(&link);
+        one == other || (works((one, other)) && works((other, one)))
+    }
+}
+
+/// The links between members that share no group. A member that is in no group loses all its links.
+fn links_cut_by_partition(groups: &[Vec<NodeId>], members: &[NodeId]) -> HashSet<Link> {
+    let mut cut = HashSet::new();
+    for &from in members {
+        for &to in members {
+            let share_group = groups.iter().any(|group| group.contains(&from) && group.contains(&to));
+            if from != to && !share_group {
+                cut.insert((from, to));
+            }
+        }
+    }
+    cut
 }

@@ -12,7 +12,9 @@ use crate::picture::svg::{Colors, Element};
 
 const FONT: Font = Font::regular(15.0);
 const TITLE_FONT: Font = Font::regular(13.0);
+/// The space between the image's edge and the diagram.
 const INSET: f64 = 6.0;
+/// The space between the image's edge and the texts.
 const MARGIN: f64 = 15.0;
 const GAP_BEFORE_CAPTIONS: f64 = 12.0;
 const CAPTION_GAP: f64 = 6.0;
@@ -21,8 +23,12 @@ const HALF_LINE: f64 = 10.5;
 /// The column of the captions' numbers, which reaches a little into the margin.
 const NUMBER_LEFT: f64 = MARGIN - 4.0;
 const NUMBER_WIDTH: f64 = 2.0 * NUMBER_RADIUS + 8.0;
-/// The room for the title, where the live figure has its buttons.
+/// The room for the title, where the interactive figure has its buttons.
 const TITLE_HEIGHT: f64 = 46.0;
+/// The title is shortened to this share of the image's width.
+const TITLE_WIDTH_SHARE: f64 = 0.8;
+const FRAME_RADIUS: f64 = 12.0;
+const FRAME_LINE_WIDTH: f64 = 1.0;
 /// The interactive figure that replaces an image keeps its height, and needs at least this much.
 const HEIGHT_MIN: f64 = 300.0;
 const DIAGRAM_HEIGHT_MIN: f64 = 180.0;
@@ -36,17 +42,40 @@ pub struct Words<'a> {
     pub captions: &'a [(usize, Vec<Span>)],
 }
 
+/// Draws an SVG image of the given width. From top to bottom, it has the diagram, the captions and the title.
 pub fn draw_image(subject: &Subject, texts: &Words, width: f64, colors: Colors) -> Element {
-    // A window height of 0 gives the tightest diagram. If that is too short, draw it again, stretched.
-    let mut drawing = draw(subject, width - 2.0 * INSET, 0.0);
-    if HEADS_HEIGHT + drawing.height < DIAGRAM_HEIGHT_MIN {
-        drawing = draw(subject, width - 2.0 * INSET, DIAGRAM_HEIGHT_MIN);
-    }
-    let scale = (width - 2.0 * INSET) / drawing.width;
+    // A diagram with many lifelines can come out wider than requested, and is then scaled down.
+    let diagram_width = width - 2.0 * INSET;
+    let drawing = draw_compact_diagram(subject, diagram_width);
+    let scale = diagram_width / drawing.width;
     let captions_top = INSET + (HEADS_HEIGHT + drawing.height) * scale + GAP_BEFORE_CAPTIONS;
     let diagram = diagram_element(drawing, scale, colors);
 
-    // Each caption is a paragraph, with its number to the left.
+    // The image's height is known once the captions have been wrapped.
+    let (captions, captions_bottom) = caption_elements(subject, texts, captions_top, width, colors);
+    let height = (captions_bottom + TITLE_HEIGHT).max(HEIGHT_MIN).round();
+    let image = Rect::new(0.0, 0.0, width, height);
+
+    let alternative_text = Element::new("title").with_text(texts.description.to_owned());
+    svg_root(image, 1.0, colors, subject.locale)
+        .containing([alternative_text, frame_element(image, colors), diagram])
+        .containing(captions)
+        .containing([title_element(texts.title, image, colors)])
+}
+
+/// Draws the diagram as short as possible, but stretches it to [`DIAGRAM_HEIGHT_MIN`] if necessary.
+fn draw_compact_diagram(subject: &Subject, width: f64) -> Drawing {
+    // `draw` spreads the rows to fill the given height, so 0 gives the tightest diagram.
+    let tightest = draw(subject, width, 0.0);
+    if HEADS_HEIGHT + tightest.height < DIAGRAM_HEIGHT_MIN {
+        draw(subject, width, DIAGRAM_HEIGHT_MIN)
+    } else {
+        tightest
+    }
+}
+
+/// Draws each caption as a paragraph, with its number to the left. Returns the elements and the y at which they end.
+fn caption_elements(subject: &Subject, texts: &Words, top: f64, width: f64, colors: Colors) -> (Vec<Element>, f64) {
     let is_numbered = subject.numbers_captions();
     let indent = if is_numbered { NUMBER_WIDTH } else { 0.0 };
     let text_left = if is_numbered {
@@ -54,39 +83,32 @@ pub fn draw_image(subject: &Subject, texts: &Words, width: f64, colors: Colors) 
     } else {
         MARGIN
     };
-    let mut text_elements = Vec::new();
-    let mut bottom = captions_top;
+    let mut elements = Vec::new();
+    let mut bottom = top;
     for (number, caption) in texts.captions {
         if is_numbered {
             let center = Point::new(NUMBER_LEFT + NUMBER_RADIUS, bottom + HALF_LINE);
-            text_elements.extend(number_shapes(*number, center).map(|shape| Element::of(&shape, colors)));
+            elements.extend(number_shapes(*number, center).map(|shape| Element::of(&shape, colors)));
         }
         let paragraph = Paragraph::new(caption, FONT, width - 2.0 * MARGIN - indent);
-        text_elements.extend(paragraph.elements(Point::new(text_left, bottom), INK, colors));
+        elements.extend(paragraph.elements(Point::new(text_left, bottom), INK, colors));
         bottom += paragraph.height() + CAPTION_GAP;
     }
+    (elements, bottom)
+}
 
-    // The title goes at the bottom, and a frame around everything.
-    let whole = Rect::new(0.0, 0.0, width, (bottom + TITLE_HEIGHT).max(HEIGHT_MIN).round());
-    let title = vec![(TITLE_FONT.shortened(texts.title, 0.8 * width), TITLE_FONT)];
-    text_elements.push(Element::line_of_text(
-        title,
-        Point::new(MARGIN, whole.height - TITLE_HEIGHT / 2.0),
-        TITLE_FONT,
-        colors.of(MUTED),
-    ));
-    let frame = Shape::path(
-        shape::rounded(whole.grown(-0.5), 12.0),
-        Some(PANEL),
-        Some(Pen::new(EDGE, 1.0)),
-    );
-    svg_root(whole, 1.0, colors, subject.locale)
-        .containing([
-            Element::new("title").with_text(texts.description.to_owned()),
-            Element::of(&frame, colors),
-            diagram,
-        ])
-        .containing(text_elements)
+/// The visible title, in the image's bottom left corner.
+fn title_element(title: &str, image: Rect, colors: Colors) -> Element {
+    let text = TITLE_FONT.shortened(title, TITLE_WIDTH_SHARE * image.width);
+    let start = Point::new(MARGIN, image.height - TITLE_HEIGHT / 2.0);
+    Element::line_of_text(vec![(text, TITLE_FONT)], start, TITLE_FONT, colors.of(MUTED))
+}
+
+/// The background and its border. The border is inset by half its width, so that the image's edge does not clip it.
+fn frame_element(image: Rect, colors: Colors) -> Element {
+    let outline = shape::rounded(image.grown(-FRAME_LINE_WIDTH / 2.0), FRAME_RADIUS);
+    let frame = Shape::path(outline, Some(PANEL), Some(Pen::new(EDGE, FRAME_LINE_WIDTH)));
+    Element::of(&frame, colors)
 }
 
 /// The diagram as one scaled group, with the lifelines' heads above its body.

@@ -1,4 +1,7 @@
 //! What the recorded events show about one request: where it was sent, and where leaders appended it.
+//!
+//! A client repeats a request until it has an answer, so one write can reach several servers and be appended more than
+//! once. All attempts have the same client ID and serial number.
 
 use raft_core::{Index, NodeId, Term};
 use raft_sim::{Event, EventId, EventKind, RetryReason};
@@ -17,6 +20,7 @@ pub(super) struct AppendedEntry {
 pub(super) struct RequestHistory {
     /// Each time that the client sent the request, and the server that it chose.
     pub(super) asked: Vec<(EventAndTime, NodeId)>,
+    /// The servers that told the client to retry, each with its reason.
     pub(super) turned_away_by: Vec<(NodeId, RetryReason)>,
     /// The events in which the request reached a server.
     pub(super) arrived: Vec<EventId>,
@@ -33,18 +37,7 @@ pub(super) fn event_and_time(event: &Event) -> EventAndTime {
     (event.id.0, event.at.0)
 }
 
-/// The entry that determines the write's outcome. A retried request can have several entries, in which case the first
-/// one to be applied counts, or else the latest.
-pub(super) fn deciding_entry(request: &RequestHistory, events: &[Event]) -> Option<(EventAndTime, AppendedEntry)> {
-    let applied = |(_, position): &&(EventAndTime, AppendedEntry)| first_applied(events, position).is_some();
-    request
-        .appended_entries
-        .iter()
-        .find(applied)
-        .or(request.appended_entries.last())
-        .copied()
-}
-
+/// Collects the events about `write`, the request whose details are shown. `events` must be oldest first.
 pub(super) fn request_history(events: &[Event], write: &FollowedWrite) -> RequestHistory {
     let mut request = RequestHistory::default();
     for event in events {
@@ -61,15 +54,16 @@ pub(super) fn request_history(events: &[Event], write: &FollowedWrite) -> Reques
                 from,
                 why,
             } if write.is_request(*client, *serial) => request.turned_away_by.push((*from, *why)),
+            // A proposal does not name its client. It belongs to this request if the request's arrival caused it.
             EventKind::Proposed { index, term }
                 if event.cause.is_some_and(|cause| request.arrived.contains(&cause)) =>
             {
-                let position = AppendedEntry {
+                let entry = AppendedEntry {
                     leader: event.server.unwrap_or_default(),
                     index: *index,
                     term: *term,
                 };
-                request.appended_entries.push((event_and_time(event), position));
+                request.appended_entries.push((event_and_time(event), entry));
             }
             EventKind::Returned { client, serial, .. } if write.is_request(*client, *serial) => {
                 request.returned = Some(event_and_time(event));
@@ -80,11 +74,22 @@ pub(super) fn request_history(events: &[Event], write: &FollowedWrite) -> Reques
     request
 }
 
+/// The entry that determines the write's outcome. A retried request can have several entries, in which case the
+/// earliest one that has been applied counts. If none has been applied, the latest one does.
+pub(super) fn deciding_entry(request: &RequestHistory, events: &[Event]) -> Option<(EventAndTime, AppendedEntry)> {
+    for &(appended_at, entry) in &request.appended_entries {
+        if first_applied(events, &entry).is_some() {
+            return Some((appended_at, entry));
+        }
+    }
+    request.appended_entries.last().copied()
+}
+
 /// The event in which any server first applied the entry.
-pub(super) fn first_applied<'a>(events: &'a [Event], position: &AppendedEntry) -> Option<&'a Event> {
+pub(super) fn first_applied<'a>(events: &'a [Event], entry: &AppendedEntry) -> Option<&'a Event> {
     let applied = EventKind::Applied {
-        index: position.index,
-        term: position.term,
+        index: entry.index,
+        term: entry.term,
     };
     events.iter().find(|event| event.kind == applied)
 }
