@@ -15,7 +15,8 @@ use raft_playground::view::library;
 use raft_sim::{example_name, example_text};
 use serde_json::Value;
 
-fn table(section: &str) -> Value {
+/// One top-level section of `formats.json`.
+fn fixture(section: &str) -> Value {
     let mut table: Value = serde_json::from_str(include_str!("formats.json")).expect("the table is JSON");
     table[section].take()
 }
@@ -28,9 +29,10 @@ fn rows(value: &Value) -> &[Value] {
     value.as_array().filter(|rows| !rows.is_empty()).expect("some rows")
 }
 
+/// A scenario's `name` in a link is its compressed `text`. A damaged name has a null text and must be rejected.
 #[test]
 fn scenarios_unpack_from_any_writer() {
-    for case in rows(&table("scenarios")) {
+    for case in rows(&fixture("scenarios")) {
         let name = text(&case["name"]);
         assert_eq!(
             example_text(name).as_deref(),
@@ -38,6 +40,7 @@ fn scenarios_unpack_from_any_writer() {
             "{}",
             case["about"]
         );
+        // Compressors differ, so only a name that Rust wrote can be reproduced exactly.
         if case["isByRust"] == true {
             assert_eq!(example_name(text(&case["text"])), name);
         }
@@ -46,7 +49,8 @@ fn scenarios_unpack_from_any_writer() {
 
 #[test]
 fn link_targets_are_written_as_the_page_parses_them() {
-    for case in rows(&table("targets")) {
+    for case in rows(&fixture("targets")) {
+        // Each case describes one of the three kinds of target. The fields for the other two read as null.
         let example = &case["example"];
         let puzzle = &case["puzzle"];
         let target = if let Some(code) = case["code"].as_str() {
@@ -69,19 +73,26 @@ fn link_targets_are_written_as_the_page_parses_them() {
 
 #[test]
 fn url_options_round_trip() {
-    let address = table("address");
-    let fields = text(&address["query"]).split('&').map(|field| field.split_once('='));
-    let fields: Vec<(&str, &str)> = fields.collect::<Option<_>>().expect("names and values");
+    let address = fixture("address");
+
+    // Read the query string, which has the form `seed=7&name=value&…`.
+    let mut fields = Vec::new();
+    for field in text(&address["query"]).split('&') {
+        fields.push(field.split_once('=').expect("a name and a value"));
+    }
     let [("seed", seed), options @ ..] = &*fields else {
         panic!("the seed comes first");
     };
     let (config, problems) = read_options(options.iter().copied());
     assert_eq!(problems, []);
 
+    // These options reproduce the saved history, which `code` encodes.
     let mut session = Session::with_config(config, seed.parse().expect("a number"));
     let us = address["atUs"].as_u64().expect("a time");
     session.update(Action::SeekTo { us });
     assert_eq!(session.code(), text(&address["code"]));
+
+    // The session writes the same options back. An empty value is a default, which a URL leaves out.
     let written = session.options();
     let written = written.iter().map(|(name, value)| (*name, &**value));
     assert_eq!(
@@ -92,9 +103,10 @@ fn url_options_round_trip() {
 
 #[test]
 fn a_puzzle_that_a_browser_packed_is_graded() {
-    let puzzle = table("puzzle");
+    let puzzle = fixture("puzzle");
     let mut grader = Grader::new(library(Lang::En), Lang::En);
     grader.set_homework(&format!("puzzle={}", text(&puzzle["name"])));
+    // The `proof` is the recording of a student's moves.
     let mut grade = |name: &str| grader.grade(&format!("puzzle={name}&{}", text(&puzzle["proof"])));
     let graded = grade(text(&puzzle["name"]));
     assert_eq!(graded.verdict, GradeVerdict::Solved);
@@ -105,15 +117,19 @@ fn a_puzzle_that_a_browser_packed_is_graded() {
     let with_crlf = example_text(text(&puzzle["name"]))
         .expect("a text")
         .replace('\n', "\r\n");
-    assert_eq!(grade(&example_name(&with_crlf)).puzzle, graded.puzzle, "the same mark");
+    assert_eq!(
+        grade(&example_name(&with_crlf)).puzzle,
+        graded.puzzle,
+        "the same puzzle"
+    );
 }
 
 #[test]
 fn a_name_and_an_answer_are_read_from_their_link() {
-    let case = table("handIn");
+    let case = fixture("handIn");
     let hand_in = HandIn::in_link(text(&case["suffix"]))
-        .expect("it is there")
-        .expect("it is whole");
+        .expect("the link has a name and an answer")
+        .expect("the link is intact");
     assert_eq!(
         [&*hand_in.name, &*hand_in.answer],
         [text(&case["name"]), text(&case["answer"])]
@@ -126,23 +142,26 @@ fn a_name_and_an_answer_are_read_from_their_link() {
 
 #[test]
 fn a_lesson_is_read_from_its_link_and_written_again() {
-    let expected = table("lesson");
+    let expected = fixture("lesson");
     let link = text(&expected["link"]);
     let lesson = Lesson::in_link(link).expect("a lesson").expect("the link is intact");
     assert_eq!(*lesson.title, *text(&expected["title"]));
     assert_eq!(lesson.moments.len(), rows(&expected["moments"]).len());
 
     for (moment, expected) in lesson.moments.iter().zip(rows(&expected["moments"])) {
-        let found = [&*moment.target.to_string(), &*moment.title, &*moment.note].map(str::to_owned);
-        assert_eq!(found, ["target", "title", "note"].map(|field| text(&expected[field])));
+        assert_eq!(moment.target.to_string(), text(&expected["target"]));
+        assert_eq!(&*moment.title, text(&expected["title"]));
+        assert_eq!(&*moment.note, text(&expected["note"]));
     }
     assert_eq!(lesson.link().as_deref(), Some(link));
 }
 
 #[test]
 fn trace_links_open_from_any_writer() {
-    let traces = table("traces");
+    let traces = fixture("traces");
     assert_eq!(traces["codeLengthMax"], raft_trace_check::link::LEN_MAX);
+
+    // The same trace, as packed by a browser, by the command-line tool, and just now, must show the same violation.
     let fresh = raft_trace_check::link::to("", text(&traces["text"]).as_bytes()).expect("the trace fits in a link");
     let fresh = fresh.strip_prefix("#trace=").expect("the name of the field");
     for code in [
@@ -150,20 +169,28 @@ fn trace_links_open_from_any_writer() {
         text(&traces["codes"]["command"]),
         fresh,
     ] {
-        let mut opening = Opening::new("trace.jsonl", None).expect("no size is too large");
-        let packed = URL_SAFE_NO_PAD.decode(code).expect("base64url");
-        opening.push(&packed).expect("gzip");
-        for _ in 0..100 {
-            if !opening.advance() {
-                break;
-            }
-        }
-        let scene = opening.finish().expect("a trace").scene();
-        let trace = scene
-            .trace
-            .as_ref()
-            .and_then(|trace| trace.open())
-            .expect("an open trace");
-        assert_eq!(trace.broken[0].headline.text(Lang::En), text(&traces["headline"]));
+        assert_eq!(first_violation_in(code), text(&traces["headline"]));
     }
+}
+
+/// Opens the trace from a link, which is gzip in base64url, and returns the headline of its first violation.
+fn first_violation_in(code: &str) -> String {
+    // A trace is opened in slices of work. The limit keeps a bug from hanging the test.
+    const SLICES_MAX: usize = 100;
+    let mut opening = Opening::new("trace.jsonl", None).expect("an unknown size is accepted");
+    let packed = URL_SAFE_NO_PAD.decode(code).expect("base64url");
+    opening.push(&packed).expect("gzip");
+    for _ in 0..SLICES_MAX {
+        if !opening.advance() {
+            break;
+        }
+    }
+
+    let scene = opening.finish().expect("a trace").scene();
+    let trace = scene
+        .trace
+        .as_ref()
+        .and_then(|trace| trace.open())
+        .expect("an open trace");
+    trace.broken[0].headline.text(Lang::En)
 }

@@ -1,7 +1,8 @@
-//! Which key and which mode the read buttons use.
+//! Which key and which mode the read buttons use. The user chooses no key, so the session picks one that has a
+//! value. `ReadNext` is the main read button, and `ReadFrom` is the one in a server's menu.
 
 use playground_text::Lang;
-use raft_core::ReadMode;
+use raft_core::{NodeId, ReadMode};
 use raft_playground::model::cluster::Switch;
 use raft_playground::session::{Action, Session};
 use raft_sim::{Command, Operation};
@@ -9,36 +10,60 @@ use raft_sim::{Command, Operation};
 use super::{SECOND_US, session_with_leader};
 use crate::controls::Controls;
 
+/// The request that a read button has issued.
+struct Read {
+    to: Option<NodeId>,
+    key: String,
+    mode: ReadMode,
+}
+
+#[track_caller]
+fn click(session: &mut Session, button: Action) -> Read {
+    session.update(button);
+    let (_, command) = session.timeline().recording().commands.last().unwrap();
+    match command {
+        Command::Ask {
+            to,
+            operation: Operation::Read { key, mode },
+            ..
+        } => Read {
+            to: *to,
+            key: key.to_string(),
+            mode: *mode,
+        },
+        other => panic!("expected a read: {other:?}"),
+    }
+}
+
+#[track_caller]
+fn assert_leader_has_value(session: &Session, key: &str) {
+    let leader = session.world().leader().unwrap();
+    let state = session.world().server(leader).unwrap().state().unwrap();
+    assert!(state.get(key).is_some(), "{key} has no value");
+}
+
+/// The next of the five servers around the ring.
+fn next_server(server: u64) -> u64 {
+    server % 5 + 1
+}
+
 #[test]
 fn reads_use_leases_and_the_workload_key() {
     let mut session = session_with_leader();
     session.update(Action::SetWritesPerSecond { writes: 10 });
     session.seek_to_us(2 * SECOND_US);
 
-    // Clicks the read button, checks that the key has a value, and returns the read's mode.
-    let read = |session: &mut Session| {
-        session.update(Action::ReadNext);
-        let commands = &session.timeline().recording().commands;
-        let Some((
-            _,
-            Command::Ask {
-                operation: Operation::Read { key, mode },
-                ..
-            },
-        )) = commands.last()
-        else {
-            panic!("no read");
-        };
-        let leader = session.world().leader().unwrap();
-        let state = session.world().server(leader).unwrap().state().unwrap();
-        assert!(state.get(key).is_some(), "there is {key}");
-        *mode
-    };
-    assert_eq!(read(&mut session), ReadMode::ReadIndex);
+    // Only the automatic writes have set any keys. Leases are off by default.
+    let read = click(&mut session, Action::ReadNext);
+    assert_leader_has_value(&session, &read.key);
+    assert_eq!(read.mode, ReadMode::ReadIndex);
 
+    // Lease reads require CheckQuorum.
     session.update(Action::ToggleSwitch(Switch::CheckQuorum));
     session.update(Action::ToggleSwitch(Switch::LeaseReads));
-    assert_eq!(read(&mut session), ReadMode::Lease);
+    let read = click(&mut session, Action::ReadNext);
+    assert_leader_has_value(&session, &read.key);
+    assert_eq!(read.mode, ReadMode::Lease);
 }
 
 #[test]
@@ -53,22 +78,11 @@ fn a_read_uses_the_last_written_key() {
     session.seek_to_us(2 * SECOND_US);
     assert_eq!(&*session.scene().next_read, "key");
 
-    session.update(Action::ReadNext);
-    let recording = session.timeline().recording();
-    let Some((
-        _,
-        Command::Ask {
-            to,
-            operation: Operation::Read { key, .. },
-            ..
-        },
-    )) = recording.commands.last()
-    else {
-        panic!("expected a read");
-    };
-    assert_eq!(&**key, "key");
-    assert_eq!(*to, session.world().leader());
+    let read = click(&mut session, Action::ReadNext);
+    assert_eq!(read.key, "key");
+    assert_eq!(read.to, session.world().leader());
 
+    // The story, the page's list of events, names the key too.
     session.seek_to_us(3 * SECOND_US);
     let lines: Vec<_> = session
         .scene()
@@ -82,27 +96,19 @@ fn a_read_uses_the_last_written_key() {
 #[test]
 fn read_from_a_server_asks_for_a_key_with_a_value_there() {
     let mut session = session_with_leader();
-    let wait = |session: &mut Session| {
-        session.advance_us(SECOND_US);
-    };
 
     // Every server gets x, but one follower is isolated before y is written.
     session.update(Action::WriteNext);
-    wait(&mut session);
-    let server = session.scene().leader.unwrap() % 5 + 1;
-    session.update(Action::Isolate { server });
+    session.advance_us(SECOND_US);
+    let isolated = next_server(session.scene().leader.unwrap());
+    session.update(Action::Isolate { server: isolated });
     session.update(Action::WriteNext);
-    wait(&mut session);
+    session.advance_us(SECOND_US);
 
-    // Reads from a server, and returns the key that was asked for.
-    let read = |session: &mut Session, server| {
+    let connected = next_server(isolated);
+    for (server, key) in [(isolated, "x"), (connected, "y")] {
         let mode = ReadMode::Local;
-        session.update(Action::ReadFrom { server, mode });
-        match &session.timeline().recording().commands.last().unwrap().1 {
-            Command::Ask { operation, .. } => operation.key().to_string(),
-            other => panic!("{other:?}"),
-        }
-    };
-    assert_eq!(read(&mut session, server), "x", "y is not there");
-    assert_eq!(read(&mut session, server % 5 + 1), "y");
+        let read = click(&mut session, Action::ReadFrom { server, mode });
+        assert_eq!(read.key, key, "S{server}");
+    }
 }

@@ -24,24 +24,32 @@ fn last_election(session: &Session) -> Milestone {
 
 #[test]
 fn election_causes_end_at_the_users_crash() {
+    assert_election_is_caused_by(|server| Command::Crash { server }, "crashed");
+}
+
+#[test]
+fn election_causes_end_at_the_users_pause() {
+    assert_election_is_caused_by(|server| Command::Pause { server }, "was paused");
+}
+
+/// Stops the leader, and checks that the next election's causes lead to that fault, which is worded as `happened`.
+fn assert_election_is_caused_by(stop_server: fn(NodeId) -> Command, happened: &str) {
     // The fault comes after 0 to 9 steps, so that the leader's last message is sometimes still in flight.
-    let cases = ["crashed", "was paused"].map(|happened| (0..10).map(move |step| (happened, step)));
-    for (happened, step) in cases.into_iter().flatten() {
+    for steps in 0..10 {
         let mut session = session_with_leader(7);
         let leader = session.scene().leader.expect("a leader");
-        for _ in 0..step {
+        for _ in 0..steps {
             session.update(Action::StepForward);
         }
-        let server = NodeId(leader);
-        session.issue(match happened {
-            "crashed" => Command::Crash { server },
-            _ => Command::Pause { server },
-        });
+        session.issue(stop_server(NodeId(leader)));
+
+        // The fault itself has no cause but the user.
         let fault = session.timeline().events().last().unwrap().id.0;
         let why = select_event(&mut session, fault);
         assert_eq!(why.causes.len(), 0);
         assert_eq!(why.root, RootCause::ByHand);
 
+        // Another server wins term 2. Its causes include both its candidacy and the fault.
         session.seek_to_us(3 * SECOND_US);
         let elected = last_election(&session);
         let next = elected.server.unwrap().0;
@@ -102,54 +110,73 @@ fn election_causes_skip_writes() {
 }
 
 #[test]
-fn election_causes_name_what_silenced_the_leader() {
-    // A disturbance keeps the leader's heartbeats from `next`, which then campaigns. `other` is a third server. A cut
-    // or a partition counts as a cause only if it still separates the leader from `next`.
-    type Disturbance = fn(leader: NodeId, next: NodeId, other: NodeId) -> Vec<Command>;
-    let cut: Disturbance = |leader, next, _| vec![Command::Cut { from: leader, to: next }];
-    let cut_and_healed: Disturbance = |leader, next, _| {
-        let (from, to) = (leader, next);
+fn election_causes_name_a_cut_link() {
+    assert_candidacy_blames(Blame::Disconnection, |from, to| vec![Command::Cut { from, to }]);
+}
+
+#[test]
+fn election_causes_skip_a_cut_that_has_healed() {
+    assert_candidacy_blames(Blame::NoDisconnection, |from, to| {
         vec![
             Command::Cut { from, to },
             Command::Heal { from, to },
             lose_messages_on(from, to),
         ]
-    };
-    let partition: Disturbance = |leader, next, _| {
-        let others = (1..=5).map(NodeId).filter(|id| ![leader, next].contains(id));
-        let groups = vec![others.chain([leader]).collect(), vec![next]];
-        vec![Command::Partition { groups }]
-    };
-    let partition_elsewhere: Disturbance = |leader, next, other| {
-        let others = (1..=5).map(NodeId).filter(|id| *id != other);
-        let groups = vec![others.collect(), vec![other]];
-        vec![Command::Partition { groups }, lose_messages_on(leader, next)]
-    };
-    let cases = [
-        (cut, true),
-        (cut_and_healed, false),
-        (partition, true),
-        (partition_elsewhere, false),
-    ];
-    for (case, (disturbance, is_cut_cited)) in cases.into_iter().enumerate() {
-        let mut session = session_with_leader(7);
-        let leader = session.scene().leader.expect("a leader");
-        let next = NodeId(server_after(leader));
-        for command in disturbance(NodeId(leader), next, NodeId(server_after(next.0))) {
-            session.issue(command);
-        }
-        let candidacy = step_to_election_timeout(&mut session, next);
+    });
+}
 
-        let why = select_event(&mut session, candidacy);
-        let cites_cut = why.causes.iter().any(|line| match &line.what {
-            Statement::ByHand(what) => {
-                let what = what.text(Lang::En);
-                what.contains("can no longer reach") || what.contains("was partitioned")
-            }
-            _ => false,
-        });
-        assert_eq!(cites_cut, is_cut_cited, "case {case}: {:?}", cause_chain(&why));
+#[test]
+fn election_causes_name_a_partition() {
+    assert_candidacy_blames(Blame::Disconnection, |leader, follower| {
+        let others = (1..=5).map(NodeId).filter(|id| ![leader, follower].contains(id));
+        let groups = vec![others.chain([leader]).collect(), vec![follower]];
+        vec![Command::Partition { groups }]
+    });
+}
+
+#[test]
+fn election_causes_skip_a_partition_that_isolates_a_third_server() {
+    assert_candidacy_blames(Blame::NoDisconnection, |leader, follower| {
+        let third = NodeId(server_after(follower.0));
+        let others = (1..=5).map(NodeId).filter(|id| *id != third);
+        let groups = vec![others.collect(), vec![third]];
+        vec![Command::Partition { groups }, lose_messages_on(leader, follower)]
+    });
+}
+
+/// Whether an event's causes include a cut link or a partition.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Blame {
+    Disconnection,
+    NoDisconnection,
+}
+
+/// Injects faults that keep the leader's heartbeats from a follower, and checks the causes of the follower's candidacy.
+#[track_caller]
+fn assert_candidacy_blames(expected: Blame, faults: fn(leader: NodeId, follower: NodeId) -> Vec<Command>) {
+    let mut session = session_with_leader(7);
+    let leader = session.scene().leader.expect("a leader");
+    let follower = NodeId(server_after(leader));
+    for command in faults(NodeId(leader), follower) {
+        session.issue(command);
     }
+    let candidacy = step_to_election_timeout(&mut session, follower);
+
+    let why = select_event(&mut session, candidacy);
+    let blame = if why.causes.iter().any(|cause| is_disconnection(&cause.what)) {
+        Blame::Disconnection
+    } else {
+        Blame::NoDisconnection
+    };
+    assert_eq!(blame, expected, "{:?}", cause_chain(&why));
+}
+
+fn is_disconnection(statement: &Statement) -> bool {
+    let Statement::ByHand(what) = statement else {
+        return false;
+    };
+    let what = what.text(Lang::En);
+    what.contains("can no longer reach") || what.contains("was partitioned")
 }
 
 /// Steps until a server's election timer expires, and returns that event.
@@ -183,6 +210,8 @@ fn latest_key_event(scene: &Scene) -> Option<&Story> {
     })
 }
 
+/// In every style of election, the lines that follow a victory in the story (the page's list of events) are marked as
+/// minor, so the victory stays the latest key event.
 #[test]
 fn story_kinds_single_out_the_election() {
     for switch in [None, Some(Switch::PreVote), Some(Switch::TwoStage)] {
@@ -198,6 +227,8 @@ fn story_kinds_single_out_the_election() {
             let key_event = latest_key_event(&scene).map(|key_event| (key_event.kind, key_event.who));
             let expected = (StoryKind::Elected, Actor::Server(server));
             assert_eq!(key_event, Some(expected), "{switch:?}, seed {seed}");
+
+            // A crash is a key event, and takes its place.
             session.update(Action::Crash { server });
             let scene = session.scene();
             let key_event = latest_key_event(&scene).map(|key_event| &key_event.what);

@@ -1,7 +1,8 @@
 //! The failure table has a row for each outage, which says whether writes still succeed and how long they take.
 //!
 //! A layout such as `2+2+1@2,30,80` gives the voters in each zone, and then the round trip between each pair of zones
-//! in milliseconds. `L` marks learners.
+//! in milliseconds. `L` marks learners. Row 0 is the healthy cluster, and a row's `write_us` has one write time for
+//! each zone that the leader could be in.
 
 use playground_text::Lang;
 use raft_playground::model::zones::{Outage, Writes, ZoneFault};
@@ -56,17 +57,27 @@ fn expected_writes(voters: &[u64], outage: Option<Outage>) -> Writes {
     }
 }
 
+/// Layouts of 2 to 9 voters in several zones, and a few with learners or unusual round trips.
+fn layouts_to_check() -> Vec<String> {
+    let mut texts = Vec::new();
+    for voters in 2..=9 {
+        for layout in layouts(voters) {
+            // The order of the zones only affects the servers' names, so large clusters are tried in one order.
+            let is_redundant = voters > 5 && !layout.is_sorted();
+            if (2..=Zones::ZONES_MAX).contains(&layout.len()) && !is_redundant {
+                let sizes: Vec<String> = layout.iter().map(u64::to_string).collect();
+                texts.push(sizes.join("+"));
+            }
+        }
+    }
+    texts.extend(["3+2L", "1L+1", "2/1L+1/2L", "1+1+1+2L@0", "2+2+1@2,15,15"].map(str::to_owned));
+    texts
+}
+
 #[test]
 fn the_verdicts_agree_with_quorum_arithmetic() {
-    let sizes = (2..=9)
-        .flat_map(layouts)
-        .filter(|layout| (2..=Zones::ZONES_MAX).contains(&layout.len()));
-    // The order of the zones only matters for the names of the servers, so large clusters are tried in one order.
-    let sizes = sizes.filter(|layout| layout.iter().sum::<u64>() <= 5 || layout.is_sorted());
-    let texts = sizes.map(|layout| layout.iter().map(u64::to_string).collect::<Vec<_>>().join("+"));
-    let others = ["3+2L", "1L+1", "2/1L+1/2L", "1+1+1+2L@0", "2+2+1@2,15,15"].map(str::to_owned);
     let mut rows = 0;
-    for text in texts.chain(others) {
+    for text in layouts_to_check() {
         let table = failure_table(&mut session_with_zones(&text));
         let zones = &table.config.zones;
         let voters: Vec<u64> = zones.list.iter().map(|zone| zone.voters).collect();
@@ -80,12 +91,12 @@ fn the_verdicts_agree_with_quorum_arithmetic() {
         for row in &table.rows {
             let expected = expected_writes(&voters, row.outage);
             assert_eq!(row.writes, expected, "{text}: {row:?}");
-            assert_eq!(2 * row.voters > total, expected != Writes::No, "{text}: {row:?}");
-            assert_eq!(
-                row.write_us.iter().any(Option::is_some),
-                expected != Writes::No,
-                "{text}: {row:?}"
-            );
+
+            let can_write = expected != Writes::No;
+            let has_majority = 2 * row.voters > total;
+            let has_write_time = row.write_us.iter().any(Option::is_some);
+            assert_eq!(has_majority, can_write, "{text}: {row:?}");
+            assert_eq!(has_write_time, can_write, "{text}: {row:?}");
             rows += 1;
         }
     }
@@ -97,16 +108,21 @@ fn one_site_survives_the_loss_of_a_minority() {
     for (servers, spare) in [(1, 0), (2, 0), (3, 1), (4, 1), (5, 2), (9, 4)] {
         let mut session = session_with_zones(&servers.to_string());
         let table = failure_table(&mut session);
+
+        // There is a row for each number of crashed servers. Writes succeed while at most `spare` are down.
         let found: Vec<_> = table.rows.iter().map(|row| (row.voters, row.writes)).collect();
-        let expected = (0..=servers).map(|down| (servers - down, if down <= spare { Writes::Yes } else { Writes::No }));
-        assert_eq!(found, expected.collect::<Vec<_>>());
-        assert!(
-            table.summary()[1]
-                .text(Lang::En)
-                .contains(&format!("so {spare} can fail"))
-        );
+        let working = (0..=spare).map(|down| (servers - down, Writes::Yes));
+        let stopped = (spare + 1..=servers).map(|down| (servers - down, Writes::No));
+        assert_eq!(found, working.chain(stopped).collect::<Vec<_>>());
+
+        let [_, voters_needed] = table.summary();
+        assert!(voters_needed.text(Lang::En).contains(&format!("so {spare} can fail")));
         assert!(!session.scene().zones[0].is_cut_off);
     }
+}
+
+#[test]
+fn an_even_number_of_voters_gets_a_note() {
     let note = failure_table(&mut session_with_zones("4")).notes()[0].text(Lang::En);
     assert!(
         note.starts_with("A cluster of 4 voters is no safer than one of 3"),
@@ -138,6 +154,7 @@ fn a_write_takes_the_round_trip_to_the_nearest_majority_and_a_disk_write() {
         for (us, ms) in table.rows[row].write_us.iter().zip(round_trips_ms) {
             assert_eq!(us.is_some(), ms.is_some(), "row {row}");
             if let Some((us, ms)) = us.zip(ms) {
+                // What remains after the round trip is one disk write, which takes 2 to 4 ms by default.
                 let disk_us = us - 1_000 * ms;
                 assert!((2_000..=4_000).contains(&disk_us), "row {row}: {us}");
             }
@@ -165,6 +182,8 @@ fn a_short_timeout_is_reported_and_its_remedy_works() {
     let before = failure_table(&mut session);
     assert_eq!(before.rows[0].writes, Writes::NoStableLeader);
     assert!(before.summary()[0].text(Lang::En).contains("do not always succeed"));
+
+    // Apply the timeout that the warning suggests. The table stays open, and the warning goes away.
     let ms = before.short_timeout.expect("a warning").better_us / 1_000;
     session.update(Action::SetElectionTimeout { ms });
     assert_eq!(session.scene().selection, Selection::Failures);
@@ -173,18 +192,22 @@ fn a_short_timeout_is_reported_and_its_remedy_works() {
     assert_eq!(after.rows[1].writes, Writes::Yes);
     // A write takes the round trip of 1,000 ms, plus less than 10 ms.
     assert_eq!(after.rows[0].write_us[0].map(|us| us / 10_000), Some(100));
+}
 
-    // A distant learner does not vote, so it causes no warning.
+#[test]
+fn a_distant_learner_causes_no_timeout_warning() {
     assert_eq!(failure_table(&mut session_with_zones("3+1L@1000")).short_timeout, None);
 }
 
 #[test]
 fn a_row_that_can_write_has_times_even_if_the_timeout_is_too_short() {
+    // Either the round trip or the disk takes 200 ms, which is longer than the shortest election timeout.
     for options in [
         [("zones", "1+1+1@200"), ("disk-write", "4")],
         [("zones", "1+1+1"), ("disk-write", "200")],
     ] {
-        let table = failure_table(&mut Session::with_config(read_options(options).0, 1));
+        let (config, _) = read_options(options);
+        let table = failure_table(&mut Session::with_config(config, 1));
         assert_eq!(table.short_timeout.map(|timeout| timeout.slowest_us), Some(200_000));
         assert_eq!(table.rows[0].writes, Writes::Yes);
         assert!(
@@ -202,6 +225,8 @@ fn the_table_ignores_faults_but_mentions_other_members() {
     let mut session = session_with_zones("2+2+1");
     let before = failure_table(&mut session);
     session.seek_to_us(2_000_000);
+
+    // One server's slow disk changes neither the table nor the link to it.
     let disk = Some(DiskConfig {
         write_us_min: 50_000,
         write_us_max: 50_000,
@@ -209,6 +234,8 @@ fn the_table_ignores_faults_but_mentions_other_members() {
     session.update(Action::SetDisk { server: 5, disk });
     assert_eq!(failure_table(&mut session), before);
     assert_eq!(session.table_query().as_deref(), Some("zones=2+2+1"));
+
+    // After a membership change, the table notes that it no longer describes the running cluster.
     let change = Change::Remove(NodeId(5));
     session.issue(Command::ChangeMembers { change });
     assert!(failure_table(&mut session).has_other_members);

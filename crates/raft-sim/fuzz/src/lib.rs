@@ -31,6 +31,7 @@ pub fn read(bytes: &[u8]) {
     }
 }
 
+/// Decodes a text and checks the result. Rejecting the text is always acceptable.
 fn check(text: &str) {
     let Ok(code) = Code::decode(text) else {
         return;
@@ -53,19 +54,21 @@ fn check(text: &str) {
 fn memory(code: &Code) -> usize {
     let commands = &code.recording.commands;
     let on_heap = commands.iter().map(|(_, command)| heap_bytes(command)).sum::<usize>();
-    let bytes_per_command = size_of_val(&commands[..commands.len().min(1)]);
+    let bytes_per_command = commands.first().map_or(0, size_of_val);
     commands.capacity() * bytes_per_command + on_heap
 }
 
+/// Estimates the memory that a command owns beyond its own size.
 fn heap_bytes(command: &Command) -> usize {
-    let ids = |ids: &[NodeId]| size_of_val(ids);
+    let id_bytes = |ids: &[NodeId]| size_of_val(ids);
     match command {
         Command::Partition { groups } => {
-            size_of_val(&groups[..]) + groups.iter().map(|group| ids(group)).sum::<usize>()
+            size_of_val(&groups[..]) + groups.iter().map(|group| id_bytes(group)).sum::<usize>()
         }
         // Only numeric values are allocated anew for each command. Other strings are stored once and shared.
         Command::Ask { operation, .. } => match operation {
             Operation::Write(kv::Write::Put { value, .. }) => value.len().min(DIGITS_MAX),
+            // Count the expected value as if it were as long as the new one.
             Operation::Write(kv::Write::CompareAndSet { value, .. }) => 2 * value.len().min(DIGITS_MAX),
             Operation::Read { .. } => 0,
         },
@@ -75,7 +78,7 @@ fn heap_bytes(command: &Command) -> usize {
         | Command::ChangeMembersAt {
             change: Change::Replace(configuration),
             ..
-        } => ids(configuration.voters()) + ids(configuration.outgoing()) + ids(configuration.learners()),
+        } => id_bytes(configuration.voters()) + id_bytes(configuration.outgoing()) + id_bytes(configuration.learners()),
         Command::SetSettings(settings) | Command::SetServerSettings { settings, .. } => size_of_val(&**settings),
         _ => 0,
     }
@@ -83,15 +86,19 @@ fn heap_bytes(command: &Command) -> usize {
 
 /// Encodes bytes in base64url: one letter for every six bits, highest bit first, with zero bits after the last byte.
 pub fn base64url(bytes: &[u8]) -> String {
-    let letters = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    let bit = |offset: usize| {
-        bytes
-            .get(offset / 8)
-            .map_or(0, |byte| usize::from(byte >> (7 - offset % 8) & 1))
-    };
-    let letter = |offset: usize| letters[(0..6).fold(0, |six, nth| six << 1 | bit(offset + nth))];
-    (0..bytes.len() * 8)
-        .step_by(6)
-        .map(|offset| char::from(letter(offset)))
-        .collect()
+    const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+    const BITS_PER_LETTER: usize = 6;
+
+    let bit_count = bytes.len() * 8;
+    let mut text = String::with_capacity(bit_count.div_ceil(BITS_PER_LETTER));
+    for start in (0..bit_count).step_by(BITS_PER_LETTER) {
+        let mut value: usize = 0;
+        for offset in start..start + BITS_PER_LETTER {
+            let byte = bytes.get(offset / 8).copied().unwrap_or(0);
+            let bit = (byte >> (7 - offset % 8)) & 1;
+            value = (value << 1) | usize::from(bit);
+        }
+        text.push(char::from(LETTERS[value]));
+    }
+    text
 }

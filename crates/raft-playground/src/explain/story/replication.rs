@@ -2,7 +2,11 @@
 //! (the page's list of events).
 //!
 //! A method that takes a `line` gets the generic description of a server's decision, and refines it with the other
-//! events of the same simulation step.
+//! events of the same simulation step. A line says `what` happened and `why`: `because` sets the reason, `and` extends
+//! it, `see` cites a section of the Raft paper, and `without` blames a rule that the user has switched off.
+//!
+//! Some reasons rely on Raft's guarantees. They are given only while the world is *sound*: no safety rule has ever been
+//! off, and no guarantee has been violated.
 
 use playground_text::{Text, reasons, story};
 use raft_core::{Index, NodeId, Payload, Reason, Rule};
@@ -28,6 +32,7 @@ impl StepContext<'_> {
         let line = Story { what, ..line }.of_kind(Notable);
         Some(match self.payload(id, index, index)? {
             Payload::NoOp => line.because(reasons::new_leader()).see(Paper("8")).of_kind(Consequence),
+            // The configuration that follows a joint one completes the membership change.
             Payload::Configuration(_) if self.joint_before(id).is_some() => {
                 line.because(reasons::leaves_joint(index.0)).see(Paper("6"))
             }
@@ -38,7 +43,7 @@ impl StepContext<'_> {
                     .because(self.why_repeated(command, first))
                     .without(self.if_disabled(Rule::DeduplicateRetries))
                     .see(Paper("8")),
-                _ => line.because(reasons::client_wrote(index.0)).of_kind(Appended),
+                None => line.because(reasons::client_wrote(index.0)).of_kind(Appended),
             },
         })
     }
@@ -143,11 +148,15 @@ impl StepContext<'_> {
         }
         let what = story::applied(id.0, self.entries_name(id, first, last));
         let line = Story { what, ..line }.of_kind(Consequence);
-        let skips_duplicates = self.world().rules().has(Rule::DeduplicateRetries);
-        Some(match label::original(last, |index| self.world().entry(id, index)) {
-            Some(original) if first == last && skips_duplicates => line.and(reasons::without_effect(original.0)),
-            _ => line,
-        })
+
+        // If the only applied entry repeats an earlier write, say that it had no effect.
+        if first == last
+            && self.world().rules().has(Rule::DeduplicateRetries)
+            && let Some(original) = label::original(last, |index| self.world().entry(id, index))
+        {
+            return Some(line.and(reasons::without_effect(original.0)));
+        }
+        Some(line)
     }
 
     /// The first and the last entry that a server applied in this step.
@@ -163,34 +172,48 @@ impl StepContext<'_> {
 
     /// The line about the configuration at `index`, which a server has begun to use.
     pub(super) fn configuration_line(&self, id: NodeId, index: Index, is_joint: bool, line: Story) -> Story {
-        let has_installed = self
+        // A server can report the configuration that it already had, if it takes the configuration from a snapshot or,
+        // with a rule off, only from committed entries.
+        let has_installed_snapshot = self
             .reasons(id)
             .any(|reason| matches!(reason, Reason::SnapshotInstalled { .. }));
         let waits_for_commit = !self.world().rules().has(Rule::ConfigurationWhenAppended);
-        if (has_installed || waits_for_commit) && self.configuration_before(id) == self.world().configuration(id) {
+        let may_be_unchanged = has_installed_snapshot || waits_for_commit;
+        if may_be_unchanged && self.configuration_before(id) == self.world().configuration(id) {
             let what = story::kept_configuration(id.0);
-            Story {
+            return Story {
                 what,
                 why: None,
                 ..line
-            }
-        } else if self.has_deleted_after(id, index) {
-            line.because(reasons::configuration_deleted())
-        } else if self.lacks_majority_for(id, index) {
+            };
+        }
+
+        // The server has reverted to this configuration, because a newer one was deleted from its log.
+        if self.has_deleted_after(id, index) {
+            return line.because(reasons::configuration_deleted());
+        }
+
+        // The change has begun but cannot be committed.
+        if self.lacks_majority_for(id, index) {
             let what = story::change_is_stuck(id.0);
             let needs_majority = self.world().rules().has(Rule::Majority);
             let why = needs_majority.then(|| reasons::change_needs_majority(index.0));
-            Story { what, why, ..line }
-        } else if is_joint {
-            line.without(missing_joint_rule(self.world().rules()))
-        } else {
-            line.without(self.if_disabled(Rule::ConfigurationWhenAppended))
+            return Story { what, why, ..line };
         }
+
+        // An ordinary change keeps its generic line, which mentions the relevant rule if that is off.
+        let disabled_rule = if is_joint {
+            missing_joint_rule(self.world().rules())
+        } else {
+            self.if_disabled(Rule::ConfigurationWhenAppended)
+        };
+        line.without(disabled_rule)
     }
 
     /// Whether a server deleted entries after `index` in this step.
     fn has_deleted_after(&self, server: NodeId, index: Index) -> bool {
-        // The replaced entries begin right after `matched - appended`.
+        // The server has appended `appended` entries, ending at index `matched`. So it kept its old entries up to
+        // `matched - appended`, and `index` must be one of those.
         self.reasons(server).any(|reason| match *reason {
             Reason::EntriesAccepted {
                 matched,
@@ -210,8 +233,9 @@ impl StepContext<'_> {
             return false;
         };
         let is_connected = |id| !network.is_cut(leader.id(), id) && !network.is_cut(id, leader.id());
-        // A server that is being added starts after this step.
-        let can_answer = |id| world.server(id).is_none_or(|server| server.node().is_some()) && is_connected(id);
+        // A server that does not exist yet counts as running: it is being added, and starts after this step.
+        let is_running = |id| world.server(id).is_none_or(|server| server.node().is_some());
+        let can_answer = |id| is_running(id) && is_connected(id);
         leader.commit_index() < index
             && world
                 .configuration(server)

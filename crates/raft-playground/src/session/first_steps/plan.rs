@@ -1,4 +1,9 @@
-//! What the button of a first step does at each stage, expressed as actions that the user could take by hand.
+//! Decides what a button in the *first steps* does. They are the checklist for new users: write a value, crash the
+//! leader, cut the leader off, and change the past.
+//!
+//! Each step has one button, whose effect depends on the step's [`Stage`]. For example, "cut the leader off" first
+//! partitions the network, later writes to both leaders, and finally heals the network. A button only takes actions
+//! that the user could take by hand.
 
 use raft_core::NodeId;
 use raft_sim::{Command, Timeline, World};
@@ -10,6 +15,7 @@ use crate::model::network::partition_of_sides;
 use crate::model::situation::{Situation, Standing};
 use crate::view::queries::down_servers;
 
+/// The effect of one click.
 pub(crate) struct Plan {
     pub(crate) actions: Vec<Action>,
     /// Whether the step has to wait for a leader once the actions are done.
@@ -17,6 +23,7 @@ pub(crate) struct Plan {
 }
 
 impl Plan {
+    /// Plans a click on a button. `step` is its position in the checklist, such as [`WRITE`].
     pub(crate) fn new(step: usize, stage: Stage, situation: &Situation, timeline: &Timeline) -> Plan {
         let write_to = |server| Action::WriteNextTo { server };
         match stage {
@@ -37,25 +44,32 @@ impl Plan {
         }
     }
 
+    /// Starts a step, or defers it if it needs a leader and no leader can commit.
     fn begin(step: usize, situation: &Situation, timeline: &Timeline) -> Plan {
+        // Once there has been an election, there is a past to change. Rewind to the middle of the history.
         if step == GO_BACK && elections(timeline).next().is_some() {
-            // Rewind to the middle of the history.
             let us = timeline.end().at.0 / 2;
             return Plan::of([Action::Pause, Action::SeekTo { us }]);
         }
+
         let world = timeline.world();
-        match (step, situation.sound_leader().map(|leader| NodeId(leader.server))) {
-            (_, None) => Plan::defer(situation, world),
-            (WRITE, Some(_)) => Plan::of([Action::WriteNext]),
-            (CRASH_LEADER, Some(leader)) => Plan::of([Action::Crash { server: leader.0 }]),
-            (_, Some(leader)) => Plan::cut_off(leader, world),
+        let Some(leader) = situation.sound_leader() else {
+            return Plan::defer(situation, world);
+        };
+        match step {
+            WRITE => Plan::of([Action::WriteNext]),
+            CRASH_LEADER => Plan::of([Action::Crash { server: leader.server }]),
+            // This is `CUT_LEADER_OFF`. A leader implies an election, so `GO_BACK` has returned above.
+            _ => Plan::cut_off(NodeId(leader.server), world),
         }
     }
 
     /// Waits for an election, and first repairs the cluster if it cannot hold one.
     fn defer(situation: &Situation, world: &World) -> Plan {
-        let is_blocked = situation.leaders.iter().any(|leader| leader.standing == Standing::Deaf);
-        let actions = if situation.shortage.is_some() || is_blocked {
+        let lacks_majority = situation.shortage.is_some();
+        // A deaf leader gets too few replies to commit, but its heartbeats keep the others from campaigning.
+        let has_deaf_leader = situation.leaders.iter().any(|leader| leader.standing == Standing::Deaf);
+        let actions = if lacks_majority || has_deaf_leader {
             vec![restart_all(world), Action::Do(Command::HealAll)]
         } else {
             Vec::new()
@@ -70,9 +84,12 @@ impl Plan {
     fn cut_off(leader: NodeId, world: &World) -> Plan {
         let servers = world.servers().len() as u64;
         // The minority is the leader and the next servers around the ring: with 5 servers and leader S5, S5 and S1.
-        let from_leader = |id: u64| (id + servers - leader.0) % servers;
-        let sides: Vec<bool> = (1..=servers).map(|id| from_leader(id) < (servers - 1) / 2).collect();
-        let partition = Action::DoAll(partition_of_sides(&sides).into_iter().collect());
+        let minority_size = (servers - 1) / 2;
+        let distance_from_leader = |id: u64| (id + servers - leader.0) % servers;
+        let is_in_minority: Vec<bool> = (1..=servers)
+            .map(|id| distance_from_leader(id) < minority_size)
+            .collect();
+        let partition = Action::DoAll(partition_of_sides(&is_in_minority).into_iter().collect());
         Plan::of([restart_all(world), partition])
     }
 }

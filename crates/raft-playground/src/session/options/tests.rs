@@ -1,4 +1,5 @@
-//! Tests of writing a cluster's options and reading them back.
+//! Tests of writing a cluster's options and reading them back. Options are the name-value pairs in the page's URL, and
+//! an empty value means the default. Two sessions with the same `code` have the same configuration and history.
 
 use playground_text::Lang;
 use raft_sim::Command;
@@ -20,47 +21,64 @@ fn option(session: &Session, name: &str) -> String {
     value
 }
 
+/// The changes accumulate in one session, so that each kind of option is also tested together with the earlier ones.
 #[test]
 fn options_survive_a_reload() {
     let mut session = Session::new(7);
     assert!(session.options().iter().all(|(_, value)| value.is_empty()));
     assert_eq!(reloaded(&session).code(), session.code());
 
+    check_size_and_workload(&mut session);
+    for rule in [Rule::Majority, Rule::OneVotePerTerm] {
+        session.update(Action::Do(Command::SetRule { rule, on: false }));
+    }
+    check_dials(&mut session);
+    check_switches(&mut session);
+
+    // The rules are still off after all those resets.
+    assert_eq!(option(&session, RULES_OFF), "one-vote-per-term,majority");
+}
+
+/// Changes the number of servers, the snapshot interval and the write rate. A reload must give the same cluster.
+fn check_size_and_workload(session: &mut Session) {
     session.update(Action::SetServers { servers: 7 });
     session.update(Action::SetSnapshotEvery { entries: 10 });
     for writes in [1, 5, 50, 100] {
         session.update(Action::SetWritesPerSecond { writes });
-        assert_eq!(option(&session, WRITES), writes.to_string());
-        assert_eq!(reloaded(&session).code(), session.code());
+        assert_eq!(option(session, WRITES), writes.to_string());
+        assert_eq!(reloaded(session).code(), session.code());
     }
+}
 
-    // Disabled rules and sliders survive both a reload and a reset.
-    for rule in [Rule::Majority, Rule::OneVotePerTerm] {
-        session.update(Action::Do(Command::SetRule { rule, on: false }));
-    }
+/// Moves each dial (a slider for the network or the disks) to two of its notches, called stops. The values must survive
+/// both a reload and a reset.
+fn check_dials(session: &mut Session) {
     for dial in Dial::ALL {
         for stop in [2, 7] {
             session.update(Action::SetDial { dial, on: None, stop });
-            assert_eq!(reloaded(&session).options(), session.options(), "{dial:?}");
+            assert_eq!(reloaded(session).options(), session.options(), "{dial:?}");
         }
         let options = session.options();
         session.update(Action::Reset { seed: 2 });
         assert_eq!(session.options(), options, "{dial:?}");
     }
+
+    // The options hold the dials' values, in milliseconds or percent, rather than the numbers of their stops.
     assert_eq!(
-        Dial::ALL.map(|dial| option(&session, dial_name(dial))),
+        Dial::ALL.map(|dial| option(session, dial_name(dial))),
         ["2", "20", "50", "50", "50", "20"]
     );
+}
 
-    // So do the switches.
+/// Toggles each switch, such as PreVote. Its setting must survive both a reload and a reset.
+fn check_switches(session: &mut Session) {
     for switch in Switch::ALL {
         session.update(Action::ToggleSwitch(switch));
-        let options = reloaded(&session).options();
+        let options = reloaded(session).options();
         assert_eq!(options, session.options());
         session.update(Action::Reset { seed: 3 });
         assert_eq!(session.options(), options);
     }
-    assert_eq!(option(&session, RULES_OFF), "one-vote-per-term,majority");
 }
 
 #[test]
@@ -106,6 +124,7 @@ fn options_that_cannot_be_read_are_explained() {
 
 #[test]
 fn incompatible_options_reset_only_the_raft_settings() {
+    // PreVote cannot be combined with two-stage elections.
     let (config, problems) = read_options([("nodes", "3"), ("two-stage", "on"), ("pre-vote", "on")]);
     assert_eq!(config.servers, 3);
     assert_eq!(config.raft, Config::default().raft);

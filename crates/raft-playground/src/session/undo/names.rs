@@ -1,4 +1,7 @@
-//! The name of a change, as in "Undo: crash S3".
+//! Names a user's action for the Undo button, as in "Undo: crash S3".
+//!
+//! One action can issue several commands: isolating a server, for example, cuts each of its links. Groups of link
+//! changes, crashes or restarts are named as a whole. Any other action is named after its last command.
 
 use playground_text::{Text, story, undo as words};
 use raft_core::NodeId;
@@ -11,17 +14,27 @@ pub(super) fn of_commands(commands: &[Command]) -> Text {
     if let Some(name) = of_link_changes(commands) {
         return name;
     }
-    let is_each = |test: fn(&Command) -> bool| commands.len() > 1 && commands.iter().all(test);
-    let servers = || {
-        commands
+    if commands.len() > 1 {
+        if commands.iter().all(|command| matches!(command, Command::Crash { .. })) {
+            return words::crash_all(server_names(commands));
+        }
+        if commands
             .iter()
-            .filter_map(Command::server)
-            .map(|id| story::server(id.0))
-            .collect()
-    };
-    match &commands[commands.len() - 1] {
-        _ if is_each(|command| matches!(command, Command::Crash { .. })) => words::crash_all(servers()),
-        _ if is_each(|command| matches!(command, Command::Restart { .. })) => words::restart_all(servers()),
+            .all(|command| matches!(command, Command::Restart { .. }))
+        {
+            return words::restart_all(server_names(commands));
+        }
+    }
+    of_command(&commands[commands.len() - 1])
+}
+
+fn server_names(commands: &[Command]) -> Vec<Text> {
+    let servers = commands.iter().filter_map(Command::server);
+    servers.map(|id| story::server(id.0)).collect()
+}
+
+fn of_command(command: &Command) -> Text {
+    match command {
         Command::Crash { server } | Command::CrashWhileWriting { server } => words::crash(server.0),
         Command::Restart { server } => words::restart(server.0),
         Command::Pause { server } => words::pause(server.0),
@@ -55,25 +68,32 @@ pub(super) fn of_commands(commands: &[Command]) -> Text {
         Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. } => words::transfer(to.0),
         Command::SetRule { .. } => words::rule(),
         Command::SetSettings(_) | Command::SetServerSettings { .. } => words::option(),
-        // A new fault needs no name of its own.
-        fault => fault
-            .server()
-            .map_or_else(words::network, |server| words::fault(server.0)),
+        // The remaining commands, such as erasing a disk, share a generic name.
+        _ => match command.server() {
+            Some(server) => words::fault(server.0),
+            None => words::network(),
+        },
     }
 }
 
 /// Names a change to one link, to one server's links or to the whole network. Returns `None` unless every command cuts
 /// or heals a link.
 fn of_link_changes(commands: &[Command]) -> Option<Text> {
-    let link = |command: &Command| match *command {
-        Command::Cut { from, to } | Command::Heal { from, to } => Some((from.min(to), from.max(to))),
-        _ => None,
-    };
-    let links: Vec<(NodeId, NodeId)> = commands.iter().map(link).collect::<Option<_>>()?;
+    // Write each link with the lower ID first, so that its two directions are equal.
+    let mut links: Vec<(NodeId, NodeId)> = Vec::new();
+    for command in commands {
+        match *command {
+            Command::Cut { from, to } | Command::Heal { from, to } => links.push((from.min(to), from.max(to))),
+            _ => return None,
+        }
+    }
+
     let (a, b) = links[0];
     if links.iter().all(|&link| link == (a, b)) {
         return Some(words::link(a.0, b.0));
     }
+
+    // If all links share a server, it must be one of the ends of the first link.
     let is_on_every_link = |server: &NodeId| links.iter().all(|&(a, b)| a == *server || b == *server);
     Some(match [a, b].into_iter().find(is_on_every_link) {
         Some(server) => words::links_of(server.0),

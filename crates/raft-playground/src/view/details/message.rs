@@ -1,9 +1,10 @@
-//! The details of a message in flight, with the paper's names for its fields.
+//! Builds the panel that opens when the user selects a message in flight: why the message was sent, its fields under
+//! the Raft paper's names, and any duplicates that the network has made.
 
 use std::rc::Rc;
 
 use playground_text::{Text, details as words};
-use raft_core::{Body, Position};
+use raft_core::{Body, Entries, Position};
 use raft_sim::{InFlight, Packet, Timeline, kv};
 
 use crate::explain::flight::between_servers;
@@ -22,33 +23,60 @@ impl MessageDetails {
         id: u64,
         dragged: Option<(u64, u64)>,
     ) -> Option<MessageDetails> {
-        let (mut all_messages, requests) = in_flight(timeline, dragged, None);
-        all_messages.extend(requests);
-        let packet = timeline.world().in_flight().find(|in_flight| in_flight.id.0 == id)?;
+        let (mut all_messages, client_messages) = in_flight(timeline, dragged, None);
+        all_messages.extend(client_messages);
+
+        // `flight` is the simulator's record of the message, and `message` is how the page draws it.
+        let flight = timeline.world().in_flight().find(|flight| flight.id.0 == id)?;
         let message = all_messages.iter().find(|message| message.id == id)?.clone();
+
+        // The panel numbers the messages in flight by ID, starting at 1.
         let nth = all_messages.iter().filter(|other| other.id <= id).count() as u64;
         let total = all_messages.len() as u64;
 
         let mut fields = MessageFields::default();
-        let title = fields.packet(&packet.packet);
+        fields.add_packet(&flight.packet);
 
-        let sent = packet.sent_by().0;
-        let from = between_servers(packet).map(|(_, message)| message.from.0);
+        // Only messages between servers get an explanation.
+        let send_event = flight.sent_by().0;
+        let sender = between_servers(flight).map(|(_, message)| message.from.0);
         Some(MessageDetails {
             message,
-            sent,
-            why: from.and_then(|server| reason::why(timeline, narrator, sent, server)),
-            title,
+            sent: send_event,
+            why: sender.and_then(|server| reason::why(timeline, narrator, send_event, server)),
+            title: title(&flight.packet),
             fields: fields.0.into(),
-            copies: duplicates_of(timeline, packet, all_messages).into(),
+            copies: duplicates_of(timeline, flight, all_messages).into(),
             nth: (nth, total),
         })
     }
 }
 
-/// Those of `messages` that are other copies of the packet, sorted by id.
-fn duplicates_of(timeline: &Timeline, packet: &InFlight, mut messages: Vec<MessageView>) -> Vec<MessageView> {
-    let is_copy = |other: &&InFlight| other.origin == packet.origin && other.id != packet.id;
+/// The panel's title, such as "RequestVote request".
+fn title(packet: &Packet) -> Text {
+    match packet {
+        Packet::Raft(message) if message.body.is_request() => words::request(rpc_name(&message.body)),
+        Packet::Raft(message) => words::reply(rpc_name(&message.body)),
+        Packet::Request(_) => words::client_request(),
+        Packet::Reply(_) => words::client_answer(),
+    }
+}
+
+fn rpc_name(body: &Body<kv::Command>) -> &'static str {
+    match body {
+        Body::RequestPreVote { .. } | Body::RequestPreVoteReply { .. } => "PreVote",
+        Body::RequestVote { .. } | Body::RequestVoteReply { .. } => "RequestVote",
+        Body::AppendEntries(_) | Body::AppendEntriesReply { .. } | Body::AppendEntriesRejected { .. } => {
+            "AppendEntries"
+        }
+        Body::InstallSnapshot(_) | Body::InstallSnapshotReply { .. } => "InstallSnapshot",
+        Body::TimeoutNow => "TimeoutNow",
+    }
+}
+
+/// Those of `messages` that are other copies of `flight`, sorted by id.
+fn duplicates_of(timeline: &Timeline, flight: &InFlight, mut messages: Vec<MessageView>) -> Vec<MessageView> {
+    let is_copy = |other: &&InFlight| other.origin == flight.origin && other.id != flight.id;
     let copies = timeline.world().in_flight().filter(is_copy);
     let copy_ids: Vec<u64> = copies.map(|copy| copy.id.0).collect();
     messages.retain(|message| copy_ids.contains(&message.id));
@@ -66,124 +94,110 @@ impl MessageFields {
         self.0.push(MessageField { name, value });
     }
 
-    fn number(&mut self, name: &'static str, value: u64) {
+    fn add_number(&mut self, name: &'static str, value: u64) {
         self.add(name, value.to_string());
     }
 
-    fn flag(&mut self, name: &'static str, value: bool) {
+    fn add_flag(&mut self, name: &'static str, value: bool) {
         self.add(name, if value { "true" } else { "false" });
     }
 
-    fn position(&mut self, [index_name, term_name]: [&'static str; 2], position: Position) {
-        self.number(index_name, position.index.0);
-        self.number(term_name, position.term.0);
+    fn add_position(&mut self, [index_name, term_name]: [&'static str; 2], position: Position) {
+        self.add_number(index_name, position.index.0);
+        self.add_number(term_name, position.term.0);
     }
 
-    /// Adds a packet's fields and returns its title.
-    fn packet(&mut self, packet: &Packet) -> Text {
+    fn add_packet(&mut self, packet: &Packet) {
         match packet {
             Packet::Raft(message) => {
-                self.number("term", message.term.0);
-                let rpc = self.body(message.from.0, &message.body);
-                if message.body.is_request() {
-                    words::request(rpc)
-                } else {
-                    words::reply(rpc)
-                }
+                self.add_number("term", message.term.0);
+                self.add_body(message.from.0, &message.body);
             }
-            Packet::Request(request) => {
-                self.number("serial", request.serial.0);
-                words::client_request()
-            }
+            Packet::Request(request) => self.add_number("serial", request.serial.0),
             Packet::Reply(reply) => {
-                self.number("serial", reply.serial.0);
-                self.number("applied", reply.applied.0);
-                words::client_answer()
+                self.add_number("serial", reply.serial.0);
+                self.add_number("applied", reply.applied.0);
             }
         }
     }
 
-    /// Adds a message's fields and returns the name of its RPC (the paper's figures 2 and 13; dissertation, §3.10 and
-    /// §9.6).
-    fn body(&mut self, from: u64, body: &Body<kv::Command>) -> &'static str {
+    /// Adds the fields of an RPC that server `from` has sent (the paper's figures 2 and 13; dissertation, §9.6).
+    fn add_body(&mut self, from: u64, body: &Body<kv::Command>) {
         const LAST_LOG: [&str; 2] = ["lastLogIndex", "lastLogTerm"];
         match body {
             Body::RequestPreVote { next_term, last } => {
-                self.number("nextTerm", next_term.0);
-                self.number("candidateId", from);
-                self.position(LAST_LOG, *last);
-                "PreVote"
+                self.add_number("nextTerm", next_term.0);
+                self.add_number("candidateId", from);
+                self.add_position(LAST_LOG, *last);
             }
             Body::RequestPreVoteReply { next_term, granted } => {
-                self.number("nextTerm", next_term.0);
-                self.flag("voteGranted", *granted);
-                "PreVote"
+                self.add_number("nextTerm", next_term.0);
+                self.add_flag("voteGranted", *granted);
             }
             Body::RequestVote { last, transfer } => {
-                self.number("candidateId", from);
-                self.position(LAST_LOG, *last);
+                self.add_number("candidateId", from);
+                self.add_position(LAST_LOG, *last);
                 if *transfer {
-                    self.flag("leadershipTransfer", true);
+                    self.add_flag("leadershipTransfer", true);
                 }
-                "RequestVote"
             }
             Body::RequestVoteReply { granted } => {
-                self.flag("voteGranted", *granted);
-                "RequestVote"
+                self.add_flag("voteGranted", *granted);
             }
             Body::AppendEntries(request) => {
-                self.number("leaderId", from);
-                self.position(["prevLogIndex", "prevLogTerm"], request.previous);
-                let named = request.entries.iter().take(ENTRIES_NAMED_MAX);
-                let mut entries: Vec<String> = named
-                    .map(|entry| format!("{} ({})", label::entry(entry), entry.term.0))
-                    .collect();
-                entries.extend((request.entries.len() > ENTRIES_NAMED_MAX).then(|| "…".to_owned()));
-                self.add("entries[]", format!("[{}]", entries.join(", ")));
-                self.number("leaderCommit", request.commit.0);
-                self.number("round", request.round.0);
-                "AppendEntries"
+                self.add_number("leaderId", from);
+                self.add_position(["prevLogIndex", "prevLogTerm"], request.previous);
+                self.add("entries[]", list_entries(&request.entries));
+                self.add_number("leaderCommit", request.commit.0);
+                self.add_number("round", request.round.0);
             }
             Body::AppendEntriesReply { match_index, round } => {
-                self.flag("success", true);
-                self.number("matchIndex", match_index.0);
-                self.number("round", round.0);
-                "AppendEntries"
+                self.add_flag("success", true);
+                self.add_number("matchIndex", match_index.0);
+                self.add_number("round", round.0);
             }
             Body::AppendEntriesRejected {
                 previous_index,
                 hint,
                 round,
             } => {
-                self.flag("success", false);
-                self.number("prevLogIndex", previous_index.0);
-                self.position(["hintIndex", "hintTerm"], *hint);
-                self.number("round", round.0);
-                "AppendEntries"
+                self.add_flag("success", false);
+                self.add_number("prevLogIndex", previous_index.0);
+                self.add_position(["hintIndex", "hintTerm"], *hint);
+                self.add_number("round", round.0);
             }
-            Body::InstallSnapshot(piece) => {
-                if !piece.reports_removal() {
-                    self.number("leaderId", from);
+            Body::InstallSnapshot(chunk) => {
+                // Any server can use this RPC to tell another of its removal, so that sender need not be the leader.
+                if !chunk.reports_removal() {
+                    self.add_number("leaderId", from);
                 }
-                self.position(["lastIncludedIndex", "lastIncludedTerm"], piece.last);
-                self.number("offset", piece.offset);
-                self.number("data[]", piece.data.len() as u64);
-                self.flag("done", piece.done);
-                "InstallSnapshot"
+                self.add_position(["lastIncludedIndex", "lastIncludedTerm"], chunk.last);
+                self.add_number("offset", chunk.offset);
+                self.add_number("data[]", chunk.data.len() as u64);
+                self.add_flag("done", chunk.done);
             }
             Body::InstallSnapshotReply {
                 last_index,
                 next_offset,
                 ..
             } => {
-                self.number("lastIncludedIndex", last_index.0);
-                self.number("nextOffset", *next_offset);
-                "InstallSnapshot"
+                self.add_number("lastIncludedIndex", last_index.0);
+                self.add_number("nextOffset", *next_offset);
             }
-            Body::TimeoutNow => "TimeoutNow",
+            Body::TimeoutNow => {}
         }
     }
 }
 
-/// The maximum number of entries that are listed.
-const ENTRIES_NAMED_MAX: usize = 6;
+/// Lists the first few entries, each with its term, as in `[x=1 (2), y=5 (3)]`.
+fn list_entries(entries: &Entries<kv::Command>) -> String {
+    const LISTED_MAX: usize = 6;
+    let mut names = Vec::new();
+    for entry in entries.iter().take(LISTED_MAX) {
+        names.push(format!("{} ({})", label::entry(entry), entry.term.0));
+    }
+    if entries.len() > LISTED_MAX {
+        names.push("…".to_owned());
+    }
+    format!("[{}]", names.join(", "))
+}

@@ -3,8 +3,11 @@
 //!
 //! A *run* is a series of consecutive items that all belong to campaigns or to a client's search for a leader. Any
 //! other item ends the run, and so does a leader that steps down.
+//!
+//! An *item* is a message, a change to the whole cluster (a *band*) or a change to one server or client, which is
+//! labeled with a *badge*. A server's *standing* is its role and term.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use playground_text::{Text, sequence as words, story};
 
@@ -21,26 +24,33 @@ struct Election {
 
 /// Folds every run in `items`. `servers` holds each server's role and term before the first item.
 pub(super) fn fold_elections(items: Vec<Item>, servers: &[Option<Standing>]) -> Vec<Item> {
-    let is_leader = |standing: Option<Standing>| standing.is_some_and(|standing| standing.role == Role::Leader);
-    let mut leads: BTreeMap<u64, bool> = (1..).zip(servers.iter().copied().map(is_leader)).collect();
+    // An item has only a server's new role, so track the leaders to notice when one steps down.
+    let mut leaders: BTreeSet<u64> = BTreeSet::new();
+    for (server, standing) in (1..).zip(servers) {
+        if standing.is_some_and(|standing| standing.role == Role::Leader) {
+            leaders.insert(server);
+        }
+    }
+
     let mut folded = Vec::new();
     let mut run = Vec::new();
     for item in items {
-        let steps_down = match new_standing(&item) {
-            Some((server, standing)) => {
-                let was_leader = leads.insert(server, standing.role == Role::Leader);
-                was_leader == Some(true)
+        let mut changes_a_leader = false;
+        if let Some((server, standing)) = new_standing(&item) {
+            changes_a_leader = leaders.remove(&server);
+            if standing.role == Role::Leader {
+                leaders.insert(server);
             }
-            None => false,
-        };
-        if can_be_folded(&item) && !steps_down {
+        }
+
+        if can_be_folded(&item) && !changes_a_leader {
             run.push(item);
         } else {
-            folded.extend(fold(std::mem::take(&mut run), term_won_by(&item)));
+            folded.extend(fold_run(std::mem::take(&mut run), term_won_by(&item)));
             folded.push(item);
         }
     }
-    folded.extend(fold(run, None));
+    folded.extend(fold_run(run, None));
     folded
 }
 
@@ -62,16 +72,19 @@ fn term_won_by(item: &Item) -> Option<u64> {
 pub(super) fn can_be_folded(item: &Item) -> bool {
     use MessageKind as M;
     match item {
+        // The messages of a broadcast have the same content, so the first stands for all.
         Item::Sent(messages) => match messages[0].content.kind {
             M::VoteRequest | M::VoteGranted | M::VoteDenied => true,
             M::PreVoteRequest | M::PreVoteGranted | M::PreVoteDenied => true,
             M::RequestRejected => messages[0].content.asks_to_retry,
             _ => messages[0].content.is_retry,
         },
+        // A minor event, such as a timeout.
         Item::Change(Change {
             badge: Some(Badge::Routine(..)),
             ..
         }) => true,
+        // A new role or term, unless it is a victory.
         Item::Change(Change { standing, badge, .. }) => {
             matches!(badge, Some(Badge::Role(_) | Badge::Term))
                 && standing.is_some_and(|standing| standing.role != Role::Leader)
@@ -82,7 +95,8 @@ pub(super) fn can_be_folded(item: &Item) -> bool {
 
 /// Replaces the middle elections of one run with a single line. If a victory ends the run, `won_term` is its term,
 /// which need not be the highest in the run.
-fn fold(mut run: Vec<Item>, won_term: Option<u64>) -> Vec<Item> {
+fn fold_run(mut run: Vec<Item>, won_term: Option<u64>) -> Vec<Item> {
+    // The winning election must stay visible, so treat it as the last one.
     let mut elections = elections(&run);
     elections.retain(|election| won_term.is_none_or(|won| election.term <= won));
 
@@ -91,14 +105,15 @@ fn fold(mut run: Vec<Item>, won_term: Option<u64>) -> Vec<Item> {
     let rest: Vec<Election> = later
         .skip_while(|election| has_message_in_flight(&run, election.start))
         .collect();
-    // Folding a single election would save nothing.
+    // Hide all of the rest but the last. Folding a single election would save nothing, so this takes at least three.
     let [first_hidden, .., last_hidden, kept] = rest[..] else {
         return run;
     };
 
+    let hidden_elections = rest.len() as u64 - 1;
     let hidden = &run[first_hidden.start..kept.start];
     let fold = Fold {
-        text: words::failed_elections(candidates(hidden), rest.len() as u64 - 1, last_hidden.term),
+        text: words::failed_elections(candidates(hidden), hidden_elections, last_hidden.term),
         has_retries: hidden
             .iter()
             .flat_map(Item::messages)
@@ -110,6 +125,7 @@ fn fold(mut run: Vec<Item>, won_term: Option<u64>) -> Vec<Item> {
     run
 }
 
+/// The names of the servers that become candidates in these items, sorted by ID.
 fn candidates(items: &[Item]) -> Vec<Text> {
     let standings = items.iter().filter_map(new_standing);
     let campaigns = standings.filter(|(_, standing)| standing.role == Role::Candidate);

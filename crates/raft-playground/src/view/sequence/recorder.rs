@@ -4,6 +4,9 @@
 //! cluster (drawn as a *band*). For each event, the caller first calls [`Recorder::begin_event`] and then reports what
 //! the event did. [`Recorder::sequence`] reads the items back as they were known at any step so far.
 //!
+//! A *step* of the simulation consists of one or more events. A [`Stamp`] says when something was recorded, and its
+//! `nth` is a serial number. A server's *standing* is its role and term.
+//!
 //! Most messages are *routine*, and diagrams leave them out. A message between servers is routine if it:
 //!
 //! - is a heartbeat,
@@ -29,6 +32,8 @@ use crate::model::{Actor, MessageKind, Role};
 const BROADCAST_US: u64 = 2_000;
 /// A routine message may be dropped once this many items have followed it. Until then, its reply can make it matter.
 const RECENT_ITEMS: usize = 200;
+/// Pruning visits every item, so it runs only after this many new ones.
+const ITEMS_BETWEEN_PRUNES: usize = 4 * RECENT_ITEMS;
 /// The oldest items are forgotten beyond this number.
 const KEPT_ITEMS_MAX: usize = 4_000;
 /// The most items that are read for one diagram, including those that end up in a fold.
@@ -49,7 +54,7 @@ struct MessageLocation {
     /// The key in [`Recorder::items`].
     item: u64,
     /// The message's position in that item, which holds several if it is a broadcast.
-    nth: usize,
+    index: usize,
 }
 
 #[derive(Debug, Default)]
@@ -145,14 +150,16 @@ impl Recorder {
             Some(back) if is_reply(content.kind) => back.last_request,
             _ => None,
         };
-        if let Some(request) = request.and_then(|location| self.message(location)) {
+        if let Some(request) = request.and_then(|location| self.message_mut(location)) {
+            // A reply that acknowledges up to a no-op also covers any other entries that its request carried.
             content.is_no_op &= request.content.is_no_op || request.content.kind == MessageKind::Heartbeat;
         }
+        // A reply that is shown needs its request to be shown too.
         if !is_routine {
             self.show_from_now(request);
         }
 
-        let sent = self.stamp();
+        let sent = self.next_stamp();
         let message = Message {
             from,
             to,
@@ -202,8 +209,9 @@ impl Recorder {
     /// If a caption or a note is at this moment, shows this message's whole exchange: the request and all replies to
     /// it.
     fn keep_if_captioned(&mut self, location: MessageLocation) {
+        // An exchange is identified by the key of its request's item.
         let request = self
-            .message(location)
+            .message_mut(location)
             .and_then(|message| message.request)
             .unwrap_or(location.item);
         if self.captioned_moments.contains(&(self.now.step, self.now.us)) {
@@ -214,11 +222,11 @@ impl Recorder {
         }
         for (&key, item) in self.items.range_mut(request..) {
             let Item::Sent(messages) = item else { continue };
-            for message in messages
-                .iter_mut()
-                .filter(|message| key == request || message.request == Some(request))
-            {
-                message.matters_since.get_or_insert(self.now.step);
+            for message in messages {
+                let is_in_exchange = key == request || message.request == Some(request);
+                if is_in_exchange {
+                    message.matters_since.get_or_insert(self.now.step);
+                }
             }
         }
     }
@@ -235,7 +243,7 @@ impl Recorder {
             return;
         };
         let copy = Message {
-            sent: self.stamp(),
+            sent: self.next_stamp(),
             is_duplicate: true,
             ..original
         };
@@ -243,13 +251,14 @@ impl Recorder {
             id,
             MessageLocation {
                 item: copy.sent.nth,
-                nth: 0,
+                index: 0,
             },
         );
         self.open_broadcasts.remove(&copy.from);
         self.items.insert(copy.sent.nth, Item::Sent(vec![copy]));
     }
 
+    /// Marks a message as deliberately delayed.
     pub(crate) fn delay(&mut self, id: u64) {
         if let Some(message) = self.message_in_flight(id) {
             message.is_delayed = true;
@@ -258,11 +267,13 @@ impl Recorder {
 
     /// Records that a message has arrived, has been lost or has found its receiver down. An unknown ID is ignored.
     pub(crate) fn end(&mut self, id: u64, fate: Fate) {
-        let at = self.stamp();
+        let at = self.next_stamp();
         let Some(location) = self.in_flight.remove(&id) else {
             return;
         };
-        let Some(message) = self.message(location) else { return };
+        let Some(message) = self.message_mut(location) else {
+            return;
+        };
         message.end = Some((at, fate));
         let Message { from, to, .. } = *message;
         let kind = message.content.kind;
@@ -273,6 +284,7 @@ impl Recorder {
         link.was_lost = is_lost;
         if fate == Fate::Arrived {
             self.arrivals.insert(to, (at, location));
+            // Whatever the receiver sends next must appear after this arrival, so it cannot join an earlier broadcast.
             self.open_broadcasts.remove(&to);
             if !is_reply(kind) {
                 link.last_request = Some(location);
@@ -329,7 +341,7 @@ impl Recorder {
         }
         self.arrival_matters(server);
         self.open_broadcasts.remove(&Actor::Server(server));
-        let at = self.stamp();
+        let at = self.next_stamp();
         self.items.insert(
             at.nth,
             Item::Change(Change {
@@ -342,7 +354,7 @@ impl Recorder {
     }
 
     pub(crate) fn change_client(&mut self, client: u64, badge: Badge) {
-        let at = self.stamp();
+        let at = self.next_stamp();
         let change = Change {
             at,
             actor: Actor::Client(client),
@@ -379,7 +391,7 @@ impl Recorder {
             return;
         }
         self.open_broadcasts.clear();
-        let at = self.stamp();
+        let at = self.next_stamp();
         self.items.insert(at.nth, Item::Band(Band { at, kind }));
     }
 
@@ -403,8 +415,7 @@ impl Recorder {
 
         // Fold the failed elections, and drop the oldest rows if there are still too many.
         let mut items = fold_elections(items, &servers);
-        let rows = items.iter().enumerate().filter(|(_, item)| item.has_row());
-        let excess = rows.rev().nth(items_max).map_or(0, |(index, _)| index + 1);
+        let excess = excess_items(&items, items_max);
         for item in items.drain(..excess) {
             apply_standing(&mut servers, &item);
         }
@@ -454,7 +465,7 @@ impl Recorder {
     }
 
     /// A new stamp in the current event, later than all earlier ones.
-    fn stamp(&mut self) -> Stamp {
+    fn next_stamp(&mut self) -> Stamp {
         self.now.nth += 1;
         self.now
     }
@@ -464,14 +475,12 @@ impl Recorder {
         let open = self.open_broadcasts.get(&message.from).copied();
         if let Some(key) = open
             && let Some(Item::Sent(others)) = self.items.get_mut(&key)
-            && others[0].content == message.content
-            && message.sent.us.saturating_sub(others[0].sent.us) <= BROADCAST_US
-            && others.iter().all(|other| other.to != message.to)
+            && belongs_to_broadcast(&message, others)
         {
             others.push(message);
             return MessageLocation {
                 item: key,
-                nth: others.len() - 1,
+                index: others.len() - 1,
             };
         }
 
@@ -479,7 +488,7 @@ impl Recorder {
         let key = message.sent.nth;
         self.open_broadcasts.insert(message.from, key);
         self.items.insert(key, Item::Sent(vec![message]));
-        MessageLocation { item: key, nth: 0 }
+        MessageLocation { item: key, index: 0 }
     }
 
     /// Counts a round of heartbeats or of repeated requests, if this message begins one.
@@ -497,22 +506,22 @@ impl Recorder {
         }
     }
 
-    fn message(&mut self, location: MessageLocation) -> Option<&mut Message> {
+    fn message_mut(&mut self, location: MessageLocation) -> Option<&mut Message> {
         match self.items.get_mut(&location.item)? {
-            Item::Sent(messages) => messages.get_mut(location.nth),
+            Item::Sent(messages) => messages.get_mut(location.index),
             Item::Change(_) | Item::Band(_) => None,
         }
     }
 
     fn message_in_flight(&mut self, id: u64) -> Option<&mut Message> {
         let location = *self.in_flight.get(&id)?;
-        self.message(location)
+        self.message_mut(location)
     }
 
     /// Shows a message from the current step on, even if it is routine.
     fn show_from_now(&mut self, location: Option<MessageLocation>) {
         let step = self.now.step;
-        if let Some(message) = location.and_then(|location| self.message(location)) {
+        if let Some(message) = location.and_then(|location| self.message_mut(location)) {
             message.matters_since.get_or_insert(step);
         }
     }
@@ -522,19 +531,19 @@ impl Recorder {
         if self.items.len() < self.prune_at_len {
             return;
         }
-        let recent = self.items.keys().nth_back(RECENT_ITEMS).copied().unwrap_or(0);
+        let first_recent_key = self.items.keys().nth_back(RECENT_ITEMS).copied().unwrap_or(0);
         let is_in_flight =
             |item: &Item| matches!(item, Item::Sent(messages) if messages.iter().any(|message| message.end.is_none()));
         let is_ever_shown = |item: &Item| is_shown(item, u64::MAX);
         self.items
-            .retain(|&key, item| key >= recent || is_in_flight(item) || is_ever_shown(item));
+            .retain(|&key, item| key >= first_recent_key || is_in_flight(item) || is_ever_shown(item));
         while self.items.len() > KEPT_ITEMS_MAX
             && let Some((_, item)) = self.items.pop_first()
         {
             apply_standing(&mut self.initial_standings, &item);
             self.forgotten_step = Some(item.at().step);
         }
-        self.prune_at_len = self.items.len() + 4 * RECENT_ITEMS;
+        self.prune_at_len = self.items.len() + ITEMS_BETWEEN_PRUNES;
     }
 }
 
@@ -553,6 +562,14 @@ pub(crate) fn is_reply(kind: MessageKind) -> bool {
     }
 }
 
+/// Whether a message takes a broadcast's content to a further receiver, at about the same time.
+fn belongs_to_broadcast(message: &Message, broadcast: &[Message]) -> bool {
+    let first = &broadcast[0];
+    first.content == message.content
+        && message.sent.us.saturating_sub(first.sent.us) <= BROADCAST_US
+        && broadcast.iter().all(|other| other.to != message.to)
+}
+
 /// Takes the newest `items_max` items and returns them oldest first. Items that may be folded into one line count only
 /// toward [`READ_ITEMS_MAX`].
 fn take_newest(newest_first: &mut impl Iterator<Item = Item>, items_max: usize) -> Vec<Item> {
@@ -567,6 +584,15 @@ fn take_newest(newest_first: &mut impl Iterator<Item = Item>, items_max: usize) 
     }
     items.reverse();
     items
+}
+
+/// How many items must be dropped from the front so that at most `rows_max` of the rest need a row.
+fn excess_items(items: &[Item], rows_max: usize) -> usize {
+    let rows = items.iter().enumerate().filter(|(_, item)| item.has_row());
+    match rows.rev().nth(rows_max) {
+        Some((last_dropped, _)) => last_dropped + 1,
+        None => 0,
+    }
 }
 
 /// Whether a message from before a break was still in flight at the break, and has not been lost since.
@@ -599,6 +625,7 @@ fn as_known_at(item: &Item, step: u64) -> Option<Item> {
         for message in messages {
             message.end.take_if(|(end, _)| end.step > step);
             message.matters_since.take_if(|since| *since > step);
+            // A delay has no stamp and may have come after `step`, so reveal it only once the flight has ended.
             message.is_delayed &= message.end.is_some();
         }
     }
