@@ -3,16 +3,20 @@
 //! Each caption becomes a [`Stop`], a moment at which playback pauses. A caption with choices is a question. Its right
 //! answer is not written in the script: it is the choice whose condition is true when the next caption appears.
 
-use raft_core::NodeId;
+use raft_sim::Moment;
 
 use super::NO_LINE;
 use super::runner::{FutureServer, ScriptRunner};
 use crate::caption::{Caption, Lifeline, NoteOwner, Stop};
+use crate::condition::Condition;
 use crate::failure::FailureKind;
 use crate::server_selector::ServerSelector;
 use crate::tally::Epoch;
 use crate::task::Choice;
 use crate::{LocalizedText, Puzzle};
+
+/// For a failure that is not caused by a condition.
+const NO_CONDITIONS: &[Condition] = &[];
 
 /// A question with choices, until the next caption answers it.
 #[derive(Debug)]
@@ -37,25 +41,36 @@ impl ScriptRunner {
             missed_line: self.missed_line,
             ..caption.at(self.world.moment())
         };
-        for (annotation_line, annotation_text, annotation) in &caption.annotations {
+        for (line, text, annotation) in &caption.annotations {
             for who in annotation.servers() {
-                let must_be_added = |id: &NodeId| id.0 > self.named_server_count && self.world.server(*id).is_none();
-                let future_ids = who.ids(&self.world).into_iter().filter(must_be_added);
-                self.future_servers
-                    .extend(future_ids.map(|id| FutureServer::new(*annotation_line, annotation_text, id)));
+                self.record_future_annotated_servers(*line, text, who);
             }
             if let Err(kind) = stop.annotate(annotation, &self.world) {
-                self.fail(*annotation_line, annotation_text, kind, &[]);
+                self.fail(*line, text, kind, NO_CONDITIONS);
             }
         }
         self.stops.push(stop);
-        self.question = (!caption.choices.is_empty()).then(|| OpenQuestion {
-            line,
-            text: text.to_string(),
-            stop: self.stops.len() - 1,
-            choices: caption.choices.clone(),
-            since: self.tally.begin_epoch(),
-        });
+
+        if !caption.choices.is_empty() {
+            self.question = Some(OpenQuestion {
+                line,
+                text: text.to_string(),
+                stop: self.stops.len() - 1,
+                choices: caption.choices.clone(),
+                since: self.tally.begin_epoch(),
+            });
+        }
+    }
+
+    /// An annotation like "look at S4" can name a server before it is added. Records such servers, so that the runner
+    /// can check at the end that they exist.
+    fn record_future_annotated_servers(&mut self, line: usize, text: &str, who: &ServerSelector) {
+        for id in who.ids(&self.world) {
+            let must_be_added = id.0 > self.named_server_count && self.world.server(id).is_none();
+            if must_be_added {
+                self.future_servers.push(FutureServer::new(line, text, id));
+            }
+        }
     }
 
     /// Marks the choice that has come true as the right one. The question fails unless there is exactly one.
@@ -80,7 +95,7 @@ impl ScriptRunner {
             NoteOwner::Servers(ServerSelector::Server(id)) => vec![Lifeline::Server(*id)],
             NoteOwner::Servers(who) => match who.resolve(&self.world) {
                 Ok(servers) => servers.into_iter().map(Lifeline::Server).collect(),
-                Err(kind) => return self.fail(line, text, kind, &[]),
+                Err(kind) => return self.fail(line, text, kind, NO_CONDITIONS),
             },
         };
         for lifeline in lifelines {
@@ -97,26 +112,37 @@ impl ScriptRunner {
         let Some(task_stop) = self.stops.first() else {
             return;
         };
-        let span = [task_stop.moment, self.world.moment()];
-        let (solved, failure) = puzzle.check(&task_stop.task, &self.recording, span, wait_us);
+        let solution_span = [task_stop.moment, self.world.moment()];
+        let (solved_at, failure) = puzzle.check(&task_stop.task, &self.recording, solution_span, wait_us);
         if let Some(kind) = failure {
-            self.fail(puzzle.line.unwrap_or(NO_LINE), "", kind, &[]);
+            // The solution fails as a whole, so there is no instruction to quote.
+            let quoted_text = "";
+            self.fail(puzzle.line.unwrap_or(NO_LINE), quoted_text, kind, NO_CONDITIONS);
         }
-        if let Some(solved) = solved.filter(|solved| *solved > self.world.moment()) {
-            while self.world.steps() < solved.step {
-                let has_stepped = self.world.step(&mut self.events);
-                if !has_stepped {
-                    break;
-                }
-            }
-            if solved.at > self.world.now() {
-                self.world.idle_until(solved.at);
-            }
+
+        // The goals may only be met some time after the script's last line.
+        if let Some(solved_at) = solved_at
+            && solved_at > self.world.moment()
+        {
+            self.run_until_solved(solved_at);
         }
-        let learned = Caption {
+        let lesson = Caption {
             text: puzzle.learned.clone(),
             ..Caption::default()
         };
-        self.stops.push(learned.at(self.world.moment()));
+        self.stops.push(lesson.at(self.world.moment()));
+    }
+
+    /// Runs the simulator's steps up to `solved_at`, then advances the clock if that moment falls between two steps.
+    fn run_until_solved(&mut self, solved_at: Moment) {
+        while self.world.steps() < solved_at.step {
+            let has_stepped = self.world.step(&mut self.events);
+            if !has_stepped {
+                break;
+            }
+        }
+        if solved_at.at > self.world.now() {
+            self.world.idle_until(solved_at.at);
+        }
     }
 }

@@ -19,6 +19,7 @@ pub(super) fn header_lines(config: &Config) -> Vec<String> {
     changed.into_iter().map(comment_out_if_invalid).chain(disks).collect()
 }
 
+/// A configuration can have larger values than the parser accepts. Such a line becomes a comment.
 fn comment_out_if_invalid(setting: String) -> String {
     let parses = Setting::parse(&mut SourceLine::new(1, &setting).without_hints().line()).is_ok();
     if parses {
@@ -28,6 +29,7 @@ fn comment_out_if_invalid(setting: String) -> String {
     }
 }
 
+/// A server's initial log, like "log of S1: 1 1:x=3 2", followed by its term and vote if they are needed.
 fn disk_lines(disk: &InitialDisk) -> Vec<String> {
     let InitialDisk {
         server,
@@ -43,6 +45,7 @@ fn disk_lines(disk: &InitialDisk) -> Vec<String> {
     let entries: Vec<String> = log.iter().enumerate().map(entry).collect();
     let entries = if log.is_empty() { "empty" } else { &entries.join(" ") };
     let mut lines = vec![format!("log of S{}: {entries}", server.0)];
+    // By default, a server is in the term of its last entry.
     if log.last().copied().unwrap_or_default() != *term {
         lines.push(format!("term of S{}: {}", server.0, term.0));
     }
@@ -124,6 +127,7 @@ fn cluster_lines(config: &Config) -> Vec<String> {
     lines
 }
 
+/// The Raft settings, including those with default values. These lines are valid in the header and after "set".
 fn node_lines(settings: &Settings) -> Vec<String> {
     let Settings {
         election_timeout_us_min,
@@ -146,12 +150,7 @@ fn node_lines(settings: &Settings) -> Vec<String> {
         (check_quorum, "check-quorum"),
         (announce_commit, "announce-commit"),
     ];
-    let options: Vec<&str> = options
-        .iter()
-        .filter(|(is_on, _)| *is_on)
-        .map(|(_, name)| *name)
-        .collect();
-    let off: Vec<&str> = Rule::ALL
+    let disabled_rules: Vec<&str> = Rule::ALL
         .iter()
         .filter(|rule| !rules.has(**rule))
         .map(|rule| rule.id())
@@ -162,21 +161,8 @@ fn node_lines(settings: &Settings) -> Vec<String> {
             "election timeout: {}",
             times(election_timeout_us_min, election_timeout_us_max)
         ),
-        match election_style {
-            ElectionStyle::Standard => "election: standard".to_string(),
-            ElectionStyle::TWO_STAGE => "election: two-stage".to_string(),
-            ElectionStyle::TwoStage { heartbeat_timeout_us } => {
-                format!("heartbeat timeout: {}", time(heartbeat_timeout_us))
-            }
-        },
-        format!(
-            "options: {}",
-            if options.is_empty() {
-                "none".to_string()
-            } else {
-                options.join(", ")
-            }
-        ),
+        election_line(election_style),
+        options_line(&options),
         format!(
             "lease drift: {}",
             lease_drift_ppm_max.map_or_else(|| "none".to_string(), percent)
@@ -187,12 +173,38 @@ fn node_lines(settings: &Settings) -> Vec<String> {
         format!("compaction keeps: {compaction_keeps} entries"),
         format!("snapshot chunk: {snapshot_chunk_bytes} bytes"),
     ];
-    if !off.is_empty() {
-        lines.push(format!("without: {}", off.join(", ")));
+    if !disabled_rules.is_empty() {
+        lines.push(format!("without: {}", disabled_rules.join(", ")));
     }
     lines
 }
 
+fn election_line(style: ElectionStyle) -> String {
+    match style {
+        ElectionStyle::Standard => "election: standard".to_string(),
+        // `TWO_STAGE` has the default heartbeat timeout. A line that sets another timeout implies two stages.
+        ElectionStyle::TWO_STAGE => "election: two-stage".to_string(),
+        ElectionStyle::TwoStage { heartbeat_timeout_us } => {
+            format!("heartbeat timeout: {}", time(heartbeat_timeout_us))
+        }
+    }
+}
+
+/// Lists the options that are on, given `(is_on, name)` for each option.
+fn options_line(options: &[(bool, &str)]) -> String {
+    let enabled: Vec<&str> = options
+        .iter()
+        .filter(|(is_on, _)| *is_on)
+        .map(|(_, name)| *name)
+        .collect();
+    if enabled.is_empty() {
+        "options: none".to_string()
+    } else {
+        format!("options: {}", enabled.join(", "))
+    }
+}
+
+/// A line like "workload: 3 clients every 100 ms, 30% reads". Optional parts with default values are left out.
 fn workload_line(workload: &Workload) -> String {
     let Workload {
         clients,

@@ -4,29 +4,28 @@
 //! `oracle.before` and `oracle.now` are the real cluster on either side of the last step. `claim` has the text's
 //! arguments and the server that it is about.
 
-use raft_core::Rule;
+use raft_core::{NodeId, Rule};
 
-use super::Table;
+use super::{Oracle, Table};
 
 pub(super) const RULE_OFF: Table = &[
     ("one_vote_per_term", |oracle, claim| {
         let server = claim.server();
-        vec![
-            oracle
-                .now
-                .count(|candidate| oracle.has_voted(server, candidate, oracle.now.term(server)))
-                > 1,
-        ]
+        let got_its_vote = |candidate| oracle.has_voted(server, candidate, oracle.now.term(server));
+        vec![oracle.now.count(got_its_vote) > 1]
     }),
+    // The candidate's log is behind the voter's, unless a disabled rule has changed how logs are compared.
     ("log_up_to_date", |oracle, claim| {
+        let is_candidate_behind = oracle
+            .candidate_log_end()
+            .is_some_and(|log_end| log_end < oracle.before.last_position(claim.server()));
         vec![
-            oracle
-                .candidate_log_end()
-                .is_some_and(|theirs| theirs < oracle.before.last_position(claim.server()))
+            is_candidate_behind
                 || !oracle.now.has_rule(Rule::CompareTermFirst)
                 || !oracle.now.has_rule(Rule::EqualLogsMayWin),
         ]
     }),
+    // The leader has no entry from its own term.
     ("no_op_per_term", |oracle, claim| {
         let server = claim.server();
         vec![
@@ -56,6 +55,7 @@ pub(super) const RULE_OFF: Table = &[
         let committed_term = oracle.now.term_at(server, oracle.now.commit_index(server));
         vec![committed_term.is_none_or(|term| term < oracle.now.term(server))]
     }),
+    // The follower lacked the entry that the request names by prevLogIndex and prevLogTerm.
     ("check_previous_entry", |oracle, claim| {
         vec![
             oracle
@@ -63,18 +63,26 @@ pub(super) const RULE_OFF: Table = &[
                 .is_some_and(|entry| !oracle.before.has_entry(claim.server(), entry)),
         ]
     }),
-    // There was no conflict: nothing has replaced the deleted entries, or the entry after the request's previous entry
-    // has kept its term.
     ("truncate_only_on_conflict", |oracle, claim| {
-        let server = claim.server();
-        vec![
-            oracle
-                .deleted_entries(server)
-                .first()
-                .is_none_or(|entry| entry.index > oracle.now.last_position(server).index)
-                || oracle.received_previous().is_some_and(|entry| {
-                    oracle.before.term_at(server, entry.index.next()) == oracle.now.term_at(server, entry.index.next())
-                }),
-        ]
+        vec![truncated_without_conflict(oracle, claim.server())]
     }),
 ];
+
+/// Whether the entries that the server deleted in the last step did not conflict with the leader's entries.
+fn truncated_without_conflict(oracle: &Oracle, server: NodeId) -> bool {
+    // A conflicting entry would have been replaced by the leader's.
+    let is_nothing_replaced = oracle
+        .deleted_entries(server)
+        .first()
+        .is_none_or(|entry| entry.index > oracle.now.last_position(server).index);
+    if is_nothing_replaced {
+        return true;
+    }
+
+    // Nor is it a conflict if the request's first entry has the same term as the entry that was there before.
+    let Some(previous) = oracle.received_previous() else {
+        return false;
+    };
+    let first_sent = previous.index.next();
+    oracle.before.term_at(server, first_sent) == oracle.now.term_at(server, first_sent)
+}
