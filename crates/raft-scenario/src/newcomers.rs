@@ -39,6 +39,21 @@ impl Placement {
         }))
     }
 
+    /// The position of the named zone in `zones.list`, or `None` for "none". Fails if there is no such zone.
+    fn zone_index(&self, zones: &Zones) -> Result<Option<usize>, ParseError> {
+        let Some(name) = self.zone.as_deref() else {
+            return Ok(None);
+        };
+        match zones.named(name) {
+            Some(index) => Ok(Some(index)),
+            None => Err(ParseError::in_line(
+                self.line,
+                ParseErrorKind::Invalid(mistakes::unknown_zone(name)),
+            )),
+        }
+    }
+
+    /// The placement in an action like `add voter S4 in zone east`. Takes the line's number, text and action.
     fn of_action((line, _, action): &(usize, String, ScriptAction)) -> Option<Placement> {
         let ScriptAction::Do(Instruction::Request { zone, .. }) = action else {
             return None;
@@ -58,15 +73,16 @@ pub(crate) fn assign_zones(
     script: &[ScriptStep],
     zones: &mut Zones,
 ) -> Result<Vec<NodeId>, ParseError> {
+    // If the cluster has zones, every ID beyond the initial servers starts out unplaced.
     let mut unplaced = Vec::new();
     if !zones.is_empty() {
         unplaced.extend((zones.servers() + 1..=Config::SERVERS_MAX).map(NodeId));
     }
+
+    // Apply the header's placements, then the script's. The first one to name a newcomer decides its zone.
     let actions = script.iter().flat_map(|step| &step.actions);
     for placement in header.iter().cloned().chain(actions.filter_map(Placement::of_action)) {
-        let invalid = |why| ParseError::in_line(placement.line, ParseErrorKind::Invalid(why));
-        let find = |name| zones.named(name).ok_or_else(|| invalid(mistakes::unknown_zone(name)));
-        let zone = placement.zone.as_deref().map(find).transpose()?;
+        let zone = placement.zone_index(zones)?;
         for server in placement.servers {
             if let Some(zone) = zone
                 && unplaced.contains(&server)
@@ -76,7 +92,8 @@ pub(crate) fn assign_zones(
             }
             // A server that was already placed can be named again, but only with the same zone.
             if zones.zone_of(server) != zone {
-                return Err(invalid(mistakes::two_zones(server.0)));
+                let kind = ParseErrorKind::Invalid(mistakes::two_zones(server.0));
+                return Err(ParseError::in_line(placement.line, kind));
             }
             unplaced.retain(|&other| other != server);
         }

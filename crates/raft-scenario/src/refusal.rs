@@ -8,9 +8,16 @@ use crate::instruction::describe_request;
 use crate::server_selector::ServerSelector;
 use raft_sim::{Command, Event, EventKind, World};
 
+struct RefusedCommand<'a> {
+    command: &'a Command,
+    /// The server that refused, or `None` if there was no leader to ask.
+    by: Option<NodeId>,
+    why: Refusal,
+}
+
 /// The failure if a command was refused. `events` are the command's events.
 pub(crate) fn refusal_failure(events: &[Event], world: &World) -> Option<FailureKind> {
-    let (command, by, why) = find_refusal(events)?;
+    let RefusedCommand { command, by, why } = find_refusal(events)?;
     if is_redundant(command, by, why) {
         return None;
     }
@@ -23,22 +30,25 @@ pub(crate) fn refusal_failure(events: &[Event], world: &World) -> Option<Failure
     })
 }
 
-/// The request that was refused in these events, and the server that refused it, if there was a leader.
+/// The server that refused a request in these events (`None` if there was no leader), and the request's description.
 pub(crate) fn refused_request(events: &[Event]) -> Option<(Option<NodeId>, String)> {
-    let (command, by, _) = find_refusal(events)?;
+    let RefusedCommand { command, by, .. } = find_refusal(events)?;
     Some((by, describe_request(command)?))
 }
 
-/// The command that was refused in these events, the server that refused it, and why. A command's first event is the
-/// command itself.
-fn find_refusal(events: &[Event]) -> Option<(&Command, Option<NodeId>, Refusal)> {
+/// Finds the refusal among a command's events, the first of which is the command itself.
+fn find_refusal(events: &[Event]) -> Option<RefusedCommand<'_>> {
     let first = events.first()?;
     let EventKind::Commanded(command) = &first.kind else {
         return None;
     };
     let commanded = first.id;
     events.iter().find_map(|event| match event.kind {
-        EventKind::Refused { why } if event.cause == Some(commanded) => Some((command, event.server, why)),
+        EventKind::Refused { why } if event.cause == Some(commanded) => Some(RefusedCommand {
+            command,
+            by: event.server,
+            why,
+        }),
         _ => None,
     })
 }
@@ -64,13 +74,14 @@ fn entry_to_wait_for<C: raft_core::Command>(node: &Node<C>, why: Refusal) -> Opt
     }
 }
 
-/// The servers that a script expects to refuse something.
+/// The servers that a script expects to refuse something: the subjects of its conditions about refusals, including
+/// those inside an "or".
 pub(crate) fn expected_refusers<'a>(conditions: impl Iterator<Item = &'a Condition>) -> Vec<ServerSelector> {
-    let mut rest: Vec<&Condition> = conditions.collect();
+    let mut unvisited: Vec<&Condition> = conditions.collect();
     let mut expected = Vec::new();
-    while let Some(condition) = rest.pop() {
+    while let Some(condition) = unvisited.pop() {
         match condition {
-            Condition::Either(groups) => rest.extend(groups.iter().flatten()),
+            Condition::Either(groups) => unvisited.extend(groups.iter().flatten()),
             Condition::Happened(who, event) | Condition::HappenedTimes(who, event, _)
                 if matches!(
                     event,

@@ -21,11 +21,12 @@ use raft_sim::{Code, Command, Moment, Recording, Timeline};
 const EXTRA_US: u64 = 1_000_000;
 
 /// How many moves to expect of a puzzle that has neither `moves:` nor a solution.
-const MOVES_UNKNOWN: u64 = 3;
+const DEFAULT_EXPECTED_MOVES: u64 = 3;
 
 /// The commands of one click.
 type Move = Vec<Command>;
 
+#[derive(Clone)]
 struct PlannedMove {
     /// How long the cluster runs before the move.
     pause_us: u64,
@@ -84,6 +85,7 @@ impl Scenario {
             return None;
         }
 
+        // The first caption presents the task. Every attempt starts from that moment.
         let task_stop = play.stops.first()?;
         let mut goal = Judge::new(&task_stop.task, &play.recording, task_stop.moment);
         let mut idea = Judge::new(&puzzle.idea, &play.recording, task_stop.moment);
@@ -102,7 +104,7 @@ impl Scenario {
             },
             allowed: task_stop.task.allowed.clone()?,
             random: Random::new(self.seed),
-            moves: fewest_known.unwrap_or(MOVES_UNKNOWN),
+            expected_moves: fewest_known.unwrap_or(DEFAULT_EXPECTED_MOVES),
             start,
         };
 
@@ -132,12 +134,12 @@ struct SolutionSearch {
     /// A timeline whose cursor is at the start of the task.
     start: Timeline,
     allowed: Allowed,
-    /// The author's solution: each move after a pause in microseconds.
-    authors_moves: Vec<(u64, Move)>,
-    /// How long the author's solution takes.
+    /// The author's solution. All of its moves are fixed.
+    authors_moves: Vec<PlannedMove>,
+    /// How long the author's solution takes, or `EXTRA_US` if there is none.
     solution_us: u64,
     /// How many moves a solution is expected to need.
-    moves: u64,
+    expected_moves: u64,
     random: Random,
 }
 
@@ -147,7 +149,12 @@ impl SolutionSearch {
         let mut timeline = self.start.clone();
         for PlannedMove { pause_us, fixed_move } in plan {
             timeline.advance_to(timeline.world().now().after_us(pause_us));
-            let mut offered = fixed_move.map_or_else(|| offered_moves(timeline.world()), |fixed_move| vec![fixed_move]);
+
+            // Pick one of the allowed candidates at random. If none is allowed, skip the move.
+            let mut offered = match fixed_move {
+                Some(commands) => vec![commands],
+                None => offered_moves(timeline.world()),
+            };
             offered.retain(|commands| self.is_allowed(commands, &timeline));
             if !offered.is_empty() {
                 let chosen = offered.swap_remove(self.random_below(offered.len() as u64) as usize);
@@ -161,6 +168,7 @@ impl SolutionSearch {
 
     /// Whether the puzzle allows this move after those that the timeline already has.
     fn is_allowed(&self, commands: &[Command], timeline: &Timeline) -> bool {
+        // The commands that set the puzzle up are not moves. The new commands take one step each, at the current time.
         let setup_len = self.start.recording().commands.len();
         let cursor = timeline.moment();
         let moments = (cursor.step..).map(|step| Moment { step, ..cursor });
@@ -171,7 +179,7 @@ impl SolutionSearch {
 
     /// Plans up to two more moves than a solution is expected to need, each after a pause.
     fn random_plan(&mut self) -> Vec<PlannedMove> {
-        let moves = 1 + self.random_below(self.moves + 2);
+        let moves = 1 + self.random_below(self.expected_moves + 2);
         (0..moves)
             .map(|_| PlannedMove {
                 pause_us: self.random_pause_us(),
@@ -183,26 +191,18 @@ impl SolutionSearch {
     /// The solution with some moves left out, replaced, or at other times.
     fn vary_solution(&mut self) -> Vec<PlannedMove> {
         let mut plan = Vec::new();
-        for (pause_us, fixed_move) in self.authors_moves.clone() {
+        for mut planned in self.authors_moves.clone() {
             // Four of the 2n + 2 outcomes change a move, so on average one or two of the n moves change.
             match self.random_below(2 * self.authors_moves.len() as u64 + 2) {
                 // Leave the move out.
-                0 => {}
+                0 => continue,
                 // Replace it with a random move.
-                1 => plan.push(PlannedMove {
-                    pause_us,
-                    fixed_move: None,
-                }),
+                1 => planned.fixed_move = None,
                 // Make it at another time.
-                2 | 3 => plan.push(PlannedMove {
-                    pause_us: self.random_pause_us(),
-                    fixed_move: Some(fixed_move),
-                }),
-                _ => plan.push(PlannedMove {
-                    pause_us,
-                    fixed_move: Some(fixed_move),
-                }),
+                2 | 3 => planned.pause_us = self.random_pause_us(),
+                _ => {}
             }
+            plan.push(planned);
         }
         plan
     }
@@ -222,7 +222,7 @@ impl SolutionSearch {
 }
 
 /// Groups a script's commands after `begin` into moves, each with the pause before it.
-fn group_into_moves(play: &Play, begin: Moment) -> Vec<(u64, Move)> {
+fn group_into_moves(play: &Play, begin: Moment) -> Vec<PlannedMove> {
     let solution = play
         .recording
         .commands
@@ -230,16 +230,22 @@ fn group_into_moves(play: &Play, begin: Moment) -> Vec<(u64, Move)> {
         .filter(|(moment, _)| moment.step >= begin.step);
     let solution: Vec<_> = solution.cloned().collect();
     let allowed = play.stops[0].task.allowed.as_ref();
-    let count = |len: usize| allowed.and_then(|allowed| allowed.count_moves(&solution[..len]).ok());
-    let mut moves: Vec<(u64, Move)> = Vec::new();
-    let mut last = begin.at;
+    let moves_in_prefix = |len: usize| allowed.and_then(|allowed| allowed.count_moves(&solution[..len]).ok());
+    let mut moves: Vec<PlannedMove> = Vec::new();
+    let mut previous_at = begin.at;
     for (position, (moment, command)) in solution.iter().enumerate() {
         match moves.last_mut() {
             // A command that does not raise the number of moves belongs to the previous move.
-            Some((_, commands)) if count(position) == count(position + 1) => commands.push(command.clone()),
-            _ => moves.push((moment.at.0 - last.0, vec![command.clone()])),
+            Some(PlannedMove {
+                fixed_move: Some(commands),
+                ..
+            }) if moves_in_prefix(position) == moves_in_prefix(position + 1) => commands.push(command.clone()),
+            _ => moves.push(PlannedMove {
+                pause_us: moment.at.0 - previous_at.0,
+                fixed_move: Some(vec![command.clone()]),
+            }),
         }
-        last = moment.at;
+        previous_at = moment.at;
     }
     moves
 }
