@@ -1,5 +1,8 @@
 //! Decodes a scenario file in any common encoding, for the command line and the page. The caller supplies the decoder
 //! and the guess, so that the page needs no encoding tables until a file does.
+//!
+//! The evidence is tried from strongest to weakest: a byte order mark, the zero bytes of UTF-16, valid UTF-8, Chinese
+//! headings in a legacy encoding, and finally the caller's guess.
 
 use playground_text::{Text, hints, mistakes};
 
@@ -72,16 +75,17 @@ pub fn decode(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<Decoded
     }
 
     // The file is not valid Unicode, so try the legacy encodings.
-    let has_headings =
-        |file: &DecodedFile, headings: &[&str]| headings.iter().any(|heading| file.text.contains(heading));
-    let chinese = CHINESE
-        .iter()
-        .find_map(|(encoding, headings)| decode_as(encoding, true).filter(|file| has_headings(file, headings)));
-    let decoded = match chinese {
-        None if !is_damaged_utf_8(bytes) => decode_as(guess, true),
-        chinese => chinese,
-    };
-    decoded.ok_or_else(|| encoding_error(bytes, UTF_8))
+    for (encoding, headings) in CHINESE {
+        if let Some(file) = decode_as(encoding, true)
+            && headings.iter().any(|heading| file.text.contains(heading))
+        {
+            return Ok(file);
+        }
+    }
+    if is_damaged_utf_8(bytes) {
+        return Err(encoding_error(bytes, UTF_8));
+    }
+    decode_as(guess, true).ok_or_else(|| encoding_error(bytes, UTF_8))
 }
 
 /// Recognizes other file formats by their first bytes.
@@ -124,15 +128,17 @@ fn is_damaged_utf_8(bytes: &[u8]) -> bool {
 
 /// The error for an invalid file. For UTF-8, it quotes the line with the first invalid byte.
 fn encoding_error(bytes: &[u8], encoding: &'static str) -> Text {
-    let first = match std::str::from_utf8(bytes) {
+    let invalid_at = match std::str::from_utf8(bytes) {
         Err(error) if encoding == UTF_8 => error.valid_up_to(),
         _ => return mistakes::invalid_encoding(encoding),
     };
-    let before = String::from_utf8_lossy(&bytes[..first]);
+    let before = String::from_utf8_lossy(&bytes[..invalid_at]);
     let line = before.matches('\n').count() + 1;
-    let rest_length = bytes[first..].iter().position(|byte| matches!(byte, b'\n' | b'\r'));
-    let end = rest_length.map_or(bytes.len(), |length| first + length);
-    let start = before.rfind('\n').map_or(0, |start| start + 1);
-    let text = String::from_utf8_lossy(&bytes[start..end]).into_owned();
+    let rest_length = bytes[invalid_at..]
+        .iter()
+        .position(|byte| matches!(byte, b'\n' | b'\r'));
+    let line_end = rest_length.map_or(bytes.len(), |length| invalid_at + length);
+    let line_start = before.rfind('\n').map_or(0, |newline| newline + 1);
+    let text = String::from_utf8_lossy(&bytes[line_start..line_end]).into_owned();
     mistakes::in_line(line as u64, mistakes::unreadable(&text).shortened())
 }

@@ -27,6 +27,7 @@ pub(crate) fn char_in_ascii(char: char) -> char {
         '∶' | '︰' | '﹕' => ':',
         '‐' | '‑' | '‒' | '–' | '—' | '―' | '−' => '-',
         '丨' | '│' | '∣' => '|',
+        // The Greek letter mu becomes the micro sign, which looks the same. Only this replacement is not ASCII.
         'μ' => 'µ',
         // Invisible characters.
         '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}' => ' ',
@@ -63,6 +64,7 @@ pub(crate) fn is_keyword(token: &str, keyword: &str) -> bool {
 
 /// Whether a word is another tense of a keyword, as "crash" is of "crashed" and "taken" of "took".
 pub(crate) fn is_tense_of(token: &str, keyword: &str) -> bool {
+    /// Each row begins with the past tense, which is the form that the keyword must have.
     const IRREGULAR: &[&[&str]] = &[
         &["was", "is", "been"],
         &["became", "become"],
@@ -78,19 +80,29 @@ pub(crate) fn is_tense_of(token: &str, keyword: &str) -> bool {
         &["took", "take", "taken"],
         &["caught", "catch"],
     ];
-    let is_regular = keyword.strip_suffix("ed").is_some_and(|stem| {
-        // The present tense is the stem ("crashed"), the stem plus "e" ("voted"), or the stem without its doubled
-        // consonant ("logged").
-        let is_doubled = matches!(stem.as_bytes(), [.., one, other] if one == other && *one != b's');
-        let base = if is_doubled {
-            &stem[..stem.len() - 1]
-        } else {
-            &keyword[..=stem.len()]
-        };
-        is_keyword(token, stem) || is_keyword(token, base)
-    });
-    let is_irregular = |forms: &&[&str]| forms[0] == keyword && forms.iter().any(|form| is_keyword(token, form));
-    is_regular || IRREGULAR.iter().any(is_irregular)
+    is_present_of_regular_verb(token, keyword)
+        || IRREGULAR
+            .iter()
+            .any(|forms| forms[0] == keyword && forms.iter().any(|form| is_keyword(token, form)))
+}
+
+/// Whether `past` ends in "ed" and `token` is its present tense. That is the stem ("crashed"), the stem without its
+/// doubled consonant ("logged"), or the stem plus "e" ("voted").
+fn is_present_of_regular_verb(token: &str, past: &str) -> bool {
+    let Some(stem) = past.strip_suffix("ed") else {
+        return false;
+    };
+    if is_keyword(token, stem) {
+        return true;
+    }
+    // A double "s" belongs to the verb itself, as in "missed".
+    let is_doubled = matches!(stem.as_bytes(), [.., one, other] if one == other && *one != b's');
+    if is_doubled {
+        is_keyword(token, &stem[..stem.len() - 1])
+    } else {
+        let stem_with_e = &past[..=stem.len()];
+        is_keyword(token, stem_with_e)
+    }
 }
 
 /// If the text begins with this name, returns the length of the match in bytes. ASCII case is ignored, and "é" matches

@@ -15,15 +15,23 @@ const OPEN_ENDED_US: u64 = TIME_US_MAX;
 /// One `timeouts` line of the header.
 pub(crate) struct Timeouts {
     servers: Vec<NodeId>,
-    /// When the timeouts stop being manual. `None` for "automatic", which overrides the lines above.
-    until_us: Option<u64>,
+    mode: Mode,
+}
+
+enum Mode {
+    /// The servers do not time out by themselves until this time.
+    Manual { until_us: u64 },
+    /// Cancels the manual timeouts that earlier lines gave these servers.
+    Automatic,
 }
 
 impl Timeouts {
     pub(crate) fn apply_to(&self, timeouts: &mut Vec<ManualTimeout>) {
-        match self.until_us {
-            Some(until_us) => timeouts.extend(self.servers.iter().map(|&server| ManualTimeout { server, until_us })),
-            None => timeouts.retain(|manual| !self.servers.contains(&manual.server)),
+        match self.mode {
+            Mode::Manual { until_us } => {
+                timeouts.extend(self.servers.iter().map(|&server| ManualTimeout { server, until_us }));
+            }
+            Mode::Automatic => timeouts.retain(|manual| !self.servers.contains(&manual.server)),
         }
     }
 }
@@ -35,28 +43,36 @@ pub(crate) fn parse(line: &mut Line<'_>) -> Result<Option<Timeouts>, ParseError>
         return Ok(None);
     }
     let after_name = *line;
-    let servers = line
-        .after_keyword(&["of"], Line::servers)
-        .map_err(|error| refuse_manual(after_name).err().unwrap_or(error))?;
+    let servers = match line.after_keyword(&["of"], Line::servers) {
+        Ok(servers) => servers,
+        Err(error) => {
+            // For a line like "timeouts of the leader: manual", prefer the error that shows the right wording.
+            refuse_manual(after_name)?;
+            return Err(error);
+        }
+    };
     line.expect_colon(&start)?;
     if line.is_at_digit() {
         // "timeout: 150 ms" is meant to be the election timeout.
         *line = start;
         return Ok(None);
     }
-    let until_us = if line.accept_synonyms(&["automatic"]) {
-        None
+    let mode = if line.accept_synonyms(&["automatic"]) {
+        Mode::Automatic
     } else {
         line.expect("manual")?;
-        Some(line.after_keyword(&["until"], Line::time_us)?.unwrap_or(OPEN_ENDED_US))
+        let until_us = line.after_keyword(&["until"], Line::time_us)?.unwrap_or(OPEN_ENDED_US);
+        Mode::Manual { until_us }
     };
+    // Without "of", the line covers all servers, including those that are added later.
     let servers = servers.unwrap_or_else(|| (1..=Config::SERVERS_MAX).map(NodeId).collect());
-    Ok(Some(Timeouts { servers, until_us }))
+    Ok(Some(Timeouts { servers, mode }))
 }
 
 /// Rejects a wrong way to ask for manual timeouts, like "election timeout: never". The error shows the right way.
 pub(crate) fn refuse_manual(line: Line<'_>) -> Result<(), ParseError> {
     let mut ahead = line.quiet_copy();
+    // Skip to the value, past an optional "of S2" and a colon or "to".
     if ahead.accept("of") {
         ahead.optional(ServerSelector::parse_joined);
     }

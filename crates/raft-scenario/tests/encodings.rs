@@ -18,38 +18,46 @@ fn utf_16(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
     text.encode_utf16().flat_map(bytes).collect()
 }
 
+/// Checks the decoded text and the detected encoding, and returns the file.
+#[track_caller]
+fn assert_decodes(bytes: &[u8], text: &str, encoding: &'static Encoding) -> DecodedFile {
+    let file = decode(bytes).unwrap();
+    assert_eq!(file.text, text);
+    assert_eq!(file.encoding, encoding.name());
+    file
+}
+
 #[test]
-fn file_encoding_is_detected() {
-    let traditional = "標題: 選舉\nat 0 ms: crash S1\n";
-    for (bytes, text, encoding, is_guess) in [
-        (CHINESE.into(), CHINESE, UTF_8, false),
-        (format!("\u{feff}{CHINESE}").into_bytes(), CHINESE, UTF_8, false),
-        (
-            utf_16(&format!("\u{feff}{CHINESE}"), u16::to_le_bytes),
-            CHINESE,
-            UTF_16LE,
-            false,
-        ),
-        (
-            utf_16(&format!("\u{feff}{CHINESE}"), u16::to_be_bytes),
-            CHINESE,
-            UTF_16BE,
-            false,
-        ),
-        (utf_16(CHINESE, u16::to_le_bytes), CHINESE, UTF_16LE, true),
-        (utf_16(CHINESE, u16::to_be_bytes), CHINESE, UTF_16BE, true),
-        (GBK.encode(CHINESE).0.into_owned(), CHINESE, GBK, true),
-        (GBK.encode("title: 选举").0.into_owned(), "title: 选举", GBK, true),
-        (GBK.encode("title: 李玥").0.into_owned(), "title: 李玥", GBK, true),
-        (b"title: D\xe9j\xe0 vu".into(), "title: Déjà vu", WINDOWS_1252, true),
-        (BIG5.encode(traditional).0.into_owned(), traditional, BIG5, true),
+fn utf_8_and_byte_order_marks_need_no_guess() {
+    let with_mark = format!("\u{feff}{CHINESE}");
+    for (bytes, encoding) in [
+        (CHINESE.as_bytes().to_vec(), UTF_8),
+        (with_mark.as_bytes().to_vec(), UTF_8),
+        (utf_16(&with_mark, u16::to_le_bytes), UTF_16LE),
+        (utf_16(&with_mark, u16::to_be_bytes), UTF_16BE),
     ] {
-        let expected = DecodedFile {
-            text: text.to_string(),
-            encoding: encoding.name().to_owned(),
-            is_guess,
-        };
-        assert_eq!(decode(&bytes), Ok(expected));
+        let file = assert_decodes(&bytes, CHINESE, encoding);
+        assert!(!file.is_guess, "{file:?}");
+    }
+}
+
+#[test]
+fn other_encodings_are_guessed() {
+    let traditional = "標題: 選舉\nat 0 ms: crash S1\n";
+    for (bytes, text, encoding) in [
+        // Recognized by their zero bytes.
+        (utf_16(CHINESE, u16::to_le_bytes), CHINESE, UTF_16LE),
+        (utf_16(CHINESE, u16::to_be_bytes), CHINESE, UTF_16BE),
+        // Recognized by their Chinese headings.
+        (GBK.encode(CHINESE).0.into_owned(), CHINESE, GBK),
+        (BIG5.encode(traditional).0.into_owned(), traditional, BIG5),
+        // Left to `guess_encoding`.
+        (GBK.encode("title: 选举").0.into_owned(), "title: 选举", GBK),
+        (GBK.encode("title: 李玥").0.into_owned(), "title: 李玥", GBK),
+        (b"title: D\xe9j\xe0 vu".into(), "title: Déjà vu", WINDOWS_1252),
+    ] {
+        let file = assert_decodes(&bytes, text, encoding);
+        assert!(file.is_guess, "{file:?}");
     }
 }
 
@@ -57,6 +65,7 @@ fn file_encoding_is_detected() {
 fn other_file_formats_get_a_hint() {
     for (bytes, message) in [
         (
+            // UTF-8, except for one Windows-1252 letter.
             &b"title: \xe9\x80\x89\xe4\xb8\xbe\ntext: Zo\xeb\nat 0 ms: crash S1"[..],
             "line 2: \"text: Zo\u{fffd}\" has characters that cannot be read; save the file as UTF-8",
         ),
@@ -77,6 +86,7 @@ fn other_file_formats_get_a_hint() {
             "line 1: the file is a rich text (RTF) document; save it as UTF-8 plain text",
         ),
         (
+            // UTF-16 that ends in the middle of a character.
             b"\xff\xfet\0i\0t",
             "the file is damaged: part of it is not valid UTF-16LE; save it as UTF-8",
         ),

@@ -28,33 +28,38 @@ fn failures_and_command_count(script: &str) -> (Vec<FailureKind>, usize) {
 /// An instruction without any effect is a failure.
 #[test]
 fn instructions_for_missing_servers_fail() {
-    for (instruction, missing) in [
-        ("crash S7", Some(7)),
-        ("crash S1, S7", Some(7)),
-        ("restart S4", Some(4)),
-        ("cut S1 -> S1", None),
-        ("partition the leader | the rest", None),
-        ("the disk of S7 takes 2 ms", Some(7)),
-        ("the clock of S7 runs 5 % fast", Some(7)),
-        ("transfer leadership to S7", Some(7)),
-        ("remove S1 at S7", Some(7)),
-        ("transfer leadership to the leader", None),
-        ("write x=1 by c1 to S7", Some(7)),
-        ("read x by c1 to S7", Some(7)),
-        ("remove S7", Some(7)),
+    let no_server = |id| FailureKind::NoServer(NodeId(id));
+    for (instruction, kind) in [
+        ("crash S7", no_server(7)),
+        ("crash S1, S7", no_server(7)),
+        ("restart S4", no_server(4)),
+        ("cut S1 -> S1", FailureKind::NoMatch),
+        ("partition the leader | the rest", FailureKind::NoMatch),
+        ("the disk of S7 takes 2 ms", no_server(7)),
+        ("the clock of S7 runs 5 % fast", no_server(7)),
+        ("transfer leadership to S7", no_server(7)),
+        ("remove S1 at S7", no_server(7)),
+        ("transfer leadership to the leader", FailureKind::NoMatch),
+        ("write x=1 by c1 to S7", no_server(7)),
+        ("read x by c1 to S7", no_server(7)),
+        ("remove S7", no_server(7)),
     ] {
-        let kind = missing.map_or(FailureKind::NoMatch, |id| FailureKind::NoServer(NodeId(id)));
         let (failures, command_count) = failures_and_command_count(&format!("at 10 ms: {instruction}"));
         assert_eq!(failures, [kind], "{instruction}");
         assert_eq!(command_count, 0, "{instruction}");
     }
+}
 
+#[test]
+fn a_server_does_not_exist_before_it_is_added() {
     // Only the timeout is recorded, because S4 has not been added.
     let (failures, command_count) = failures_and_command_count("at 0 ms: time out S1\nwhen S1 leads: crash S4");
     assert_eq!(failures, [FailureKind::NoServer(NodeId(4))]);
     assert_eq!(command_count, 1);
+}
 
-    // A server that has been added exists from then on.
+#[test]
+fn a_server_exists_once_it_is_added() {
     let (failures, command_count) = failures_and_command_count(
         "at 0 ms: time out S1\n\
          when S1 has all matched: add voter S4\n\
@@ -83,7 +88,7 @@ fn invalid_settings_are_not_applied() {
     let too_slow = FailureKind::Settings(SettingsError::HeartbeatTooSlow);
     assert_eq!(
         failures_and_command_count("at 10 ms: set heartbeat: 10 s"),
-        (vec![too_slow.clone()], 0)
+        (vec![too_slow], 0)
     );
     let text = format!("{HEAD}at 10 ms: set heartbeat: 10 s");
     assert_eq!(
@@ -91,8 +96,12 @@ fn invalid_settings_are_not_applied() {
         "line 5, at 10 ms: this cannot be set because the heartbeat interval must be less than the minimum election \
          timeout: set heartbeat: 10 s"
     );
+}
 
-    // Each change is checked on its own, so the election timeout must be raised before the heartbeat interval.
+#[test]
+fn each_change_of_settings_is_checked_on_its_own() {
+    let too_slow = FailureKind::Settings(SettingsError::HeartbeatTooSlow);
+    // The election timeout must be raised before the heartbeat interval.
     let heartbeat_first = "set heartbeat: 10 s\n    set election timeout: 20 to 30 s";
     assert_eq!(
         failures_and_command_count(&format!("at 10 ms:\n    {heartbeat_first}")),

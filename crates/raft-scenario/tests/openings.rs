@@ -105,27 +105,33 @@ fn manual_timeouts_wait_for_the_script() {
             "the cluster is an ordinary one after the script"
         );
     }
+}
 
-    // A candidate does not start a second election by itself.
+#[test]
+fn a_candidate_with_manual_timeouts_does_not_campaign_again() {
     play_and_round_trip(
         "timeouts: manual\n\
          then: isolate S1; time out S1\n\
          +2 s: expect S1 is a candidate in term 1",
     );
-
-    // The only server with automatic timeouts wins.
-    play_and_round_trip("timeouts of S1, S2, S3, S5: manual\nwhen S4 leads term 1");
 }
 
 #[test]
+fn the_only_server_with_automatic_timeouts_wins() {
+    play_and_round_trip("timeouts of S1, S2, S3, S5: manual\nwhen S4 leads term 1");
+}
+
+/// S1 and S2 are in the north, and S3 is in the south. A round trip between the zones takes 40 ms.
+const TWO_ZONES: &str = "zones: north: 2 + south: 1 @ 40\nleader: S1";
+
+#[test]
 fn a_newcomer_joins_its_zone() {
-    let start = "zones: north: 2 + south: 1 @ 40\nleader: S1";
     for addition in [
         "then: add learner S4 in zone south",
         "zone of S4: south\nthen: replace S2 by S4",
     ] {
         let world = play_and_round_trip(&format!(
-            "{start}\n\
+            "{TWO_ZONES}\n\
              {addition}\n\
              +300 ms: crash zone south; expect S3, S4 are down"
         ))
@@ -134,8 +140,11 @@ fn a_newcomer_joins_its_zone() {
         assert_eq!(latency_us(1), 20_000, "half of the round trip between the zones");
         assert_eq!(latency_us(3), 250, "within the zone");
     }
+}
 
-    // Each server that is added without naming a zone, or "none", gets a warning.
+#[test]
+fn each_newcomer_without_a_zone_gets_a_warning() {
+    // An explicit "none" counts as naming a zone.
     for (script, warnings) in [
         ("zone of S4: none\nthen: add voter S4", 0),
         ("then: add voter S4 in zone south", 0),
@@ -143,25 +152,29 @@ fn a_newcomer_joins_its_zone() {
         ("then: replace members by S1, S4, S5", 2),
     ] {
         assert_eq!(
-            play_and_round_trip(&format!("{start}\n{script}")).warnings.len(),
+            play_and_round_trip(&format!("{TWO_ZONES}\n{script}")).warnings.len(),
             warnings,
             "{script}"
         );
     }
+}
 
-    // An existing server cannot change zones.
-    let moved = Scenario::parse(&format!("title: t\n{start}\nthen: add voter S3 in zone north"));
+#[test]
+fn an_existing_server_cannot_change_zones() {
+    let moved = Scenario::parse(&format!("title: t\n{TWO_ZONES}\nthen: add voter S3 in zone north"));
     assert!(moved.unwrap_err().to_string().contains("cannot move"));
 }
 
 #[test]
 fn an_empty_seat_can_have_a_note() {
     let script = "servers: 2\nleader: S1\nthen: say: Look.\n  note on S3: on order";
+    // The note is valid if S3 has a name or is added later, and fails otherwise.
     for seated in [
         format!("names: a, b, c\n{script}"),
         format!("{script}\nthen: add voter S3"),
     ] {
-        assert_eq!(play_and_round_trip(&seated).stops[0].notes[0].0, NodeId(3));
+        let note_owner = play_and_round_trip(&seated).stops[0].notes[0].0;
+        assert_eq!(note_owner, NodeId(3));
     }
     assert_eq!(failures(script), [FailureKind::NoServer(NodeId(3))]);
 }

@@ -1,6 +1,7 @@
 //! What the oracle knows about the clients' requests. A write is identified by its label, such as `x=1`.
 //!
-//! An attempt is one sending of a request to a server. Each retry adds another.
+//! An attempt is one sending of a request to a server. Each retry adds another. A call is the simulator's name for
+//! the request that a client is waiting for.
 
 use raft_core::{NodeId, Reason};
 use raft_sim::{ClientId, EventKind, Operation, RetryReason};
@@ -24,13 +25,10 @@ impl Oracle {
 
     /// The attempt that a client was at before the last step.
     pub(crate) fn attempt(&self, client: ClientId) -> Option<Attempt> {
-        let tries = self.before.world.client(client)?.call()?.tries as usize;
-        self.requests
-            .iter()
-            .rfind(|request| request.client == client)?
-            .attempts
-            .get(tries - 1)
-            .copied()
+        let attempts_made = self.before.world.client(client)?.call()?.tries as usize;
+        let request = self.requests.iter().rfind(|request| request.client == client)?;
+        // The last step may have added a retry, so this need not be the request's last attempt.
+        request.attempts.get(attempts_made - 1).copied()
     }
 
     pub(crate) fn latest_attempt(&self, client: ClientId) -> Option<Attempt> {
@@ -45,11 +43,10 @@ impl Oracle {
 
     /// Whether a server appended a write as leader although it already had it.
     pub(crate) fn has_appended_again(&self, server: NodeId, write: &str) -> bool {
-        self.now
-            .entries_of_write(server, write)
-            .iter()
-            .skip(1)
-            .any(|entry| self.has_won(server, entry.term))
+        let copies = self.now.entries_of_write(server, write);
+        // A server created an entry itself if it won the entry's term.
+        let mut later_copies = copies.iter().skip(1);
+        later_copies.any(|entry| self.has_won(server, entry.term))
     }
 
     /// Whether a client's latest call is a read that has returned.
@@ -88,10 +85,12 @@ impl Oracle {
             .read_starts
             .iter()
             .rfind(|start| start.leader == leader && Some(start.id) == confirmed);
-        start.is_some_and(|start| {
-            let has_replied =
-                |voter| voter == leader || self.arrivals.get(&(leader, voter)).is_some_and(|&at| at >= start.at);
-            self.now.is_quorum(leader, has_replied)
+        let Some(start) = start else {
+            return false;
+        };
+        self.now.is_quorum(leader, |voter| {
+            let last_heard = self.arrivals.get(&(leader, voter));
+            voter == leader || last_heard.is_some_and(|&at| at >= start.at)
         })
     }
 }
