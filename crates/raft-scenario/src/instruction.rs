@@ -13,6 +13,7 @@ mod servers;
 use raft_core::session::ClientId;
 use raft_core::{NodeId, Rule};
 
+pub(crate) use self::call::Route;
 use crate::message_filter::MessageFilter;
 use crate::server_selector::ServerSelector;
 use crate::setting::Setting;

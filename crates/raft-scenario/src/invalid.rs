@@ -50,7 +50,12 @@ pub(crate) fn hint_for_config_error(error: ConfigError, config: &Config) -> Opti
 fn hint_for_disk_error(error: InitialDiskError, config: &Config) -> Option<Text> {
     let server = error.server.0;
     let write_term = |term: Term| repair::write(&format!("term of S{server}: {}", term.0));
-    let last_entry_term = config.initial_disk(error.server)?.log.last().copied().unwrap_or_default();
+    let last_entry_term = config
+        .initial_disk(error.server)?
+        .log
+        .last()
+        .copied()
+        .unwrap_or_default();
     let is_log_within_limit = last_entry_term <= InitialDisk::TERM_MAX;
     match error.problem {
         Problem::VoteInTermZero => Some(write_term(Term(1))),

@@ -7,6 +7,7 @@ use std::collections::HashSet;
 
 use playground_text::grammar;
 
+use crate::instruction::Route;
 use crate::line::{Line, SourceLine};
 use crate::parse::lines;
 use crate::spelling::is_keyword;
@@ -82,6 +83,7 @@ fn key_after<'a>(verb: &str, mut line: Line<'a>, begins_clause: bool) -> Option<
     if !is_read && !is_one_of(["write", "put"]) {
         return None;
     }
+    Route::parse_before_key(&mut line);
     let key = line.optional(|line| line.word(grammar::key()))?;
     // These verbs also appear in prose ("they get votes quickly"), so check that the rest looks like an instruction.
     let is_instruction = if is_read {

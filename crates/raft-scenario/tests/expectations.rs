@@ -3,7 +3,7 @@
 use playground_text::Lang;
 use raft_scenario::{FailureKind, Scenario};
 
-use crate::support::{HEAD, parse_error};
+use crate::support::HEAD;
 
 /// The expectations that are false at the end of a script.
 fn unmet_expectations(script: &str, expectations: &[&str]) -> Vec<String> {
@@ -220,11 +220,4 @@ fn a_vote_must_be_cast_to_be_on_disk() {
         "S1 has its vote on disk",
     ];
     assert_eq!(unmet_expectations("at 0 ms", &conditions), ["S1 has its vote on disk"]);
-}
-
-#[test]
-fn only_a_past_form_follows_the_auxiliary_has() {
-    let parses = |predicate| parse_error(&format!("then: expect S1 has {predicate}")) == "no error";
-    assert_eq!(["leads", "is down", "has x=1", "can reach S2"].map(parses), [false; 4]);
-    assert_eq!(["voted", "been elected", "lost its quorum"].map(parses), [true; 3]);
 }

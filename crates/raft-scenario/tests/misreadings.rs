@@ -56,6 +56,7 @@ fn captions_and_notes_are_told_apart_from_instructions() {
 fn keys_and_values_are_told_apart_from_keywords() {
     assert_all_pass(&[
         "then: read color.\nexpect S1 has no color",
+        "then: write to S1 color=red; expect S1 has no color",
         "then: writes color=1; expect S1 has no color",
         "then: expect S2 has no leader; write leader=me\nwhen S2 has leader=me: expect not S2 has no leader",
         "then: expect S1 has no color and S1 has no \"quorum\" and S1 has no k2; read color",

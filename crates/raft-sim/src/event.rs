@@ -122,7 +122,7 @@ pub enum EventKind {
     Crashed {
         /// The last entry in memory that was also durable.
         kept: Index,
-        /// Like `kept`, but without the writes that finished while the server was paused. The hashes in links cover
+        /// The part of `kept` that the node knew to be durable, or that a torn write saved. The hashes in links cover
         /// this index.
         reported_durable: Index,
         /// The last entry in memory.

@@ -98,7 +98,7 @@ pub struct Crash {
     pub at: Instant,
     /// The last entry in memory that was also durable.
     pub kept: Index,
-    /// Like `kept`, but without the writes that finished while the server was paused.
+    /// The part of `kept` that the node knew to be durable, or that a torn write saved.
     pub reported_durable: Index,
     /// The last entry in memory.
     pub had: Index,
@@ -156,18 +156,16 @@ impl Server {
         });
     }
 
-    /// The last entry of the server's log that is on its disk, whether or not its node has been told.
-    #[must_use]
-    pub fn stored_index(&self) -> Index {
+    /// The last entry of the server's log that is on its disk. See [`last_stored`] for `committed`.
+    pub(crate) fn stored_index(&self, committed: Option<&Log<kv::Command>>) -> Index {
         match self.node() {
-            Some(node) if self.is_paused() => last_stored(node, &self.disk, node.durable_index()),
-            Some(node) => node.durable_index(),
+            Some(node) => last_stored(node, &self.disk, committed),
             None => self.log().last_index(),
         }
     }
 
     /// Crashes the server and returns what it has lost.
-    pub(crate) fn stop(&mut self, at: Instant, write: InterruptedWrite) -> Crash {
+    pub(crate) fn stop(&mut self, at: Instant, write: InterruptedWrite, committed: Option<&Log<kv::Command>>) -> Crash {
         let running = self.running.take().expect("only a running server can crash");
         let last_torn_entry = match write {
             InterruptedWrite::Torn => self.disk.tear_write(),
@@ -179,7 +177,7 @@ impl Server {
         let reported_durable = running.node.durable_index().max(last_torn_entry.unwrap_or_default());
         let crash = Crash {
             at,
-            kept: last_stored(&running.node, &self.disk, reported_durable),
+            kept: last_stored(&running.node, &self.disk, committed),
             reported_durable,
             had: running.node.log().last_index(),
             on_disk: self.disk.stable().log.last_index(),
@@ -330,12 +328,19 @@ fn volatile_state(node: &Node<kv::Command>, disk: &Disk) -> (Option<Term>, Optio
     }
 }
 
-/// The last entry that is both in the node's log and on the disk, which is at least `reported`. A paused node's disk
-/// keeps writing, so it can have more entries than it has reported.
-fn last_stored(node: &Node<kv::Command>, disk: &Disk, reported: Index) -> Index {
-    let stored = &disk.stable().log;
-    (reported.0 + 1..=node.log().last_index().0)
-        .map(Index)
-        .rfind(|&index| stored.term_at(index).is_some() && stored.term_at(index) == node.log().term_at(index))
-        .unwrap_or(reported)
+/// The last entry that is both in the node's memory and on the disk.
+///
+/// This can be more than the node knows to be durable. A paused node's disk keeps writing, and a disk keeps its old log
+/// until a leader's snapshot is saved. The cluster's `committed` entries, if known, tell what that snapshot contains.
+fn last_stored(node: &Node<kv::Command>, disk: &Disk, committed: Option<&Log<kv::Command>>) -> Index {
+    let stable = disk.stable();
+    let is_stored = |index: Index| {
+        let term = node.log().term_at(index).or_else(|| committed?.term_at(index));
+        index <= stable.snapshot.last.index || (term.is_some() && term == stable.log.term_at(index))
+    };
+    let last_in_both = node.log().last_index().min(stable.log.last_index());
+    let mut unreported = (node.durable_index().0 + 1..=last_in_both.0).map(Index);
+    unreported
+        .rfind(|&index| is_stored(index))
+        .unwrap_or(node.durable_index())
 }

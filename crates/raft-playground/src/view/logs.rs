@@ -50,7 +50,7 @@ fn log_row(
     let node = server.node();
     let log = server.log();
     let commit_index = node.map_or(Index(0), Node::commit_index);
-    let durable_index = server.stored_index();
+    let durable_index = world.stored_index(server);
     let snapshot: &Snapshot = node.map_or(&*server.disk().stable().snapshot, Node::snapshot);
     let applies_copies = node.is_some_and(|node| !node.settings().rules.has(Rule::DeduplicateRetries));
     LogRow {

@@ -27,16 +27,16 @@ fn tail(world: &World, server: &Server, longest: u64, leader: Option<&Node<kv::C
         let leaders_entry = leader.and_then(|leader| leader.log().get(index));
         Some(EntryView {
             differs: leaders_entry.is_some_and(|other| other != entry),
-            ..entry_view(world, index, entry, entry_state(server, index))
+            ..entry_view(world, index, entry, entry_state(world, server, index))
         })
     })
 }
 
 /// A crashed server's entries are those that its disk has kept.
-fn entry_state(server: &Server, index: Index) -> EntryState {
+fn entry_state(world: &World, server: &Server, index: Index) -> EntryState {
     match server.node() {
         None => EntryState::Kept,
-        Some(node) => EntryState::of(index <= server.stored_index(), index <= node.commit_index()),
+        Some(node) => EntryState::of(index <= world.stored_index(server), index <= node.commit_index()),
     }
 }
 

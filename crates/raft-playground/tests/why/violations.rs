@@ -249,5 +249,8 @@ when violated durability";
     let play = raft_scenario::Scenario::parse(script).unwrap().play();
     let mut violations = play.world.properties().unwrap().violations();
     let lost = violations.find(|violation| violation.property == Property::Durability);
-    assert!(matches!(lost.unwrap().facts[1], Fact::Applied { server: NodeId(4), .. }));
+    assert!(matches!(
+        lost.unwrap().facts[1],
+        Fact::Applied { server: NodeId(4), .. }
+    ));
 }

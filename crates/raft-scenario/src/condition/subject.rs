@@ -226,24 +226,13 @@ fn parse_in_any_tense<'a, T>(
 
     // This skips a leading "has" or "did". Retry only if a verb can follow: the editor offers every phrase that the
     // parser tries, so it would otherwise complete "has" to "has is down".
-    let is_perfect = inflected.quiet_copy().accept("has");
     inflected.ignore_tense();
-    if inflected.peek().is_empty() || inflected.is_after_no() || (is_perfect && !is_past_form(inflected.peek())) {
+    if inflected.peek().is_empty() || inflected.is_after_no() {
         return Err(error);
     }
     *line = inflected;
     // If both attempts fail, report the one that got further.
     parse(line).map_err(|other| if other.column > error.column { other } else { error })
-}
-
-/// Whether a verb can follow the auxiliary "has", as "crashed" and "taken" can, but "leads" cannot.
-fn is_past_form(verb: &str) -> bool {
-    const IRREGULAR: &[&str] = &[
-        "became", "become", "began", "begun", "caught", "cut", "gave", "got", "held", "lost", "met", "put", "read",
-        "sent", "stood", "took",
-    ];
-    let verb = verb.to_ascii_lowercase();
-    verb.ends_with("ed") || verb.ends_with("en") || IRREGULAR.contains(&verb.as_str())
 }
 
 /// Parses "have the same log" after several servers, which are compared with each other.

@@ -78,7 +78,7 @@ impl ServerState {
             // The log and the state machine.
             Self::Entries(entries) => server?.log().last_index().0 == *entries,
             Self::Entry { index, term, on_disk } => {
-                let is_durable = server?.stored_index() >= *index;
+                let is_durable = world.stored_index(server?) >= *index;
                 (is_durable || !on_disk) && has_entry(server?, *index, *term)?
             }
             Self::Log(terms) => has_log(server?, terms)?,

@@ -61,14 +61,14 @@ impl Instruction {
 
 /// The client that makes a call ("by c2") and the server that gets it ("to S2"). The default client is c1.
 #[derive(Default, PartialEq)]
-struct Route {
+pub(crate) struct Route {
     client: Option<ClientId>,
     server: Option<ServerSelector>,
 }
 
 impl Route {
     /// Reads the "to S1" of "write to S1 x=1". Reads nothing in "write to=1", where "to" is the key.
-    fn parse_before_key(line: &mut Line<'_>) -> Route {
+    pub(crate) fn parse_before_key(line: &mut Line<'_>) -> Route {
         let parse = |line: &mut Line<'_>| {
             let mut route = Route::default();
             route.parse_clauses(line).map(|()| route)

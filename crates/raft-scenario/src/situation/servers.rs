@@ -115,7 +115,7 @@ impl ServerAspect {
                 situations::event_count(subject, count as u64)
             }
             Self::Entries => situations::entries(subject, log.last_index().0),
-            Self::Entry(index) => describe_entry(server, *index, subject),
+            Self::Entry(index) => describe_entry(context.world, server, *index, subject),
             Self::Log => describe_log(server, subject),
             Self::Logged(key, value) => describe_logged_writes(server, key, value, subject, context),
             Self::Committed => situations::committed(subject, node?.commit_index().0),
@@ -185,7 +185,7 @@ fn describe_links(server: &Server, subject: Vec<Text>, world: &World) -> Text {
     }
 }
 
-fn describe_entry(server: &Server, index: Index, subject: Vec<Text>) -> Text {
+fn describe_entry(world: &World, server: &Server, index: Index, subject: Vec<Text>) -> Text {
     let log = server.log();
     if log.last_index() < index {
         return situations::no_entry(subject, index.0);
@@ -194,7 +194,7 @@ fn describe_entry(server: &Server, index: Index, subject: Vec<Text>) -> Text {
         Some(term) => situations::entry(subject, index.0, term.0),
         None => situations::entry_in_snapshot(subject, index.0),
     };
-    if server.stored_index() >= index {
+    if world.stored_index(server) >= index {
         entry
     } else {
         situations::not_on_disk(entry)

@@ -19,7 +19,7 @@ use crate::client::QueuedCall;
 use crate::command::Command;
 use crate::event_queue::Scheduled;
 use crate::server::InterruptedWrite;
-use crate::{Clock, Config, DiskConfig, EventId, EventKind, InFlight, Observer};
+use crate::{Clock, Config, DiskConfig, EventId, EventKind, InFlight, Observer, Properties};
 
 impl World {
     /// Carries out a command immediately. This counts as a step.
@@ -127,7 +127,8 @@ impl World {
         };
 
         let backlog = running.backlog.take().unwrap_or_default();
-        let crash = self.servers[pos].stop(self.now, write);
+        let committed = self.properties.as_ref().map(Properties::committed);
+        let crash = self.servers[pos].stop(self.now, write, committed);
         let kind = EventKind::Crashed {
             kept: crash.kept,
             reported_durable: crash.reported_durable,

@@ -48,6 +48,12 @@ impl World {
         disk.map_or(Index(0), |disk| disk.stable().log.last_index())
     }
 
+    /// The last entry of a server's log that is also on its disk, whether or not its node has been told.
+    #[must_use]
+    pub fn stored_index(&self, server: &Server) -> Index {
+        server.stored_index(self.properties().map(Properties::committed))
+    }
+
     /// The configuration that a server uses; `None` if the server is down.
     #[must_use]
     pub fn configuration(&self, server: NodeId) -> Option<&Configuration> {

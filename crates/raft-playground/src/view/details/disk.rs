@@ -35,7 +35,7 @@ pub(super) fn on_disk(world: &World, server: &raft_sim::Server) -> FieldList {
             words::durable_term_and_vote(),
             [words::number(durable.current_term.0), servers(durable.voted_for)],
         );
-        section.number(words::durable_log(), server.stored_index().0);
+        section.number(words::durable_log(), world.stored_index(server).0);
         section.values(words::pending_writes(), pending_writes(server));
         section.count(words::held_messages(), world.held(server.id()).count());
     }
@@ -96,7 +96,7 @@ pub(super) fn crashes(section: &mut FieldList, timeline: &Timeline, server: &raf
     if let Some(node) = server.node() {
         let (term, vote) = server.volatile_state();
         let unsaved = UnsavedState {
-            last_durable: server.stored_index(),
+            last_durable: timeline.world().stored_index(server),
             last_in_memory: node.log().last_index(),
             term,
             vote,

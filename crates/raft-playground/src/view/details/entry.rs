@@ -128,7 +128,7 @@ fn replica(world: &World, server: &Server, at: Index, term: Term) -> Replica {
         Some(entry) if entry.term != term => Replica::Other(entry.term),
         Some(_) => match server.node() {
             None => Replica::DurableAndDown,
-            Some(_) if at <= server.stored_index() => Replica::Durable,
+            Some(_) if at <= world.stored_index(server) => Replica::Durable,
             Some(_) => Replica::Volatile,
         },
         None if at <= log.base().index => compacted_replica(world, server, at, term),

@@ -14,8 +14,6 @@ pub(crate) struct Unsaved {
     pub(crate) last_in_memory: Index,
     pub(crate) term: Option<Term>,
     pub(crate) vote: Option<NodeId>,
-    /// Whether a leader's snapshot has replaced the whole log in memory, but not yet on disk.
-    pub(crate) is_log_replaced: bool,
 }
 
 impl Cluster {
@@ -41,7 +39,6 @@ impl Cluster {
             last_in_memory,
             term: (!is_term_saved).then(|| node.current_term()),
             vote: if is_vote_saved { None } else { node.voted_for() },
-            is_log_replaced: !is_saved(node.log().base().index),
         }
     }
 }

@@ -6,7 +6,6 @@ use raft_sim::{Disk, kv};
 
 use super::{count, names, shows};
 use crate::claims::checks::Table;
-use crate::claims::claim::Claim;
 use crate::claims::cluster::Unsaved;
 
 /// Any further pending writes are only counted.
@@ -24,9 +23,7 @@ pub(crate) const CHECKS: Table = &[
         let Some(node) = oracle.now.node(row.server()) else {
             return vec![false];
         };
-        shows_unsaved(row, oracle.now.unsaved(node), |unsaved| {
-            vec![words::number(unsaved.last_saved.0)]
-        })
+        shows(row, [words::number(oracle.now.unsaved(node).last_saved.0)])
     }),
     ("pending_writes", |oracle, row| {
         let writes = oracle
@@ -46,12 +43,10 @@ pub(crate) const CHECKS: Table = &[
         let Some(node) = oracle.now.node(server) else {
             return vec![false];
         };
-        shows_unsaved(row, oracle.now.unsaved(node), |unsaved| {
-            let mut lost = losses(server, unsaved);
-            lost.extend(oracle.now.leads(server).then(words::leadership));
-            lost.push(words::memory());
-            lost
-        })
+        let mut lost = losses(server, oracle.now.unsaved(node));
+        lost.extend(oracle.now.leads(server).then(words::leadership));
+        lost.push(words::memory());
+        shows(row, lost)
     }),
     ("last_crash", |oracle, row| {
         let crash = oracle.crashes.get(&row.server());
@@ -64,24 +59,11 @@ pub(crate) const CHECKS: Table = &[
         if crash.was_disk_erased {
             return shows(row, [words::whole_disk(), words::memory()]);
         }
-        shows_unsaved(row, crash.lost, |unsaved| {
-            let mut lost = losses(row.server(), unsaved);
-            lost.push(words::memory());
-            lost
-        })
+        let mut lost = losses(row.server(), crash.lost);
+        lost.push(words::memory());
+        shows(row, lost)
     }),
 ];
-
-/// Like `shows`, but tolerates a known bug: until a snapshot that replaces the log is saved, `Server::stored_index` and
-/// `Crash::kept` are 0, so the page counts no entry as saved although the disk still has the old log.
-fn shows_unsaved(row: &Claim, unsaved: Unsaved, expected: impl Fn(Unsaved) -> Vec<Text>) -> Vec<bool> {
-    let nothing_saved = Unsaved {
-        last_saved: Index(0),
-        ..unsaved
-    };
-    let is_known_bug = unsaved.is_log_replaced && row.values == expected(nothing_saved);
-    vec![row.values == expected(unsaved) || is_known_bug]
-}
 
 fn losses(server: NodeId, unsaved: Unsaved) -> Vec<Text> {
     let mut losses = Vec::from_iter(entries(unsaved.last_saved.next(), unsaved.last_in_memory));
