@@ -30,7 +30,7 @@ const HEADINGS = [
   ["other", /submission|respon[sd]|attempt|question|作业|课程|任务|题目|文件|序号|编号/],
   ["id", /^id( number)?$|\b(your|andrew) id\b|sis ?(id|no|nr|number)\b|student ?#|^identifier$/],
   ["id", /\b([su]id|roll)\b|user ?name|login|matri[ck]|工号|考号|账号/],
-  ["name", /\b((first|last|full|nick|student|sur|vor|nach)?name)\d?\b|名字|昵称|用户名|氏名|^(学生|姓|名)$/],
+  ["name", /\b((first|last|full|nick|student)?name|surname|vorname|nachname)\d?\b|名字|昵称|用户名|氏名|^(学生|姓|名)$/],
   ["name", /^(student|learner|participant|author|who|nom|prénom|nombre|apellidos?|nome|naam|namn|navn)$/],
   ["link", /\b(link|url)\b|链接/],
 ];

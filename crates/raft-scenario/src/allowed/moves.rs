@@ -112,7 +112,7 @@ fn changed_link(command: &Command) -> Option<(NodeId, NodeId)> {
     }
 }
 
-/// Whether one click sends both commands: it unstalls a disk and sets its speed, or changes a link in both directions.
+/// Whether one click sends both commands: it ends a disk stall and sets a speed, or changes a link both ways.
 fn is_other_half(first: &Command, second: &Command) -> bool {
     match (first, second) {
         (Command::UnstallDisk { .. }, Command::SetDisk { .. }) => first.server() == second.server(),
