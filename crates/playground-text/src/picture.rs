@@ -42,7 +42,7 @@ crate::texts! {
     votes(votes, needed) = "{votes} {votes|vote|votes}, needs {needed}", "已得 {votes} 票，需 {needed} 票";
     pre_candidate_in_short = "pre-vote", "预投票";
     not_a_member_in_short = "outsider", "非成员";
-    saving_vote = "saving its own vote", "自己的选票正在落盘";
+    saving_vote = "own vote not yet saved", "自己的选票尚未落盘";
     pre_votes(votes, needed) = "{votes} in favor, needs {needed}", "{votes} 个同意，需 {needed} 个";
     of_its_voters(tally: crate::Text, voters) = "{tally} of its {voters}",
         "{tally}（共 {voters} 票）";

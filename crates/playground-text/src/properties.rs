@@ -71,8 +71,8 @@ crate::texts! {
         "{server:name} 的条目 {index} 属于任期 {term}，前一个条目属于任期 {previous_term}";
     committed(index, term, in_term) = "entry {index} from term {term} was committed in term {in_term}",
         "任期 {term} 的条目 {index} 已在任期 {in_term} 提交";
-    lacks(server, term, index) = "{server:name}, the leader of term {term}, does not have entry {index}",
-        "任期 {term} 的 Leader {server:name} 没有条目 {index}";
+    lacks(server, term, index) = "{server:name}, the leader of term {term}, does not have committed entry {index}",
+        "任期 {term} 的 Leader {server:name} 缺少已提交的条目 {index}";
     applied(server, index, term) = "{server:name} applied an entry from term {term} at index {index}",
         "{server:name} 在索引 {index} 应用了任期 {term} 的条目";
     told(client, serial, index) = "client {client} was told that its request {serial} is stored in entry {index}",

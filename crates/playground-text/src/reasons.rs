@@ -349,7 +349,7 @@ crate::texts! {
     /// Explains a duplicated message.
     network_duplicates = "Networks duplicate messages. In Raft, the second copy does no harm.", "网络会重复投递消息：Raft 重复收到也无妨。";
     /// Explains a delayed or duplicated message while a rule is off.
-    network_can_harm = "This happens on real networks. It is guaranteed to be harmless only when all rules are on.", "网络就是这样。只有规则全部开启，这才无妨。";
+    network_can_harm = "This happens on real networks. It is guaranteed to be harmless only when all rules are on.", "网络就是这样。只有规则全部开启，才能保证无妨。";
     /// Explains a lost request.
     client_will_retry = "Networks lose messages, so the client will retry.", "网络会丢失消息：客户端会重试。";
     /// Explains a lost request.

@@ -130,7 +130,7 @@ crate::texts! {
     between(us_min, us_max) = "{us_min:ms}–{us_max:ms} ms", "{us_min:ms}–{us_max:ms} ms";
     crash_now = "a crash now would lose", "此刻宕机会丢失";
     last_crash = "last crash", "上次宕机";
-    whole_disk = "everything on its disk", "磁盘上的全部数据";
+    whole_disk = "its whole disk (wiped then or later)", "整个磁盘（当时或之后被清空）";
     crash_lost = "the last crash lost", "上次宕机丢失了";
 
     vote_for_itself = "its vote for itself", "投给自己的选票";

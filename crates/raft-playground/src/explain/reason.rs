@@ -30,14 +30,16 @@ pub(crate) fn why(timeline: &Timeline, narrator: &Narrator, event: u64, server: 
             Some((why?, section))
         }
     };
-    if decision.missing_rule.is_some() {
+    let is_decision_itself = decision.id.0 == event;
+    // A missing rule can explain a commit, but not the messages that announce it.
+    let announces_commit = !is_decision_itself && matches!(reason, Reason::MajorityMatched { .. });
+    if decision.missing_rule.is_some() && !announces_commit {
         return explain_decision();
     }
     if assumes_disabled_rule(&reason, timeline.world().rules()) {
         return None;
     }
 
-    let is_decision_itself = decision.id.0 == event;
     let is_joint = || {
         let known = timeline.configuration_after(&decision, NodeId(server));
         known.is_some_and(|(configuration, _)| configuration.is_joint())
