@@ -1,4 +1,8 @@
 // The worker that draws the ring's moving parts, to take load off the main thread.
+//
+// The page sends each frame as a `Float32Array` of "marks" (shapes to draw). Its other messages set up the canvas, the
+// style and the sprites; see `canvas-renderer.js`. The worker only ever sends `null`: once to say that it can draw, and
+// again after the first frame on each new canvas.
 
 import { CanvasRenderer } from "./canvas-renderer.js";
 
@@ -7,32 +11,35 @@ const renderer = new CanvasRenderer();
  * Messages to apply before drawing the next marks.
  * @type {import("./canvas-renderer.js").Message[]}
  */
-let queued = [];
+let setupMessages = [];
 /**
  * The marks to draw next. A slow worker skips all but the latest.
  * @type {Float32Array | undefined}
  */
 let marks;
-let isDue = false;
+let isDrawScheduled = false;
 
 onmessage = ({ data }) => {
   if (data instanceof Float32Array) {
     marks = data;
   } else {
-    queued.push(data);
+    setupMessages.push(data);
     // Pending marks may refer to sprites that this message discards. New marks will follow.
     marks = undefined;
   }
-  if (marks && !isDue) requestAnimationFrame(draw);
-  isDue ||= Boolean(marks);
+  if (marks && !isDrawScheduled) {
+    requestAnimationFrame(draw);
+    isDrawScheduled = true;
+  }
 };
 
 function draw() {
-  isDue = false;
+  isDrawScheduled = false;
   if (!marks) return;
-  const hasNewCanvas = queued.some((message) => message instanceof OffscreenCanvas);
-  for (const message of [...queued, marks]) renderer.postMessage(message);
-  queued = [];
+  const hasNewCanvas = setupMessages.some((message) => message instanceof OffscreenCanvas);
+  // The renderer has the interface of a worker, but this is an ordinary call.
+  for (const message of [...setupMessages, marks]) renderer.postMessage(message);
+  setupMessages = [];
   marks = undefined;
   if (hasNewCanvas) postMessage(null);
 }

@@ -1,4 +1,4 @@
-// Saves a moment as a picture or a file.
+// Downloads what the playground shows: as a picture, a lesson, a trace, or a file that can be opened again.
 
 import { download } from "./download.js";
 import { loadScript } from "./loader.js";
@@ -7,12 +7,11 @@ import { exampleOrigin, formatScenarioFile, unpack } from "./scenario.js";
 
 /**
  * @param {import("./lifecycle.js").Lifecycle} instance
- * @param {string} kind
- * @param {string} link The link to this moment.
- * @param {string} example The open example's step, if exactly that step is shown. For the kind `trace`, the trace.
+ * @param {string} kind "svg", "png", "lesson-file", "trace", or "save" for the open example or cluster.
+ * @param {string} link The link to the lesson ("lesson-file") or to the cluster ("save").
+ * @param {string} detail The trace's text ("trace"), or the `example` argument of `saveExampleOrCluster` ("save").
  */
-export async function save(instance, kind, link, example) {
-  const { element } = instance;
+export async function save(instance, kind, link, detail) {
   const playground = instance.requirePlayground();
   if (kind === "svg") {
     download(playground.svg(true), "image/svg+xml", "raft.svg");
@@ -23,15 +22,27 @@ export async function save(instance, kind, link, example) {
   } else if (kind === "lesson-file") {
     download(`${link}\n`, "text/plain", "raft-lesson.txt");
   } else if (kind === "trace") {
-    download(example, "application/jsonl", "raft-playground.jsonl");
+    download(detail, "application/jsonl", "raft-playground.jsonl");
   } else {
-    // Save an example with its captions, or else this moment. Only a link can carry a task.
-    const [id, step = "1"] = example.split(/&\w+=/);
-    const text = example && !element.snapshot().task && (await sourceOf(id).catch(() => undefined));
-    const name = exampleOrigin(id) === "custom" ? "example" : id;
-    if (text) download(formatScenarioFile(text, step), "text/plain", `${name}.raft`);
-    else download(`${link}\n${element.getState()}\n`, "text/plain", "raft-playground.txt");
+    await saveExampleOrCluster(instance, link, detail);
   }
+}
+
+/**
+ * Saves the open example as a scenario, which keeps its captions. Failing that, saves the cluster's link and state.
+ * @param {import("./lifecycle.js").Lifecycle} instance
+ * @param {string} link
+ * @param {string} example The example's ID and step, as in `split-vote&step=2`. Empty unless exactly a step is shown.
+ */
+async function saveExampleOrCluster({ element }, link, example) {
+  const [id, step = "1"] = example.split(/&\w+=/);
+  // Only a link can carry a task.
+  const canSaveScenario = example && !element.snapshot().task;
+  const source = canSaveScenario ? await sourceOf(id).catch(() => undefined) : undefined;
+  // A custom example's ID encodes its whole scenario, so it is no use as a file name.
+  const name = exampleOrigin(id) === "custom" ? "example" : id;
+  if (source) download(formatScenarioFile(source, step), "text/plain", `${name}.raft`);
+  else download(`${link}\n${element.getState()}\n`, "text/plain", "raft-playground.txt");
 }
 
 /**

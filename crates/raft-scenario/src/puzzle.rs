@@ -40,21 +40,29 @@ impl Puzzle {
             at: end.at.after_us(wait_us),
         };
         let mut judge = Judge::new(task, recording, begin);
-        let has_solution = self.line.is_some();
-        let solution_verdict = has_solution.then(|| judge.verdict(recording, until));
-        let solved = match solution_verdict {
-            None => None,
-            Some(Verdict::Solved { at, moves }) => Some((at, moves)),
-            Some(Verdict::NotAllowed(objection)) => return (None, Some(FailureKind::NotAllowed(objection))),
-            Some(_) => return (None, Some(FailureKind::NotSolved)),
-        };
 
+        // The solution, if there is one, must meet the goals with allowed moves.
+        let mut solved_at = None;
+        let mut wrong_move_count = None;
+        let has_solution = self.line.is_some();
+        if has_solution {
+            match judge.verdict(recording, until) {
+                Verdict::Solved { at, moves } => {
+                    solved_at = Some(at);
+                    if self.moves.is_some_and(|stated| stated != moves) {
+                        wrong_move_count = Some(FailureKind::OtherMoves(moves));
+                    }
+                }
+                Verdict::NotAllowed(objection) => return (None, Some(FailureKind::NotAllowed(objection))),
+                _ => return (None, Some(FailureKind::NotSolved)),
+            }
+        }
+
+        // Left alone, the cluster must not meet the goals. This flaw takes precedence over a wrong move count.
         let without_moves = judge.start().clone();
-        let failure = match (judge.verdict(&without_moves, until), solved, self.moves) {
-            (Verdict::Solved { .. }, ..) => Some(FailureKind::SolvesItself),
-            (_, Some((_, moves)), Some(stated)) if moves != stated => Some(FailureKind::OtherMoves(moves)),
-            _ => None,
-        };
-        (solved.map(|(at, _)| at), failure)
+        if matches!(judge.verdict(&without_moves, until), Verdict::Solved { .. }) {
+            return (solved_at, Some(FailureKind::SolvesItself));
+        }
+        (solved_at, wrong_move_count)
     }
 }

@@ -1,4 +1,5 @@
-//! Warnings: lines that play as they always have, but that the author may have meant differently.
+//! Warnings about lines that are valid but probably not what the author meant, such as dropping the messages of a
+//! server that never exists.
 
 use playground_text::{Text, mistakes};
 use raft_core::NodeId;
@@ -6,12 +7,12 @@ use raft_core::NodeId;
 use crate::lists::join;
 use crate::{Condition, Instruction, ScriptAction, ServerSelector};
 
-/// More would bury the script's result.
+/// How many warnings are shown. More would bury the script's result.
 const SHOWN_MAX: usize = 5;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Warning {
-    /// From 1.
+    /// The line number in the script, starting at 1.
     pub line: usize,
     pub message: Text,
 }
@@ -23,15 +24,16 @@ pub(crate) fn describe(warnings: &[Warning]) -> Option<Text> {
     join(&sentences, mistakes::sentences)
 }
 
-/// The servers whose events, messages or links an action is about. The action can succeed even if they never exist.
+/// The servers whose events, messages or links an action is about. The action can succeed even if they never exist,
+/// so the runner remembers these servers and warns about the missing ones.
 pub(crate) fn watched_servers(action: &ScriptAction) -> Vec<NodeId> {
     match action {
         ScriptAction::Expect(conditions) | ScriptAction::ExpectWithin(conditions, _) => {
             conditions.iter().flat_map(Condition::watched_servers).collect()
         }
         ScriptAction::Do(Instruction::Messages(.., filter)) => {
-            let ends = filter.servers().into_iter().flatten();
-            ends.flat_map(ServerSelector::numbers).copied().collect()
+            let sender_and_receiver = filter.servers().into_iter().flatten();
+            sender_and_receiver.flat_map(ServerSelector::numbers).copied().collect()
         }
         _ => Vec::new(),
     }

@@ -24,22 +24,25 @@ impl<'a> TestFailure<'a> {
     /// The first failure that a history records.
     #[must_use]
     pub fn find(history: &'a History) -> Option<TestFailure<'a>> {
+        // The history stores the notes in a list, and events refer to them by index. Find the note, then its event.
         let mut notes = (0..).zip(&history.notes);
-        let (slot, headline) = notes.find_map(|(slot, note)| Some((slot, note.strip_prefix(TEST_FAILED)?)))?;
-        let is_noted = |&event: &usize| history.changes(event).contains(&Change::Noted(slot));
-        let event = (0..history.events().len()).rfind(is_noted)? as u32;
+        let (note_index, headline) =
+            notes.find_map(|(note_index, note)| Some((note_index, note.strip_prefix(TEST_FAILED)?)))?;
+        let has_note = |&event: &usize| history.changes(event).contains(&Change::Noted(note_index));
+        let event = (0..history.events().len()).rfind(has_note)? as u32;
         Some(TestFailure { event, headline })
     }
 
-    /// Whether this violation is what the test has seen, as opposed to something that has led up to it.
+    /// Whether this violation is what the test has seen, as opposed to something that has led up to it. A
+    /// test must be able to observe this kind of violation, and must have failed at the same time.
     #[must_use]
     pub fn is(&self, violation: &Violation, history: &History) -> bool {
         let at_us = |event: u32| history.events()[event as usize].at_us;
-        let is_visible = matches!(
+        let is_observable_by_test = matches!(
             violation.guarantee,
             Guarantee::ElectionSafety | Guarantee::OneVotePerTerm | Guarantee::StateMachineSafety
         );
-        is_visible && at_us(violation.event) == at_us(self.event)
+        is_observable_by_test && at_us(violation.event) == at_us(self.event)
     }
 }
 

@@ -6,27 +6,32 @@ const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (
 // complete.
 const [VERSION, ...FILES] = "<files>".split(" ");
 const PREFIX = `raft-playground ${worker.registration.scope} `;
+const CACHE_NAME = PREFIX + VERSION;
 const ADDRESSES = FILES.map((name) => new URL(name, worker.registration.scope).href);
 
+// Download every file, then take over from the previous version without waiting for its tabs to close.
 worker.addEventListener("install", (event) => {
   const requests = ADDRESSES.map((address) => new Request(address, { cache: "no-cache" }));
   event.waitUntil(
     caches
-      .open(PREFIX + VERSION)
+      .open(CACHE_NAME)
       .then((cache) => cache.addAll(requests))
       .then(() => worker.skipWaiting()),
   );
 });
 
+// Delete the caches of other versions, then start serving the tabs that are already open.
 worker.addEventListener("activate", (event) => {
-  const isOld = (/** @type {string} */ name) => name.startsWith(PREFIX) && name !== PREFIX + VERSION;
+  const isOld = (/** @type {string} */ name) => name.startsWith(PREFIX) && name !== CACHE_NAME;
   const cleared = caches.keys().then((names) => Promise.all(names.filter(isOld).map((name) => caches.delete(name))));
   event.waitUntil(cleared.then(() => worker.clients.claim()));
 });
 
+// Serve one of our files from the cache only if the network fails.
 worker.addEventListener("fetch", (event) => {
+  // Files are cached without a query or fragment, and a folder stands for its `index.html`.
   const address = event.request.url.replace(/[?#].*/, "").replace(/\/$/, "/index.html");
   if (event.request.method !== "GET" || !ADDRESSES.includes(address)) return;
-  const saved = async () => (await caches.match(address, { cacheName: PREFIX + VERSION })) ?? Response.error();
-  event.respondWith(fetch(event.request).catch(saved));
+  const fromCache = async () => (await caches.match(address, { cacheName: CACHE_NAME })) ?? Response.error();
+  event.respondWith(fetch(event.request).catch(fromCache));
 });

@@ -1,4 +1,4 @@
-//! Intents for lessons and for presenting to a class.
+//! The requests (*intents*) that the page sends to the app to prepare, share or teach a lesson.
 //!
 //! A lesson is a teacher's list of *moments*, each a link to a recording, an example or a puzzle. A *visit* is the
 //! page's saved state, as text, which a reload or the browser's history brings back.
@@ -10,37 +10,51 @@ use raft_playground::lesson::Edit;
 /// Variants refer to a lesson's moments by index.
 #[derive(Clone)]
 pub(crate) enum LessonIntent {
+    // Preparing and sharing the user's own lesson.
+    OpenMenu,
+    /// Adds what is on screen as a new moment.
+    AddMoment,
+    /// Adds the moments of another lesson.
+    AddToMine(LessonSource),
+    Edit(Edit),
+    /// Undoes the last removal.
+    Undo,
+    /// Previews a moment without starting to teach.
+    ShowMoment(usize),
+    CopyLink,
+    /// Copies a link that sets this moment as homework.
+    CopyHomework(usize),
+    /// Downloads the lesson's link as a file.
+    Save,
+
+    // Teaching or following a lesson.
+    /// A link was opened, which may contain a lesson.
+    LinkOpened(Rc<str>),
+    Teach(LessonSource),
     /// `Forward` and `Backward` come from the two keys of a presenter's remote.
     Forward,
     Backward,
+    GoTo(usize),
+    /// Returns to the lesson after the user has left it to show something else.
+    GoBack,
+    /// Shows or hides the large dot that follows the mouse.
     TogglePointer,
-    /// A link was opened, which may contain a lesson.
-    LinkOpened(Rc<str>),
+    /// Ends the lesson that is being taught.
+    Close,
+
+    // Filling in homework. Each field has its own intent, because the form can lag behind fast typing.
+    EditName(Rc<str>),
+    EditAnswer(Rc<str>),
+
+    // Restoring a visit.
     /// The page has been reloaded. Restores this visit, or the last stored one if `None`.
     PageReloaded(Option<Rc<str>>),
     /// The browser has gone back or forward to this visit.
     Returned(Rc<str>),
-    OpenMenu,
-    AddMoment,
-    Edit(Edit),
-    /// Undoes the last removal.
-    Undo,
-    ShowMoment(usize),
-    CopyLink,
-    CopyHomework(usize),
-    Save,
-    Teach(LessonSource),
-    /// Adds the moments of another lesson to the user's own.
-    AddToMine(LessonSource),
-    GoTo(usize),
-    GoBack,
-    /// The student has edited the name. Each field has its own intent, because the form can lag behind fast typing.
-    EditName(Rc<str>),
-    EditAnswer(Rc<str>),
-    Close,
-    /// The example that was open before a reload has been reopened.
+    /// Restores the changes that the user had made to an example, once that example has been reopened.
     ResumeExperiment,
-    /// After a reload: the moves in the open puzzle are the user's own.
+    /// Marks the open puzzle's moves as the user's own. A reload restores them through a link, so until then they look
+    /// like someone else's.
     AdoptAttempt,
 }
 

@@ -1,5 +1,5 @@
 //! Draws a tally of votes or copies as a row of dots, or *pips*, one per voter. A bar marks the majority, so two votes
-//! out of five look like `●●○|○○`.
+//! out of five look like `●●○|○○`. In joint consensus, the tally has one such group for each set of voters.
 
 use super::Mark;
 use super::glyph::Glyph;
@@ -11,9 +11,16 @@ use crate::palette::{INK, Shade};
 /// The space for the bar that marks a majority, and the space between the groups of a joint tally, in pips.
 const BAR: f64 = 0.35;
 const BETWEEN_GROUPS: f64 = 0.7;
+/// A pip's diameter and half a bar's height, relative to [`Pips::pitch`].
+const PIP_SIZE: f64 = 0.88;
+const BAR_HALF_HEIGHT: f64 = 0.55;
+const BAR_LINE_WIDTH: f64 = 1.3;
+/// The largest pitch, relative to the row's height.
+const PITCH_MAX: f64 = 0.72;
 
 /// The positions of a tally's parts.
 pub(super) struct Pips {
+    /// Each voter's vote, and the center of its pip.
     pub(super) marks: Vec<(VoteMark, Point)>,
     bars: Vec<Point>,
     /// The distance between the centers of adjacent pips.
@@ -23,7 +30,7 @@ pub(super) struct Pips {
 impl Pips {
     /// Lays out a tally from the left of a row. In each group, a bar follows the last pip that is needed.
     pub(super) fn new(tally: &Tally, row: Rect) -> Pips {
-        let pitch = (row.width / Pips::length(tally)).min(row.height * 0.72);
+        let pitch = (row.width / Pips::length(tally)).min(row.height * PITCH_MAX);
         let mut marks = Vec::new();
         let mut bars = Vec::new();
         let mut x = row.left;
@@ -53,12 +60,17 @@ impl Pips {
         (groups.sum::<f64>() - BETWEEN_GROUPS).max(1.0)
     }
 
-    pub(super) fn draw(&self, color: Shade, marks: &mut Vec<Mark>) {
-        let size = tenths(self.pitch * 0.88);
+    pub(super) fn draw(&self, color: Shade, picture: &mut Vec<Mark>) {
+        let size = tenths(self.pitch * PIP_SIZE);
         let pip =
             |&(VoteMark { state, .. }, at): &(VoteMark, Point)| Mark::stamp(Glyph::Pip { state, size, color }, at);
-        let half = Point::new(0.0, self.pitch * 0.55);
-        let bar = |&at: &Point| Mark::curve(Curve::straight(at - half, at + half), Pen::new(INK, 1.3));
-        marks.extend(self.marks.iter().map(pip).chain(self.bars.iter().map(bar)));
+        let half_bar = Point::new(0.0, self.pitch * BAR_HALF_HEIGHT);
+        let bar = |&at: &Point| {
+            Mark::curve(
+                Curve::straight(at - half_bar, at + half_bar),
+                Pen::new(INK, BAR_LINE_WIDTH),
+            )
+        };
+        picture.extend(self.marks.iter().map(pip).chain(self.bars.iter().map(bar)));
     }
 }

@@ -1,4 +1,5 @@
-//! The state of each zone.
+//! Describes each zone for the scene: its servers, and whether it is down or cut off. A zone is a group of servers
+//! that are close together, and is identified by its index in the configuration.
 
 use raft_core::NodeId;
 use raft_sim::{Server, World};
@@ -6,26 +7,32 @@ use raft_sim::{Server, World};
 use crate::model::zones::ZoneView;
 
 pub(crate) fn zones(world: &World) -> Vec<ZoneView> {
+    (0..world.config().zones.list.len())
+        .map(|zone| zone_view(world, zone))
+        .collect()
+}
+
+fn zone_view(world: &World, zone: usize) -> ZoneView {
     let zones = &world.config().zones;
-    let view = |zone: usize| {
-        let servers = || zones.servers_of(zone);
-        let outer_links = outer_links(world, zone);
-        let is_cut =
-            |(inside, outside)| world.network().is_cut(inside, outside) && world.network().is_cut(outside, inside);
-        ZoneView {
-            name: zones.list[zone].name.clone(),
-            first: servers().next().map_or(0, |id| id.0),
-            last: servers().last().map_or(0, |id| id.0),
-            newcomers: world
-                .servers_in_zone(zone)
-                .skip(servers().count())
-                .map(|id| id.0)
-                .collect(),
-            is_down: world.servers_in_zone(zone).all(|id| world.node_of(id).is_none()),
-            is_cut_off: !outer_links.is_empty() && outer_links.into_iter().all(is_cut),
-        }
-    };
-    (0..zones.list.len()).map(view).collect()
+    let initial_servers = || zones.servers_of(zone);
+    // Servers that were added later come after the initial ones.
+    let newcomers = world.servers_in_zone(zone).skip(initial_servers().count());
+    ZoneView {
+        name: zones.list[zone].name.clone(),
+        first: initial_servers().next().map_or(0, |id| id.0),
+        last: initial_servers().last().map_or(0, |id| id.0),
+        newcomers: newcomers.map(|id| id.0).collect(),
+        is_down: world.servers_in_zone(zone).all(|id| world.node_of(id).is_none()),
+        is_cut_off: is_cut_off(world, zone),
+    }
+}
+
+/// Whether every link that leaves the zone is cut in both directions. A cluster's only zone is never cut off.
+fn is_cut_off(world: &World, zone: usize) -> bool {
+    let network = world.network();
+    let links = outer_links(world, zone);
+    let is_cut_both_ways = |(inside, outside)| network.is_cut(inside, outside) && network.is_cut(outside, inside);
+    !links.is_empty() && links.into_iter().all(is_cut_both_ways)
 }
 
 /// Whether any server's configuration differs from the one that the cluster started with.

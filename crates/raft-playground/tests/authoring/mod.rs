@@ -12,6 +12,7 @@ use raft_playground::session::{Action, Session};
 use raft_playground::view::{PlayedExample, ScenarioRun};
 use raft_sim::example_name;
 
+/// Plays a script as the editor does, and gives the resulting example the ID that it would have in a link.
 pub(crate) fn played(text: &str) -> PlayedExample {
     let mut played = ScenarioRun::of_draft(text, Lang::En)
         .unwrap()
@@ -22,6 +23,7 @@ pub(crate) fn played(text: &str) -> PlayedExample {
     played
 }
 
+/// A session at the first caption of the example.
 fn open(played: &PlayedExample) -> Session {
     let mut session = Session::new(1);
     let example = Rc::new(played.example.clone());
@@ -34,11 +36,15 @@ fn next_in_line() -> &'static str {
     raft_scenario::included::named("next-in-line").unwrap().source
 }
 
-/// The codes of an attempt at "Next in line", before and after time has run.
+/// Solves "Next in line" by crashing S1. Returns two encoded recordings that a student could hand in: an unfinished
+/// one from right after the crash, and one from after the election.
 fn attempt(session: &mut Session) -> [String; 2] {
     session.update(Action::Toggle { server: 1 });
     let unfinished = session.proof().unwrap();
     session.update(Action::Play);
-    (0..3_600).for_each(|_| session.tick(16_667));
+    // Play for a minute at 60 frames per second.
+    for _ in 0..3_600 {
+        session.tick(16_667);
+    }
     [unfinished, session.proof().unwrap()]
 }
