@@ -16,12 +16,20 @@ mod tallies;
 use super::claim::{Claim, Kind, ROW};
 use super::oracle::Oracle;
 
-/// Evaluates a claim's conditions, all of which must hold. They are returned separately, so that the tests can verify
-/// that each one catches a false claim that the others miss.
-pub(super) type Check = fn(&Oracle, &Claim) -> Vec<bool>;
-/// The checks of one topic, by the names of its texts.
+/// The outcome of each condition that a claim must meet. The claim is true if they all hold.
+///
+/// The grouping matters. The judge tests the checks by planting faults (false claims), and each element must be the
+/// only one to reject some fault. Facts that are joined by `&&` within an element only have to do so together.
+type Conditions = Vec<bool>;
+
+/// Compares a claim with what really happened. Conditions are tracked by position, so a check must always return the
+/// same number of them.
+pub(super) type Check = fn(&Oracle, &Claim) -> Conditions;
+
+/// Pairs the name of each text in one topic with its check.
 type Table = &'static [(&'static str, Check)];
 
+/// Every check, with the kind of text that it applies to.
 pub(super) fn all() -> impl Iterator<Item = (Kind, Check)> {
     let tables = [
         ("headline", headline::HEADLINE),

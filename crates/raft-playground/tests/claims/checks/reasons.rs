@@ -1,4 +1,7 @@
-//! The reasons under “What happened” and in the inspector, each judged right after its step.
+//! Checks for the *reasons*, the sentences under "What happened" and in the inspector that explain why an event
+//! happened. Each reason is compared with an independent replay of the simulation, right after its event's step.
+//!
+//! Each submodule has a table that pairs names in `playground_text::reasons` with their checks.
 
 mod elections;
 mod faults;
@@ -22,5 +25,12 @@ pub(super) const TABLES: &[Table] = &[
     messages::CHECKS,
 ];
 
-/// The first three claim nothing, and the simulator never delivers a message to the wrong server.
-pub(super) const UNCHECKED: &str = "both paper dissertation for_another_server";
+/// The reasons that deliberately have no check.
+pub(super) const UNCHECKED: &[&str] = &[
+    // These claim nothing themselves.
+    "both",
+    "paper",
+    "dissertation",
+    // The simulator never delivers a message to the wrong server.
+    "for_another_server",
+];

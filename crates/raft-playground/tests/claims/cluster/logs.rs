@@ -46,6 +46,7 @@ impl Cluster {
         self.term_at(id, entry.index) == Some(entry.term)
     }
 
+    /// Whether the property checker or any server regards an entry as committed. They can disagree if a rule is off.
     pub(crate) fn is_entry_committed(&self, entry: Position) -> bool {
         self.committed().term_at(entry.index) == Some(entry.term)
             || self.any(|id| self.has_entry(id, entry) && entry.index <= self.commit_index(id))
@@ -65,6 +66,7 @@ impl Cluster {
             // A snapshot keeps no terms of single entries, but holds only committed ones.
             is_saved && self.committed().term_at(entry.index) == Some(entry.term)
         } else {
+            // A paused node has not learned of the writes that finished during its pause, so ask its disk instead.
             let is_written = match self.node(id) {
                 Some(node) if !self.world.is_paused(id) => entry.index <= node.durable_index(),
                 _ => self.world.has_on_disk(id, entry.index, entry.term),

@@ -1,5 +1,8 @@
 //! Facts about majorities and who can reach whom. Servers can disagree about the members, so each count uses the
 //! configuration of the server `id`.
+//!
+//! The user can switch off individual Raft rules (`Rule`), which changes who counts and how many must agree. A *quorum*
+//! is enough servers under the current rules: normally a majority of each group of voters.
 
 use raft_core::{Configuration, Index, Node, NodeId, Rule};
 use raft_sim::Server;
@@ -108,6 +111,7 @@ impl Cluster {
         self.count_voters_where(id, |_| true)
     }
 
+    /// Whether `to` is running and the link from `from` is not cut. A running server always hears itself.
     pub(crate) fn hears(&self, to: NodeId, from: NodeId) -> bool {
         self.is_running(to) && (from == to || !self.world.network().is_cut(from, to))
     }
@@ -126,6 +130,7 @@ impl Cluster {
         self.is_quorum(id, |voter| self.hears(voter, id))
     }
 
+    /// Whether a server leads and can exchange messages with a quorum. Its term and the disks are not considered.
     pub(crate) fn can_commit(&self, id: NodeId) -> bool {
         self.leads(id) && self.is_quorum(id, |voter| self.are_connected(id, voter))
     }

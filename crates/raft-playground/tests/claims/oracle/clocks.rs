@@ -19,18 +19,25 @@ impl Oracle {
 
     /// Whether a server last heard from a leader this long ago by its own clock, at some time since the last step.
     pub(crate) fn last_heard_ms_ago(&self, id: NodeId, ms: u64) -> bool {
-        let mut readings = self.heard_readings.get(&id).into_iter().flatten();
         let stepped_at = self.now.world.now();
+        let shown_at = self.shown_at.max(stepped_at);
+        // It can be unclear which of a leader's messages the server accepted last, so any of them may match.
+        let mut readings = self.heard_readings.get(&id).into_iter().flatten();
         readings.any(|heard| {
+            // The age is `None`, which sorts before every number, if the clock was set back to before the message.
             let age_ms = |at| Some(self.now.clock(id, at)?.0.checked_sub(heard.0)? / 1_000);
-            (age_ms(stepped_at)..=age_ms(self.shown_at.max(stepped_at))).contains(&Some(ms))
+            let possible_ages = age_ms(stepped_at)..=age_ms(shown_at);
+            possible_ages.contains(&Some(ms))
         })
     }
 
     /// Whether a server's timer was due before the last step because a command had set its clock forward.
     pub(crate) fn was_timer_forced(&self, id: NodeId) -> bool {
         let deadline = self.before.node(id).and_then(raft_core::Node::next_deadline);
-        deadline.is_some_and(|deadline| self.forced_deadlines.get(&id) >= Some(&deadline))
+        match (deadline, self.forced_deadlines.get(&id)) {
+            (Some(deadline), Some(&forced_to)) => forced_to >= deadline,
+            _ => false,
+        }
     }
 
     /// How a server's clock compares with what it would show without the last step.
