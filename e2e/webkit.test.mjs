@@ -1,5 +1,8 @@
 // Walks through the page in WebKit, the engine of every iPhone. Playwright cannot drive Linux's WebKit, so this
 // speaks WebDriver directly.
+//
+// All tests share one browser. Functions that run in the page are sent as source text, so they cannot use this file's
+// variables. They leave later results on `globalThis`, where `waitInPage` polls for them.
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -45,7 +48,7 @@ function runInPage(code, ...args) {
   return callDriver("POST", `/session/${session}/execute/sync`, { script, args });
 }
 
-/** Calls a function until it returns something truthy, and returns that. */
+/** Calls a function until it returns something truthy, and returns that. `what` names the wait if it times out. */
 async function retryUntil(attempt, what = attempt) {
   for (let tries = 0; tries < 300; tries++) {
     const found = await attempt();
@@ -62,6 +65,7 @@ function waitInPage(code, ...args) {
 
 /** Clicks an element of the playground as a mouse does. */
 async function click(selector) {
+  // Wait until the element exists and nothing covers its center.
   const [x, y] = await waitInPage(({ shadowRoot }, selector) => {
     const target = shadowRoot.querySelector(selector);
     if (!target) return undefined;
@@ -98,7 +102,8 @@ async function clickDuringLongRender(...selectors) {
     };
   });
 
-  // While Yew is still waiting for an earlier timer, the playground does the work itself and nothing is put off.
+  // Cause renders by calling `pause`, until the timer has been captured. One call may not be enough: while Yew is
+  // still waiting for an earlier timer, the playground does the work itself and nothing is put off.
   await waitInPage((playground) => {
     if (globalThis.resume) return true;
     playground.pause();
@@ -184,6 +189,7 @@ test("in WebKit the page starts, plays, writes, and a click crashes the leader",
   await runInPage((playground) => playground.setAttribute("speed", "1"));
   const leader = await waitInPage((playground) => playground.snapshot().leader);
 
+  // Entry 1 is the leader's no-op, so a second entry is the write.
   await click(".write");
   await waitInPage((playground) => playground.snapshot().servers.every(({ log }) => log.length > 1));
 
@@ -201,6 +207,7 @@ test("in WebKit the page starts, plays, writes, and a click crashes the leader",
     return data.filter((value) => value > 0).length > 1_000;
   });
 
+  // The page fits its window.
   const scrolls = await runInPage(() => document.documentElement.scrollHeight > document.documentElement.clientHeight);
   assert.equal(scrolls, false);
 });
@@ -209,7 +216,7 @@ test("in WebKit a paused ring and its SVG export show the timers", async () => {
   await openPage("example.html");
   await runInPage((playground) => playground.scrollIntoView());
   await waitInPage(({ shadowRoot }) => Boolean(shadowRoot.querySelector("canvas")));
-  const screenshot = async (visibility) => {
+  const screenshotWithCanvas = async (visibility) => {
     await runInPage(
       ({ shadowRoot }, visibility) => void (shadowRoot.querySelector("canvas").style.visibility = visibility),
       visibility,
@@ -219,9 +226,9 @@ test("in WebKit a paused ring and its SVG export show the timers", async () => {
 
   // The first and the last picture are equal, so only the canvas can make the second one differ.
   await retryUntil(async () => {
-    const before = await screenshot("");
-    const without = await screenshot("hidden");
-    const after = await screenshot("");
+    const before = await screenshotWithCanvas("");
+    const without = await screenshotWithCanvas("hidden");
+    const after = await screenshotWithCanvas("");
     return before === after && before !== without;
   }, "the timers are on the screen");
 
@@ -231,7 +238,7 @@ test("in WebKit a paused ring and its SVG export show the timers", async () => {
   assert.match(svg, />S5</);
 });
 
-test("in WebKit copying, choosing a file and opening a tab happen during the click", async () => {
+test("in WebKit copying and choosing a file happen during the click", async () => {
   await openPage("index.html?seed=7");
   // Safari's user activation ends with the click's task; this engine is more lenient, so record the task of each call.
   await runInPage(() => {
@@ -245,6 +252,7 @@ test("in WebKit copying, choosing a file and opening a tab happen during the cli
     HTMLInputElement.prototype.click = () => recordCall("choose");
   });
 
+  // Open the Share menu and copy its first item twice.
   await click("header [popovertarget=share]");
   await waitInPage(({ shadowRoot }) => Boolean(shadowRoot.querySelector("#share li button")));
   await clickDuringLongRender("#share li button", "#share li button");
@@ -252,23 +260,25 @@ test("in WebKit copying, choosing a file and opening a tab happen during the cli
 
   // This button opens the file chooser.
   await clickDuringLongRender("#share .files button:nth-of-type(3)");
-  assert.deepEqual(await waitInPage(() => globalThis.calls[2] && globalThis.calls), [
+  assert.deepEqual(await waitInPage(() => globalThis.calls.length >= 3 && globalThis.calls), [
     "copy during click",
     "copy during click",
     "choose during click",
   ]);
+});
 
+test("in WebKit a tab opens during the click", async () => {
   await openPage("example.html");
   await runInPage(() => {
     const { open } = globalThis;
     globalThis.open = (...args) => {
-      globalThis.opened = globalThis.task;
+      globalThis.taskOfOpen = globalThis.task;
       return open(...args);
     };
   });
   await runInPage((playground) => playground.scrollIntoView());
   await clickDuringLongRender(".full");
-  assert.equal(await waitInPage(() => globalThis.opened), "click");
+  assert.equal(await waitInPage(() => globalThis.taskOfOpen), "click");
 
   await retryUntil(
     async () => (await callDriver("GET", `/session/${session}/window/handles`)).length === 2,

@@ -3,11 +3,14 @@
 //
 // A "scene" is a figure (an embedded playground) with its text. The "steps" are buttons in that text, which run
 // commands in the figure. The "sentence" is the figure's caption, which describes the cluster as it changes.
+// A "guess" (`[data-run]`) offers answers to a question, runs its commands, and then sets `data-verdict`.
+//
+// A test fails on console errors and failed requests, except those that it announces with `watch.expects`.
 
 import AxeBuilder from "@axe-core/playwright";
 
 import { ANY, anyOf, t } from "../texts.mjs";
-import { expect, isolated, Playground } from "./playground.mjs";
+import { expect, isolated as test, Playground } from "./playground.mjs";
 
 const TUTORIALS = ["learn.html", "learn.zh.html"];
 
@@ -25,7 +28,7 @@ async function openTutorial(page, file) {
   await page.addStyleTag({ content: ":root { scroll-behavior: auto !important }" });
 }
 
-/** Scrolls to a figure and speeds it up. */
+/** Scrolls to a figure and speeds it up. Returns its `Playground`, with a locator for its `scene` added. */
 async function reachFigure(page, id) {
   const playground = new Playground(page.locator(`#${id}`));
   await playground.host.scrollIntoViewIfNeeded();
@@ -68,7 +71,13 @@ function pressAndWatch(button) {
  * attribute `data-rewinds-to` overrides it and counts from 1: `data-rewinds-to="3"` gives index 2.
  */
 async function predecessorOf(step, index) {
-  return Number((await step.getAttribute("data-rewinds-to")) ?? index) - 1;
+  const rewindsTo = await step.getAttribute("data-rewinds-to");
+  return rewindsTo === null ? index - 1 : Number(rewindsTo) - 1;
+}
+
+/** A figure's steps: the command buttons in its text and exercises, and the first answer of each guess. */
+function stepsOf(page, id) {
+  return page.locator(`.scene:has(#${id})`).locator(":is(.text, .exercise) [commandfor], legend + button").all();
 }
 
 /** Presses a figure's steps in order, and expects time never to run backwards. Returns the state after each step. */
@@ -93,24 +102,21 @@ async function runUnseenCommands(playground, step) {
   await playground.call("command", throughLastSkip);
 }
 
-isolated("each step continues where the previous one ends, and no frame shows an earlier time", async ({ page }) => {
-  isolated.slow();
+test("each step continues where the previous one ends, and no frame shows an earlier time", async ({ page }) => {
+  test.slow();
   // The Chinese tutorial has the English one's commands, and one more figure.
   await openTutorial(page, "learn.zh.html");
   const ids = await page.locator("raft-playground[at]").evaluateAll((all) => all.map(({ id }) => id));
   let checkedSteps = 0;
   for (const id of ids) {
-    const steps = await page
-      .locator(`.scene:has(#${id})`)
-      .locator(":is(.text, .exercise) [commandfor], legend + button")
-      .all();
-
+    const steps = await stepsOf(page, id);
     if (steps.length < 2) continue;
     const playground = await reachFigure(page, id);
     const ends = await pressInOrder(id, steps);
 
     // The unseen commands lead to exactly the previous step's end, also when the steps are taken backwards.
-    for (const [index, step] of [...steps.entries()].slice(1).reverse()) {
+    for (let index = steps.length - 1; index > 0; index--) {
+      const step = steps[index];
       await runUnseenCommands(playground, step);
       const previous = ends[await predecessorOf(step, index)];
       const { nowUs, traceHash } = await playground.snapshot();
@@ -118,12 +124,14 @@ isolated("each step continues where the previous one ends, and no frame shows an
       checkedSteps += 1;
     }
   }
+  // Guard against selectors that no longer match.
   expect(checkedSteps).toBeGreaterThan(25);
 });
 
-isolated("a sentence names each server with its own term, at every moment of a split vote", async ({ page }) => {
+test("a sentence names each server with its own term, at every moment of a split vote", async ({ page }) => {
   await openTutorial(page, "learn.html");
   const { host, scene } = await reachFigure(page, "tie");
+  // Let two servers time out together, and then sample the election every 4 ms.
   const moments = await host.evaluate(
     async (element, output) => {
       const { nowUs: startUs } = element.snapshot();
@@ -139,6 +147,7 @@ isolated("a sentence names each server with its own term, at every moment of a s
     await scene.locator("figcaption output").elementHandle(),
   );
 
+  // Every server that a sentence names is a candidate in the term that it names.
   const elections = moments.filter(({ sentence }) => sentence.includes("Running:"));
   for (const { sentence, servers } of elections) {
     const [, term, names] = /election for term (\d+) is open\. Running: (.*)\./.exec(sentence);
@@ -149,6 +158,8 @@ isolated("a sentence names each server with its own term, at every moment of a s
       ).toMatchObject({ role: "candidate", term: Number(term) });
     }
   }
+
+  // The samples must include the hard case, in which an earlier term still has a candidate.
   const termsOfCandidates = ({ servers }) =>
     new Set(servers.filter(({ role }) => role === "candidate").map(({ term }) => term));
   expect(
@@ -157,18 +168,22 @@ isolated("a sentence names each server with its own term, at every moment of a s
   ).toBe(true);
 });
 
-isolated("figures load when the reader scrolls near them, and pause off screen @firefox", async ({ page, watch }) => {
+test("figures load when the reader scrolls near them, and pause off screen @firefox", async ({ page, watch }) => {
   await openTutorial(page, "learn.html");
   const { scene } = await reachFigure(page, "timers");
   await expect(scene.locator("figcaption")).toContainText("S1 is the leader.");
   await scene.getByRole("button", { name: t("controls.play"), exact: true }).click();
+
+  // The figure "deaf" is far down the page, so it has not loaded yet.
   await expect(page.locator("#deaf .playground")).toHaveCount(0);
   expect(watch.requests.join()).not.toMatch(/experiments?[\w-]*\.wasm/);
+
+  // Scrolling there takes the playing figure off screen.
   await reachFigure(page, "deaf");
   await expect.poll(() => page.locator("#timers").evaluate((element) => element.snapshot().waiting)).toBe(true);
 });
 
-isolated("a figure draws only its layers, and a restarted server gets its value back", async ({ page, watch }) => {
+test("a figure draws only its layers, and a restarted server gets its value back", async ({ page, watch }) => {
   watch.expects(/vots/);
   await openTutorial(page, "learn.html");
   const playground = await reachFigure(page, "three");
@@ -180,11 +195,13 @@ isolated("a figure draws only its layers, and a restarted server gets its value 
   expect(await playground.timers()).toEqual([]);
   await expect(playground.shape(2)).toHaveAccessibleName("S2, x=7");
 
+  // Crash S1 and restart it.
   await playground.shape(1).click();
   await expect(values).toHaveCount(2);
   await playground.shape(1).click();
   await expect(values).toHaveCount(3);
 
+  // Other layers change the picture, but not the history.
   await playground.call("pause");
   const { traceHash } = await playground.snapshot();
   await playground.set("layers", "terms links");
@@ -201,31 +218,31 @@ isolated("a figure draws only its layers, and a restarted server gets its value 
   expect((await playground.snapshot()).traceHash).toBe(traceHash);
 });
 
-isolated(
-  "layers also apply to the log table and to the saved picture, and a mistake is shown at startup",
-  async ({ page, watch }) => {
-    watch.expects(/vots/);
-    await openTutorial(page, "learn.html");
-    await page.evaluate(() => {
-      const element = (id, layers) =>
-        `<raft-playground id="${id}" layers="${layers}" show="ring logs" seed="7" at="600 ms"></raft-playground>`;
-      document.body.insertAdjacentHTML("afterbegin", element("bare", "none") + element("typo", "vots"));
-    });
-    const bare = await reachFigure(page, "bare");
-    await expect(bare.host.locator(".logs .entry")).toHaveCount(5);
-    await expect(bare.host.locator(".logs .role")).toHaveText(["", "", "", "", ""]);
-    expect(await bare.call("toSVG")).not.toMatch(
-      anyOf(`>${t("picture.term_in_short", 1)}<`, t("ring.term", 1), t("ring.follower")),
-    );
+test("layers also apply to the log table and to the saved picture, and a mistake is shown at startup", async ({
+  page,
+  watch,
+}) => {
+  watch.expects(/vots/);
+  await openTutorial(page, "learn.html");
+  await page.evaluate(() => {
+    const element = (id, layers) =>
+      `<raft-playground id="${id}" layers="${layers}" show="ring logs" seed="7" at="600 ms"></raft-playground>`;
+    document.body.insertAdjacentHTML("afterbegin", element("bare", "none") + element("typo", "vots"));
+  });
+  const bare = await reachFigure(page, "bare");
+  await expect(bare.host.locator(".logs .entry")).toHaveCount(5);
+  await expect(bare.host.locator(".logs .role")).toHaveText(["", "", "", "", ""]);
+  expect(await bare.call("toSVG")).not.toMatch(
+    anyOf(`>${t("picture.term_in_short", 1)}<`, t("ring.term", 1), t("ring.follower")),
+  );
 
-    const typo = new Playground(page.locator("#typo"));
-    await typo.ready();
-    await expect(typo.host.locator(".logs .entry")).toHaveCount(5);
-    await expect(typo.host.getByRole("alert")).toContainText(t("problems.bad_layer", "vots", ANY));
-  },
-);
+  const typo = new Playground(page.locator("#typo"));
+  await typo.ready();
+  await expect(typo.host.locator(".logs .entry")).toHaveCount(5);
+  await expect(typo.host.getByRole("alert")).toContainText(t("problems.bad_layer", "vots", ANY));
+});
 
-isolated("a later command or a click cancels a waiting command, and mistakes are reported", async ({ page, watch }) => {
+test("a later command or a click cancels a waiting command, and mistakes are reported", async ({ page, watch }) => {
   watch.expects(/crsh/);
   await openTutorial(page, "learn.html");
   const playground = await reachFigure(page, "break");
@@ -251,7 +268,7 @@ isolated("a later command or a click cancels a waiting command, and mistakes are
   await expect(playground.call("holds", "S1 dances")).rejects.toThrow(/column 4/);
 });
 
-isolated("the page links to the tutorial, which works offline after one visit", async ({ page, context, watch }) => {
+test("the page links to the tutorial, which works offline after one visit", async ({ page, context, watch }) => {
   watch.expects(/ERR_INTERNET_DISCONNECTED|ERR_ABORTED/);
   const { host } = await Playground.open(page, "index.html");
   await expect(host.locator("dialog .to-tutorial")).toHaveAttribute("href", "learn.html");
@@ -274,12 +291,13 @@ isolated("the page links to the tutorial, which works offline after one visit", 
   await expect(scene.locator("[data-run]")).toHaveAttribute("data-verdict", "right");
 });
 
-isolated("the tutorial and the comparison follow the playground’s theme from their first frame", async ({ page }) => {
+test("the tutorial and the comparison follow the playground’s theme from their first frame", async ({ page }) => {
   const scheme = () => page.locator("html").evaluate((root) => getComputedStyle(root).colorScheme);
   await page.goto("compare.html");
   expect(await scheme()).toBe("light");
 
   await page.evaluate(() => localStorage.setItem("raft-playground-theme", "dark"));
+  // Record the theme as soon as there is a body, before anything can be painted.
   await page.addInitScript(() => {
     new MutationObserver((_, observer) => {
       if (!document.body) return;
@@ -296,40 +314,42 @@ isolated("the tutorial and the comparison follow the playground’s theme from t
   await expect(host.locator(".playground")).toHaveAttribute("data-theme", "dark");
 });
 
-isolated(
-  "a language chosen in the tutorial becomes the playground’s, but a link’s language does not",
-  async ({ page }) => {
-    const language = async () => (await (await Playground.open(page, "index.html")).snapshot()).lang;
-    await page.goto("learn.zh.html");
-    expect(await language()).toBe("en");
-    await page.goto("learn.html");
-    await page.getByRole("link", { name: "中文" }).click();
-    await expect(page).toHaveURL(/learn\.zh\.html$/);
+test("a language chosen in the tutorial becomes the playground’s, but a link’s language does not", async ({ page }) => {
+  const playgroundLanguage = async () => {
+    const playground = await Playground.open(page, "index.html");
+    return (await playground.snapshot()).lang;
+  };
+  await page.goto("learn.zh.html");
+  expect(await playgroundLanguage()).toBe("en");
+  await page.goto("learn.html");
+  await page.getByRole("link", { name: "中文" }).click();
+  await expect(page).toHaveURL(/learn\.zh\.html$/);
 
-    await page.goto("compare.html");
-    await expect(page.locator("html")).toHaveAttribute("lang", "en");
-    expect(await language()).toBe("zh-CN");
-  },
-);
+  await page.goto("compare.html");
+  await expect(page.locator("html")).toHaveAttribute("lang", "en");
+  expect(await playgroundLanguage()).toBe("zh-CN");
+});
 
-isolated("words that look like their marks keep the lines evenly spaced", async ({ page }) => {
+// Some words are styled like the marks in the figures. If one of them made its line taller, the paragraph's height
+// would no longer be a whole number of lines.
+test("words that look like their marks keep the lines evenly spaced", async ({ page }) => {
   for (const file of TUTORIALS) {
     await page.goto(file);
     await reachFigure(page, "one");
-    const lines = await page
+    const lineCounts = await page
       .locator(".text p:has([data-sign], .entry, .term, .message, .spot)")
       .evaluateAll((all) =>
         all.map((text) => text.getBoundingClientRect().height / parseFloat(getComputedStyle(text).lineHeight)),
       );
-    expect(lines.length).toBeGreaterThan(15);
-    for (const count of lines) expect(count, file).toBeCloseTo(Math.round(count), 1);
+    expect(lineCounts.length).toBeGreaterThan(15);
+    for (const count of lineCounts) expect(count, file).toBeCloseTo(Math.round(count), 1);
   }
 });
 
-isolated.describe("without JavaScript", () => {
-  isolated.use({ javaScriptEnabled: false, viewport: { width: 320, height: 568 } });
+test.describe("without JavaScript", () => {
+  test.use({ javaScriptEnabled: false, viewport: { width: 320, height: 568 } });
 
-  isolated("the tutorial is readable as text and pictures, even on the narrowest phone", async ({ page }) => {
+  test("the tutorial is readable as text and pictures, even on the narrowest phone", async ({ page }) => {
     for (const file of TUTORIALS) {
       await page.goto(file);
       await expect(page.locator("raft-playground:visible")).toHaveCount(0);

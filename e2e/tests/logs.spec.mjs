@@ -1,9 +1,13 @@
 // The log table: inspecting entries by pointer and keyboard, and what it highlights.
+//
+// The table has a row for each server and a column for each log index, between two fixed columns: the servers' names
+// and their state machines. Columns far off screen are not drawn. The table "follows the end", scrolling along as the
+// logs grow, until the user scrolls back.
 
 import { ANY, containing, t } from "../texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
-/** Paused, with five entries in every log. */
+/** Paused, with five entries in every log: the leader's no-op, x=0, y=1, x=2 and y=3. */
 async function openWithFiveEntries(page) {
   const playground = await Playground.openPaused(page);
   await playground.host.evaluate((element) => {
@@ -17,14 +21,15 @@ async function openWithFiveEntries(page) {
   return playground;
 }
 
-/** Paused, with logs that are wider than the table. */
+/** Paused at the time `us`, with logs that are wider than the table. */
 async function openWithLongLogs(page, us) {
   const playground = await Playground.openPaused(page, "index.html?seed=7&writes-per-second=20");
   await playground.call("seek", us);
   await expect(playground.clock()).toHaveText(t("controls.seconds", us));
-  // After a seek the logs are drawn later than the clock.
+  // After a seek the logs are drawn later than the clock. The table has one column more than the longest log.
   const { servers } = await playground.snapshot();
-  await expect(lastHeader(playground)).toHaveText(String(Math.max(...servers.map(({ log }) => log.length)) + 1));
+  const lastIndex = Math.max(...servers.map(({ log }) => log.length));
+  await expect(lastHeader(playground)).toHaveText(String(lastIndex + 1));
   await expect(lastHeader(playground)).toBeInViewport();
   return playground;
 }
@@ -35,7 +40,7 @@ const indexHeaders = (playground) => playground.host.locator(".logs th.index");
 const lastHeader = (playground) => indexHeaders(playground).last();
 
 /** Waits for the page to handle the scroll event and redraw the table. */
-const settle = (page) =>
+const waitForRedraw = (page) =>
   page.evaluate(async () => {
     for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
     await new Promise((resolve) => setTimeout(resolve));
@@ -43,14 +48,14 @@ const settle = (page) =>
 
 test("a log that ends off screen shows its last index", async ({ page }) => {
   const playground = await openWithLongLogs(page, 1_000_000);
-  const crashed = (await playground.leader()) === 1 ? 2 : 1;
-  await playground.call("crash", crashed);
+  const follower = (await playground.leader()) === 1 ? 2 : 1;
+  await playground.call("crash", follower);
   await expect(playground.host.locator(".ends")).toHaveCount(0);
 
   await playground.call("seek", 4_000_000);
   const { servers } = await playground.snapshot();
-  await expect(playground.row(crashed).locator(".ends")).toContainText(
-    t("logs.ends_at", servers[crashed - 1].log.length),
+  await expect(playground.row(follower).locator(".ends")).toContainText(
+    t("logs.ends_at", servers[follower - 1].log.length),
   );
   await expect(playground.host.locator(".ends")).toHaveCount(1);
 });
@@ -100,6 +105,7 @@ testWithSlowRenders(
 testWithSlowRenders("scrolling back mid-render does not jump to the end @firefox", async ({ page, drawSlowly }) => {
   const playground = await openWithLongLogs(page, 4_000_000);
   await drawSlowly();
+  // Scroll to the start as soon as the next render changes the table.
   await playground.host.evaluate(({ shadowRoot }) => {
     const scroller = shadowRoot.querySelector(".logs .scroller");
     const changes = new MutationObserver(() => {
@@ -120,15 +126,15 @@ test("scrolling back a little keeps the position and the state column, and a but
   const playground = await openWithLongLogs(page, 4_000_000);
   const scroller = scrollerOf(playground);
   const button = playground.button(t("logs.to_the_end"));
-  const left = () => scroller.evaluate((scroller) => scroller.scrollLeft);
+  const scrollLeft = () => scroller.evaluate((scroller) => scroller.scrollLeft);
   await expect(button).toBeHidden();
 
-  const end = await left();
+  const end = await scrollLeft();
   for (let nth = 1; nth <= 6; nth++) {
     await scroller.evaluate((scroller) => scroller.scrollBy({ left: -50, behavior: "instant" }));
-    await settle(page);
+    await waitForRedraw(page);
     // A precision of -1 allows a difference of up to 5 pixels.
-    expect(end - (await left())).toBeCloseTo(50 * nth, -1);
+    expect(end - (await scrollLeft())).toBeCloseTo(50 * nth, -1);
   }
 
   // The state column covers the entries, fully visible at the right edge.
@@ -141,11 +147,11 @@ test("scrolling back a little keeps the position and the state column, and a but
   await button.click();
   await expect(button).toBeHidden();
   await expect(scroller).toBeFocused();
-  await expect.poll(left).toBe(end);
+  await expect.poll(scrollLeft).toBe(end);
 
   // The table follows the end again.
   await playground.call("seek", 5_000_000);
-  await expect.poll(left).toBeGreaterThan(end + 100);
+  await expect.poll(scrollLeft).toBeGreaterThan(end + 100);
 
   // If the button disappears while it has the focus, the focus moves to the table.
   await scroller.evaluate((scroller) => scroller.scrollTo(300, 0));
@@ -177,9 +183,11 @@ test("on a phone the Logs tab is restored after the details of an entry close", 
 
   await playground.host.getByRole("tab", { name: t("controls.logs") }).click();
   await expect(lastHeader(playground)).toBeInViewport();
+
+  // Scroll back to an entry. It must be in the same place after its details have covered the table.
   await scrollerOf(playground).evaluate((scroller) => scroller.scrollTo(300, 0));
   await expect(playground.button(t("logs.to_the_end"))).toBeVisible();
-  await settle(page);
+  await waitForRedraw(page);
   const entry = playground.row(2).locator('[data-index="9"] .entry');
   const before = await entry.boundingBox();
   const name = await entry.getAttribute("aria-label");
@@ -270,17 +278,17 @@ testWithSlowRenders(
     await playground.row(2).locator('.entry[tabindex="0"]').focus();
     const focused = () => playground.host.evaluate(describeFocusedEntry);
     const last = Number(await focused());
-    const goTo = async (key, index) => {
+    const pressAndExpectFocus = async (key, index) => {
       await expect(playground.row(2).locator(`[data-index="${index}"] .entry`)).toBeAttached();
       await page.keyboard.press(key);
       await expect.poll(focused).toBe(String(index));
       // The table may draw other entries on the next frame.
-      await settle(page);
+      await waitForRedraw(page);
     };
 
     // Move 20 entries to the left, and then 12 back to the right.
-    for (let left = 1; left <= 20; left++) await goTo("ArrowLeft", last - left);
-    for (let right = 19; right >= 8; right--) await goTo("ArrowRight", last - right);
+    for (let index = last - 1; index >= last - 20; index--) await pressAndExpectFocus("ArrowLeft", index);
+    for (let index = last - 19; index <= last - 8; index++) await pressAndExpectFocus("ArrowRight", index);
     expect(await focused()).toBe(String(last - 8));
   },
 );
@@ -299,6 +307,7 @@ function blankWidth({ shadowRoot }) {
 test("a widened table draws every column that fits", async ({ page }) => {
   await page.setViewportSize({ width: 730, height: 728 });
   const playground = await Playground.openPaused(page, "index.html?seed=7&writes-per-second=10");
+  // Show long logs in a narrow table, rewind, and let the logs grow again in a wide one.
   for (const us of [6_000_000, 500_000]) await playground.call("seek", us);
   await page.setViewportSize({ width: 1920, height: 1000 });
   const blank = () => playground.host.evaluate(blankWidth);
@@ -318,5 +327,6 @@ test("retained entries that a snapshot covers are marked", async ({ page }) => {
   const entriesInSnapshot = (server) => playground.row(server).locator(".entry-cell.in-snapshot .entry");
   await expect(entriesInSnapshot(leader)).toHaveCount(5);
   await expect(entriesInSnapshot(leader).first()).toHaveAttribute("aria-label", containing(t("logs.in_snapshot_too")));
-  await expect(entriesInSnapshot((leader % 5) + 1)).toHaveCount(0);
+  const follower = (leader % 5) + 1;
+  await expect(entriesInSnapshot(follower)).toHaveCount(0);
 });

@@ -18,7 +18,7 @@ fn folder() -> PathBuf {
     [env!("CARGO_MANIFEST_DIR"), "tests", "transcripts"].iter().collect()
 }
 
-/// A script without the words of its decisions.
+/// Reads a script and reduces each decision line to its `*`, which is all that the runner prints here.
 fn read(name: &str) -> String {
     let script = fs::read_to_string(folder().join(name)).unwrap();
     let lines = script
@@ -27,9 +27,11 @@ fn read(name: &str) -> String {
     lines.flat_map(|line| [line, "\n"]).collect()
 }
 
+/// Plays a script and compares the output with the expected output in the script.
 fn check(name: &str) {
     let script = read(name);
     let played = goldenscript::generate(&mut TranscriptRunner::default(), &script).unwrap();
+    // Compare line by line first, for a readable failure. The last assertion catches a difference in length.
     for (number, (played, expected)) in (1..).zip(played.lines().zip(script.lines())) {
         assert_eq!(played, expected, "{name}, line {number}");
     }
@@ -327,17 +329,28 @@ fn disabling_any_rule_changes_its_transcript() {
         let off = read(name);
         let on = off.replace(&format!(" without={}", rule.id()), "");
         assert_ne!(on, off, "{name} does not switch its rule off");
-        // After the first difference the script may fail, so play it one more block at a time. An error before that
-        // proves nothing.
-        let ends = on
-            .match_indices("\n\n")
-            .map(|(position, _)| position + 1)
-            .chain([on.len()]);
-        let mut prefixes = ends.map(|end| &on[..end]).filter(|text| text.contains("\n---\n"));
-        let differs = |text: &str| match goldenscript::generate(&mut TranscriptRunner::default(), text) {
-            Ok(played) => played != text,
-            Err(error) => panic!("{name} fails with its rule on, before it shows a difference: {error}"),
-        };
-        assert!(prefixes.any(differs), "{name} shows nothing that the rule prevents");
+        assert!(output_differs(name, &on), "{name} shows nothing that the rule prevents");
     }
+}
+
+/// Whether a script whose rule has been switched back on prints anything other than its expected output.
+///
+/// After the first difference, later commands may be impossible and fail. So this plays the first block, then the first
+/// two, and so on, and stops at the first difference. An error before that proves nothing, and panics.
+fn output_differs(name: &str, script: &str) -> bool {
+    // Blank lines separate the blocks. A block includes the first of the two newlines.
+    let block_ends = script.match_indices("\n\n").map(|(position, _)| position + 1);
+    for end in block_ends.chain([script.len()]) {
+        let prefix = &script[..end];
+        let has_expected_output = prefix.contains("\n---\n");
+        if !has_expected_output {
+            continue;
+        }
+        let played = goldenscript::generate(&mut TranscriptRunner::default(), prefix)
+            .unwrap_or_else(|error| panic!("{name} fails with its rule on, before it shows a difference: {error}"));
+        if played != prefix {
+            return true;
+        }
+    }
+    false
 }

@@ -2,9 +2,18 @@
 //!
 //! A `when` is an assertion too: the script fails if its condition does not come true in time. "S1 has all matched"
 //! means that S1 leads and all its followers have caught up. Entry 1 is the first leader's no-op.
+//!
+//! Most scripts isolate a server, remove it while it cannot hear of that, and then reconnect it. Two idioms recur:
+//!
+//! * "sent message to S3 at most 100 times" shows that the leader has stopped sending. The bound is loose: it allows
+//!   for the messages up to the removal, but not for continuing until the script ends.
+//! * "compaction keeps: 0 entries" forces a server that is behind to catch up from a snapshot. A tiny "snapshot chunk"
+//!   spreads that snapshot over many messages, so that the script can interfere halfway.
 
 use crate::support::{ELECTIONS, assert_passes_with};
 
+/// S4 joins and takes over while S3 is isolated, so S3 has never heard of the leader. S3 must still commit past its
+/// removal in entry 2, without deposing S4.
 #[test]
 fn removal_is_reported_without_a_known_leader() {
     for election in ELECTIONS {
@@ -37,6 +46,7 @@ fn a_removed_server_learns_of_its_removal_from_former_members() {
     );
 }
 
+/// Entry 3 removes S3. Both remaining servers compact it away before S3 returns.
 #[test]
 fn a_removed_server_learns_of_its_removal_from_a_snapshot() {
     for election in ELECTIONS {
@@ -65,12 +75,13 @@ fn a_removed_server_learns_of_its_removal_from_a_snapshot() {
 /// S4 was cut off together with the leader that added it. No entry removes S4: the one that added it is overwritten.
 #[test]
 fn a_server_stops_campaigning_when_its_addition_is_overwritten() {
-    for before in ["add learner S5", "write x=1 by c1"] {
+    // Entry 2 is either a configuration or a write. Entry 3 then adds S4.
+    for second_entry in ["add learner S5", "write x=1 by c1"] {
         assert_passes_with(
             "servers: 3",
             &format!(
                 "at 50 ms: time out S1\n\
-                 when S1 has all matched: {before}\n\
+                 when S1 has all matched: {second_entry}\n\
                  +300 ms: partition S1, S4 | S2, S3, S5\n\
                      add voter S4\n\
                  when S4 has entry 3: isolate S4\n\
@@ -103,6 +114,7 @@ fn a_leader_with_an_uncommitted_change_learns_of_its_removal() {
     );
 }
 
+/// S3 can never acknowledge its removal, so the leader has to give up on it.
 #[test]
 fn removed_dead_server_gets_no_messages() {
     assert_passes_with(
@@ -136,6 +148,7 @@ fn removed_server_gets_snapshot_despite_rising_term() {
     );
 }
 
+/// The leader takes another snapshot while S3 is receiving the first one.
 #[test]
 fn removal_finishes_despite_compaction() {
     assert_passes_with(
@@ -154,6 +167,7 @@ fn removal_finishes_despite_compaction() {
     );
 }
 
+/// Entry 2 adds S4, and the very next change removes it again.
 #[test]
 fn removal_reaches_a_server_that_just_joined() {
     for change in ["remove S4", "replace members by S1, S2, S3"] {
@@ -175,6 +189,8 @@ fn removal_reaches_a_server_that_just_joined() {
     }
 }
 
+/// The leader takes a newer snapshot while S3 is receiving one. Once S3 has installed a snapshot, the next chunk to it
+/// is lost.
 #[test]
 fn lost_chunk_is_resent_to_a_removed_server() {
     assert_passes_with(
@@ -196,7 +212,8 @@ fn lost_chunk_is_resent_to_a_removed_server() {
     );
 }
 
-/// The follower's commit index is lower than the leader's.
+/// The leader's reports of the removal travel as snapshots and are dropped, so S3 hears from S2 instead. S2's link to
+/// the leader is slow, which keeps its commit index lower than the leader's. The leader must still stop sending.
 #[test]
 fn a_leader_stops_when_only_a_follower_has_reported_the_removal() {
     assert_passes_with(
@@ -216,6 +233,7 @@ fn a_leader_stops_when_only_a_follower_has_reported_the_removal() {
     );
 }
 
+/// Entry 2 adds the learner S4, and entry 3 removes it. The leader changes before S4 returns.
 #[test]
 fn a_removed_learner_is_told() {
     assert_passes_with(
@@ -232,6 +250,7 @@ fn a_removed_learner_is_told() {
     );
 }
 
+/// `1L @ 1000 ms` is one learner, S4, in a distant zone. S1 removes S4 but cannot reach it, and then hands over to S2.
 #[test]
 fn a_distant_learner_hears_of_its_removal_from_the_next_leader() {
     assert_passes_with(

@@ -5,6 +5,9 @@
 //!
 //! A line is a JSON object such as `{"t":0.250000,"server":"S1","role":"leader"}`. The helpers return its fields after
 //! the first two as text, each with a leading comma, so that they can simply be concatenated.
+//!
+//! The writer replays the recording and keeps a `TracedState` for each server: what the trace has said about it so far.
+//! After each step it compares the servers with those states and writes only the differences.
 
 use std::fmt::Write as _;
 
@@ -21,11 +24,14 @@ impl Recording {
         let mut player = Replayer::with_observer(self, &mut events);
         let mut traced = Vec::new();
         loop {
-            let lines = step_text(&player.world, &events, &mut traced);
+            let lines = trace_step(&player.world, &events, &mut traced);
             write(&player.world, &lines);
             events.clear();
-            let is_over = player.world.steps() >= end.step;
-            if is_over || !player.step(self, &mut events) {
+            if player.world.steps() >= end.step {
+                return;
+            }
+            let has_stepped = player.step(self, &mut events);
+            if !has_stepped {
                 return;
             }
         }
@@ -37,13 +43,26 @@ impl Recording {
 struct TracedState {
     role: Option<&'static str>,
     term: Option<Term>,
+    /// `Some(None)` once the trace has said that the server has not voted.
     vote: Option<Option<NodeId>>,
     commit: Option<Index>,
+    /// The index up to which the log has been compacted.
     snapshot: Index,
     log: Log<kv::Command>,
     members: Option<Configuration>,
     /// The servers that this server's messages cannot reach.
     cut: Vec<NodeId>,
+}
+
+impl TracedState {
+    /// Forgets the fields that must be written again when the server starts. Its log and its cut links carry over.
+    fn reset_for_start(&mut self) {
+        self.role = None;
+        self.term = None;
+        self.vote = None;
+        self.commit = None;
+        self.members = None;
+    }
 }
 
 /// One line of the trace, without its time.
@@ -53,13 +72,16 @@ struct Line {
 }
 
 /// The trace lines for one step. `traced` has each server's state, in ID order, and is brought up to date.
-fn step_text(world: &World, events: &[Event], traced: &mut Vec<TracedState>) -> String {
+fn trace_step(world: &World, events: &[Event], traced: &mut Vec<TracedState>) -> String {
+    // The step may have added servers.
     traced.resize(world.servers().len(), TracedState::default());
 
-    let mut lines = event_lines(events, traced);
+    // Causes come before effects: what happened to a server, how its state changed, and then what it sent.
+    let mut lines = trace_events(events, traced);
     add_state_changes(&mut lines, world, events, traced);
+    // Only a command can cut or heal a link.
     if events.iter().any(|event| matches!(event.kind, EventKind::Commanded(_))) {
-        lines.extend(new_cuts(world, traced));
+        lines.extend(trace_cuts(world, traced));
     }
     for event in events {
         if let EventKind::Sent { message, .. } | EventKind::Duplicated { message, .. } = event.kind
@@ -70,9 +92,14 @@ fn step_text(world: &World, events: &[Event], traced: &mut Vec<TracedState>) -> 
         }
     }
 
+    format_lines(lines, world.now().0)
+}
+
+/// Formats each line as a JSON object, with the time in seconds.
+fn format_lines(lines: Vec<Line>, now_us: u64) -> String {
     let mut text = String::new();
-    let seconds = world.now().0 / 1_000_000;
-    let us = world.now().0 % 1_000_000;
+    let seconds = now_us / 1_000_000;
+    let us = now_us % 1_000_000;
     for Line { server, fields } in lines {
         let _ = writeln!(text, r#"{{"t":{seconds}.{us:06},"server":"S{server}"{fields}}}"#);
     }
@@ -80,20 +107,13 @@ fn step_text(world: &World, events: &[Event], traced: &mut Vec<TracedState>) -> 
 }
 
 /// A line for each thing that has happened to a server: a start, a crash, a pause, or a message's arrival or loss.
-fn event_lines(events: &[Event], traced: &mut [TracedState]) -> Vec<Line> {
+fn trace_events(events: &[Event], traced: &mut [TracedState]) -> Vec<Line> {
     let mut lines = Vec::new();
     for event in events {
         let Some(server) = event.server else { continue };
         let fields = match &event.kind {
             EventKind::Started { .. } => {
-                // The log survives on disk. Everything else is written again.
-                let before = &mut traced[server.0 as usize - 1];
-                *before = TracedState {
-                    log: std::mem::take(&mut before.log),
-                    snapshot: before.snapshot,
-                    cut: std::mem::take(&mut before.cut),
-                    ..TracedState::default()
-                };
+                traced[server.0 as usize - 1].reset_for_start();
                 r#","event":"start""#.to_string()
             }
             EventKind::Crashed { .. } => r#","event":"crash""#.to_string(),
@@ -113,16 +133,20 @@ fn event_lines(events: &[Event], traced: &mut [TracedState]) -> Vec<Line> {
 /// Adds the changes in each server's state to that server's first line, or to a new one if it has none.
 fn add_state_changes(lines: &mut Vec<Line>, world: &World, events: &[Event], traced: &mut [TracedState]) {
     for server in world.servers() {
-        // Comparing long logs after each step would take most of the time.
-        let is_touched = |event: &Event| event.server.is_none_or(|id| id == server.id());
-        if !events.iter().any(is_touched) {
+        // An event without a server can affect any of them.
+        let concerns_server = |event: &Event| event.server.is_none_or(|id| id == server.id());
+        if !events.iter().any(concerns_server) {
             continue;
         }
 
         let traced = &mut traced[server.id().0 as usize - 1];
-        let mut fields = node_changes(server, traced);
-        if events.iter().any(|event| is_touched(event) && may_write(&event.kind)) {
-            fields += &log_changes(server.log(), traced);
+        let mut fields = trace_node(server, traced);
+        // Comparing long logs after each step would take most of the time.
+        if events
+            .iter()
+            .any(|event| concerns_server(event) && may_change_log(&event.kind))
+        {
+            fields += &trace_log(server.log(), traced);
         }
         if fields.is_empty() {
             continue;
@@ -136,8 +160,8 @@ fn add_state_changes(lines: &mut Vec<Line>, world: &World, events: &[Event], tra
     }
 }
 
-/// A line for each server whose links have changed.
-fn new_cuts(world: &World, traced: &mut [TracedState]) -> Vec<Line> {
+/// A line for each server whose cut links differ from `traced`, which is brought up to date.
+fn trace_cuts(world: &World, traced: &mut [TracedState]) -> Vec<Line> {
     let ids = || world.servers().iter().map(Server::id);
     let mut lines = Vec::new();
     for (from, traced) in ids().zip(traced) {
@@ -155,7 +179,7 @@ fn new_cuts(world: &World, traced: &mut [TracedState]) -> Vec<Line> {
 
 /// The fields for a running server's role, term, vote, commit index and members, where they differ from `traced`. Each
 /// `replace` below updates `traced` and returns the old value for the comparison.
-fn node_changes(server: &Server, traced: &mut TracedState) -> String {
+fn trace_node(server: &Server, traced: &mut TracedState) -> String {
     let mut fields = String::new();
     let Some(node) = server.node() else { return fields };
 
@@ -176,7 +200,9 @@ fn node_changes(server: &Server, traced: &mut TracedState) -> String {
     if has_new_term {
         let _ = write!(fields, r#","term":{term}"#);
     }
-    if traced.vote.replace(vote) != Some(vote) || has_new_term {
+    // A vote belongs to a term, so a new term restates it even if the candidate is the same.
+    let has_new_vote = traced.vote.replace(vote) != Some(vote);
+    if has_new_vote || has_new_term {
         let _ = match vote {
             Some(candidate) => write!(fields, r#","vote":"S{candidate}""#),
             None => write!(fields, r#","vote":null"#),
@@ -198,7 +224,7 @@ fn node_changes(server: &Server, traced: &mut TracedState) -> String {
 }
 
 /// Whether this event can change a server's log.
-fn may_write(event: &EventKind) -> bool {
+fn may_change_log(event: &EventKind) -> bool {
     matches!(
         event,
         EventKind::WriteIssued { .. }
@@ -210,7 +236,7 @@ fn may_write(event: &EventKind) -> bool {
 }
 
 /// The fields for a new snapshot and for the part of the log that differs from `traced`, which is brought up to date.
-fn log_changes(log: &Log<kv::Command>, traced: &mut TracedState) -> String {
+fn trace_log(log: &Log<kv::Command>, traced: &mut TracedState) -> String {
     let mut fields = String::new();
     let snapshot = log.base().index;
     if snapshot != traced.snapshot {
@@ -218,8 +244,11 @@ fn log_changes(log: &Log<kv::Command>, traced: &mut TracedState) -> String {
         let _ = write!(fields, r#","snapshot":{snapshot}"#);
     }
 
+    // `"after":3,"log":[…]` replaces everything after entry 3. An empty list only truncates the log.
     let last_unchanged = log.agrees_until(&traced.log).max(snapshot);
-    if last_unchanged < log.last_index() || last_unchanged < traced.log.last_index() {
+    let has_new_entries = last_unchanged < log.last_index();
+    let has_lost_entries = last_unchanged < traced.log.last_index();
+    if has_new_entries || has_lost_entries {
         let _ = write!(fields, r#","after":{last_unchanged},"log":["#);
         for (index, entry) in log.iter_from(last_unchanged.next()) {
             let comma = if index == last_unchanged.next() { "" } else { "," };
@@ -259,6 +288,7 @@ fn entry_value(entry: &Entry<kv::Command>) -> String {
                 }
             };
             match command.client {
+                // No real client wrote the entries that a server starts with.
                 InitialDisk::CLIENT => written,
                 client => format!("{written} (client {}, call {})", client.0, command.serial.0),
             }
@@ -287,7 +317,7 @@ fn json_names(ids: &[NodeId]) -> String {
     format!("[{}]", names.join(","))
 }
 
-/// Describes a message that has just been sent.
+/// The `send` field for a message that has just been sent, or `None` unless it is a Raft message in flight.
 fn send_field(world: &World, id: MessageId) -> Option<String> {
     let in_flight = world.in_flight().find(|in_flight| in_flight.id == id)?;
     let Packet::Raft(Message { to, term, body, .. }) = &in_flight.packet else {

@@ -2,6 +2,9 @@
 //!
 //! This is our side of the benchmark against the crate `raft`. The first server is the leader. Each operation gives the
 //! nodes its input and then calls `drain`, which runs the cluster until no messages are left.
+//!
+//! A node does no I/O. It hands its *effects* (persist, send, apply) to a `Sink`. The benchmark measures two sinks: a
+//! `Host`, which carries each effect out at once, and the `Effects` list, which buffers them for the host.
 
 use std::hint::black_box;
 use std::sync::Arc;
@@ -14,25 +17,30 @@ use raft_core::{
 
 use crate::{Applied, BATCH_BYTES, Cluster, IN_FLIGHT, KEPT, Setup, median, number_in, value};
 
+/// The leader's index in `Servers::servers`. Its ID is 1.
+const LEADER: usize = 0;
+
 /// A cluster. Nodes hand their effects directly to a [`Host`], or with `BUFFERED`, collect them in `effects` first.
 pub(crate) struct Servers<C, const BUFFERED: bool = false> {
-    /// Empty between calls.
+    /// The buffer for one node's effects, used only with `BUFFERED`. Empty between calls.
     effects: Effects<C>,
     servers: Vec<Server<C>>,
     setup: Setup,
     now: Instant,
     /// Whether the last server is disconnected.
     is_cut_off: bool,
+    /// The number of messages delivered so far.
     delivered: u64,
-    /// The messages that are on their way, and those that are being delivered. Empty between calls.
+    /// The messages that have been sent and await the next round of `drain`.
     network: Vec<Message<C>>,
+    /// The messages of the current round. This is a field only so that its memory is reused.
     arriving: Vec<Message<C>>,
 }
 
 struct Server<C> {
     node: Node<C>,
     disk: Stable<C>,
-    /// The latest write that was reported to the node as durable.
+    /// The latest disk write that was reported to the node as durable.
     confirmed: Seq,
     applied: Applied,
 }
@@ -45,6 +53,7 @@ struct Host<'a, C> {
 }
 
 impl<C: Write> Sink<C> for Host<'_, C> {
+    /// Receives the effects that have no method of their own. The benchmark only causes `Proposed`, and ignores it.
     fn push(&mut self, effect: Effect<C>) {
         assert!(
             matches!(effect, Effect::Proposed { .. }),
@@ -70,6 +79,7 @@ impl<C: Write> Sink<C> for Host<'_, C> {
         }
     }
 
+    /// The benchmark has no use for the explanations of a node's decisions.
     fn wants_reasons(&self) -> bool {
         false
     }
@@ -126,6 +136,9 @@ impl<C: Write> Host<'_, C> {
 }
 
 /// Calls a method of a server's node with one of the two sinks. A closure could not take both.
+///
+/// `call!(self, server, receive, message)` runs `server.node.receive(self.now, message, sink)` and carries out the
+/// effects.
 macro_rules! call {
     ($servers:ident, $server:expr, $method:ident $(, $input:expr)?) => {{
         let Server { node, disk, applied, .. } = $server;
@@ -144,6 +157,7 @@ impl<C: Write, const BUFFERED: bool> Servers<C, BUFFERED> {
     fn drain(&mut self) {
         let cut_off = self.is_cut_off.then_some(NodeId(self.servers.len() as u64));
         loop {
+            // Tell each node that its disk writes are durable.
             for server in &mut self.servers {
                 let seq = server.node.last_issued_write();
                 if server.confirmed < seq {
@@ -151,12 +165,16 @@ impl<C: Write, const BUFFERED: bool> Servers<C, BUFFERED> {
                     call!(self, server, step_into, Input::Persisted { seq });
                 }
             }
+
+            // Lose the disconnected server's messages.
             if let Some(id) = cut_off {
                 self.network.retain(|message| message.from != id && message.to != id);
             }
             if self.network.is_empty() {
                 return;
             }
+
+            // Deliver this round's messages. The replies collect in `network` for the next round. IDs start at 1.
             std::mem::swap(&mut self.network, &mut self.arriving);
             self.delivered += self.arriving.len() as u64;
             for message in self.arriving.drain(..) {
@@ -185,7 +203,7 @@ impl<C: Write, const BUFFERED: bool> Cluster for Servers<C, BUFFERED> {
             confirmed: Seq(0),
             applied: Applied::default(),
         };
-        let mut servers = Self {
+        let mut cluster = Self {
             servers: ids.map(server).collect(),
             setup,
             now: Instant(0),
@@ -195,27 +213,27 @@ impl<C: Write, const BUFFERED: bool> Cluster for Servers<C, BUFFERED> {
             network: Vec::new(),
             arriving: Vec::new(),
         };
-        while servers.servers[0].node.leader() != Some(NodeId(1)) {
-            servers.now = servers.servers[0]
+        while cluster.servers[LEADER].node.leader() != Some(NodeId(1)) {
+            cluster.now = cluster.servers[LEADER]
                 .node
                 .next_deadline()
                 .expect("a follower has a deadline");
-            call!(servers, &mut servers.servers[0], tick_into);
-            servers.drain();
+            call!(cluster, &mut cluster.servers[LEADER], tick_into);
+            cluster.drain();
         }
-        servers
+        cluster
     }
 
     fn write(&mut self, commands: std::ops::Range<u64>) {
         for command in commands {
             let command = C::new(command, self.setup);
-            call!(self, &mut self.servers[0], step_into, Input::Propose(command));
+            call!(self, &mut self.servers[LEADER], step_into, Input::Propose(command));
         }
         self.drain();
     }
 
     fn heartbeat(&mut self) {
-        let interval_us = self.servers[0].node.settings().heartbeat_interval_us;
+        let interval_us = self.servers[LEADER].node.settings().heartbeat_interval_us;
         self.now = self.now.after_us(interval_us);
         for server in &mut self.servers {
             call!(self, server, tick_into);
@@ -235,7 +253,7 @@ impl<C: Write, const BUFFERED: bool> Cluster for Servers<C, BUFFERED> {
         }
         self.drain();
         // Followers free the compacted entries two election timeouts later, which is part of compacting.
-        let settings = self.servers[0].node.settings();
+        let settings = self.servers[LEADER].node.settings();
         for _ in 0..=2 * settings.election_timeout_us_max / settings.heartbeat_interval_us {
             self.heartbeat();
         }
@@ -253,15 +271,16 @@ impl<C: Write, const BUFFERED: bool> Cluster for Servers<C, BUFFERED> {
 /// The median time to clone a leader with `entries` commands in its log, as the simulator does for a checkpoint.
 pub(crate) fn clone_ns(setup: Setup, entries: u64) -> f64 {
     const CLONES: u32 = 1_000;
-    let mut servers = Servers::<u64>::elect(setup);
-    servers.write(0..entries);
-    let node = &servers.servers[0].node;
-    let round = |_| {
+    const SAMPLES: u32 = 99;
+    let mut cluster = Servers::<u64>::elect(setup);
+    cluster.write(0..entries);
+    let node = &cluster.servers[LEADER].node;
+    let sample_ns = |_| {
         let started = Clock::now();
         for _ in 0..CLONES {
             black_box(black_box(node).clone());
         }
         started.elapsed().as_secs_f64() * 1e9 / f64::from(CLONES)
     };
-    median((0..99).map(round))
+    median((0..SAMPLES).map(sample_ns))
 }

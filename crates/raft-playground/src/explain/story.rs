@@ -5,6 +5,9 @@
 //!
 //! The `Narrator` covers one unbroken range of events, which grows as it sees each new step. The cursor can move freely
 //! within that range. To jump out of it, the playhead starts a new narrator at an earlier moment and replays.
+//!
+//! The *cursor* is the moment on screen. A *step* of the simulation can produce several events. Events are numbered
+//! from 1, so the number of events so far, `World::events`, is also the ID of the latest one.
 
 mod builder;
 mod clients;
@@ -63,6 +66,7 @@ struct StateBefore {
     configurations: Vec<(NodeId, Configuration)>,
     stalled_disks: Vec<NodeId>,
     drifting_clocks: Vec<NodeId>,
+    /// The votes in the elections that were under way.
     ballots: Vec<Ballot>,
     /// The requests that were awaiting an answer.
     calls: Vec<(ClientId, Serial, Operation)>,
@@ -124,6 +128,7 @@ impl StateBefore {
     }
 }
 
+/// An event, with the words that describe it.
 #[derive(Debug)]
 pub(crate) struct StoryLine {
     pub(crate) event: Event,
@@ -147,22 +152,27 @@ impl Narrator {
 
     /// Whether the lines are complete up to the cursor.
     pub(crate) fn covers_cursor(&self, timeline: &Timeline) -> bool {
+        // The narrator started just before its first event, so that position is covered too.
         (self.first_event - 1..=self.last_event).contains(&timeline.world().events())
     }
 
     /// Whether there are enough lines to show the story at this time. Several steps can happen at the same time, and
     /// only [`Narrator::covers_cursor`] can tell whether all of them are covered.
     pub(crate) fn covers_time(&self, at: Instant) -> bool {
-        let since = *self.time_range.start();
-        let lines = self.lines.partition_point(|line| line.story.at_us <= at.0);
-        let is_enough = lines >= LINES_SHOWN || since == Instant(0) || since.after_us(STORY_US) <= at;
-        is_enough && self.time_range.contains(&at)
+        let start = *self.time_range.start();
+        let line_count = self.lines.partition_point(|line| line.story.at_us <= at.0);
+        let is_list_full = line_count >= LINES_SHOWN;
+        // A shorter list will do if a replay would not start any earlier.
+        let starts_early_enough = start == Instant(0) || start.after_us(STORY_US) <= at;
+        (is_list_full || starts_early_enough) && self.time_range.contains(&at)
     }
 
     /// Adds the lines about the last step, unless they exist already. Must be called after every step.
     pub(crate) fn update(&mut self, timeline: &Timeline) {
         let now = timeline.world().now();
         self.time_range = *self.time_range.start()..=now.max(*self.time_range.end());
+
+        // Find the events that have not been narrated. There are none if this step is being replayed after a rewind.
         let events = timeline.events();
         let new_count = events
             .iter()
@@ -189,11 +199,16 @@ impl Narrator {
         self.before.update(timeline);
 
         if self.lines.len() > LINES_REMEMBERED {
-            self.lines.drain(..LINES_REMEMBERED / 2);
-            let first = &self.lines[0].story;
-            self.first_event = first.event;
-            self.time_range = Instant(first.at_us)..=now;
+            self.forget_oldest_lines(now);
         }
+    }
+
+    /// Drops the older half of the lines, and shrinks the covered range to match.
+    fn forget_oldest_lines(&mut self, now: Instant) {
+        self.lines.drain(..LINES_REMEMBERED / 2);
+        let first = &self.lines[0].story;
+        self.first_event = first.event;
+        self.time_range = Instant(first.at_us)..=now;
     }
 
     /// Drops the lines after the cursor, because the history changes there.
@@ -205,15 +220,15 @@ impl Narrator {
         self.before.update(timeline);
     }
 
-    /// The lines to show after the first `events` events, newest first.
-    pub(crate) fn latest(&self, events: u64) -> impl Iterator<Item = &Story> {
-        let lines = &self.lines[..self.count_up_to(events)];
+    /// The lines to show when `cursor_event` is the latest event, newest first.
+    pub(crate) fn latest(&self, cursor_event: u64) -> impl Iterator<Item = &Story> {
+        let lines = &self.lines[..self.count_up_to(cursor_event)];
         lines.iter().rev().take(LINES_SHOWN).map(|line| &line.story)
     }
 
     /// The number of lines that precede those returned by [`Narrator::latest`].
-    pub(crate) fn count_before_latest(&self, events: u64) -> u64 {
-        self.count_up_to(events).saturating_sub(LINES_SHOWN) as u64
+    pub(crate) fn count_before_latest(&self, cursor_event: u64) -> u64 {
+        self.count_up_to(cursor_event).saturating_sub(LINES_SHOWN) as u64
     }
 
     /// The lines about the events after `after`, up to and including `until`.
@@ -223,6 +238,7 @@ impl Narrator {
         &self.lines[first.min(last)..last]
     }
 
+    /// The line about the event with this ID, if it has one.
     pub(crate) fn line(&self, event: u64) -> Option<&StoryLine> {
         match self.lines_between(event.checked_sub(1)?, event) {
             [line] => Some(line),
@@ -237,6 +253,7 @@ impl Narrator {
             .take_while(move |line| line.event.step == step)
     }
 
+    /// The number of lines about events up to and including `event`.
     fn count_up_to(&self, event: u64) -> usize {
         self.lines.partition_point(|line| line.story.event <= event)
     }
@@ -245,6 +262,8 @@ impl Narrator {
     /// entries over a cut link.
     fn is_repeated(&self, event: &Event, story: &Story, timeline: &Timeline) -> bool {
         let mut actor_lines = self.lines.iter().rev().filter(|line| line.story.who == story.who);
+
+        // A repeated vote request is compared with the previous one, but only within the same election.
         let asks_again = |event: &Event| matches!(event.kind, EventKind::Because(Reason::VotesAskedAgain { .. }));
         if asks_again(event) {
             let last = actor_lines.find(|line| asks_again(&line.event) || starts_election(&line.event));
@@ -252,7 +271,8 @@ impl Narrator {
         }
 
         let is_same = |line: &StoryLine| (&line.story.what, &line.story.why) == (&story.what, &story.why);
-        // The same disabled rule can affect every heartbeat.
+
+        // A rule that is switched off can affect every heartbeat. Compare with the server's previous line.
         let is_heartbeat = matches!(
             event.kind,
             EventKind::Because(Reason::EntriesAccepted { appended: 0, .. })
@@ -261,6 +281,7 @@ impl Narrator {
             return actor_lines.next().is_some_and(is_same);
         }
 
+        // A cut link loses every retry. Other lines can come in between, so compare with all the actor's recent lines.
         let is_on_cut_link = match (&event.kind, event.server) {
             (EventKind::Lost { from, .. }, Some(to)) => timeline.world().network().is_cut(*from, to),
             _ => false,

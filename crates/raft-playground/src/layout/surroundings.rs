@@ -4,7 +4,9 @@
 //! is *free* if it overlaps nothing that has been placed. Clients and the warning take spots along the picture's edge,
 //! while other labels take the free spot nearest to what they name.
 //!
-//! The *hub* is the ring's center, and a server's *reach* is the radius that encloses its shape and timer.
+//! The *hub* is the ring's center, and a server's *reach* is the radius that encloses its shape and timer. A *seat*
+//! is a server's place on the ring, and its *card* is the text beside it. A *zone* is a group of neighboring servers,
+//! such as a data center. Sizes are `(width, height)`.
 
 use super::ring::{MARGIN, neighbors};
 use super::{Point, Rect, Ring, ZoneSpec};
@@ -31,6 +33,7 @@ impl Ring {
     pub(super) fn place_surroundings(&mut self) {
         self.place_clients(self.spec.clients);
         self.place_zone_names();
+        // If the footer has a status line, the warning goes there and needs no spot.
         if self.spec.has_warning && !self.spec.has_status {
             let size = self.metrics().note.size();
             self.warning = self.free_at_edge((WARNING_WIDTH_EMS * size, WARNING_HEIGHT_EMS * size));
@@ -43,21 +46,25 @@ impl Ring {
     /// Adds places until there are `count` in all or no room is left. The first ones have a status line if it fits; the
     /// others only hold a name.
     fn place_clients(&mut self, count: usize) {
-        let small = (
-            self.metrics().note.width("C00") + 10.0,
-            self.metrics().note.size() + 9.0,
+        const PADDING_X: f64 = 10.0;
+        const PADDING_Y: f64 = 9.0;
+        // Enough for a name with two digits.
+        let name_size = (
+            self.metrics().note.width("C00") + PADDING_X,
+            self.metrics().note.size() + PADDING_Y,
         );
         while self.clients.len() < count {
             let wants_status = self.clients.len() < self.spec.clients.max(CLIENTS_WITH_STATUS);
             let large = if wants_status { self.large_client_spot() } else { None };
-            let spot = large.or_else(|| self.free_at_edge(small));
+            let spot = large.or_else(|| self.free_at_edge(name_size));
             let Some(spot) = spot else { return };
             self.clients.push(spot);
         }
     }
 
     /// The best place for a client with a status line. Ideally it has a straight path into the ring; failing that, it
-    /// at least leaves room for a message between the client and every server.
+    /// at least leaves room for a message between the client and every server. The last resort is the spot that is
+    /// farthest from its nearest server.
     fn large_client_spot(&self) -> Option<Rect> {
         /// The room for a message, from the client's edge to a server's center, in multiples of a server's reach.
         const ROOM_MIN: f64 = 2.4;
@@ -68,16 +75,16 @@ impl Ring {
             .collect();
         let distance = |spot: &Rect| self.distance_to_nearest_server(*spot);
         let is_roomy = |spot: &Rect| distance(spot) >= ROOM_MIN * self.reach;
+        let is_ideal = |spot: &Rect| is_roomy(spot) && self.has_clear_path_to_hub(spot.center());
+        if let Some(spot) = spots.iter().copied().find(is_ideal) {
+            return Some(spot);
+        }
+        if let Some(spot) = spots.iter().copied().find(is_roomy) {
+            return Some(spot);
+        }
         spots
-            .iter()
-            .find(|spot| is_roomy(spot) && self.has_clear_path_to_hub(spot.center()))
-            .or_else(|| spots.iter().find(|spot| is_roomy(spot)))
-            .or_else(|| {
-                spots
-                    .iter()
-                    .max_by(|one, other| distance(one).total_cmp(&distance(other)))
-            })
-            .copied()
+            .into_iter()
+            .max_by(|one, other| distance(one).total_cmp(&distance(other)))
     }
 
     fn distance_to_nearest_server(&self, spot: Rect) -> f64 {
@@ -87,8 +94,10 @@ impl Ring {
 
     /// Whether the straight line from a point to the hub passes every server and label with a margin.
     fn has_clear_path_to_hub(&self, from: Point) -> bool {
+        /// The margin, in multiples of a server's reach.
+        const PATH_CLEARANCE: f64 = 0.55;
         let hub = self.hub();
-        let margin = 0.55 * self.reach;
+        let margin = PATH_CLEARANCE * self.reach;
         self.seats
             .iter()
             .all(|seat| seat.center.distance_to_segment(from, hub) >= self.radius + margin)
@@ -113,7 +122,8 @@ impl Ring {
         let middle = self.center(sum / 2).toward(self.center(sum.div_ceil(2)), 0.5);
         let near = middle + self.hub().direction(middle) * OUTWARD_SHIFT;
 
-        // Each attempt accepts a shorter name or a greater distance.
+        // Each attempt accepts a shorter name or a greater distance. The name's width is in multiples of the font size,
+        // and the distance in multiples of a server's reach.
         for (width_ems, distance_reaches) in [(10.0, 2.0), (6.0, 2.0), (3.6, 2.5), (3.6, 8.0)] {
             let name = font.abridged(&zone.name, width_ems * font.size());
             let width = font.width(&name) + PADDING_X;
@@ -133,19 +143,21 @@ impl Ring {
         const DIRECTIONS: u32 = 16;
         const STEP: f64 = 6.0;
         /// A spot on a link or on a zone's band is as bad as one this much farther away.
-        const ON_LINK: f64 = 45.0;
+        const OBSTACLE_COST: f64 = 45.0;
         let mut best: Option<(f64, Rect)> = None;
-        for distance in (0..=(distance_max / STEP) as u32).map(|step| f64::from(step) * STEP) {
+        for circle in 0..=(distance_max / STEP) as u32 {
+            let distance = f64::from(circle) * STEP;
             if best.is_some_and(|(cost, _)| cost <= distance) {
                 break;
             }
-            for turn in (0..DIRECTIONS).map(|nth| f64::from(nth) / f64::from(DIRECTIONS)) {
-                let spot = Rect::around(near + Point::at_turn(turn) * distance, width, height);
+            for nth in 0..DIRECTIONS {
+                let direction = Point::at_turn(f64::from(nth) / f64::from(DIRECTIONS));
+                let spot = Rect::around(near + direction * distance, width, height);
                 if !self.is_free(spot) {
                     continue;
                 }
                 let obstacles = u8::from(self.is_on_link(spot)) + u8::from(self.is_on_zone(spot));
-                let cost = distance + ON_LINK * f64::from(obstacles);
+                let cost = distance + OBSTACLE_COST * f64::from(obstacles);
                 if best.is_none_or(|(best_cost, _)| cost < best_cost) {
                     best = Some((cost, spot));
                 }
@@ -198,13 +210,13 @@ impl Ring {
             && self.labels().all(|label| !label.grown(LABEL_CLEARANCE).overlaps(spot))
     }
 
-    /// A free place for a client of this size, preferably in the top left corner.
+    /// A free spot of this size along the picture's edge, preferably in the top left corner.
     pub(super) fn free_at_edge(&self, size: (f64, f64)) -> Option<Rect> {
         self.spots_along_edge(size)
             .find(|&spot| self.is_free_and_off_links(spot))
     }
 
-    /// Whether a spot is free and clear of the links.
+    /// Whether a spot is free and clear of the ring's outermost links, those between neighboring servers.
     fn is_free_and_off_links(&self, spot: Rect) -> bool {
         self.is_free(spot)
             && neighbors(&self.seats).all(|(from, to)| !spot.grown(EDGE_LINK_CLEARANCE).is_crossed_by(from, to))

@@ -11,6 +11,9 @@ use crate::layout::{Font, Point, Rect, Tenths, tenths};
 use crate::model::VoteState;
 use crate::palette::{BAD, MUTED, PANEL, STAGE, Shade, WIRE};
 
+/// The width of the line around a pill or a pending vote.
+const OUTLINE_WIDTH: f64 = 1.3;
+
 /// A glyph is centered on the origin.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Glyph {
@@ -21,6 +24,7 @@ pub enum Glyph {
         halo: Option<Shade>,
     },
     Plate(Plate),
+    /// A log entry.
     Entry(Chip),
     Pill(Pill),
     Icon {
@@ -28,7 +32,7 @@ pub enum Glyph {
         size: Tenths,
         color: Shade,
     },
-    /// One voter in a tally.
+    /// A dot that stands for one voter in a count toward a majority.
     Pip {
         state: VoteState,
         size: Tenths,
@@ -39,9 +43,11 @@ pub enum Glyph {
 /// A rectangle with rounded corners.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Plate {
+    /// The width and the height.
     pub(super) size: [Tenths; 2],
     pub(super) radius: Tenths,
     pub(super) fill: Option<Shade>,
+    /// The outline, if there is one.
     pub(super) pen: Option<Pen>,
 }
 
@@ -52,6 +58,7 @@ pub struct Pill {
     pub(super) text: String,
     pub(super) font: Font,
     pub(super) color: Shade,
+    /// Whether `color` fills the capsule. Otherwise it colors the content, on the panel's background.
     pub(super) is_filled: bool,
     pub(super) dash: Dash,
 }
@@ -162,7 +169,11 @@ impl Pill {
     }
 
     fn icon_size(&self) -> f64 {
-        self.icon.map_or(0.0, |_| self.font.size() - Self::ICON_INSET)
+        if self.icon.is_some() {
+            self.font.size() - Self::ICON_INSET
+        } else {
+            0.0
+        }
     }
 
     fn content_width(&self) -> f64 {
@@ -196,7 +207,7 @@ impl Pill {
         let half = self.content_width() / 2.0;
         let icon_at = Point::new(self.icon_size() / 2.0 - half, 0.0);
         let text_at = Point::new(half - self.font.width(&self.text) / 2.0, 0.0);
-        let pen = Pen::new(self.color, 1.3).with(self.dash);
+        let pen = Pen::new(self.color, OUTLINE_WIDTH).with(self.dash);
         let mut shapes = vec![Shape::path(outline, Some(background), Some(pen))];
         if let Some(icon) = self.icon {
             shapes.push(icon.shape(icon_at, self.icon_size(), ink));
@@ -208,19 +219,30 @@ impl Pill {
     }
 }
 
+/// A granted vote is a ticked disc, a pending one an empty circle, a missing one a thin ring, and a denied one a cross.
 fn pip_shapes(state: VoteState, size: f64, color: Shade) -> Vec<Shape> {
+    /// Keeps an outline, which is centered on its circle, within the pip's size.
+    const OUTLINE_INSET: f64 = 0.7;
+    const THIN_OUTLINE_WIDTH: f64 = 0.8;
+    // The icons' sizes, as fractions of the pip's size.
+    const TICK_SCALE: f64 = 0.6;
+    const CROSS_SCALE: f64 = 0.9;
+
     let disc = |radius| shape::circle(Point::ORIGIN, radius);
     match state {
         VoteState::Granted => vec![
             Shape::filled(disc(size / 2.0), color),
-            Icon::Tick.shape(Point::ORIGIN, size * 0.6, PANEL),
+            Icon::Tick.shape(Point::ORIGIN, size * TICK_SCALE, PANEL),
         ],
         VoteState::Pending => vec![Shape::path(
-            disc(size / 2.0 - 0.7),
+            disc(size / 2.0 - OUTLINE_INSET),
             Some(PANEL),
-            Some(Pen::new(MUTED, 1.3)),
+            Some(Pen::new(MUTED, OUTLINE_WIDTH)),
         )],
-        VoteState::Missing => vec![Shape::stroked(disc(size / 2.0 - 0.7), Pen::new(WIRE, 0.8))],
-        VoteState::Denied => vec![Icon::Cross.shape(Point::ORIGIN, size * 0.9, BAD)],
+        VoteState::Missing => vec![Shape::stroked(
+            disc(size / 2.0 - OUTLINE_INSET),
+            Pen::new(WIRE, THIN_OUTLINE_WIDTH),
+        )],
+        VoteState::Denied => vec![Icon::Cross.shape(Point::ORIGIN, size * CROSS_SCALE, BAD)],
     }
 }

@@ -3,6 +3,16 @@
 //! `update` handles one action of the user: it clears what the action ends, dispatches the action, and then lets the
 //! open example and the questions catch up. An action that consists of other actions calls `dispatch` for each, so that
 //! they are undone together. Faults and requests become commands, which all pass through `try_record`.
+//!
+//! Terms:
+//!
+//! * The *workbench* (`bench`) is the cluster on screen, with its history, selection and undo stack.
+//! * The *cursor* is the moment of the history that is shown.
+//! * An *example* is a scripted history with captions. Playback pauses at each caption, which is called a *stop*.
+//! * A *puzzle* is an example that limits the user's commands. An *attempt* is the user's try at solving it.
+//! * The *questions* ask the user to predict the result of a command.
+//! * The *first steps* are a checklist of things for a new visitor to try.
+//! * *Home* is the user's own cluster, which is saved while an example is open.
 
 use raft_core::NodeId;
 use raft_sim::{Command, Zones};
@@ -32,7 +42,8 @@ impl Session {
         self.bench.scenes.invalidate_all();
     }
 
-    /// Clears the state that this action ends.
+    /// Clears what this action makes obsolete: the previous action's feedback, a puzzle's reason for refusing a move,
+    /// and the embedding page's wait for a condition.
     fn begin_action(&mut self, action: &Action) {
         self.feedback = Feedback::None;
         self.bench.begin_action(action);
@@ -97,7 +108,7 @@ impl Session {
             Action::DoAll(commands) => self.try_record_all(commands),
             Action::Crash { server } => self.try_record(Command::Crash { server: NodeId(server) }),
             Action::Restart { server } => self.try_record(Command::Restart { server: NodeId(server) }),
-            Action::Toggle { server } => self.toggle(NodeId(server)),
+            Action::Toggle { server } => self.toggle_server(NodeId(server)),
             Action::ToggleLink { a, b } => self.try_record_all(faults::toggle_link(self.world(), NodeId(a), NodeId(b))),
             Action::Isolate { server } => self.try_record_all(menu::isolate(self.world(), NodeId(server))),
             Action::Partition(preset) => self.try_record_all(faults::partition(self.world(), preset)),
@@ -115,6 +126,7 @@ impl Session {
 
             // The history, and the panels about it
             Action::Undo => self.undo(),
+            // The branch that is left goes to the end of the list, so always taking the first visits them all.
             Action::CycleBranches => self.bench.switch_to_branch(0),
             Action::SwitchBranch(index) => self.bench.switch_to_branch(index),
             Action::Compare(index) => self.bench.time_view.compare(index, &mut self.bench.playhead),
@@ -151,11 +163,12 @@ impl Session {
             }
             Action::OpenOutage(outage) => self.open_outage(outage),
 
-            // Only a trace has several runs.
+            // Only an imported trace has several runs to choose from.
             Action::OpenRun(_) => {}
         }
     }
 
+    /// Advances the write that the user is following to its next stage, or reports that it is stuck.
     fn run_to_next_stage(&mut self) {
         let result = self.bench.next_stage(self.on_violation());
         if result.is_err() {
@@ -202,15 +215,19 @@ impl Session {
 
     /// A click on a server crashes or restarts it. If a puzzle forbids that, the click makes the only move that the
     /// puzzle allows on this server.
-    fn toggle(&mut self, server: NodeId) {
+    fn toggle_server(&mut self, server: NodeId) {
         let command = faults::toggle_server(self.world(), server);
         let attempt = self.example.attempt();
-        match attempt.and_then(|attempt| attempt.limits(self.timeline()).only_move_instead_of(&command, server)) {
+        let substitute =
+            attempt.and_then(|attempt| attempt.limits(self.timeline()).only_move_instead_of(&command, server));
+        match substitute {
             Some(action) => self.dispatch(action),
             None => self.try_record(command),
         }
     }
 
+    /// Handles a click on the checklist's item at index `step`. What the click does depends on how far that item has
+    /// got (its `stage`). An item that has to wait for a leader is *deferred*.
     fn take_first_step(&mut self, step: usize) {
         let situation = Situation::of(self.timeline());
         let stage = self.bench.first_steps.stage(step, &situation, self.timeline());
@@ -235,6 +252,7 @@ impl Session {
         }
     }
 
+    /// Records a client's write, if that is possible, after letting the selection move on to the latest write.
     fn write(&mut self, write: Command) {
         if faults::is_possible(self.world(), &write) {
             self.bench.selected.switch_to_latest_write();
@@ -245,7 +263,9 @@ impl Session {
     /// Records the commands as one change, unless the open puzzle forbids any of them.
     fn try_record_all(&mut self, commands: Vec<Command>) {
         if self.check_puzzle_move(&commands) {
-            commands.into_iter().for_each(|command| self.try_record(command));
+            for command in commands {
+                self.try_record(command);
+            }
         }
     }
 

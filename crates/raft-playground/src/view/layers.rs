@@ -2,6 +2,9 @@
 //!
 //! A layer is one kind of mark, such as timers or heartbeats. Hiding works on a copy of the scene: a hidden message is
 //! left out, and a server's hidden field gets the value for which nothing is drawn.
+//!
+//! The *ring* is the picture of the servers. A server's *title* names its role, and a *tally* beside the title shows
+//! progress toward a majority: a candidate's votes, or the copies of a leader's entry.
 
 use std::rc::Rc;
 
@@ -11,7 +14,7 @@ use crate::model::example::OpenExample;
 use crate::model::{DiskState, EffectKind, Layers, MessageKind, MessageView, Role, Scene, ServerView};
 
 impl Layers {
-    /// The layers that apply to a scene.
+    /// The layers that apply to a scene: these layers, adjusted if the scene is part of the guided tour.
     #[must_use]
     pub fn for_scene(self, scene: &Scene) -> Layers {
         if scene.example.as_ref().is_some_and(OpenExample::is_tour) {
@@ -24,6 +27,7 @@ impl Layers {
     /// The scene for the ring to draw, with the hidden messages and server marks removed.
     pub fn ring_of(self, scene: &Rc<Scene>) -> Rc<Scene> {
         let layers = self.for_scene(scene);
+        // Avoid the copy if there is nothing to hide and nothing to add. A question can hide a tally.
         let is_unchanged = layers.has(Layers::DEFAULT)
             && !layers.has(Layers::VALUES)
             && scene.notes().is_empty()
@@ -47,13 +51,18 @@ impl Layers {
         })
     }
 
+    /// A copy of a server with its note and its value added, and its hidden marks removed.
     fn visible_server(self, original: &ServerView, scene: &Scene) -> ServerView {
         let mut server = original.clone();
+
+        // If a server has several notes, the last one wins.
         let note = scene.notes().iter().rfind(|(id, _)| *id == server.id);
         server.note = note.map(|(_, note)| Rc::clone(note));
         if self.has(Layers::VALUES) {
-            server.value = value(original, scene);
+            server.value = first_key_value(original, scene);
         }
+
+        // A server whose role is hidden is drawn as a follower.
         if !self.shows_title(server.role) {
             server.role = Role::Follower;
         }
@@ -61,14 +70,16 @@ impl Layers {
             server.timer = None;
         }
         // The tally of votes follows the candidate's title, so it needs the "roles" layer.
-        if !self.has(Layers::VOTES) || server.role != original.role {
+        let is_role_hidden = server.role != original.role;
+        if !self.has(Layers::VOTES) || is_role_hidden {
             server.votes = Rc::default();
             server.voted_for = None;
         }
         server.hides_tally = original.role == Role::Leader && !self.shows_tally(original, scene);
-        // A trace's status line is about votes, so it is hidden along with them.
-        if !self.has(Layers::VOTES) {
-            server.status = server.status.map(|_| trace::name(""));
+        // In an imported trace, the status line below a server is about votes. Blank it instead of removing it, because
+        // the picture recognizes a trace's servers by their having a status.
+        if !self.has(Layers::VOTES) && server.status.is_some() {
+            server.status = Some(trace::name(""));
         }
         server.is_isolated &= self.has(Layers::LINKS);
         if !self.has(Layers::DETAILS) {
@@ -92,11 +103,11 @@ impl Layers {
         let activity = &scene.activity;
         let mut effects = activity.effects.iter();
         let has_just_won = effects.any(|effect| effect.server == leader.id && effect.kind == EffectKind::Elected);
-        self.has(Layers::PAST_VOTES)
-            && self.has(Layers::ROLES)
-            && scene.trace.is_none()
-            && scene.servers.iter().all(|other| other.term <= leader.term)
-            && (has_just_won || !activity.has_new_members)
+        let has_same_voters = has_just_won || !activity.has_new_members;
+        let shows_past_votes = self.has(Layers::PAST_VOTES) && self.has(Layers::ROLES);
+        let is_simulated = scene.trace.is_none();
+        let has_latest_term = || scene.servers.iter().all(|other| other.term <= leader.term);
+        shows_past_votes && is_simulated && has_latest_term() && has_same_voters
     }
 }
 
@@ -130,7 +141,7 @@ pub(crate) fn layer_of(kind: MessageKind) -> Layers {
 }
 
 /// The first key and value in a server's state machine, as in `x=7`.
-fn value(server: &ServerView, scene: &Scene) -> Option<Rc<str>> {
+fn first_key_value(server: &ServerView, scene: &Scene) -> Option<Rc<str>> {
     let row = scene.logs.iter().find(|row| row.server == server.id && !row.crashed)?;
     let (key, value) = row.state.first()?;
     Some(format!("{key}={value}").into())
@@ -170,9 +181,17 @@ mod tests {
         for layers in [" all ", every] {
             assert_eq!(Layers::parse(layers), Ok(Layers::ALL), "{layers}");
         }
+    }
+
+    #[test]
+    fn the_default_has_timers_but_no_countdowns() {
         assert_eq!(Layers::parse(""), Ok(Layers::DEFAULT));
         assert!(!Layers::DEFAULT.has(Layers::COUNTDOWNS));
         assert!(Layers::DEFAULT.has(Layers::TIMERS));
+    }
+
+    #[test]
+    fn the_default_layers_do_not_copy_the_scene() {
         assert!(scenes().iter().all(|scene| Rc::ptr_eq(&ring("", scene), scene)));
     }
 
@@ -211,7 +230,7 @@ mod tests {
                 .iter()
                 .all(|server| server.value.is_none())
         );
-        for server in ring("values", &scenes[399]).servers.iter() {
+        for server in ring("values", scenes.last().expect("a scene")).servers.iter() {
             assert_eq!(server.value.as_deref(), (server.role != Role::Crashed).then_some("x=1"));
         }
     }

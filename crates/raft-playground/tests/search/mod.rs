@@ -1,4 +1,7 @@
 //! The search for examples: real questions, titles, typing errors, and questions that no example answers.
+//!
+//! Each example has a title and a list of questions with their answers. A search hit names an example and, if it was
+//! found through one of those questions, that question's index.
 
 use playground_text::Lang;
 use raft_playground::model::library::SearchHit;
@@ -6,6 +9,7 @@ use raft_playground::view::library;
 
 const FIRST_CHINESE_CHARACTER: char = '\u{3400}';
 
+/// How well the search did on a list of questions.
 #[derive(Debug, Default)]
 struct Counts {
     /// The questions that an example answers, and how often such an example is listed first and in the top three.
@@ -23,6 +27,32 @@ struct Counts {
     needless_warnings: usize,
 }
 
+impl Counts {
+    /// Counts one question's results. `examples` has the IDs of the examples that answer it, or `-` if none does.
+    fn record(&mut self, found: &[SearchHit], examples: &str) {
+        let is_answer = |hit: &SearchHit| examples.split(' ').any(|id| id == &*hit.example.id);
+        let is_in_top_three = found.iter().take(3).any(is_answer);
+
+        if examples == "-" {
+            self.unanswerable += 1;
+            self.no_results += usize::from(found.is_empty());
+        } else {
+            self.answerable += 1;
+            self.first += usize::from(found.first().is_some_and(is_answer));
+            self.top_three += usize::from(is_in_top_three);
+        }
+
+        // A list comes with a warning if its best hit is weak.
+        let Some(best) = found.first() else { return };
+        if is_in_top_three {
+            self.needless_warnings += usize::from(best.is_weak);
+        } else {
+            self.misses += 1;
+            self.admitted_misses += usize::from(best.is_weak);
+        }
+    }
+}
+
 /// Searches for each question in a file. A line is `question | ids`, with `-` if no example answers the question.
 fn measure(questions: &str) -> Counts {
     let [en, zh] = [Lang::En, Lang::Zh].map(library);
@@ -34,28 +64,12 @@ fn measure(questions: &str) -> Counts {
         let (question, examples) = line.rsplit_once(" | ").expect("a question and its examples");
         let is_chinese = question.contains(|letter| letter >= FIRST_CHINESE_CHARACTER);
         let library = if is_chinese { &zh } else { &en };
-        let found = library.search(question);
-        let answers = |hit: &SearchHit| examples.split(' ').any(|id| id == &*hit.example.id);
-
-        // A list comes with a warning if its best hit is weak.
-        if let Some(best) = found.first() {
-            let is_miss = !found.iter().take(3).any(answers);
-            counts.misses += usize::from(is_miss);
-            counts.admitted_misses += usize::from(is_miss && best.is_weak);
-            counts.needless_warnings += usize::from(!is_miss && best.is_weak);
-        }
-        if examples == "-" {
-            counts.unanswerable += 1;
-            counts.no_results += usize::from(found.is_empty());
-        } else {
-            counts.answerable += 1;
-            counts.first += usize::from(found.first().is_some_and(answers));
-            counts.top_three += usize::from(found.iter().take(3).any(answers));
-        }
+        counts.record(&library.search(question), examples);
     }
     counts
 }
 
+/// Each bound is a percentage: for example, at least 75% of the answerable questions must list their example first.
 #[test]
 fn known_questions_find_their_examples() {
     let counts = measure(include_str!("questions.txt"));
@@ -150,11 +164,13 @@ fn common_questions_are_shown_their_answers() {
         ("could a non-voter be elected", "Not until it is promoted"),
     ] {
         let found = library.search(query);
-        let answers = found
-            .iter()
-            .take(3)
-            .filter_map(|hit| Some(&hit.example.questions[hit.question?].1));
-        let answers: Vec<_> = answers.collect();
+        let mut answers = Vec::new();
+        for hit in found.iter().take(3) {
+            if let Some(index) = hit.question {
+                let (_, answer) = &hit.example.questions[index];
+                answers.push(answer);
+            }
+        }
         assert!(
             answers.iter().any(|answer| answer.contains(part_of_answer)),
             "{query}: {answers:?}"
@@ -224,15 +240,16 @@ fn words_of_a_title_find_it_first() {
     for query in ["split", "spli", "Split vote", "split votes", "a split vote"] {
         assert_eq!(&*en.search(query)[0].example.id, "split-vote", "{query}");
     }
-
-    // The example itself is listed first, followed by its first question.
-    let found = zh
-        .search("两地三中心")
-        .into_iter()
-        .map(|hit| (hit.example.id.to_string(), hit.question));
-    let expected = [None, Some(0)].map(|question| ("third-site".to_owned(), question));
-    assert_eq!(found.take(2).collect::<Vec<_>>(), expected);
     assert_eq!(&*zh.search("瓜分")[0].example.id, "split-vote");
+}
+
+#[test]
+fn an_example_found_by_its_title_is_followed_by_its_first_question() {
+    let found = library(Lang::Zh).search("两地三中心");
+    assert_eq!(&*found[0].example.id, "third-site");
+    assert_eq!(found[0].question, None);
+    assert_eq!(&*found[1].example.id, "third-site");
+    assert_eq!(found[1].question, Some(0));
 }
 
 #[test]
@@ -242,7 +259,13 @@ fn unfinished_and_misspelt_words_are_understood() {
     for query in ["snapshot", "snaps", "snapshto", "SNAPSHOTS", "快照"] {
         assert_eq!(first(query).as_deref(), Some("snapshot-for-a-late-follower"), "{query}");
     }
-    assert_eq!(first("qwertz"), None);
-    assert_eq!(first("쀀쀀s"), None);
-    assert_eq!(first("   "), None);
+}
+
+#[test]
+fn nonsense_has_no_results() {
+    let library = library(Lang::En);
+    // An unknown word, a mix of multibyte and ASCII letters, and no word at all.
+    for query in ["qwertz", "쀀쀀s", "   "] {
+        assert_eq!(library.search(query), [], "{query}");
+    }
 }

@@ -19,6 +19,9 @@ const ALL_LOST: &str = "All links: 100% of messages are lost";
 const LEADER_IN_MINORITY: &str = "The network was partitioned: S2 S3 | S1 S4 S5";
 
 /// What the user does around a write to the leader, so that the client times out.
+///
+/// The request is sent one second into the run, and the client waits for 500 ms. A fault 5 ms after the request is
+/// early enough to prevent the answer, while one after 490 ms comes just before the timeout.
 #[derive(Default)]
 struct Faults {
     before_request: Vec<Action>,
@@ -60,13 +63,14 @@ impl Faults {
         assert_eq!(blamed, [format!("{fault} · manual")], "{lines:?}");
         assert!(lines.iter().any(|line| line == REQUEST_LINE), "{lines:?}");
 
-        // Later commands do not change the explanation.
+        // A later command does not change the explanation. Switching a rule off serves as an example.
         let rule = Rule::Majority;
         session.issue(Command::SetRule { rule, on: false });
         session.advance_us(50_000);
         assert_eq!(cause_chain(&select_event(&mut session, timeout)), lines);
     }
 
+    /// Sends the write and injects the faults. Returns the session just before the timeout.
     fn play(self) -> Session {
         let mut session = session_with_leader(7);
         assert_eq!(session.scene().leader, Some(LEADER));
@@ -75,7 +79,7 @@ impl Faults {
             session.update(action);
         }
 
-        session.issue(Command::put(ClientId(1), "x", "1").to(NodeId(LEADER)));
+        session.issue(write_to_leader());
         if self.drops_request {
             let message = request_in_flight(&session);
             session.issue(Command::Drop { message });
@@ -89,6 +93,10 @@ impl Faults {
         }
         session
     }
+}
+
+fn write_to_leader() -> Command {
+    Command::put(ClientId(1), "x", "1").to(NodeId(LEADER))
 }
 
 fn request_in_flight(session: &Session) -> raft_sim::MessageId {
@@ -188,6 +196,7 @@ fn a_dropped_request_is_blamed() {
     faults.assert_blames("Client 1 to S2: a message was dropped");
 }
 
+/// Each case has two faults. The one that first made an answer impossible is blamed.
 #[test]
 fn an_additional_fault_is_not_blamed() {
     Faults::before_request([isolate(LEADER)])
@@ -202,6 +211,7 @@ fn an_additional_fault_is_not_blamed() {
     Faults::before_request([1, 3, 4].map(|from| cut(from, LEADER)))
         .after_490_ms(crash(4))
         .assert_blames("S4 can no longer reach S2");
+    // One cut link leaves the leader its majority, so here the second fault is the decisive one.
     Faults::before_request([cut(LEADER, 3)])
         .after_5_ms(Action::Do(lose_all_messages()))
         .assert_blames(ALL_LOST);
@@ -220,9 +230,11 @@ fn a_fault_that_is_over_is_not_blamed() {
             .assert_blames(LEADER_IN_MINORITY);
     }
 
+    // The leader was isolated, but has been reconnected.
     let lose_all = Action::Do(lose_all_messages());
     Faults::before_request([isolate(LEADER), Action::Do(Command::HealAll), lose_all.clone()]).assert_blames(ALL_LOST);
 
+    // A majority of the disks stalled, but they have recovered.
     let mut actions = Vec::new();
     for server in [3, 4, 5].map(NodeId) {
         actions.push(Action::Do(Command::StallDisk { server }));
@@ -235,7 +247,7 @@ fn a_fault_that_is_over_is_not_blamed() {
 #[test]
 fn a_lost_answer_explains_the_timeout() {
     let mut session = session_with_leader(7);
-    session.issue(Command::put(ClientId(1), "x", "1").to(NodeId(LEADER)));
+    session.issue(write_to_leader());
     let mut limit = Limit::default();
     let answer = loop {
         limit.count();
@@ -245,12 +257,12 @@ fn a_lost_answer_explains_the_timeout() {
             break answer.id;
         }
     };
+    // The leader has already answered, so its crash must not be blamed.
     session.issue(Command::Drop { message: answer });
     session.update(Action::Crash { server: LEADER });
     session.seek_to_us(2 * SECOND_US);
 
-    let timeout = client_timeout(&session).unwrap();
-    let lines = cause_chain(&select_event(&mut session, timeout));
+    let lines = explain_timeout(&mut session);
     assert_eq!(
         lines[1..],
         [
@@ -260,29 +272,46 @@ fn a_lost_answer_explains_the_timeout() {
     );
 }
 
-#[test]
-fn only_a_recent_delay_explains_the_timeout() {
-    for is_recent in [true, false] {
-        let mut session = session_with_leader(7);
-        let put = Command::put(ClientId(1), "x", "1").to(NodeId(LEADER));
-        session.issue(put.clone());
-        let message = request_in_flight(&session);
-        let by_us = if is_recent { 600_000 } else { 150_000 };
-        session.issue(Command::Delay { message, by_us });
-        session.seek_to_us(2 * SECOND_US);
-        if !is_recent {
-            // The short delay caused no timeout. A second request times out for another reason.
-            session.issue(lose_all_messages());
-            session.issue(put);
-            session.seek_to_us(3 * SECOND_US);
-        }
+/// Sends a write to the leader, delays the request, and runs for a second.
+fn session_with_delayed_request(by_us: u64) -> Session {
+    let mut session = session_with_leader(7);
+    session.issue(write_to_leader());
+    let message = request_in_flight(&session);
+    session.issue(Command::Delay { message, by_us });
+    session.seek_to_us(2 * SECOND_US);
+    session
+}
 
-        let timeout = client_timeout(&session).unwrap();
-        let lines = cause_chain(&select_event(&mut session, timeout));
-        let cites_delay = lines.iter().any(|line| line.contains("delayed by 600 ms"));
-        assert_eq!(cites_delay, is_recent, "{lines:?}");
-        assert!(!lines.iter().any(|line| line.contains("150 ms")), "{lines:?}");
-    }
+#[test]
+fn a_long_delay_explains_the_timeout() {
+    let mut session = session_with_delayed_request(600_000);
+
+    let lines = explain_timeout(&mut session);
+    assert!(mentions(&lines, "delayed by 600 ms"), "{lines:?}");
+    assert!(!mentions(&lines, "150 ms"), "{lines:?}");
+}
+
+#[test]
+fn the_delay_of_an_earlier_request_is_not_blamed() {
+    // The short delay causes no timeout. A second request times out for another reason.
+    let mut session = session_with_delayed_request(150_000);
+    session.issue(lose_all_messages());
+    session.issue(write_to_leader());
+    session.seek_to_us(3 * SECOND_US);
+
+    let lines = explain_timeout(&mut session);
+    assert!(!mentions(&lines, "delayed by 600 ms"), "{lines:?}");
+    assert!(!mentions(&lines, "150 ms"), "{lines:?}");
+}
+
+/// The first client timeout, followed by its causes.
+fn explain_timeout(session: &mut Session) -> Vec<String> {
+    let timeout = client_timeout(session).unwrap();
+    cause_chain(&select_event(session, timeout))
+}
+
+fn mentions(lines: &[String], text: &str) -> bool {
+    lines.iter().any(|line| line.contains(text))
 }
 
 /// From here on, every message is lost.

@@ -3,6 +3,10 @@
 //! [`ScriptRunner::perform_action`] carries out one action. The sibling modules add the methods for instructions,
 //! captions and waits. Conditions about past events read the runner's [`EventTally`], which counts events by [`Epoch`]:
 //! a numbered stretch of the history.
+//!
+//! A script is a list of steps. Each waits, for a time (`at 1 s`) or for a condition (`when S1 leads`), and then
+//! performs its actions. If the header says `leader: S1`, the script begins with the *opening*: an election that S1
+//! wins because the other servers have *manual timeouts*, which means that they time out only when told to.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +27,7 @@ use crate::refusal::expected_refusers;
 use crate::server_selector::ServerSelector;
 use crate::situation::{describe_servers, describe_situation};
 use crate::tally::{Epoch, EventTally};
-use crate::{LocalizedText, Scenario, ScriptAction, Warning, When, timeouts, warning};
+use crate::{LocalizedText, Scenario, ScriptAction, ScriptStep, Warning, When, timeouts, warning};
 use raft_sim::{Event, ManualTimeout, Moment, Property, PropertyKind, Recording, World};
 
 /// A server that a line names, perhaps before it is added. The line fails if the server is never added.
@@ -51,8 +55,8 @@ pub(super) struct ScriptRunner {
     pub(super) opening: Option<Opening>,
     /// When the opening ended. The script's `at` times count from here.
     pub(super) story_start: Option<Instant>,
-    /// The servers that have no zone but need one.
-    unplaced: Vec<NodeId>,
+    /// The servers that have no zone but need one. Each causes one warning, when it joins the cluster.
+    servers_without_zone: Vec<NodeId>,
     /// How many servers have a name, so that captions can refer to them even if they are never added.
     pub(super) named_server_count: u64,
     pub(super) world: World,
@@ -62,7 +66,7 @@ pub(super) struct ScriptRunner {
     pub(super) keeps_events: bool,
     pub(super) tally: EventTally,
     limits: Limits,
-    /// The number of steps that the cluster has taken, including undone ones.
+    /// The number of simulation steps (not script steps) so far, including undone ones.
     pub(super) steps: u64,
     /// How many messages had been sent when they were last examined.
     pub(super) messages_seen: u64,
@@ -87,6 +91,7 @@ pub(super) struct ScriptRunner {
     pub(super) missed_line: Option<usize>,
     /// The captions so far, each with its moment.
     pub(super) stops: Vec<Stop>,
+    /// The notes so far: when each was made, whom it is about, and its text.
     pub(super) notes: Vec<(Moment, Lifeline, LocalizedText)>,
     pub(super) question: Option<OpenQuestion>,
     pub(super) failures: Vec<Failure>,
@@ -94,11 +99,12 @@ pub(super) struct ScriptRunner {
 }
 
 impl ScriptRunner {
+    /// Creates the scenario's cluster, before the script's first step.
     pub(super) fn new(scenario: &Scenario, keeps_events: bool) -> ScriptRunner {
         let mut runner = ScriptRunner {
             opening: scenario.opening.clone(),
             story_start: None,
-            unplaced: scenario.unplaced.clone(),
+            servers_without_zone: scenario.unplaced.clone(),
             named_server_count: scenario.presentation.names.given().len() as u64,
             world: World::new(scenario.config.clone(), scenario.seed),
             recording: Recording::new(scenario.config.clone(), scenario.seed),
@@ -132,7 +138,10 @@ impl ScriptRunner {
         runner
     }
 
-    /// Adds a failure. `conditions` are those that were false, if any; the failure describes the state they ask about.
+    /// Records that the action `text` on `line` has failed, with a description of the cluster for the author.
+    ///
+    /// If conditions have failed, pass them as `conditions`, so that the description covers what they ask about.
+    /// Failures beyond the first `FAILURES_MAX` are dropped.
     pub(super) fn fail(&mut self, line: usize, text: &str, kind: FailureKind, conditions: &[Condition]) {
         if self.failures.len() >= FAILURES_MAX {
             return;
@@ -150,6 +159,11 @@ impl ScriptRunner {
         });
     }
 
+    /// Records a failure that is not about a condition, such as an instruction that cannot be carried out.
+    fn fail_without_conditions(&mut self, line: usize, text: &str, kind: FailureKind) {
+        self.fail(line, text, kind, &[]);
+    }
+
     /// Starts the script's clock and lets the other servers time out again. Does nothing unless the opening is running.
     pub(super) fn end_opening(&mut self) {
         if let Some(opening) = self.opening.take() {
@@ -158,6 +172,7 @@ impl ScriptRunner {
         }
     }
 
+    /// Ends the manual timeouts that have no end yet, so that those servers time out on their own again.
     pub(super) fn end_manual_timeouts(&mut self) {
         self.set_manual_timeouts(timeouts::end_open_timeouts(
             &self.recording.config.manual_timeouts,
@@ -165,6 +180,7 @@ impl ScriptRunner {
         ));
     }
 
+    /// Manual timeouts are configuration rather than commands, so the recording's configuration must change too.
     fn set_manual_timeouts(&mut self, timeouts: Vec<ManualTimeout>) {
         self.recording.config.manual_timeouts.clone_from(&timeouts);
         self.world.set_manual_timeouts(timeouts);
@@ -177,11 +193,7 @@ impl ScriptRunner {
         }
         match action {
             ScriptAction::Expect(conditions) | ScriptAction::ExpectWithin(conditions, _) => {
-                match Condition::truth_of_all(conditions, self.context(Epoch::FIRST)) {
-                    Ok(true) => {}
-                    Ok(false) => self.fail(line, text, FailureKind::False, conditions),
-                    Err(why) => self.fail(line, text, FailureKind::CannotTell(why), conditions),
-                }
+                self.check_expectation(line, text, conditions);
             }
             ScriptAction::Say(caption) => self.add_caption(line, text, caption),
             ScriptAction::BeginDiagram => {}
@@ -191,17 +203,27 @@ impl ScriptRunner {
                     self.future_servers.push(FutureServer::new(line, text, id));
                 }
                 let result = self.run_instruction(instruction);
-                self.warn_of_unplaced(line);
+                self.warn_of_missing_zones(line);
                 if let Err(kind) = result {
-                    self.fail(line, text, kind, &[]);
+                    self.fail_without_conditions(line, text, kind);
                 }
             }
         }
     }
 
+    /// Records a failure unless all conditions are true now, counting the events of the whole history.
+    fn check_expectation(&mut self, line: usize, text: &str, conditions: &[Condition]) {
+        match Condition::truth_of_all(conditions, self.context(Epoch::FIRST)) {
+            Ok(true) => {}
+            Ok(false) => self.fail(line, text, FailureKind::False, conditions),
+            Err(why) => self.fail(line, text, FailureKind::CannotTell(why), conditions),
+        }
+    }
+
     /// Warns about the servers that this line has added without a zone.
-    fn warn_of_unplaced(&mut self, line: usize) {
-        for id in self.unplaced.extract_if(.., |id| self.world.server(*id).is_some()) {
+    fn warn_of_missing_zones(&mut self, line: usize) {
+        let is_added = |id: &mut NodeId| self.world.server(*id).is_some();
+        for id in self.servers_without_zone.extract_if(.., is_added) {
             let message = mistakes::with_hint(failures::unplaced(id.0), hints::name_zone(id.0));
             self.warnings.push(Warning { line, message });
         }
@@ -213,6 +235,7 @@ impl ScriptRunner {
         conditions.iter().all(|condition| condition.holds(context))
     }
 
+    /// What conditions are evaluated against: the current state, and the events from `since` on.
     pub(super) fn context(&self, since: Epoch) -> Context<'_> {
         Context {
             world: &self.world,
@@ -221,11 +244,13 @@ impl ScriptRunner {
         }
     }
 
+    /// If the run has exceeded one of its [`Limits`], returns a message that says which.
     pub(super) fn exceeded_limit(&mut self) -> Option<Text> {
         self.limits.exceeded(&self.world, self.steps, &self.tally)
     }
 
-    /// Checks that all servers that the script named in advance were eventually added.
+    /// Checks that all servers that the script named in advance were eventually added. A missing server is a
+    /// warning if the script only watched it, and a failure if the script acted on it.
     pub(super) fn check_servers(&mut self) {
         for (&id, &line) in &self.watched_servers {
             if self.world.server(id).is_none() {
@@ -235,38 +260,44 @@ impl ScriptRunner {
         }
         for FutureServer { line, text, id } in std::mem::take(&mut self.future_servers) {
             if self.world.server(id).is_none() {
-                self.fail(line, &text, FailureKind::NoServer(id), &[]);
+                self.fail_without_conditions(line, &text, FailureKind::NoServer(id));
             }
         }
     }
 
     /// Checks that only expected properties have been violated.
     pub(super) fn check_violations(&mut self, expected: &[Property]) {
-        let properties = self.world.properties().into_iter();
-        let violated = properties.flat_map(|properties| properties.violations().map(|violation| violation.property));
-        let surprises: Vec<Property> = violated.filter(|property| !expected.contains(property)).collect();
-        for property in surprises {
+        let Some(properties) = self.world.properties() else {
+            return;
+        };
+        let violated = properties.violations().map(|violation| violation.property);
+        let unexpected: Vec<Property> = violated.filter(|property| !expected.contains(property)).collect();
+        for property in unexpected {
             debug_assert_ne!(property.kind(), PropertyKind::Sometimes, "these are not violated");
-            self.fail(NO_LINE, "", FailureKind::Violated(property), &[]);
+            // A violation belongs to the whole run, so there is no line to quote.
+            self.fail_without_conditions(NO_LINE, "", FailureKind::Violated(property));
         }
     }
 }
 
 /// The top-level conditions of a script.
 fn script_conditions(scenario: &Scenario) -> impl Iterator<Item = &Condition> {
-    scenario.script.iter().flat_map(|step| {
-        let awaited = match &step.when {
-            When::Until(conditions) => &conditions[..],
-            When::At(_) | When::AtStep(..) | When::After(_) => &[],
-        };
-        let choices = step.captions().flat_map(|(_, caption)| &caption.choices);
-        let expected = step.actions.iter().flat_map(|(_, _, action)| match action {
-            ScriptAction::Expect(conditions) | ScriptAction::ExpectWithin(conditions, _) => &conditions[..],
-            ScriptAction::Do(_) | ScriptAction::Say(_) | ScriptAction::Note(..) | ScriptAction::BeginDiagram => &[],
-        });
-        awaited
-            .iter()
-            .chain(expected)
-            .chain(choices.flat_map(|choice| &choice.conditions))
-    })
+    scenario.script.iter().flat_map(step_conditions)
+}
+
+/// The conditions that a step waits for, those that it expects, and those that decide its questions' answers.
+fn step_conditions(step: &ScriptStep) -> impl Iterator<Item = &Condition> {
+    let awaited = match &step.when {
+        When::Until(conditions) => &conditions[..],
+        When::At(_) | When::AtStep(..) | When::After(_) => &[],
+    };
+    let choices = step.captions().flat_map(|(_, caption)| &caption.choices);
+    let expected = step.actions.iter().flat_map(|(_, _, action)| match action {
+        ScriptAction::Expect(conditions) | ScriptAction::ExpectWithin(conditions, _) => &conditions[..],
+        ScriptAction::Do(_) | ScriptAction::Say(_) | ScriptAction::Note(..) | ScriptAction::BeginDiagram => &[],
+    });
+    awaited
+        .iter()
+        .chain(expected)
+        .chain(choices.flat_map(|choice| &choice.conditions))
 }

@@ -1,4 +1,7 @@
 //! The stages of `cargo xtask test`: what each one needs, and what it runs.
+//!
+//! A *stage* is one job, such as building the page or running the Go tests. Each belongs to a *suite*, and the
+//! command's options choose the suites. A name appears twice in `STAGES` if two suites do that job differently.
 
 use std::process::Command;
 
@@ -15,14 +18,16 @@ pub(super) struct Stage {
     pub(super) needs: &'static [&'static [&'static Tool]],
     /// If one of these is missing, the stage runs without the tests that need it.
     pub(super) some_tests_need: &'static [&'static Tool],
+    /// Another language's toolchain, without which the stage cannot run.
     pub(super) toolchain: Option<&'static Toolchain>,
-    /// The stage that has to pass first.
+    /// The name of the stage that has to pass first.
     pub(super) after: Option<&'static str>,
     pub(super) run: fn(&Setup) -> TaskResult,
 }
 
 /// What a stage needs to know about this run.
 pub(super) struct Setup<'a> {
+    /// The tools that are not installed.
     pub(super) missing: &'a [Missing],
     /// How many times slower the page's processor is in the Chromium tests.
     pub(super) throttle: u8,
@@ -96,7 +101,7 @@ pub(super) const STAGES: &[Stage] = &[
         needs: &[tools::FOR_CHROMIUM],
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
-        ..Stage::new("journeys", Suite::Journeys, journeys)
+        ..Stage::new("journeys", Suite::Journeys, test_journeys)
     },
     Stage {
         needs: &[tools::FOR_PAGE],
@@ -116,7 +121,7 @@ pub(super) const STAGES: &[Stage] = &[
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
         ..Stage::new("Chromium tests", Suite::Browser, |setup| {
-            chromium(e2e_script("test", "about 10 minutes", setup)?, setup, &[])
+            test_in_chromium(e2e_script("test", "about 10 minutes", setup)?, setup, &[])
         })
     },
     Stage {
@@ -124,7 +129,7 @@ pub(super) const STAGES: &[Stage] = &[
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
         ..Stage::new("Firefox tests", Suite::Browser, |setup| {
-            playwright("firefox", e2e_script("test", "about 2 minutes", setup)?, &[])
+            run_playwright("firefox", e2e_script("test", "about 2 minutes", setup)?, &[])
         })
     },
     Stage {
@@ -176,26 +181,36 @@ fn test_packaged_core() -> TaskResult {
     process::run(&mut test)
 }
 
-fn journeys(setup: &Setup) -> TaskResult {
+fn test_journeys(setup: &Setup) -> TaskResult {
     let mut script = e2e_script("test", "about 3 minutes", setup)?;
     script.env("PLAYGROUND_DIST", Profile::Quick.page_folder());
-    chromium(script, setup, &["journeys/"])
+    test_in_chromium(script, setup, &["journeys/"])
 }
 
-fn chromium(mut script: Command, setup: &Setup, filters: &[&str]) -> TaskResult {
+/// Runs the test files whose paths match `filters`, or all of them if there are no filters.
+fn test_in_chromium(mut script: Command, setup: &Setup, filters: &[&str]) -> TaskResult {
     script.env("PLAYGROUND_THROTTLE", setup.throttle.to_string());
     let repeat = format!("--repeat-each={}", setup.repeat);
-    playwright("chromium", script, &[&[repeat.as_str()], filters].concat())
+    let mut arguments = vec![repeat.as_str()];
+    arguments.extend_from_slice(filters);
+    run_playwright("chromium", script, &arguments)
 }
 
 /// Runs the Playwright tests in one browser. The error lists the failed tests, so that they appear in the summary.
-fn playwright(browser: &str, mut script: Command, words: &[&str]) -> TaskResult {
-    let failed = process::root().join("e2e/results/failed.txt");
-    let _ = std::fs::remove_file(&failed);
-    process::run(script.args(["--", &format!("--project={browser}")]).args(words)).map_err(|reason| {
-        let tests = std::fs::read_to_string(failed).unwrap_or_default();
-        tests.lines().fold(reason, |reason, test| reason + "\n" + test)
-    })
+fn run_playwright(browser: &str, mut script: Command, arguments: &[&str]) -> TaskResult {
+    // The run lists its failed tests in this file. Remove the previous run's list.
+    let failures_file = process::root().join("e2e/results/failed.txt");
+    let _ = std::fs::remove_file(&failures_file);
+
+    script.args(["--", &format!("--project={browser}")]).args(arguments);
+    let Err(mut reason) = process::run(&mut script) else {
+        return Ok(());
+    };
+    for test in std::fs::read_to_string(failures_file).unwrap_or_default().lines() {
+        reason.push('\n');
+        reason.push_str(test);
+    }
+    Err(reason)
 }
 
 /// Builds and tests what gets published: the npm package and the site.
@@ -205,8 +220,10 @@ fn test_npm_package(setup: &Setup) -> TaskResult {
     process::run(e2e_script("package", "about 1 minute", setup)?)
 }
 
-/// A script in `e2e/` that skips the tests whose tools are missing; see `e2e/machine.mjs`.
-fn e2e_script(name: &str, takes: &str, setup: &Setup) -> Result<Command, String> {
+/// The command for a script of `e2e/package.json`. `duration` tells the user how long it will take.
+///
+/// `PLAYGROUND_MISSING` makes the script skip the tests whose tools are missing; see `e2e/machine.mjs`.
+fn e2e_script(name: &str, duration: &str, setup: &Setup) -> Result<Command, String> {
     let names = [
         (&tools::CHROMIUM, "Chromium"),
         (&tools::FIREFOX, "Firefox"),
@@ -215,7 +232,7 @@ fn e2e_script(name: &str, takes: &str, setup: &Setup) -> Result<Command, String>
     ];
     let lacking = names.iter().filter(|(tool, _)| tool.find_in(setup.missing).is_some());
     let lacking: Vec<&str> = lacking.map(|&(_, name)| name).collect();
-    let mut script = browser::command(name, takes)?;
+    let mut script = browser::command(name, duration)?;
     script.env("PLAYGROUND_MISSING", lacking.join(","));
     Ok(script)
 }

@@ -13,6 +13,10 @@ use crate::session::Session;
 use crate::view::{self, library};
 
 const FRAME_US: u64 = 16_667;
+/// More frames than playback ever needs to reach the next stop.
+const FRAMES_MAX: u64 = 2_000;
+/// The limit, in real time, for the parts of the tour that run slowly enough to follow each message.
+const SLOW_RUN_US_MAX: u64 = 15_000_000;
 
 fn open(library: &Library, id: &str, stop: usize) -> Session {
     let mut session = Session::new(1);
@@ -23,11 +27,19 @@ fn open(library: &Library, id: &str, stop: usize) -> Session {
 
 /// Ticks frames until playback pauses. Returns how long that took, in real time.
 fn play_until_paused(session: &mut Session) -> u64 {
-    let frames = (0..2_000).find(|_| {
+    for frame in 0..FRAMES_MAX {
         session.tick(FRAME_US);
-        !session.is_playing()
-    });
-    frames.unwrap_or_else(|| panic!("playback never pauses: {:?}", example_on_screen(session).reached)) * FRAME_US
+        if !session.is_playing() {
+            return frame * FRAME_US;
+        }
+    }
+    panic!("playback never pauses: {:?}", example_on_screen(session).reached)
+}
+
+fn tick_frames(session: &mut Session, count: u64) {
+    for _ in 0..count {
+        session.tick(FRAME_US);
+    }
 }
 
 fn example_on_screen(session: &mut Session) -> OpenExample {
@@ -49,7 +61,7 @@ fn a_command_between_captions_keeps_time_running() {
     let library = library(Lang::En);
     let mut session = open(&library, "split-vote", 0);
     session.update(Action::Crash { server: 3 });
-    (0..2_000).for_each(|_| session.tick(FRAME_US));
+    tick_frames(&mut session, FRAMES_MAX);
     assert!(session.is_playing());
 }
 
@@ -63,16 +75,17 @@ fn time_runs_from_caption_to_caption_and_stops_there() {
             if session.is_playing() {
                 let took = play_until_paused(&mut session);
                 let is_slow = tour::slowdown_milli(example, index).is_some();
-                let us_max = if is_slow { 15_000_000 } else { RUN_US_MAX };
+                let us_max = if is_slow { SLOW_RUN_US_MAX } else { RUN_US_MAX };
                 assert!(took <= us_max + 2 * FRAME_US, "{id}: {took} us to stop {index}");
             }
             assert_eq!(session.timeline().moment(), stop.moment(), "{id}, stop {index}");
-            let open = example_on_screen(&mut session);
-            assert_eq!(open.reached, index + 1, "{id}, stop {index}");
-            assert!(!open.has_left, "{id}, stop {index}");
+            let shown = example_on_screen(&mut session);
+            assert_eq!(shown.reached, index + 1, "{id}, stop {index}");
+            assert!(!shown.has_left, "{id}, stop {index}");
             session.update(Action::NextStop);
         }
-        // A link opens the same moment.
+
+        // Opening the last stop directly, as a link does, gives the same history as playing up to it.
         let last = example.stops.len() - 1;
         let linked = open(&library, id, last);
         assert_eq!(linked.timeline().moment(), example.stops[last].moment());
@@ -82,20 +95,24 @@ fn time_runs_from_caption_to_caption_and_stops_there() {
     }
 }
 
+/// If one of an example's questions led the user here, some stops show its answer above the caption. The link includes
+/// the question at exactly those stops. Links count stops and questions from 1.
 #[test]
 fn a_link_names_the_question_whenever_its_answer_comes_first() {
     let mut session = open(&library(Lang::En), "two-data-centers", 0);
     session.update(Action::ShowAnswer(1));
-    for (stop, answer, end) in [
+    for (stop, answer, parameters) in [
         (0, Some(1), "&step=1&question=2"),
         (1, None, "&step=2"),
         (3, Some(1), "&step=4&question=2"),
     ] {
         session.update(Action::GoToStop(stop));
-        let open = example_on_screen(&mut session);
-        assert_eq!(open.answer, answer);
-        assert_eq!(*open.address, format!("two-data-centers{end}"));
+        let shown = example_on_screen(&mut session);
+        assert_eq!(shown.answer, answer);
+        assert_eq!(*shown.address, format!("two-data-centers{parameters}"));
     }
+
+    // A question that does not exist has no answer to show.
     session.update(Action::ShowAnswer(99));
     assert_eq!(example_on_screen(&mut session).answer, None);
 }
@@ -105,16 +122,20 @@ fn a_user_who_leaves_an_example_can_return() {
     let library = library(Lang::En);
     let mut session = open(&library, "partition", 1);
     let hash = session.trace_hash();
+
+    // A command leaves the example.
     session.update(Action::Crash { server: 3 });
     assert!(example_on_screen(&mut session).has_left);
     session.update(Action::Play);
-    (0..60).for_each(|_| session.tick(FRAME_US));
+    tick_frames(&mut session, 60);
     assert!(session.is_playing(), "captions must not pause the user's own history");
 
+    // Going to a stop restores the example's history.
     session.update(Action::GoToStop(1));
     assert_eq!(session.trace_hash(), hash);
     assert!(!example_on_screen(&mut session).has_left);
 
+    // The user can also leave without a command. The example stays on screen until it is closed.
     session.update(Action::LeaveExample);
     assert!(session.is_playing());
     assert!(example_on_screen(&mut session).has_left);
@@ -122,6 +143,8 @@ fn a_user_who_leaves_an_example_can_return() {
     assert_eq!(session.scene().example, None);
 }
 
+/// A rule has two examples: `majority` with the rule off, and `with-majority` with it on. Each leads to the other, and
+/// the same example follows both.
 #[test]
 fn a_rule_has_a_link_for_each_of_its_histories() {
     let library = library(Lang::En);
@@ -132,6 +155,8 @@ fn a_rule_has_a_link_for_each_of_its_histories() {
     assert_eq!(library.after(&with.id), library.after(&without.id));
 }
 
+/// Running a script already simulates its history. A session that is handed this *prepared* history must show the same
+/// as one that replays the example.
 #[test]
 fn a_long_history_is_not_replayed_again() {
     let text = "\
@@ -147,7 +172,7 @@ at 30 s
         .finish(Lang::En)
         .unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
     let example = Rc::new(played.example);
-    let open = |timeline, stop| {
+    let open_with = |timeline, stop| {
         let mut session = Session::new(1);
         session.take_history(timeline);
         let example = example.clone();
@@ -156,8 +181,8 @@ at 30 s
     };
 
     // A prepared history already reaches the last caption. A replayed one has not reached the first yet.
-    let mut prepared = open(played.timeline.clone(), 0);
-    let mut replayed = open(None, 0);
+    let mut prepared = open_with(played.timeline.clone(), 0);
+    let mut replayed = open_with(None, 0);
     assert!(prepared.end_us() >= 30_000_000);
     assert!(replayed.end_us() < 20_000_000);
 
@@ -170,7 +195,10 @@ at 30 s
     assert_eq!(prepared.scene().story, replayed.scene().story);
 
     // They also agree when they are opened at the second caption.
-    assert_eq!(open(played.timeline, 1).trace_hash(), open(None, 1).trace_hash());
+    assert_eq!(
+        open_with(played.timeline, 1).trace_hash(),
+        open_with(None, 1).trace_hash()
+    );
 }
 
 #[test]
@@ -187,7 +215,9 @@ fn scrubbing_the_timeline_changes_the_caption() {
 /// Carries out the actions at step `expected`, plays if necessary, and checks that the tour goes on to the next step.
 fn complete_tour_step(session: &mut Session, expected: usize, actions: &[Action]) {
     assert_eq!(example_on_screen(session).reached, expected);
-    actions.iter().for_each(|action| session.update(action.clone()));
+    for action in actions {
+        session.update(action.clone());
+    }
     if example_on_screen(session).reached == expected {
         session.update(Action::Play);
         play_until_paused(session);
@@ -203,12 +233,17 @@ fn the_tour_advances_when_the_visitor_acts() {
     let mut session = open(&library, "tour", 0);
     play_until_paused(&mut session);
 
+    // Watch the first two steps, and then write.
     complete_tour_step(&mut session, 1, &[]);
     complete_tour_step(&mut session, 2, &[]);
     complete_tour_step(&mut session, 3, &[Action::WriteNext]);
+
+    // Crash the leader and restart it.
     let leader = session.scene().leader.unwrap();
     complete_tour_step(&mut session, 4, &[Action::Toggle { server: leader }]);
     complete_tour_step(&mut session, 5, &[Action::Toggle { server: leader }]);
+
+    // Write during a partition, and then heal it.
     complete_tour_step(
         &mut session,
         6,
@@ -216,6 +251,7 @@ fn the_tour_advances_when_the_visitor_acts() {
     );
     complete_tour_step(&mut session, 7, &[Action::WriteNext, Action::Do(Command::HealAll)]);
 
+    // Crash three of the five servers, and write without a majority.
     let followers: Vec<u64> = session
         .scene()
         .servers
