@@ -1,4 +1,6 @@
 // Two playgrounds in one page: each has its own cluster, and neither interferes with the other or with the page.
+//
+// `set` sets an attribute of the element, and `call` calls one of its methods. Times are in microseconds.
 
 import { holdRequests } from "../network.mjs";
 import { containing, t, zh } from "../texts.mjs";
@@ -18,6 +20,16 @@ async function openBoth(page, address = "example.html") {
 
 /** Opens the Logs tab: in an article, the logs have no panel of their own. */
 const showLogs = (playground) => playground.host.getByRole("tab", { name: t("controls.logs") }).click();
+
+const nowUs = async (playground) => (await playground.snapshot()).nowUs;
+
+/** Sets an attribute, and resolves to the message of the error event that follows. Runs in the page. */
+function setAndAwaitError(element, { name, value }) {
+  return new Promise((resolve) => {
+    element.addEventListener("raft-error", ({ detail }) => resolve(detail.message));
+    element.setAttribute(name, value);
+  });
+}
 
 /** What a reader sees of a playground. */
 const visibleText = (playground) => playground.host.locator(".playground").innerText();
@@ -89,15 +101,15 @@ isolated("elements share one WebAssembly module and start paused", async ({ page
 test("a crash in one element does not affect the other", async ({ page }) => {
   const [first, second] = await openBoth(page);
   for (const playground of [first, second]) await playground.call("seek", 1_000_000);
-  // The panels beside the ring are updated one at a time.
+  // The panels beside the ring are updated one at a time, so wait until the text has stopped changing.
   await expect(second.host.locator(".story .when").first()).toBeVisible();
   await expect(async () => {
     const before = await visibleText(second);
     await waitForFrames(page, 20);
     expect(await visibleText(second)).toBe(before);
   }).toPass();
-  const shown = await second.snapshot();
-  const seen = await visibleText(second);
+  const snapshotBefore = await second.snapshot();
+  const textBefore = await visibleText(second);
 
   // In the first element, write a value, crash the leader and wait for the next one.
   await first.hurry();
@@ -109,55 +121,60 @@ test("a crash in one element does not affect the other", async ({ page }) => {
 
   await first.shape(leader).click();
   await expect(first.label(leader)).toContainText(t("ring.crashed"));
-  await first.leader(leader);
-  expect(await second.snapshot()).toEqual(shown);
-  expect(await visibleText(second)).toBe(seen);
+  await first.leader(/* except */ leader);
+
+  expect(await second.snapshot()).toEqual(snapshotBefore);
+  expect(await visibleText(second)).toBe(textBefore);
 });
 
 test("both run at once, each at its own speed", async ({ page }) => {
   const [first, second] = await openBoth(page);
+  // The attribute is a slowdown, so the second element runs five times as fast as the first.
   await first.set("speed", "10");
   await second.set("speed", "2");
 
   // Keep both visible: an off-screen element does not run.
   await page.setViewportSize({ width: 1000, height: 4000 });
-  const start = await Promise.all([first, second].map(async (playground) => (await playground.snapshot()).nowUs));
+  const [firstStartUs, secondStartUs] = await Promise.all([nowUs(first), nowUs(second)]);
   for (const playground of [first, second]) await playground.call("play");
-  await expect.poll(async () => (await second.snapshot()).nowUs - start[1]).toBeGreaterThan(200_000);
+  await expect.poll(async () => (await nowUs(second)) - secondStartUs).toBeGreaterThan(200_000);
 
   for (const playground of [first, second]) await playground.call("pause");
-  const [slow, fast] = await Promise.all(
-    [first, second].map(async (playground, which) => (await playground.snapshot()).nowUs - start[which]),
-  );
-  expect(slow).toBeGreaterThan(0);
-  expect(fast / slow).toBeGreaterThan(2);
+  const firstElapsedUs = (await nowUs(first)) - firstStartUs;
+  const secondElapsedUs = (await nowUs(second)) - secondStartUs;
+  expect(firstElapsedUs).toBeGreaterThan(0);
+  expect(secondElapsedUs / firstElapsedUs).toBeGreaterThan(2);
 });
 
 test("keys pressed in one element do not affect the other, reach the page or scroll it @firefox", async ({ page }) => {
   const [first, second] = await openBoth(page);
   for (const playground of [first, second]) await playground.call("seek", 1_000_000);
-  const shown = await second.snapshot();
+  const snapshotBefore = await second.snapshot();
   await page.evaluate(() => {
     globalThis.reached = [];
     document.addEventListener("keydown", ({ key }) => globalThis.reached.push(key));
   });
+
+  // Press shortcuts while a server has the focus.
   await first.shape(3).focus();
   const scrollAtServer = await page.evaluate(() => scrollY);
   const keys = [" ", " ", "Enter", "x", "ArrowDown", "ArrowUp", "4", "w", ".", ",", "[", "]", "l", "l"];
   for (const key of keys) await page.keyboard.press(key);
+
+  // On the time slider, press keys that would normally scroll. Focusing the slider may itself scroll down to it.
   await first.slider().focus();
   const scrollAtSlider = await page.evaluate(() => scrollY);
   for (const key of ["ArrowLeft", "PageDown", "Home", "End", "ArrowUp"]) await page.keyboard.press(key);
   expect(await page.evaluate(() => scrollY)).toBe(scrollAtSlider);
   expect(scrollAtSlider).toBeGreaterThanOrEqual(scrollAtServer);
   expect(await page.evaluate(() => globalThis.reached)).toEqual([]);
-  expect(await second.snapshot()).toEqual(shown);
+  expect(await second.snapshot()).toEqual(snapshotBefore);
 });
 
 test("keys pressed outside the elements go to the page", async ({ page }) => {
   const [first, second] = await openBoth(page);
   for (const playground of [first, second]) await playground.call("seek", 1_000_000);
-  const shown = [await first.snapshot(), await second.snapshot()];
+  const snapshotBefore = [await first.snapshot(), await second.snapshot()];
   await page.evaluate(() => {
     globalThis.reached = [];
     document.addEventListener("keydown", (event) => globalThis.reached.push([event.key, event.defaultPrevented]));
@@ -165,7 +182,7 @@ test("keys pressed outside the elements go to the page", async ({ page }) => {
   const keys = [" ", "Enter", "x", "1", "w", ".", "[", "l", "?"];
   for (const key of keys) await page.keyboard.press(key);
   expect(await page.evaluate(() => globalThis.reached)).toEqual(keys.map((key) => [key, false]));
-  expect([await first.snapshot(), await second.snapshot()]).toEqual(shown);
+  expect([await first.snapshot(), await second.snapshot()]).toEqual(snapshotBefore);
 });
 
 test("elements neither use nor change the URL and language of the page", async ({ page }) => {
@@ -184,6 +201,7 @@ test("attribute changes take effect at run time", async ({ page }) => {
   await first.set("lang", "en");
   await expect(first.button(t("controls.play"))).toBeVisible();
 
+  // A slowdown of 0.5 is twice as fast as real time. The text takes that factor in thousandths.
   await first.set("speed", "0.5");
   await expect(first.host.locator(".speed output")).toContainText(t("controls.faster", 2_000));
 
@@ -231,7 +249,7 @@ test("invalid attributes show an error, and the element still runs", async ({ pa
   });
   const third = new Playground(page.locator("#third"));
   const message = third.host.getByRole("alert");
-  for (const words of [
+  for (const expectedError of [
     t("problems.bad_seed", "seven"),
     t("problems.bad_speed", "0"),
     t("problems.bad_nodes", "10", 9),
@@ -239,9 +257,11 @@ test("invalid attributes show an error, and the element still runs", async ({ pa
     t("problems.bad_theme", "pink"),
     t("problems.bad_part", "rings"),
   ]) {
-    await expect(message).toContainText(words);
-    expect(errorMessage).toContain(words);
+    await expect(message).toContainText(expectedError);
+    expect(errorMessage).toContain(expectedError);
   }
+
+  // The cluster still elects a leader.
   await third.call("seek", 2_000_000);
   await third.leader();
 });
@@ -249,8 +269,8 @@ test("invalid attributes show an error, and the element still runs", async ({ pa
 test("setting an invalid attribute at run time shows an error and changes nothing", async ({ page }) => {
   const [first, second] = await openBoth(page);
   await first.call("seek", 1_000_000);
-  const shown = await first.snapshot();
-  for (const [name, value, words] of [
+  const snapshotBefore = await first.snapshot();
+  for (const [name, value, expectedError] of [
     ["seed", "-3", t("problems.bad_seed", "-3")],
     ["speed", "fast", t("problems.bad_speed", "fast")],
     ["nodes", "0", t("problems.bad_nodes", "0", 9)],
@@ -258,19 +278,10 @@ test("setting an invalid attribute at run time shows an error and changes nothin
     ["theme", "pink", t("problems.bad_theme", "pink")],
     ["show", "rings", t("problems.bad_part", "rings")],
   ]) {
-    const errorMessage = await first.host.evaluate(
-      async (element, [name, value]) => {
-        const errorMessage = new Promise((resolve) =>
-          element.addEventListener("raft-error", ({ detail }) => resolve(detail.message)),
-        );
-        element.setAttribute(name, value);
-        return errorMessage;
-      },
-      [name, value],
-    );
-    expect(errorMessage).toContain(words);
-    await expect(first.host.getByRole("alert")).toContainText(words);
-    expect(await first.snapshot(), name).toEqual(shown);
+    const errorMessage = await first.host.evaluate(setAndAwaitError, { name, value });
+    expect(errorMessage).toContain(expectedError);
+    await expect(first.host.getByRole("alert")).toContainText(expectedError);
+    expect(await first.snapshot(), name).toEqual(snapshotBefore);
     await expect(second.host.getByRole("alert")).toBeHidden();
   }
 });
@@ -280,14 +291,14 @@ test("an element keeps its history when it is moved in the page", async ({ page 
   await first.call("seek", 1_000_000);
   await first.call("write", "x", "kept");
   await first.call("seek", 1_500_000);
-  const shown = await first.snapshot();
+  const snapshotBefore = await first.snapshot();
   await first.host.evaluate((element) => document.querySelector("main").append(element));
-  expect(await first.snapshot()).toEqual(shown);
+  expect(await first.snapshot()).toEqual(snapshotBefore);
 
   await showLogs(first);
   for (const server of ALL_SERVERS) await expect(first.state(server)).toHaveText("x=kept");
   await first.button(t("controls.play")).click();
-  await expect.poll(async () => (await first.snapshot()).nowUs).toBeGreaterThan(shown.nowUs);
+  await expect.poll(() => nowUs(first)).toBeGreaterThan(snapshotBefore.nowUs);
 });
 
 test("methods have the same effect as the controls", async ({ page }) => {
@@ -312,9 +323,9 @@ test("methods have the same effect as the controls", async ({ page }) => {
   await expect(first.button(t("controls.play"))).toBeVisible();
 
   // Restarting a running server does nothing.
-  const shown = await first.snapshot();
+  const snapshotBefore = await first.snapshot();
   await first.call("restart", leader);
-  expect(await first.snapshot()).toEqual(shown);
+  expect(await first.snapshot()).toEqual(snapshotBefore);
 });
 
 test("write() returns whether there is a leader", async ({ page }) => {
@@ -339,7 +350,7 @@ function errorNameOf(element, { method, args }) {
 test("methods throw on invalid arguments and change nothing", async ({ page }) => {
   const [first] = await openBoth(page);
   await first.call("seek", 1_000_000);
-  const shown = await first.snapshot();
+  const snapshotBefore = await first.snapshot();
   const calls = [
     { method: "crash", args: [1.5], throws: "TypeError" },
     { method: "crash", args: ["2"], throws: "TypeError" },
@@ -360,7 +371,7 @@ test("methods throw on invalid arguments and change nothing", async ({ page }) =
   for (const { method, args, throws } of calls) {
     expect(await first.host.evaluate(errorNameOf, { method, args }), `${method}(${args})`).toBe(throws);
   }
-  expect(await first.snapshot()).toEqual(shown);
+  expect(await first.snapshot()).toEqual(snapshotBefore);
 });
 
 isolated("focus and traces work in a browser without checkVisibility and URL.canParse", async ({ page }) => {

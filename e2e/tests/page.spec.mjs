@@ -1,30 +1,39 @@
 // The full page: the first minute, the URL, and startup failures.
 //
 // The "first steps" are four buttons that suggest what a newcomer can try. In their order, they crash the leader, write
-// a value, cut the leader off and go back in time.
+// a value, cut the leader off and go back in time. They appear after the user's first action, such as a write.
 
 import { holdRequests } from "../network.mjs";
 import { ANY, t, zh } from "../texts.mjs";
 import { expect, isolated, measurable, Playground, test } from "./playground.mjs";
 
+const CRASH_STEP = 0;
+const CUT_OFF_STEP = 2;
+const SERVER_COUNT = 5;
+/** 2^64 - 1. */
+const SEED_MAX = "18446744073709551615";
+
 test("a first step describes its action, and shows a shortcut only if it has the same effect", async ({ page }) => {
   const playground = await Playground.openWithLeader(page);
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
   const steps = playground.host.locator(".first-steps li button");
-  const crashStep = steps.nth(0);
-  const cutOffStep = steps.nth(2);
+  const crashStep = steps.nth(CRASH_STEP);
+  const cutOffStep = steps.nth(CUT_OFF_STEP);
   const leader = await playground.leader();
-  const follower = (leader % 5) + 1;
+  const follower = (leader % SERVER_COUNT) + 1;
   await playground.writeButton().click();
+  // The X key would crash the leader, just like the step.
   await expect(crashStep.locator("small")).toHaveText("X");
 
+  // Crash a follower. X now acts on that server, and the cut-off step has to restart it first.
   await playground.shape(follower).click();
   await expect(crashStep.locator("small"), "X would restart the follower").toHaveCount(0);
   await expect(cutOffStep).toContainText(t("first_steps.restart_and_cut_off"));
   await cutOffStep.click();
   const guide = playground.host.locator(".first-steps");
-  await expect(guide).toContainText(t("headline.cut_off", leader, 2, 5));
+  await expect(guide).toContainText(t("headline.cut_off", leader, 2, SERVER_COUNT));
 
+  // On a phone, the description of what is happening stays in view.
   await page.setViewportSize({ width: 390, height: 844 });
   await playground.button(t("cluster.heal")).click();
   await expect(guide.locator(".now")).toContainText(t("headline.copying", leader, ANY));
@@ -34,10 +43,9 @@ test("a first step describes its action, and shows a shortcut only if it has the
 test("a first step clicked too early waits for a leader", async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call("seek", 100_000);
-  // The steps appear after the first action.
   await playground.writeButton().click();
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
-  const step = playground.host.locator(".first-steps li button").nth(2);
+  const step = playground.host.locator(".first-steps li button").nth(CUT_OFF_STEP);
   await step.click();
   await expect(step).toContainText(t("first_steps.await_leader"));
 
@@ -58,6 +66,7 @@ test("all four first steps are visible on a small phone", async ({ page }) => {
     ]) {
       await page.setViewportSize({ width, height });
       await playground.host.getByRole("tab").first().click();
+      // Before and after the first election.
       for (const us of [100_000, 1_000_000]) {
         await playground.call("seek", us);
         const steps = playground.host.locator(".first-steps li");
@@ -82,13 +91,13 @@ isolated("a still picture holds the place of the ring until the program runs", a
     const release = await holdRequests(page, "**/*.wasm");
     await page.goto("index.html?seed=7", { waitUntil: "domcontentloaded" });
     const picture = page.locator("img.first-picture");
-    const first = await picture.boundingBox();
+    const pictureBox = await picture.boundingBox();
     await expect(page.locator(".playground")).toHaveCount(0);
 
     release();
-    const ring = await page.locator(".ring").boundingBox();
+    const ringBox = await page.locator(".ring").boundingBox();
     for (const side of ["x", "y", "width", "height"]) {
-      expect(Math.abs(first[side] - ring[side]), `${side} at ${width} x ${height}`).toBeLessThan(3);
+      expect(Math.abs(pictureBox[side] - ringBox[side]), `${side} at ${width} x ${height}`).toBeLessThan(3);
     }
     await expect(picture).toBeHidden();
     await page.unroute("**/*.wasm");
@@ -98,7 +107,7 @@ isolated("a still picture holds the place of the ring until the program runs", a
 isolated("a failed load shows an error, keeps the still picture and fires an event", async ({ page, watch }) => {
   watch.expects(/_bg\.wasm|[Ww]eb[Aa]ssembly|404/);
   await page.addInitScript(() => {
-    globalThis.seen = new Promise((resolve) =>
+    globalThis.firstError = new Promise((resolve) =>
       addEventListener("raft-error", (event) => resolve(event.detail.message)),
     );
   });
@@ -108,12 +117,13 @@ isolated("a failed load shows an error, keeps the still picture and fires an eve
   await page.goto("");
   await expect(page.getByRole("alert")).toContainText(t("loading.not_loaded"));
   await expect(page.locator("img.first-picture")).toBeVisible();
-  expect(await page.evaluate(() => globalThis.seen)).toContain(t("loading.not_loaded"));
-  const refusal = page.locator("raft-playground").evaluate((element) => element.ready.catch((error) => error.name));
-  expect(await refusal).toBe("Error");
+  expect(await page.evaluate(() => globalThis.firstError)).toContain(t("loading.not_loaded"));
+  const readyError = page.locator("raft-playground").evaluate((element) => element.ready.catch((error) => error.name));
+  expect(await readyError).toBe("Error");
   await expect(page.locator(".loading")).toBeHidden();
 
   await page.unroute("**/*.wasm");
+  // The file is available now, so a retry succeeds.
   await page.getByRole("button", { name: t("loading.try_again") }).click();
   await expect(page.locator(".ring")).toBeVisible();
 });
@@ -121,8 +131,8 @@ isolated("a failed load shows an error, keeps the still picture and fires an eve
 isolated("everything works under a strict policy @firefox", async ({ page, watch }) => {
   // The policy blocks the worker, which logs an error. The page draws on the main thread instead.
   watch.expects(/trusted-types/);
-  const answer = await page.goto("strict/index.html?seed=7");
-  expect(answer.headers()["content-security-policy"]).toContain("default-src 'none'");
+  const response = await page.goto("strict/index.html?seed=7");
+  expect(response.headers()["content-security-policy"]).toContain("default-src 'none'");
 
   const playground = new Playground(page.locator("raft-playground"));
   await playground.ready();
@@ -143,7 +153,7 @@ isolated("everything works under a strict policy @firefox", async ({ page, watch
 
 isolated("with options but no seed in the URL, each visit gets a new seed", async ({ page }) => {
   const seeds = new Set();
-  for (const _ of [1, 2, 3]) {
+  for (let visit = 0; visit < 3; visit++) {
     await page.goto("index.html?nodes=3");
     const playground = new Playground(page.locator("raft-playground"));
     await playground.ready();
@@ -153,13 +163,12 @@ isolated("with options but no seed in the URL, each visit gets a new seed", asyn
 });
 
 test("the same seed gives the same history", async ({ page }) => {
-  // The seed is 2^64 - 1, the largest there is.
   const hashes = new Set();
-  for (const _ of [1, 2]) {
-    const playground = await Playground.openPaused(page, "index.html?seed=18446744073709551615");
+  for (let visit = 0; visit < 2; visit++) {
+    const playground = await Playground.openPaused(page, `index.html?seed=${SEED_MAX}`);
     await playground.call("seek", 3_000_000);
     const { seed, traceHash } = await playground.snapshot();
-    expect(seed).toBe("18446744073709551615");
+    expect(seed).toBe(SEED_MAX);
     hashes.add(traceHash);
   }
   expect(hashes.size).toBe(1);
@@ -173,6 +182,7 @@ test("starting a new cluster takes two clicks and can be undone", async ({ page 
   await playground.host.getByRole("button", { name: t("controls.new_cluster") }).click();
   await expect(playground.story()).toHaveCount(1);
   const { seed } = await playground.snapshot();
+  // `openPaused` started with seed 7.
   expect(seed).not.toBe("7");
   await expect.poll(() => new URL(page.url()).searchParams.get("seed")).toBe(seed);
 
@@ -191,12 +201,14 @@ test("an invalid seed shows a clear error, and a cluster still runs", async ({ p
   const { seed: fallbackSeed } = await playground.snapshot();
   await expect(message).toContainText(t("problems.other_seed", fallbackSeed));
 
+  // The last error follows a change of language.
   await playground.button(t("controls.other_language")).click();
   await expect(message).toContainText(zh("problems.bad_seed", "abc"));
   await expect(message).toContainText(zh("problems.other_seed", fallbackSeed));
   await playground.call("seek", 2_000_000);
   expect((await playground.snapshot()).leader).toBeTruthy();
 
+  // A new cluster clears the error.
   await playground.button(zh("controls.more")).click();
   await playground.host.getByRole("button", { name: zh("controls.new_cluster") }).click();
   await expect(message).toBeHidden();
@@ -214,17 +226,20 @@ test("cluster options are stored in the URL and survive a reload", async ({ page
   await playground.call("seek", 2_000_000);
   expect((await playground.snapshot()).servers[0].log.length).toBeGreaterThan(100);
 
+  // Change two options in the settings: the number of servers and the first switch.
   await playground.chooseServers(7);
   await expect(playground.shapes()).toHaveCount(7);
   await playground.host.locator("#settings").getByRole("switch").first().click();
   const optionsIn = (address) => Object.fromEntries(new URL(address).searchParams);
   await expect.poll(() => optionsIn(page.url())).toMatchObject({ nodes: "7" });
-  const address = page.url();
-  const again = await Playground.openPaused(page, `index.html${new URL(address).search}`);
-  await expect(again.shapes()).toHaveCount(7);
 
-  await again.button(t("cluster.settings")).click();
-  await expect(again.host.locator("#settings").getByRole("switch").first()).toHaveAttribute("aria-checked", "true");
+  // Opening the resulting URL restores both.
+  const address = page.url();
+  const reloaded = await Playground.openPaused(page, `index.html${new URL(address).search}`);
+  await expect(reloaded.shapes()).toHaveCount(7);
+
+  await reloaded.button(t("cluster.settings")).click();
+  await expect(reloaded.host.locator("#settings").getByRole("switch").first()).toHaveAttribute("aria-checked", "true");
 });
 
 isolated("the chosen language and theme survive a reload", async ({ page }) => {
@@ -243,6 +258,7 @@ test("a workload fills the state machines without shifting the layout", async ({
   const boxes = () => parts.evaluateAll((parts) => parts.map((part) => JSON.stringify(part.getBoundingClientRect())));
   const before = await boxes();
   await playground.call("seek", 4_000_000);
+  // The workload writes eight keys: three are shown, and the other five are counted.
   await expect(playground.state(1).locator(".pair")).toHaveCount(3);
   await expect(playground.state(1)).toContainText("+5");
   expect(await boxes()).toEqual(before);

@@ -7,13 +7,16 @@
 // Opening takes two steps. This class fetches or unpacks the content and hands it to the playground. The playground
 // later reports the outcome in a notice, for which `notices.js` calls `onSettled` or `abandon`. Requests can overlap,
 // so they are numbered, and content that arrives after a later request is dropped.
+//
+// The "playground" is the WebAssembly program. Its `change(name, value)` applies an attribute's value and returns
+// whether it could. The "failure table" is a panel that shows how the cluster copes with each outage of its zones.
 
 import loadingTexts from "texts:loading";
 
 import { linkedExample, linksToTable, queryOptions } from "./address.js";
 import { saveChoice } from "./choices.js";
 import { guessEncoding } from "./encoding.js";
-import { addEntry } from "./history.js";
+import { addEntry as addHistoryEntry } from "./history.js";
 import { parseLink, repairLink } from "./link-parser.js";
 import { requestedContent } from "./options.js";
 import { exampleOrigin, formatScenarioFile, pack, parseScenarioFile, unpack } from "./scenario.js";
@@ -73,14 +76,19 @@ export class Opener {
   /** Opens content that a newly started playground cannot open by itself. Returns whether there is any. */
   openInitialContent() {
     const { element, detachedState, isPage } = this.#instance;
-    // A scenario that is too long for a link has no ID to open it by.
-    if (detachedState?.snapshot.example?.id === "") return this.#openFirstOf(requestedContent(element));
+
+    // An element that was removed from the page and put back reopens what it showed before.
     if (detachedState) {
+      // A scenario that is too long for a link has no ID to open it by, so it comes from the attributes again.
+      const lacksId = detachedState.snapshot.example?.id === "";
+      if (lacksId) return this.#openFirstOf(requestedContent(element));
       return this.#openFirstOf({ trace: detachedState.trace, ...parseLink(`#example=${detachedState.example}`) });
     }
 
+    // On the full page, an example in the URL overrides the one in the attributes.
     const example = isPage && linkedExample();
-    return this.#openFirstOf({ ...requestedContent(element), ...(example && { example }) });
+    const wanted = requestedContent(element);
+    return this.#openFirstOf(example ? { ...wanted, example } : wanted);
   }
 
   /**
@@ -106,13 +114,13 @@ export class Opener {
     this.onSettled(isValid ? "recording" : undefined);
   }
 
-  /** Gives up whatever is still loading, because a script or a link is about to replace the cluster. */
+  /** Gives up whatever is still loading, because an API call or a link is about to replace the cluster. */
   cancel() {
     this.#instance.playground?.cancelOpening();
     this.abandon();
   }
 
-  /** Stops waiting for whatever is still loading. */
+  /** Stops waiting for whatever is still loading. Unlike `cancel`, it does not tell the playground to stop. */
   abandon() {
     this.#latestRequest++;
     this.#resolveReset?.("abandoned");
@@ -126,8 +134,11 @@ export class Opener {
     const { src, scenario, example } = requestedContent(element);
     const asksForScenario = (src || scenario) && !example;
     const isResetPending = Boolean(this.#resolveReset);
-    if (!asksForScenario || isResetPending || !mount?.querySelector(".article")) return false;
-    if (!playground) return false;
+    if (!asksForScenario || isResetPending) return false;
+
+    // An embedded scenario is shown in the article layout.
+    const showsScenario = Boolean(mount?.querySelector(".article"));
+    if (!showsScenario || !playground) return false;
 
     const hasRewound = playground.change("step", "1");
     if (!hasRewound) return false;
@@ -151,17 +162,15 @@ export class Opener {
 
   /** @param {string} src */
   #openScript(src) {
-    const isLatest = this.#newRequest();
+    const isLatest = this.#beginRequest();
     this.fetchScript(src).then(
       (text) => isLatest() && this.openScenario(text),
       ({ message }) => isLatest() && this.#instance.playground?.notOpened(message),
     );
   }
 
-  /**
-   * Returns a function that tells whether this is still the latest request. A slow one must not replace a later one.
-   */
-  #newRequest() {
+  /** Supersedes all earlier requests. Returns a function that tells whether the new one is still the latest. */
+  #beginRequest() {
     const request = ++this.#latestRequest;
     return () => request === this.#latestRequest;
   }
@@ -187,10 +196,12 @@ export class Opener {
     if (kind === "trace") this.#startTrace();
     if (kind === "recording") this.#openLinkedTable();
 
+    // Only content that `reset` asked for starts at the position in the attributes.
     const resolveReset = this.#resolveReset;
+    if (!resolveReset) return;
     this.#resolveReset = undefined;
-    if (resolveReset && kind) this.goToStart();
-    resolveReset?.(kind ? "opened" : "failed");
+    if (kind) this.goToStart();
+    resolveReset(kind ? "opened" : "failed");
   }
 
   /** Applies the attributes `speed` and `autoplay` to a trace that has just opened. */
@@ -199,6 +210,7 @@ export class Opener {
     this.hasTrace = true;
     const speed = element.getAttribute("speed");
     if (speed) playground?.change("speed", speed);
+    // Autoplay is for the trace in the attribute, and does not start over when the element is put back in the page.
     if (element.hasAttribute("autoplay") && element.getAttribute("trace") && !detachedState) {
       playground?.seek(0);
       playground?.play();
@@ -208,6 +220,7 @@ export class Opener {
   /** Goes to the `step` and the time `at` in the attributes, and opens the failure table if requested. */
   goToStart() {
     const { element, playground, isPage } = this.#instance;
+    // A URL's fragment decides whether the table opens. Without a fragment, a query that sets up zones opens it.
     const urlAsksForTable = isPage && (location.hash ? linksToTable() : queryOptions().has("zones"));
     if (urlAsksForTable || element.hasAttribute("failure-table")) playground?.change("failure-table", "true");
 
@@ -238,7 +251,7 @@ export class Opener {
    * @param {import("./web.js").Target} target
    */
   openExample(target) {
-    const isLatest = this.#newRequest();
+    const isLatest = this.#beginRequest();
     if (exampleOrigin(target.id) === "built-in") this.#instance.playground?.openExample(target);
     else unpack(target.id).then((text) => isLatest() && this.#instance.playground?.playScenario(text, target));
   }
@@ -252,13 +265,16 @@ export class Opener {
     if (example) {
       this.openExample(example);
     } else if (code) {
-      addEntry(this.#instance);
+      addHistoryEntry(this.#instance);
       // Otherwise a reload would replace the recording with whatever the URL pointed to before.
       if (this.#instance.isPage) saveChoice(["recording", code]);
-      this.openRecording(code, /[?&]failure-table/.test(repairLink(text)));
+      const opensTable = /[?&]failure-table/.test(repairLink(text));
+      this.openRecording(code, opensTable);
     }
-    if (example ?? code) this.openLesson(text);
-    return Boolean(example ?? code);
+
+    const hasLink = Boolean(example ?? code);
+    if (hasLink) this.openLesson(text);
+    return hasLink;
   }
 
   /**
@@ -269,6 +285,7 @@ export class Opener {
     this.#instance.whenReady(() => this.#instance.playground?.openLesson(`#${repairLink(link)}`));
   }
 
+  /** Opens the class list, in which a teacher checks the links that students have handed in. */
   openClass() {
     this.#instance.playground?.openClass();
   }
@@ -292,7 +309,7 @@ export class Opener {
   }
 
   /**
-   * Opens a recording.
+   * Opens a recording once the playground is ready, along with the failure table if `opensTable` is set.
    * @param {string} code
    */
   openRecording(code, opensTable = false) {
@@ -315,7 +332,7 @@ export class Opener {
    */
   openScenario(file) {
     const { text, step } = parseScenarioFile(file);
-    const isLatest = this.#newRequest();
+    const isLatest = this.#beginRequest();
     // A scenario that is too long for a link has no ID.
     pack(text)
       .catch(() => "")
@@ -335,7 +352,9 @@ export class Opener {
     }
 
     const { text } = parseScenarioFile(source.script);
-    this.openScenario(formatScenarioFile(text, source.step === "strip" ? "1" : String(source.step)));
+    // A strip is an image of all steps, so it opens at the first.
+    const step = source.step === "strip" ? "1" : String(source.step);
+    this.openScenario(formatScenarioFile(text, step));
     if (instance.isPage) await openEditor(instance, { script: text });
   }
 
@@ -349,7 +368,7 @@ export class Opener {
    * @param {Omit<import("./web.js").ShortFile, "guess">} file
    */
   async openShortFile(file) {
-    const isLatest = this.#newRequest();
+    const isLatest = this.#beginRequest();
     const guess = await guessEncoding(file.bytes);
     if (isLatest()) this.#instance.playground?.openFile({ ...file, guess });
   }
@@ -357,7 +376,7 @@ export class Opener {
   /** @param {import("./web.js").TraceSource} source */
   openTrace(source) {
     this.#latestRequest++;
-    addEntry(this.#instance);
+    addHistoryEntry(this.#instance);
     this.#instance.playground?.readTrace(source);
   }
 }

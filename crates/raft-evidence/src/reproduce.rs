@@ -1,7 +1,10 @@
 //! Plays a script until a known problem occurs again.
 //!
-//! This is the test that shrinking applies to each candidate. A *script* is a list of commands with their times. It is
-//! recorded while it plays, and the [`Goal`] is checked after every step and command.
+//! A failing history is *shrunk* by trying simpler variants of it and keeping those that still fail. This module
+//! decides whether a variant fails. A *script* is a list of commands with their times. It is recorded while it plays,
+//! and the [`Goal`] is checked after every step and command.
+//!
+//! A cluster is *healthy* if its servers, links and timing allow Raft to make progress; see [`World::is_healthy`].
 
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -19,9 +22,9 @@ use crate::script::TimedHistory;
 pub enum Goal {
     /// This property is violated.
     Violates(Property),
-    /// This guarantee is violated while some faults stay.
+    /// The liveness checker reports this outage.
     Outage(Outage),
-    /// The members of a server contradict the log in this way.
+    /// A server's view of the membership contradicts the log in this way.
     WrongMembers(WrongMembers),
     /// The cluster is healthy, and a client has been waiting for as long as an election and agreement can take.
     NoAnswer,
@@ -57,7 +60,8 @@ pub struct Counterexample {
     pub goal: Goal,
 }
 
-/// Plays a script until the problem occurs, or until a time.
+/// Plays a script until the problem occurs. Returns `None` if it has not occurred by `until` or by the last command,
+/// whichever is later, or if the script's configuration is invalid.
 pub fn play(script: &TimedHistory, goal: Goal, until: Instant) -> Option<Counterexample> {
     play_observed(script, goal, until, &mut ())
 }
@@ -76,9 +80,11 @@ pub fn play_observed(
         world: World::new(script.config.clone(), script.seed),
         recording: Recording::new(script.config.clone(), script.seed),
         goal,
-        called_at: BTreeMap::new(),
-        liveness: matches!(goal, Goal::Outage(_)).then(LivenessChecker::default),
-        members: MembersChecker::default(),
+        checkers: Checkers {
+            called_at: BTreeMap::new(),
+            liveness: matches!(goal, Goal::Outage(_)).then(LivenessChecker::default),
+            members: MembersChecker::default(),
+        },
     };
     // An assertion that fails while another problem is wanted does not count.
     let played = catch_unwind(AssertUnwindSafe(|| reproducer.play(script, until, observer)));
@@ -97,30 +103,39 @@ struct Reproducer {
     world: World,
     recording: Recording,
     goal: Goal,
+    checkers: Checkers,
+}
+
+/// Follows the events, for the goals that the world does not check by itself.
+struct Checkers {
     /// When the latest call of each client started.
     called_at: BTreeMap<ClientId, Instant>,
-    /// For outages only.
+    /// `None` unless the goal is an outage.
     liveness: Option<LivenessChecker>,
     members: MembersChecker,
 }
 
-/// Passes the events on to the checkers and an observer, and notes when clients start calls.
-struct Observers<'a, O> {
-    called_at: &'a mut BTreeMap<ClientId, Instant>,
-    liveness: &'a mut Option<LivenessChecker>,
-    members: &'a mut MembersChecker,
-    observer: &'a mut O,
-}
-
-impl<O: Observer> Observer for Observers<'_, O> {
-    fn observe(&mut self, event: Event) {
+impl Checkers {
+    fn record(&mut self, event: &Event) {
         if let EventKind::Called { client, .. } = event.kind {
             self.called_at.insert(client, event.at);
         }
-        if let Some(liveness) = self.liveness {
-            liveness.record(&event);
+        if let Some(liveness) = &mut self.liveness {
+            liveness.record(event);
         }
-        self.members.record(&event);
+        self.members.record(event);
+    }
+}
+
+/// Passes each event to the checkers and then to the caller's observer.
+struct Tee<'a, O> {
+    checkers: &'a mut Checkers,
+    observer: &'a mut O,
+}
+
+impl<O: Observer> Observer for Tee<'_, O> {
+    fn observe(&mut self, event: Event) {
+        self.checkers.record(&event);
         self.observer.observe(event);
     }
 }
@@ -132,7 +147,7 @@ impl Reproducer {
             if self.advance_until_goal(*at, observer) {
                 return true;
             }
-            self.command(command, observer);
+            self.run_command(command, observer);
             if self.check_goal() {
                 return true;
             }
@@ -144,16 +159,18 @@ impl Reproducer {
         // Two of the goals can only be judged at the end.
         match self.goal {
             Goal::Violates(_) | Goal::Outage(_) | Goal::WrongMembers(_) | Goal::Panics => false,
-            Goal::NoAnswer => self.world.is_healthy() && self.has_waiting_client(),
+            Goal::NoAnswer => self.world.is_healthy() && self.has_overdue_call(),
             Goal::NotHealthy => {
-                let repairs = campaign::repair_commands(&self.world);
-                repairs.iter().for_each(|repair| self.command(repair, observer));
+                for repair in campaign::repair_commands(&self.world) {
+                    self.run_command(&repair, observer);
+                }
                 !self.world.is_healthy()
             }
         }
     }
 
-    fn command(&mut self, command: &Command, observer: &mut impl Observer) {
+    /// Records and runs a command, unless it would erase a disk that Raft's safety depends on.
+    fn run_command(&mut self, command: &Command, observer: &mut impl Observer) {
         // Leaving out commands can make it unsafe to erase a disk, which would break Raft in an unrelated way.
         if let Command::EraseDisk { server } = command
             && !may_lose_disk(&self.world, *server)
@@ -163,25 +180,15 @@ impl Reproducer {
         }
         // The command is recorded first, because an assertion can fail in it.
         self.recording.commands.push((self.world.moment(), command.clone()));
-        let mut observers = Observers {
-            called_at: &mut self.called_at,
-            liveness: &mut self.liveness,
-            members: &mut self.members,
-            observer,
-        };
-        self.world.command(command, &mut observers);
+        let checkers = &mut self.checkers;
+        self.world.command(command, &mut Tee { checkers, observer });
     }
 
     /// Runs the world up to a time, but stops and returns true if the problem occurs first.
     fn advance_until_goal(&mut self, at: Instant, observer: &mut impl Observer) -> bool {
         while self.world.next_step_at().is_some_and(|next| next <= at) {
-            let mut observers = Observers {
-                called_at: &mut self.called_at,
-                liveness: &mut self.liveness,
-                members: &mut self.members,
-                observer,
-            };
-            self.world.step(&mut observers);
+            let checkers = &mut self.checkers;
+            self.world.step(&mut Tee { checkers, observer });
             if self.check_goal() {
                 return true;
             }
@@ -198,19 +205,20 @@ impl Reproducer {
                 properties.is_some_and(|properties| properties.violation(property).is_some())
             }
             Goal::Outage(outage) => {
-                let liveness = self.liveness.as_mut();
+                let liveness = self.checkers.liveness.as_mut();
                 liveness.is_some_and(|liveness| liveness.check(&self.world) == Err(outage))
             }
-            Goal::WrongMembers(wrong) => self.members.check(&self.world) == Err(wrong),
+            Goal::WrongMembers(wrong) => self.checkers.members.check(&self.world) == Err(wrong),
             Goal::NoAnswer | Goal::NotHealthy | Goal::Panics => false,
         }
     }
 
-    fn has_waiting_client(&self) -> bool {
+    /// Whether a client has waited for as long as a healthy cluster may take to elect a leader and agree.
+    fn has_overdue_call(&self) -> bool {
         let liveness_us = self.world.liveness_timeout_us();
         let mut waiting = self.world.clients().iter().filter(|client| client.call().is_some());
         waiting.any(|client| {
-            let called_at = self.called_at.get(&client.id());
+            let called_at = self.checkers.called_at.get(&client.id());
             called_at.is_some_and(|&at| self.world.now().since_us(at) >= liveness_us)
         })
     }

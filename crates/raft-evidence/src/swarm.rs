@@ -2,6 +2,9 @@
 //!
 //! This is swarm testing (Groce and others, 2012): a swarm has only some kinds of faults, each with a random weight. So
 //! rare combinations occur undisturbed by all other faults.
+//!
+//! A campaign injects these faults in its first phase. Its last phase begins with the *repair*, which ends all faults.
+//! Everything is drawn from one seed, so changing the order of the draws changes every campaign.
 
 use raft_core::{ElectionStyle, Random, ReadMode, Retention, Settings};
 use raft_sim::{Command, Config, Instant, Workload};
@@ -27,7 +30,7 @@ pub enum Fault {
     Pause,
     /// A clock runs fast or slow.
     Drift,
-    /// A clock jumps so that a timer expires. Leases do not allow that, so clusters with leases do not have this fault.
+    /// A clock jumps so that a timer expires. Leases assume bounded drift, so clusters with leases never have this.
     TimeOut,
     /// A link is cut in one direction, or restored.
     Cut,
@@ -115,10 +118,10 @@ impl Swarm {
     /// Draws a random swarm.
     pub fn draw(random: &mut Random) -> Swarm {
         // A cluster barely works with half of all fault kinds at once, so half of the swarms have fewer.
-        let rarity = if flip_coin(random) { 2 } else { 5 };
+        let include_one_in = if flip_coin(random) { 2 } else { 5 };
         let mut faults = Vec::new();
         for &fault in Fault::ALL {
-            let is_included = random.between(1, rarity) == 1;
+            let is_included = one_in(random, include_one_in);
             let weight = random.between(1, 8);
             if is_included {
                 faults.push((fault, weight));
@@ -140,11 +143,12 @@ impl Swarm {
             after_repair: Vec::new(),
         };
 
+        // With leases, clocks may only drift as much as the leases allow for. Otherwise the bound is up to 30%.
         swarm.drift_ppm_max = match swarm.config.raft.lease_drift_ppm_max {
             Some(margin) => margin,
             None => random.between(0, 300_000),
         };
-        // Without any calls there would be nothing to lose.
+        // Make sure that clients make calls. Otherwise there would be no writes for a bug to lose.
         if swarm.config.workload.is_none() && swarm.weight(Fault::Ask) == 0 {
             swarm.set_weight(Fault::Ask, random.between(2, 12));
         }
@@ -174,15 +178,18 @@ impl Swarm {
 
     /// Draws settings to which the running cluster can switch.
     pub(crate) fn draw_other_settings(&self, random: &mut Random) -> Settings {
-        let mut other = Config::default();
-        draw_options(&mut other, random);
+        let mut other = Config::default().raft;
+        randomize_settings(&mut other, random);
+        let timing_factor = 1 << random.between(0, 2); // 1, 2 or 4
+
+        // Keep the leases and the chunk size, because the faults and the clients were drawn to suit them.
         let current = &self.config.raft;
         Settings {
-            // The faults and the clients were drawn to suit these settings.
             lease_drift_ppm_max: current.lease_drift_ppm_max,
-            check_quorum: other.raft.check_quorum || current.lease_drift_ppm_max.is_some(),
+            // Leases require CheckQuorum.
+            check_quorum: other.check_quorum || current.lease_drift_ppm_max.is_some(),
             snapshot_chunk_bytes: current.snapshot_chunk_bytes,
-            ..scale_timing(&other.raft, 1 << random.between(0, 2))
+            ..scale_timing(&other, timing_factor)
         }
     }
 
@@ -218,7 +225,7 @@ fn draw_config(random: &mut Random) -> Config {
         manual_retention: Retention::ForNextLeader,
         ..Config::default()
     };
-    draw_options(&mut config, random);
+    randomize_settings(&mut config.raft, random);
 
     let network = &mut config.network;
     network.latency_us_min = random.between(100, 15 * MS);
@@ -228,18 +235,22 @@ fn draw_config(random: &mut Random) -> Config {
     network.reordering_ppm = draw_rate_ppm(random);
     config.disk.write_us_max = random.between(config.disk.write_us_min, 30 * MS);
     config.workload = flip_coin(random).then(|| draw_workload(&config, random));
-    // Busy clients would outrun a snapshot in many chunks. The third phase has such snapshots in any case.
+
+    // With busy clients, a snapshot sent in small chunks would be outdated before it arrived. Small chunks are still
+    // tested under load in `campaign::returns`.
     if config.workload.is_some() && config.snapshot_every.is_some() {
         config.raft.snapshot_chunk_bytes = LARGE_CHUNK_BYTES;
     }
     config
 }
 
-fn draw_options(config: &mut Config, random: &mut Random) {
-    let raft = &mut config.raft;
+/// Replaces default Raft settings with random timeouts, extensions and limits.
+fn randomize_settings(raft: &mut Settings, random: &mut Random) {
     raft.election_timeout_us_min = random.between(130, 250) * MS;
     raft.election_timeout_us_max = raft.election_timeout_us_min + random.between(100, 300) * MS;
     raft.heartbeat_interval_us = random.between(20, 75) * MS;
+
+    // A quarter of the clusters have two-stage elections, a quarter have PreVote, and half have plain elections.
     match random.between(0, 3) {
         0 => raft.election_style = ElectionStyle::TWO_STAGE,
         1 => raft.pre_vote = true,
@@ -250,7 +261,7 @@ fn draw_options(config: &mut Config, random: &mut Random) {
         raft.lease_drift_ppm_max = Some(random.between(0, 200_000));
     }
 
-    // One entry per message, a few, or all.
+    // Tiny limits exercise flow control and snapshots even with short logs. A batch holds one entry, a few, or all.
     raft.batch_bytes_max = choose(random, &[1, 20, LARGE_BATCH_BYTES]);
     raft.in_flight_max = choose(random, &[1, 2, 4, 16]);
     raft.uncommitted_bytes_max = choose(random, &[30, 64 * 1024 * 1024]);

@@ -2,6 +2,9 @@
 //!
 //! A trace is an event log from any Raft implementation, with one JSON object per line and the time `t` in seconds.
 //! Several tests use the scenario "persist-vote", in which S3 forgets its vote in a restart and votes again.
+//!
+//! A *scene* is what the viewer shows at its cursor. A trace's violations are listed in `broken`, each with the `steps`
+//! that led to it.
 
 use std::fmt::Write as _;
 
@@ -64,32 +67,48 @@ fn count_servers(scene: &Scene, membership: Membership) -> usize {
 fn a_trace_opens_at_its_first_violation_with_the_causes() {
     let mut viewer = open(&trace_of("persist-vote")).expect("a trace");
     let scene = viewer.scene();
-    let broken = &trace_view(&scene).broken[0];
-    assert_eq!(broken.headline.text(Lang::En), "S3 voted twice in term 1");
-    let steps: Vec<String> = broken.steps.iter().map(|step| step.what.text(Lang::En)).collect();
+    let violation = &trace_view(&scene).broken[0];
+    assert_eq!(violation.headline.text(Lang::En), "S3 voted twice in term 1");
+    let steps: Vec<String> = violation.steps.iter().map(|step| step.what.text(Lang::En)).collect();
     let expected = [
         "S3 voted for S1 in term 1",
         "S3 restarted in term 1 without a vote",
         "S3 voted for S2 in term 1",
     ];
     assert_eq!(steps, expected);
-    assert_eq!(broken.rule.as_ref().map(|(_, example)| *example), Some("persist-vote"));
-
-    // The list of guarantees has the same order. Election Safety was broken later.
-    assert_eq!(scene.properties[0].name, broken.name);
-    assert!(scene.properties[1].violation.is_some());
-    assert!(!broken.is_consequence && trace_view(&scene).broken[1].is_consequence);
+    assert_eq!(
+        violation.rule.as_ref().map(|(_, example)| *example),
+        Some("persist-vote")
+    );
 
     // The viewer is paused right after the last step.
-    assert_eq!(cursor_us(&viewer), broken.steps[2].at_us);
+    assert_eq!(cursor_us(&viewer), violation.steps[2].at_us);
     assert!(scene.servers[2].violates_property && !scene.playing);
+}
 
-    // Each step leads to its moment.
+#[test]
+fn a_later_violation_is_listed_second_as_a_consequence() {
+    let mut viewer = open(&trace_of("persist-vote")).expect("a trace");
+    let scene = viewer.scene();
+    let violation = &trace_view(&scene).broken[0];
+
+    // The double vote comes first among the properties too. It broke Election Safety later.
+    assert_eq!(scene.properties[0].name, violation.name);
+    assert!(scene.properties[1].violation.is_some());
+    assert!(!violation.is_consequence && trace_view(&scene).broken[1].is_consequence);
+}
+
+#[test]
+fn going_to_a_cause_shows_the_moment_before_the_violation() {
+    let mut viewer = open(&trace_of("persist-vote")).expect("a trace");
+    let scene = viewer.scene();
+    let violation = &trace_view(&scene).broken[0];
+
     viewer.update(Action::GoToEvent {
-        event: broken.steps[1].event,
+        event: violation.steps[1].event,
     });
     let scene = viewer.scene();
-    assert_eq!(cursor_us(&viewer), broken.steps[1].at_us);
+    assert_eq!(cursor_us(&viewer), violation.steps[1].at_us);
     assert!(!scene.servers[2].violates_property);
     let latest = scene.story[0].what.text(Lang::En);
     assert_eq!(latest, "S3 restarted in term 1");
@@ -98,6 +117,7 @@ fn a_trace_opens_at_its_first_violation_with_the_causes() {
 #[test]
 fn servers_have_their_own_names_and_come_and_go() {
     let mut text = String::new();
+    // Twelve servers start, one each second. Then the first becomes the leader and the only member.
     for server in 0..12 {
         let name = format!("raft-node-{server}.example.org:8080");
         let at = 1 + server;
@@ -111,6 +131,7 @@ fn servers_have_their_own_names_and_come_and_go() {
     let mut viewer = open(&text).expect("a trace");
     viewer.update(Action::SeekTo { us: 0 });
     let scene = viewer.scene();
+    // The names are shortened. Only the first server has started so far.
     assert_eq!(names(&scene)[..2], ["node-0", "node-1"]);
     assert_eq!(scene.servers.len(), 12);
     assert_eq!(count_servers(&scene, Membership::Unknown), 11);
@@ -206,11 +227,19 @@ fn several_runs_are_offered_and_the_broken_one_is_shown() {
 fn a_non_trace_gets_a_clear_error() {
     let why = open("hello\n").err().expect("no trace");
     assert!(why.starts_with("my.jsonl contains no Raft server events."), "{why}");
+}
+
+#[test]
+fn an_archive_must_be_extracted_first() {
     let why = open("PK\x03\x04 and so on").err().expect("an archive");
     assert_eq!(
         why,
         "my.jsonl cannot be opened. This is a ZIP archive: extract it first."
     );
+}
+
+#[test]
+fn an_oversized_file_is_refused_before_it_is_read() {
     let why = Opening::new("my.jsonl", Some(3_000_000_000)).err().expect("too large");
     assert_eq!(
         why.text(Lang::En),
@@ -231,6 +260,8 @@ fn a_limit_is_reported_even_if_only_the_last_line_exceeds_it() {
 
 #[test]
 fn a_correct_trace_begins_where_something_happens() {
+    // The first event other than a start is the election at 3 s. In line 4, b starts again with a lower term, which
+    // the viewer reports as a doubt rather than a violation.
     let text = r#"{"t":0,"server":"a","event":"start","term":0}
         {"t":1,"server":"b","event":"start","term":0}
         {"t":3,"server":"b","role":"candidate","term":1}
@@ -272,7 +303,8 @@ fn messages_and_events_name_their_place_in_the_code() {
 
 #[test]
 fn other_kinds_of_logs_get_a_next_step() {
-    for (log, step) in [
+    // Each case is a line from another tool's log, and a word from the advice for that tool.
+    for (log, advice) in [
         (
             concat!(
                 r#"{"level":"info","ts":"2026-03-01T10:00:00.1Z","logger":"raft","#,
@@ -304,12 +336,15 @@ fn other_kinds_of_logs_get_a_next_step() {
         ("008258 VOTE S1 Granting vote to S0 at T2", "raft-trace lab"),
     ] {
         let message = open(log).err().expect(log);
-        assert!(message.contains(step) && !message.contains("rename"), "{message}");
+        assert!(message.contains(advice) && !message.contains("rename"), "{message}");
     }
+}
 
-    // A valid trace gets no hint, even if it contains a line from another kind of log.
+#[test]
+fn a_valid_trace_gets_no_hint_despite_a_line_from_another_kind_of_log() {
     let trace = "etcdserver: starting\n{\"t\":1,\"server\":\"S1\",\"term\":1}";
-    assert!(raft_trace_check::read_with_hint(trace.as_bytes()).unwrap().1.is_none());
+    let hint = raft_trace_check::read_with_hint(trace.as_bytes()).unwrap().1;
+    assert!(hint.is_none());
 }
 
 #[test]
@@ -320,8 +355,12 @@ fn a_trace_opens_where_its_test_failed() {
     let two_leaders = r#"{"t":3,"server":"S2","role":"leader","term":2}
         {"t":3,"server":"S2","event":"test failed: Election Safety is broken"}"#;
     let no_hints = r#"{"t":2,"server":"S1","event":"no hints"}"#;
+
+    // The failure is listed first, although S1's term decreased earlier.
     check_opens_at_failure(&[start, panic], &["S1 panics", "S1’s term decreased"]);
+    // "no hints" hides the earlier violation.
     check_opens_at_failure(&[start, no_hints, panic], &["S1 panics"]);
+    // A failure that names a violated property is shown as that violation.
     check_opens_at_failure(&[start, two_leaders], &["Two leaders in term 2", "S1’s term decreased"]);
 }
 

@@ -2,6 +2,10 @@
 //!
 //! [`Head::parse`] collects the header's lines, one at a time. Settings can depend on each other, so the configuration
 //! is only built and checked after the whole file has been read, in [`Head::finish`].
+//!
+//! A [`Line`] is a cursor into one line, and copying it saves a position. Throughout, `start` is the position at the
+//! line's beginning, where errors point. A line is offered to one parser after another. Each returns `false` or `None`
+//! if the line is not of its kind, and an error if the line is of its kind but malformed.
 
 mod finish;
 mod puzzle_lines;
@@ -30,6 +34,7 @@ use texts::{HeaderText, PartialText};
 
 pub(crate) use texts::heading_names;
 
+/// The header lines that have been read so far.
 #[derive(Default)]
 pub(crate) struct Head {
     has_version: bool,
@@ -37,9 +42,9 @@ pub(crate) struct Head {
     text: PartialText,
     keywords: PartialText,
     questions: QuestionLines,
-    /// Each setting with its line.
+    /// Each setting with its line number.
     settings: Vec<(usize, Setting)>,
-    /// Settings of single servers and links, each with its line and text. They are carried out before the script.
+    /// Settings of single servers and links, each with its line number and text. They run before the script.
     initial_actions: Vec<(usize, String, ScriptAction)>,
     disks: DiskLines,
     /// The election that `leader:` asks for.
@@ -82,20 +87,21 @@ impl Head {
             return Ok(Continuation::Text(text));
         }
 
-        // Without a colon, "My crash" is more likely a title than a misspelt "may".
-        let is_prose = !line.rest_as_written().contains([':', '：']);
-        if !is_prose && (self.puzzle.task.parse_line(line)? || self.presentation.parse_line(line)?) {
+        // Some keywords are only tried on a line with a colon. Without one, "My crash" is more likely a title than a
+        // misspelling of a puzzle's "may: crash".
+        let has_colon = line.rest_as_written().contains([':', '：']);
+        if has_colon && (self.puzzle.task.parse_line(line)? || self.presentation.parse_line(line)?) {
             return Ok(Continuation::Nothing);
         }
+
         if line.accept("idea") {
             line.expect_colon(&start)?;
-            return self.puzzle.idea.parse_goal(line).map(|()| Continuation::Nothing);
+            self.puzzle.idea.parse_goal(line)?;
+        } else if self.disks.parse(line)? {
+            line.expect_end()?;
+        } else {
+            self.parse_setting(line, continuation, has_colon)?;
         }
-        if self.disks.parse(line)? {
-            return line.expect_end().map(|()| Continuation::Nothing);
-        }
-
-        self.parse_setting(line, continuation, is_prose)?;
         Ok(Continuation::Nothing)
     }
 
@@ -104,18 +110,48 @@ impl Head {
         &mut self,
         line: &mut Line<'_>,
         continuation: Continuation,
-        is_prose: bool,
+        has_colon: bool,
     ) -> Result<(), ParseError> {
+        let start = *line;
+        if self.parse_script_option(line, has_colon)? {
+            return expect_end_of_sentence(line);
+        }
+
+        // A setting for some links, like "latency S1 <-> S3: 10 ms".
+        if Instruction::is_change_of_links(start) {
+            let change = Instruction::parse_link_change(line)?.expect("the line begins with a link setting");
+            self.add_initial_action(change, &start, line);
+            return expect_end_of_sentence(line);
+        }
+
+        match Setting::parse(line)? {
+            // A setting for some servers, like "options of S2: pre-vote".
+            Some((setting, Some(servers))) => {
+                self.add_initial_action(Instruction::set_for_servers(servers, setting), &start, line);
+                line.expect_end()
+            }
+            // A setting for the whole cluster, like "servers: 3".
+            Some((setting, None)) => {
+                self.add_setting(setting, start)?;
+                expect_end_of_sentence(line)
+            }
+            None => Err(self.unknown_line_error(start, continuation, has_colon)),
+        }
+    }
+
+    /// Reads an option that has its own field instead of being a [`Setting`], like "seed: 7" or "leader: S1". Returns
+    /// whether the line has one.
+    fn parse_script_option(&mut self, line: &mut Line<'_>, has_colon: bool) -> Result<bool, ParseError> {
         let start = *line;
         if parse_version(line)? {
             if self.has_version {
                 return Err(repeated_error(start, grammar::quoted("version")));
             }
             self.has_version = true;
-        } else if !is_prose && line.accept("leader") {
+        } else if has_colon && line.accept("leader") {
             let opening = parse_opening(line, &start)?;
             set_once(&mut self.opening, opening, start, grammar::this_setting())?;
-        } else if !is_prose && let Some(timeouts) = timeouts::parse(line)? {
+        } else if has_colon && let Some(timeouts) = timeouts::parse(line)? {
             timeouts.apply_to(&mut self.manual_timeouts);
         } else if let Some(placement) = Placement::parse(line)? {
             self.placements.push(placement);
@@ -131,20 +167,10 @@ impl Head {
             line.expect_colon(&start)?;
             let us = line.time_us()?;
             set_once(&mut self.wait_us_max, us, start, grammar::patience())?;
-        } else if Instruction::is_change_of_links(start) {
-            let change = Instruction::parse_link_change(line)?.expect("the line begins with a link setting");
-            self.add_initial_action(change, &start, line);
         } else {
-            let (setting, servers) =
-                Setting::parse(line)?.ok_or_else(|| self.unknown_line_error(start, continuation, is_prose))?;
-            if let Some(who) = servers {
-                self.add_initial_action(Instruction::set_for_servers(who, setting), &start, line);
-                return line.expect_end();
-            }
-            self.add_setting(setting, start)?;
+            return Ok(false);
         }
-        line.accept_sign(".");
-        line.expect_end()
+        Ok(true)
     }
 
     /// Adds the instruction that is written between `start` and `end`, to be carried out before the script.
@@ -156,11 +182,12 @@ impl Head {
 
     /// Adds a setting for the whole cluster. It must not repeat or contradict an earlier one.
     fn add_setting(&mut self, setting: Setting, start: Line<'_>) -> Result<(), ParseError> {
-        let is_same = |other: &Setting| std::mem::discriminant(other) == std::mem::discriminant(&setting);
+        let is_same_kind = |other: &Setting| std::mem::discriminant(other) == std::mem::discriminant(&setting);
         let mut others = self.settings.iter().map(|(_, other)| other);
-        if others.clone().any(is_same) {
+        if others.clone().any(is_same_kind) {
             return Err(repeated_error(start, grammar::this_setting()));
         }
+        // The only contradiction is a heartbeat timeout with standard elections, so the hint suggests two-stage ones.
         if others.any(|other| other.contradicts(&setting)) {
             return Err(start
                 .error(ParseErrorKind::Contradiction)
@@ -184,20 +211,24 @@ impl Head {
         (1..=config.servers).map(NodeId).filter(|&id| id != leader).collect()
     }
 
-    /// The error for a line that is no header line, with a guess at what it was meant to be.
-    fn unknown_line_error(&self, start: Line<'_>, continuation: Continuation, is_prose: bool) -> ParseError {
+    /// The error for an unrecognized line, with a guess at what it was meant to be.
+    fn unknown_line_error(&self, start: Line<'_>, continuation: Continuation, has_colon: bool) -> ParseError {
         let what = grammar::setting_or_step();
         let error = with_time_hint(start, start.expected(what));
         let written = start.rest_as_written();
+
+        // An instruction or expectation, like "crash S1", only lacks a time.
         let mut rest = start.quiet_copy();
         let is_instruction = rest.accept("expect") || (Instruction::parse(&mut rest).is_ok() && rest.is_at_end());
         if is_instruction {
             return start.suggest_rest(error, &format!("at 0 ms: {written}"));
         }
-        if !is_prose || error.hint.is_some() {
+        if has_colon || error.hint.is_some() {
             return error;
         }
 
+        // The line is prose. At the top of the file it is probably the title, and below a text it probably continues
+        // that text.
         let is_first = self.title.en.is_none() && self.title.zh.is_none() && self.settings.is_empty();
         if is_first && matches!(continuation, Continuation::Nothing) {
             start.suggest_rest(error, &format!("title: {written}"))
@@ -221,6 +252,12 @@ impl Head {
             _ => Err(start.error(ParseErrorKind::NumberOfTasks)),
         }
     }
+}
+
+/// Expects the end of the line, after an optional period.
+fn expect_end_of_sentence(line: &mut Line<'_>) -> Result<(), ParseError> {
+    line.accept_sign(".");
+    line.expect_end()
 }
 
 /// Parses ": S1" after "leader".
@@ -265,7 +302,7 @@ fn missing_error(line: usize, what: Text, hint: Text) -> ParseError {
     ParseError::in_line(line, ParseErrorKind::Missing(what)).with_hint(hint)
 }
 
-/// Adds a hint if the line begins with a time that lacks "at" or "+".
+/// Adds a hint if the line begins with a time that lacks "at" or "+", like "100 ms:" or "@100 ms:".
 pub(crate) fn with_time_hint(start: Line<'_>, error: ParseError) -> ParseError {
     let mut line = start.quiet_copy();
     line.accept_sign("@");

@@ -7,6 +7,9 @@
 //! A script is a list of steps. Each [`ScriptStep`] first waits for its time or condition while the simulation runs,
 //! and then carries out its actions in order. [`Playing`] keeps the position in the script, and [`ScriptRunner`] owns
 //! the cluster and the results. A failed expectation or instruction is noted, and the script continues.
+//!
+//! In this file, a plain *step* is a step of the script. The cluster advances in much smaller *simulator steps*, such
+//! as the arrival of one message.
 
 mod captions;
 mod cluster;
@@ -65,16 +68,25 @@ pub struct Playing {
     wait_us_max: u64,
     /// The wait in progress, for the current step's trigger or for an "expect … within".
     wait: Option<Wait>,
-    /// How many actions of the current step have been carried out; `None` while the step is waiting.
-    actions_done: Option<usize>,
-    /// When the last step began.
+    phase: StepPhase,
+    /// When the most recent step began to wait.
     begun_at: Moment,
+    /// See [`Play::lines`].
     lines: Vec<(usize, Moment)>,
     /// Whether the script exceeded a limit.
     is_aborted: bool,
     /// The properties that the script expects to be violated.
     expected_violations: Vec<Property>,
     puzzle: Option<Puzzle>,
+}
+
+/// How far the current step has got.
+#[derive(Clone, Copy, Debug)]
+enum StepPhase {
+    /// The step is waiting for its trigger: a time or a condition.
+    AwaitingTrigger,
+    /// The step has been triggered. Its actions before the index `next_action` have been carried out.
+    Acting { next_action: usize },
 }
 
 /// How far a script has been played.
@@ -94,7 +106,8 @@ impl Scenario {
     ///
     /// If the configuration has been changed so that it does not pass [`Config::check`](raft_sim::Config::check).
     pub fn play(&self) -> Play {
-        let mut playing = Playing::new(self, true);
+        let keeps_events = true;
+        let mut playing = Playing::new(self, keeps_events);
         while playing.advance() {
             // Each call plays one more simulator step or action.
         }
@@ -107,7 +120,8 @@ impl Scenario {
     ///
     /// If the configuration has been changed so that it does not pass [`Config::check`](raft_sim::Config::check).
     pub fn begin(&self) -> Playing {
-        Playing::new(self, false)
+        let keeps_events = false;
+        Playing::new(self, keeps_events)
     }
 }
 
@@ -121,46 +135,73 @@ impl Playing {
             script: scenario.script.iter().cloned().collect(),
             wait_us_max: scenario.wait_us_max,
             wait: None,
-            actions_done: None,
+            phase: StepPhase::AwaitingTrigger,
             expected_violations: scenario.violates(),
             puzzle: scenario.puzzle.clone(),
         }
     }
 
-    /// Executes one step of the cluster, or one instruction of the script. Returns whether there was anything to do.
+    /// Executes one simulator step, or one action of the script. Returns whether there was anything to do.
     pub fn advance(&mut self) -> bool {
         if self.is_aborted {
             return false;
         }
+        // Take the step out, so that it can be borrowed alongside `self`. It goes back unless it is over.
         let Some(step) = self.script.pop_front() else {
             return false;
         };
 
-        let exceeded_limit = self.runner.exceeded_limit();
-        let can_rewind = self.wait.as_ref().is_some_and(Wait::can_rewind);
-        let mut is_step_over = false;
-        match (exceeded_limit, self.actions_done) {
-            // A limit stops the script, unless the current wait can end by rewinding to its checkpoint.
-            (Some(reason), _) if !can_rewind => self.abort(&step, reason),
-            (exceeded_limit, None) => self.await_trigger(&step, exceeded_limit.is_some()),
-            (_, Some(done)) if done < step.actions.len() => self.run_action(&step, done),
-            // The last step lasts until all timed faults have ended.
-            _ if self.script.is_empty() && self.runner.endings.next_at().is_some() => self.runner.step_cluster(),
-            _ => is_step_over = true,
-        }
-
+        let is_step_over = self.advance_step(&step);
         if is_step_over {
-            self.actions_done = None;
+            self.phase = StepPhase::AwaitingTrigger;
         } else {
             self.script.push_front(step);
         }
         true
     }
 
-    /// Ends the script with a failure at the line that is running.
+    /// Does the next piece of work for the current step, which is not in `script`. Returns whether the step is over.
+    fn advance_step(&mut self, step: &ScriptStep) -> bool {
+        // An exceeded limit aborts the script. The exception is a `when` that has saved a checkpoint to fall back on:
+        // its wait ends early instead.
+        let exceeded_limit = self.runner.exceeded_limit();
+        let has_exceeded_limit = exceeded_limit.is_some();
+        let can_rewind = self.wait.as_ref().is_some_and(Wait::can_rewind);
+        if let Some(reason) = exceeded_limit
+            && !can_rewind
+        {
+            self.abort(step, reason);
+            return false;
+        }
+
+        let StepPhase::Acting { next_action } = self.phase else {
+            self.await_trigger(step, has_exceeded_limit);
+            return false;
+        };
+        if next_action < step.actions.len() {
+            self.run_action(step, next_action);
+            return false;
+        }
+
+        // The last step lasts until all timed faults ("… for 200 ms") have ended.
+        let is_last_step = self.script.is_empty();
+        if is_last_step && self.runner.endings.next_at().is_some() {
+            self.runner.step_cluster();
+            return false;
+        }
+        true
+    }
+
+    /// Ends the script with a failure at the running action's line, or else at the step's first line.
     fn abort(&mut self, step: &ScriptStep, reason: Text) {
-        let action = self.actions_done.and_then(|done| step.actions.get(done));
-        let (line, text) = action.map_or((step.line, &step.text), |(line, text, _)| (*line, text));
+        let running_action = match self.phase {
+            StepPhase::AwaitingTrigger => None,
+            StepPhase::Acting { next_action } => step.actions.get(next_action),
+        };
+        let (line, text) = match running_action {
+            Some((line, text, _)) => (*line, text),
+            None => (step.line, &step.text),
+        };
         self.runner.failures.push(Failure {
             line,
             text: text.clone(),
@@ -171,9 +212,10 @@ impl Playing {
         self.is_aborted = true;
     }
 
-    /// Runs one step of the cluster, or ends the wait if the step's time or condition has come.
+    /// Runs one simulator step, or ends the wait if the step's time or condition has come.
     fn await_trigger(&mut self, step: &ScriptStep, has_exceeded_limit: bool) {
         let runner = &mut self.runner;
+        // The first call for a step begins the wait, and later calls continue it.
         let wait = self.wait.get_or_insert_with(|| {
             self.begun_at = runner.world.moment();
             runner.begin_wait(step, step.wait_us_max.unwrap_or(self.wait_us_max))
@@ -186,14 +228,15 @@ impl Playing {
         let wait = self.wait.take().expect("the step waited");
         runner.end_wait(wait, step);
         self.lines.push((step.line, runner.world.moment()));
-        self.actions_done = Some(0);
+        self.phase = StepPhase::Acting { next_action: 0 };
     }
 
-    /// Carries out one of the step's actions. While an "expect … within" waits, runs one step of the cluster instead.
+    /// Carries out one of the step's actions. While an "expect … within" waits, runs one simulator step instead.
     fn run_action(&mut self, step: &ScriptStep, position: usize) {
         let runner = &mut self.runner;
         let (line, text, action) = &step.actions[position];
         if let ScriptAction::ExpectWithin(conditions, us) = action {
+            // Only the first call for this action sets the deadline.
             let deadline = runner.world.now().after_us(*us);
             let wait = self.wait.get_or_insert(Wait::until(deadline));
             if runner.keeps_expecting(conditions, wait.until) {
@@ -203,7 +246,9 @@ impl Playing {
         }
 
         self.wait = None;
-        self.actions_done = Some(position + 1);
+        self.phase = StepPhase::Acting {
+            next_action: position + 1,
+        };
         runner.perform_action(*line, text, action);
         self.lines.push((*line, runner.world.moment()));
     }
@@ -232,12 +277,14 @@ impl Playing {
     /// The result of the part of the script that has been played.
     pub fn finish(self) -> Play {
         let mut runner = self.runner;
-        // A limit can stop the script during its opening.
+        // A limit can stop the script during its opening, the election that `leader:` asks for.
         runner.end_opening();
         if self.puzzle.is_none() {
             // The reader takes over from here, and expects servers to time out by themselves.
             runner.end_manual_timeouts();
         }
+
+        // Only a script that has run to its end must have added all the servers that it names.
         if self.script.is_empty() {
             runner.check_servers();
             if let Some(puzzle) = &self.puzzle {

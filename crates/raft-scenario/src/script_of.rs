@@ -34,12 +34,14 @@ pub fn script_of(recording: &Recording, end: Moment, title: &str) -> String {
     let mut writer = ScriptWriter {
         recording,
         player: Replayer::new(recording),
-        text: write_header(recording, title),
+        text: header(recording, title),
         trigger: String::new(),
         actions: Vec::new(),
         written_until: None,
         steps_at_current_time: 0,
     };
+
+    // Replay up to `end`, or up to the latest time that a script can name.
     let last = end.at.min(Instant(TIME_US_MAX));
     while writer.player.world.steps() < end.step && writer.player.next_step_at(recording).is_some_and(|at| at <= last) {
         match writer.player.next_command(recording) {
@@ -54,7 +56,8 @@ pub fn script_of(recording: &Recording, end: Moment, title: &str) -> String {
     text
 }
 
-fn write_header(recording: &Recording, title: &str) -> String {
+/// The title and the settings, followed by a blank line.
+fn header(recording: &Recording, title: &str) -> String {
     let title = title.replace(is_line_break, " ");
     let title = if in_ascii(&title).trim().is_empty() {
         "Untitled"
@@ -101,26 +104,19 @@ impl ScriptWriter<'_> {
     fn replay_step(&mut self) {
         let before = self.player.world.now();
         self.player.step(self.recording, &mut ());
-        self.steps_at_current_time = if self.player.world.now() == before {
-            self.steps_at_current_time + 1
-        } else {
-            1
-        };
+        if self.player.world.now() != before {
+            self.steps_at_current_time = 0;
+        }
+        self.steps_at_current_time += 1;
     }
 
     /// Writes the next command and any later ones that belong to the same instruction.
     fn write_commands(&mut self, at: Instant, end_step: u64) {
         self.begin_block(at);
-        let world = &self.player.world;
-        let remaining = &self.recording.commands[self.player.commands_done..];
-        let wordings = wordings(&remaining[0].1, world);
-        let exact = wordings
-            .iter()
-            .find_map(|wording| Some((wording.clone(), self.commands_covered(wording, at, end_step)?)));
-        let (mut action, count) = exact.unwrap_or_else(|| (inexact_wording(&wordings, world), 1));
+        let (mut action, command_count) = self.choose_wording(at, end_step);
 
         let mut events = Vec::new();
-        for _ in 0..count {
+        for _ in 0..command_count {
             self.player.step(self.recording, &mut events);
         }
         // A refused request fails the script unless it begins with "try to". A comment needs no such prefix.
@@ -132,12 +128,28 @@ impl ScriptWriter<'_> {
         self.steps_at_current_time = 0;
     }
 
+    /// Chooses an instruction for the next command. Returns its text and the number of commands that it stands for.
+    fn choose_wording(&self, at: Instant, end_step: u64) -> (String, usize) {
+        let world = &self.player.world;
+        let (_, command) = &self.recording.commands[self.player.commands_done];
+        let candidates = wordings(command, world);
+        for wording in &candidates {
+            if let Some(command_count) = self.commands_covered(wording, at, end_step) {
+                return (wording.clone(), command_count);
+            }
+        }
+        (inexact_wording(&candidates, world), 1)
+    }
+
     /// How many commands a wording stands for, if they are exactly the next recorded ones: in consecutive steps before
     /// `end_step`, all at the time `at`.
     fn commands_covered(&self, wording: &str, at: Instant, end_step: u64) -> Option<usize> {
         let world = &self.player.world;
         let commands = commands_of(wording, world)?;
-        let recorded = self.recording.commands[self.player.commands_done..].get(..commands.len())?;
+        let remaining = &self.recording.commands[self.player.commands_done..];
+        let recorded = remaining.get(..commands.len())?;
+
+        // Pair each command with the moment at which the script would record it, and compare.
         let moments = (world.steps()..end_step).map(|step| Moment { step, at });
         let is_exact = moments.zip(commands).eq(recorded.iter().cloned());
         is_exact.then_some(recorded.len())
@@ -170,19 +182,24 @@ impl ScriptWriter<'_> {
             return;
         }
         self.text += &self.trigger;
-        let separator = if self.actions.len() == 1 { " " } else { "\n    " };
-        if !self.actions.is_empty() {
-            self.text += ":";
+        match self.actions.as_slice() {
+            [] => {}
+            [action] => self.text.extend([": ", action.as_str()]),
+            actions => {
+                self.text += ":";
+                for action in actions {
+                    self.text.extend(["\n    ", action.as_str()]);
+                }
+            }
         }
-        for action in self.actions.drain(..) {
-            self.text.extend([separator, &action]);
-        }
+        self.actions.clear();
         self.text += "\n";
     }
 
     /// Adds the last block. It expects the violations, so that the script has no failures.
     fn finish(mut self, end: Instant) -> String {
         let world = &self.player.world;
+        // The clock can only move on to `end` if no step is due by then. Such a step is not part of the history.
         let can_idle = world.next_step_at().is_none_or(|next| next > end);
         self.begin_block(if can_idle { end } else { world.now() });
         if let Some(properties) = self.player.world.properties() {
@@ -215,7 +232,8 @@ fn inexact_wording(wordings: &[String], world: &World) -> String {
     }
 }
 
-/// A key or a value, in quotation marks unless it is a plain word. "no" is quoted too, because of "if no x".
+/// A key or a value, in quotation marks unless it is a plain word. "no" is quoted too, because it is a keyword in
+/// "if no x". Line breaks and quotation marks cannot be quoted, so they become underscores.
 fn quote_if_needed(text: &str) -> String {
     if !text.is_empty() && text.chars().all(char::is_alphanumeric) && !text.eq_ignore_ascii_case("no") {
         return text.to_string();

@@ -6,6 +6,9 @@
 //! A world can only move forward. To seek backward, the timeline restores a checkpoint before the target and replays
 //! the steps from there. The *journal* collects the recent events and the milestones, such as elections, on the way. A
 //! command in the past starts a new *branch* of the history.
+//!
+//! A *step* handles one thing, such as a message's arrival, a timer or a command, and can emit several events. Several
+//! steps can share a *time* ([`Instant`]), so an exact position is a [`Moment`]: a number of steps and a time.
 
 mod branches;
 mod causes;
@@ -137,7 +140,7 @@ impl Timeline {
         self.extend_end();
     }
 
-    /// Moves the cursor forward to a time, but not beyond the next step.
+    /// Moves the cursor forward to a time, but stops a microsecond short of the next step.
     pub fn wait_until(&mut self, at: Instant) {
         let before_next = |next: Instant| Instant(next.0.saturating_sub(1));
         let at = self.next_step_at().map_or(at, |next| at.min(before_next(next)));
@@ -172,8 +175,8 @@ impl Timeline {
     }
 
     /// Moves the cursor to a checkpoint some time before a moment that has been reached, or to the start. The caller
-    /// can then replay the steps that lead up to the moment. If the moment has more steps than the history has at that
-    /// time, it refers to everything that happens up to that time.
+    /// can then replay the steps that lead up to the moment. The checkpoint is never later than the moment's time, even
+    /// if `moment.step` is higher than the number of steps up to that time.
     pub fn seek_before(&mut self, moment: Moment) {
         self.rewind_to_checkpoint(moment.at, |world| {
             world.steps() <= moment.step && world.now() <= moment.at
@@ -184,8 +187,8 @@ impl Timeline {
     /// the cursor moves forward until the event happens or nothing is left to do.
     pub fn seek_to_event(&mut self, event: EventId) {
         let is_rewind = event.0 <= self.player.world.events();
-        // The event's time is not known. Passing time zero selects one checkpoint earlier than necessary, which ensures
-        // that the replay refills the journal.
+        // The event's time is not known, so the nearest checkpoint may be too close to refill the journal. Passing time
+        // zero makes `checkpoint_before` assume so and choose the previous one.
         self.restore_checkpoint(is_rewind, Instant(0), |world| world.events() < event.0);
         // Step until the event has happened or no step is left.
         while self.player.world.events() < event.0 && self.execute_next_step() {}
@@ -234,25 +237,34 @@ impl Timeline {
         None
     }
 
+    /// Executes the next step without updating `end`. Returns whether there was one.
     fn execute_next_step(&mut self) -> bool {
         let executed = self.player.step(&self.recording, &mut self.journal);
         self.maybe_checkpoint();
+        self.maybe_trim_journal();
         executed
     }
 
-    /// Saves a checkpoint if one is due, and periodically drops old events from the journal.
+    /// Saves a checkpoint if one is due.
     fn maybe_checkpoint(&mut self) {
         let last = self.checkpoints.last().expect("the first checkpoint is never removed");
         if self.player.world.steps() >= last.world.steps() + STEPS_PER_CHECKPOINT {
             self.checkpoints.push(self.player.clone());
         }
+    }
+
+    /// Once per checkpoint interval, drops the events that are more than two intervals old.
+    fn maybe_trim_journal(&mut self) {
         if self.player.world.steps().is_multiple_of(STEPS_PER_CHECKPOINT) {
             let keep_after = self.player.world.steps().saturating_sub(2 * STEPS_PER_CHECKPOINT);
             self.journal.forget_events_until(keep_after);
         }
     }
 
-    /// Moves to a checkpoint before a target at time `at`. Going forward, only a checkpoint after the cursor is used.
+    /// Prepares a seek by moving the cursor to a checkpoint, from which the caller replays to its target.
+    ///
+    /// The target is at time `at`, and `is_before` says whether a world has not passed it yet. A rewind always needs a
+    /// checkpoint. A forward seek only uses one that is ahead of the cursor, as a shortcut.
     fn restore_checkpoint(&mut self, is_rewind: bool, at: Instant, is_before: impl Fn(&World) -> bool) {
         let checkpoint = self.checkpoint_before(at, &is_before);
         if is_rewind || checkpoint.world.steps() > self.player.world.steps() {
@@ -273,8 +285,10 @@ impl Timeline {
         let count = self
             .checkpoints
             .partition_point(|checkpoint| is_before(&checkpoint.world));
+        // Both subtractions stop at the first checkpoint, which is the start of the cluster.
         let last = count.saturating_sub(1);
-        if self.checkpoints[last].world.now().after_us(REMEMBERED_US) <= at {
+        let refills_journal = self.checkpoints[last].world.now().after_us(REMEMBERED_US) <= at;
+        if refills_journal {
             &self.checkpoints[last]
         } else {
             &self.checkpoints[last.saturating_sub(1)]
@@ -323,6 +337,7 @@ impl Timeline {
         }
     }
 
+    /// Makes the cursor the end of the history, dropping the commands, checkpoints and journal entries after it.
     fn forget_future(&mut self) {
         let moment = self.player.world.moment();
         self.recording.commands.truncate(self.player.commands_done);

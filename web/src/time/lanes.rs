@@ -6,7 +6,8 @@
 //!
 //! The layers are, from back to front: the stretches, a cover over the time that has not been simulated, the marks and
 //! the cursor. Nothing rendered here depends on the current time. The painter moves the cover and the cursor, and
-//! writes the slider's `aria-valuenow`, from which the keyboard listener reads the time.
+//! writes the slider's `aria-valuenow`, from which the keyboard listener reads the time. (The *painter* is the
+//! code that updates the DOM directly in each animation frame, without a Yew render.)
 
 use std::rc::Rc;
 
@@ -36,7 +37,8 @@ pub(crate) struct Props {
     pub(crate) ui: Ui,
 }
 
-/// The results of [`stretches`] and [`marks`]. They rarely change, so they are separate parts.
+/// The results of [`stretches`] and [`marks`]. They rarely change, so each is a [`Part`]: a component that only
+/// renders again when its properties change.
 #[derive(PartialEq)]
 pub(crate) struct History {
     pub(crate) stretches: Part,
@@ -69,43 +71,64 @@ pub(crate) fn view(props: &Props, history: &History) -> Html {
                 onpointerup={seek_to_pointer}
                 onkeydown={on_key}
             >
-                <svg class="past" height={height.to_string()} aria-hidden="true">
-                    <defs>
-                        <pattern id="down" width="7" height="16" patternUnits="userSpaceOnUse">
-                            <path class="down" d="M0.5 6.5H4.5M0.5 9.5H4.5" />
-                        </pattern>
-                    </defs>
-                    { history.stretches.html() }
-                </svg>
-                <div class="layer" aria-hidden="true">
-                    <div class="to-come">
-                        <svg height={height.to_string()}>{ for (0..lanes.len() as u64).map(empty_lane) }</svg>
-                    </div>
-                </div>
-                <svg class="now" aria-hidden="true">
-                    <g>
-                        <g class="marks">{ history.marks.html() }</g>
-                        <svg class="pointed" overflow="visible">
-                            <line y1="0" y2={height.to_string()} />
-                            <text y="11"></text>
-                        </svg>
-                    </g>
-                </svg>
+                { stretches_layer(&history.stretches, height) }
+                { cover_layer(lanes.len() as u64, height) }
+                { marks_layer(&history.marks, height) }
                 <div class="layer" aria-hidden="true"><div class="cursor" /></div>
             </div>
         </div>
     }
 }
 
+/// The stretches, and the dashed pattern that fills those of a crashed server.
+fn stretches_layer(stretches: &Part, height: u64) -> Html {
+    html! {
+        <svg class="past" height={height.to_string()} aria-hidden="true">
+            <defs>
+                <pattern id="down" width="7" height="16" patternUnits="userSpaceOnUse">
+                    <path class="down" d="M0.5 6.5H4.5M0.5 9.5H4.5" />
+                </pattern>
+            </defs>
+            { stretches.html() }
+        </svg>
+    }
+}
+
+/// Empty lanes, which cover the time that has not been simulated yet.
+fn cover_layer(lane_count: u64, height: u64) -> Html {
+    html! {
+        <div class="layer" aria-hidden="true">
+            <div class="to-come">
+                <svg height={height.to_string()}>{ for (0..lane_count).map(empty_lane) }</svg>
+            </div>
+        </div>
+    }
+}
+
+/// The marks, and a line with a label (`.pointed`) that `slider.rs` moves to the time under the pointer.
+fn marks_layer(marks: &Part, height: u64) -> Html {
+    html! {
+        <svg class="now" aria-hidden="true">
+            <g>
+                <g class="marks">{ marks.html() }</g>
+                <svg class="pointed" overflow="visible">
+                    <line y1="0" y2={height.to_string()} />
+                    <text y="11"></text>
+                </svg>
+            </g>
+        </svg>
+    }
+}
+
 /// Draws the history in all lanes.
 pub(crate) fn stretches(props: &Props) -> Html {
-    let part = |(row, data): (u64, &Lane)| {
+    let part = |(row, lane): (u64, &Lane)| {
         let lane_props = LaneProps {
-            lane: data.clone(),
+            lane: lane.clone(),
             row,
             span_us: props.span_us,
         };
-        Part::new(lane, lane_props).keyed(data.server)
+        Part::new(lane_view, lane_props).keyed(lane.server)
     };
     (0..).zip(props.lanes.iter()).map(part).collect()
 }
@@ -118,14 +141,15 @@ struct LaneProps {
 }
 
 /// The stretches of a lane. The last one extends to the right end.
-fn lane(LaneProps { lane, row, span_us }: &LaneProps) -> Html {
+fn lane_view(LaneProps { lane, row, span_us }: &LaneProps) -> Html {
+    let bars = lane.stretches.iter().enumerate().map(|(index, &stretch)| {
+        let until_us = lane.stretches.get(index + 1).map_or(*span_us, |next| next.from_us);
+        stretch_bar(stretch, until_us, *row, *span_us)
+    });
     html! {
         <g>
             { empty_lane(*row) }
-            { for lane.stretches.iter().enumerate().map(|(index, &stretch)| {
-                let next = lane.stretches.get(index + 1);
-                stretch_bar(stretch, next.map_or(*span_us, |next| next.from_us), *row, *span_us)
-            }) }
+            { for bars }
         </g>
     }
 }
@@ -207,16 +231,11 @@ fn mark_symbol(mark: &Mark, key: u64, props: &MarksProps) -> Html {
     };
     let x = percent(at_us, span_us);
     let title = mark_tooltip(*mark, names).text(locale);
+
+    // A hexagon, a cross, a dot or a diamond, drawn around the origin. A nested `svg` moves it into place, because
+    // a path cannot have percentages as coordinates.
     let picture = match kind {
-        MarkKind::Committed => {
-            // There can be hundreds of commit marks. A line needs no `svg` element of its own, which would cost the
-            // browser time in every frame.
-            let [y1, y2] =
-                [-COMMIT_HALF_HEIGHT_PX, COMMIT_HALF_HEIGHT_PX].map(|half| tenths(y as f64 + half).to_string());
-            return html! {
-                <line {key} class="committed" x1={x.clone()} x2={x} {y1} {y2}><title>{ title }</title></line>
-            };
-        }
+        MarkKind::Committed => return commit_line(key, x, y, title),
         MarkKind::Elected => {
             html! { <polygon class="elected" points="0,-5 4.4,-2.5 4.4,2.5 0,5 -4.4,2.5 -4.4,-2.5" /> }
         }
@@ -233,6 +252,14 @@ fn mark_symbol(mark: &Mark, key: u64, props: &MarksProps) -> Html {
             { picture }
         </svg>
     }
+}
+
+/// A commit's mark: a short vertical line around `y`. There can be hundreds, so it has no `svg` element of its own,
+/// which would cost the browser time in every frame.
+fn commit_line(key: u64, x: String, y: u64, title: String) -> Html {
+    let y1 = tenths(y as f64 - COMMIT_HALF_HEIGHT_PX).to_string();
+    let y2 = tenths(y as f64 + COMMIT_HALF_HEIGHT_PX).to_string();
+    html! { <line {key} class="committed" x1={x.clone()} x2={x} {y1} {y2}><title>{ title }</title></line> }
 }
 
 fn mark_tooltip(Mark { at_us, server, kind }: Mark, names: &[Text]) -> Text {

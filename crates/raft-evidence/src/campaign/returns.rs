@@ -7,6 +7,9 @@
 //!
 //! Random faults alone rarely do all this in the right order, and even more rarely leave the cluster undisturbed
 //! afterwards, so that it would have to recover by itself.
+//!
+//! The liveness checker judges the recovery. It is off while the server is away. While it is on, any call that lets
+//! time pass returns its findings as an error, so this file needs no assertions.
 
 use raft_core::{Change, Payload};
 use raft_sim::{ClientId, Command, Config, Instant, Links, NodeId, Server};
@@ -23,19 +26,25 @@ const WRITER: ClientId = ClientId(*WRITERS.start());
 /// A server has caught up if its commit index is at most this many entries behind the leader's.
 const LAG_MAX: u64 = 5;
 
+/// How often a wait checks its condition.
+const POLL_INTERVAL_US: u64 = 10 * MS;
+
+/// A chunk size that splits even a small snapshot into many messages.
+const TINY_CHUNK_BYTES: usize = 8;
+
 impl Campaign {
     /// Runs the phase. The settings are the same afterwards.
     pub(super) fn let_servers_return(&mut self) -> PhaseResult {
         self.repair();
         let settings = self.world.settings().clone();
         let mut phase_settings = settings.clone();
-        // Busy clients would fill a window of one small message, and a server that is behind could never catch up.
+        // With small batches, busy clients could append entries faster than a lagging server receives them.
         if self.swarm.config.workload.is_some() {
             phase_settings.batch_bytes_max = LARGE_BATCH_BYTES;
         }
         // A snapshot in many chunks takes seconds, in which the leader compacts its log further.
         if flip_coin(&mut self.random) {
-            phase_settings.snapshot_chunk_bytes = 8;
+            phase_settings.snapshot_chunk_bytes = TINY_CHUNK_BYTES;
             phase_settings.compaction_keeps = 0;
         }
         self.issue(Command::SetSettings(phase_settings.into()));
@@ -104,7 +113,11 @@ impl Campaign {
 
     /// Reconnects and restarts a server, possibly on a network that duplicates half of all messages.
     fn bring_back(&mut self, absent: NodeId) {
-        let ppm = if flip_coin(&mut self.random) { 500_000 } else { 0 };
+        let ppm = if flip_coin(&mut self.random) {
+            Config::PPM_MAX / 2
+        } else {
+            0
+        };
         let on = Links::All;
         self.issue(Command::SetDuplication { on, ppm });
         if flip_coin(&mut self.random) {
@@ -133,12 +146,13 @@ impl Campaign {
     /// Removes a server and adds it again with an empty disk, so soon that the leader still remembers it.
     fn replace_at_once(&mut self, absent: NodeId) -> PhaseResult {
         self.change_and_wait(Change::Remove(absent))?;
+        // Wait until erasing the disk is safe. If that takes too long, the server stays removed.
         for _ in 0..ERASE_ATTEMPTS {
             if may_lose_disk(&self.world, absent) {
                 self.issue(Command::EraseDisk { server: absent });
                 return self.change_and_wait(Change::AddVoter(absent));
             }
-            self.advance_us(10 * MS)?;
+            self.advance_us(POLL_INTERVAL_US)?;
         }
         Ok(())
     }
@@ -156,6 +170,7 @@ impl Campaign {
             self.make_random_change(absent)?;
         }
 
+        // A removed server may rejoin with an empty disk, provided that erasing it is safe.
         if is_removed && flip_coin(&mut self.random) && may_lose_disk(&self.world, absent) {
             self.issue(Command::EraseDisk { server: absent });
             self.change_and_wait(Change::AddVoter(absent))?;
@@ -196,7 +211,7 @@ impl Campaign {
         self.issue(Command::ChangeMembers { change });
         let deadline = self.liveness_deadline();
         while self.world.now() < deadline && self.is_change_pending() {
-            self.advance_us(10 * MS)?;
+            self.advance_us(POLL_INTERVAL_US)?;
         }
         Ok(())
     }
@@ -210,11 +225,12 @@ impl Campaign {
         })
     }
 
-    /// Waits until the world's own properties have seen a leader and agreement.
+    /// Waits until the simulator's property checks have seen a leader, and the servers agreeing with it.
     pub(super) fn await_agreement(&mut self) -> PhaseResult {
         while self.properties().awaits_liveness() {
+            // Allow larger batches if a backlog of uncommitted entries has built up.
             self.end_overload();
-            self.advance_undisturbed_us(10 * MS)?;
+            self.advance_undisturbed_us(POLL_INTERVAL_US)?;
         }
         Ok(())
     }
@@ -224,9 +240,10 @@ impl Campaign {
         self.write_until(|campaign| campaign.world.now() >= earliest_end)
     }
 
-    /// Lets a client write, slowly enough for a follower that gets one entry in each round trip.
-    fn write_until(&mut self, is_enough: impl Fn(&Campaign) -> bool) -> PhaseResult {
-        while !is_enough(self) {
+    /// Lets a client write, slowly enough for a follower that gets one entry in each round trip. After a quarter of the
+    /// writes, the leader also takes a snapshot.
+    fn write_until(&mut self, is_done: impl Fn(&Campaign) -> bool) -> PhaseResult {
+        while !is_done(self) {
             if let Some(leader) = self.world.leader()
                 && !self.is_waiting(WRITER)
             {

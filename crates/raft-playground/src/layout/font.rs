@@ -1,4 +1,4 @@
-//! The ring's typeface and the widths of its letters.
+//! The typeface of the ring (the picture of the cluster) and the widths of its letters.
 //!
 //! Labels are laid out without a browser, so the ring uses typefaces that share Helvetica's widths instead of the
 //! system's own, whose widths differ by a quarter between platforms.
@@ -36,8 +36,10 @@ const FALLBACK: [u8; 95] = [
     59, 82, 59, 59, 52, 64, 34, 64, 84,
 ];
 const FALLBACK_BOLD_RATIO: f64 = 1.12;
-/// The width reserved for a letter from any other script.
+/// The width reserved for a letter whose real width is not known, in hundredths of an em.
 const UNKNOWN: u8 = 115;
+/// The width of every ASCII character in a monospaced font, in hundredths of an em.
+const MONOSPACED: u8 = 60;
 const NO_BREAK_SPACE: char = '\u{a0}';
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -113,11 +115,16 @@ impl Font {
             return text.to_owned();
         }
         let mut width = self.width("…");
-        let fits = |letter: &char| {
+        let mut short = String::new();
+        for letter in text.chars() {
             width += self.width(letter.encode_utf8(&mut [0; 4]));
-            width <= width_max
-        };
-        text.chars().take_while(fits).chain(['…']).collect()
+            let fits = width <= width_max;
+            if !fits {
+                break;
+            }
+            short.push(letter);
+        }
+        short + "…"
     }
 
     /// Breaks a text into lines; see [`break_lines`].
@@ -134,13 +141,20 @@ impl Font {
         if self.width(text) <= width_max {
             return text.to_owned();
         }
-        // Keep the last two letters, or else the last one, if they take at most a third of the width.
-        let mut ends = (1..=2)
-            .rev()
-            .filter_map(|letters| text.char_indices().nth_back(letters - 1));
-        let suffix = ends.find(|&(at, _)| self.width(&text[at..]) <= width_max / 3.0);
-        let (start, end) = text.split_at(suffix.map_or(text.len(), |(at, _)| at));
+        let (start, end) = text.split_at(self.suffix_offset(text, width_max / 3.0));
         self.shortened(&format!("{start}…"), width_max - self.width(end)) + end
+    }
+
+    /// The byte offset of the end that an abridged text keeps: two letters, one or none, whichever fits the width.
+    fn suffix_offset(self, text: &str, width_max: f64) -> usize {
+        for letter_count in [2, 1] {
+            if let Some((offset, _)) = text.char_indices().nth_back(letter_count - 1)
+                && self.width(&text[offset..]) <= width_max
+            {
+                return offset;
+            }
+        }
+        text.len()
     }
 
     /// The first wording that fits, or else the last one, truncated.
@@ -157,7 +171,8 @@ impl Font {
 
     /// This font, shrunk as far as `size_min` if the text would not fit otherwise.
     pub fn shrunk_for(self, text: &str, width_max: f64, size_min: f64) -> Font {
-        // Sizes are in tenths, and one that is rounded up would not fit.
+        // Width is proportional to size. Round down to tenths so that the text fits. An empty text counts as 1 wide,
+        // to avoid dividing by zero.
         let tenths = (10.0 * self.size() * width_max / self.width(text).max(1.0)).floor();
         let size = (tenths / 10.0).max(size_min);
         Font::regular(size.min(self.size())).with_weight(self.is_bold)
@@ -180,7 +195,7 @@ impl Font {
     fn letter_width(self, letter: char) -> Option<u8> {
         let widths = if self.is_bold { &BOLD } else { &REGULAR };
         match letter {
-            ' '..='~' if self.is_code => Some(60),
+            ' '..='~' if self.is_code => Some(MONOSPACED),
             ' '..='~' => Some(widths[letter as usize - ' ' as usize]),
             NO_BREAK_SPACE | '·' | '’' => Some(28),
             '“' | '”' => Some(50),
@@ -194,6 +209,8 @@ impl Font {
 
 /// Breaks a text at spaces and between Chinese characters, but not before a closing or after an opening punctuation
 /// mark. A word that is longer than a line is split.
+///
+/// Each letter has its own font, so a line can mix styles. `measure` gives a text's width, as [`Font::width`] does.
 pub fn break_lines(
     letters: impl Iterator<Item = (char, Font)>,
     width_max: f64,
@@ -213,14 +230,17 @@ pub fn break_lines(
         line.push((letter, font));
         if line.len() > 1 && line.iter().map(width).sum::<f64>() > width_max {
             // The line has overflowed. Whatever follows its last possible break begins the next line.
-            let end = (1..line.len()).rfind(|&at| can_break(line[at - 1].0, line[at].0));
-            lines.push(line.drain(..end.unwrap_or(line.len() - 1)).collect());
+            let last_break = (1..line.len()).rfind(|&at| can_break(line[at - 1].0, line[at].0));
+            // Without a break, only the letter that overflowed moves down.
+            let end = last_break.unwrap_or(line.len() - 1);
+            lines.push(line.drain(..end).collect());
         }
     }
     if !line.is_empty() {
         lines.push(line);
     }
 
+    // A line that was broken at a space still ends with it.
     for line in &mut lines {
         line.pop_if(|(letter, _)| *letter == ' ');
     }

@@ -1,6 +1,9 @@
 //! No text is covered or leaves the frame, and messages keep to their links.
 //!
 //! A stop is the moment at which one of an example's captions appears. Sizes are (width, height) in pixels.
+//!
+//! The *ring* is the picture of the cluster, with a *seat* for each server. Its *marks* are the parts that move, and a
+//! *stamp* is a mark that draws a glyph, such as a message or an icon. A *still* describes an SVG image of one moment.
 
 use playground_text::Lang;
 use raft_playground::layout::{Detail, Point, Ring, RingSpec, SERVERS_MAX};
@@ -16,9 +19,9 @@ use crate::controls::Controls;
 /// A projector, two laptops, the default embed, an example in an article, and three phones.
 const SIZES: [(f64, f64); 8] = [
     (950.0, 860.0),
-    (632.0, 580.0),
+    TALL_LAPTOP,
     LAPTOP,
-    (710.0, 478.0),
+    EMBED,
     ARTICLE,
     (382.0, 371.0),
     PHONE,
@@ -28,6 +31,9 @@ const SIZES: [(f64, f64); 8] = [
 const LAPTOP: (f64, f64) = (838.0, 453.0);
 const ARTICLE: (f64, f64) = (670.0, 344.0);
 const PHONE: (f64, f64) = (382.0, 316.0);
+
+const TALL_LAPTOP: (f64, f64) = (632.0, 580.0);
+const EMBED: (f64, f64) = (710.0, 478.0);
 
 fn spec((width, height): (f64, f64), servers: usize) -> RingSpec {
     RingSpec {
@@ -74,6 +80,7 @@ fn at_every_stop(lang: Lang, mut check: impl FnMut(&mut Session) -> Vec<String>)
             }
         }
     }
+    // Guard against passing because hardly anything was checked.
     assert!(stops > 200, "{stops}");
     assert!(
         problems.is_empty(),
@@ -83,6 +90,7 @@ fn at_every_stop(lang: Lang, mut check: impl FnMut(&mut Session) -> Vec<String>)
     );
 }
 
+/// Checks for colliding labels at all `SIZES`, and in two arrangements of a saved image with all layers on.
 fn assert_labels_are_clear(lang: Lang) {
     at_every_stop(lang, |session| {
         let plain = SIZES.map(|size| still(size, lang));
@@ -91,11 +99,13 @@ fn assert_labels_are_clear(lang: Lang) {
             layers: Layers::ALL,
             ..still(Still::SIZE, lang)
         });
-        let check = |still: Still| {
-            let found = collisions(&draw(session, &still)).into_iter();
-            found.map(move |what| format!("{what} at {:?}, {:?}", still.size, still.arrangement))
-        };
-        plain.into_iter().chain(saved).flat_map(check).collect()
+        let mut problems = Vec::new();
+        for still in plain.into_iter().chain(saved) {
+            for collision in collisions(&draw(session, &still)) {
+                problems.push(format!("{collision} at {:?}, {:?}", still.size, still.arrangement));
+            }
+        }
+        problems
     });
 }
 
@@ -111,29 +121,33 @@ fn chinese_labels_are_clear_at_every_stop() {
 
 /// Every text in the picture, with the message that it belongs to.
 fn texts(picture: &Picture, scene: &Scene, marks: &[Mark]) -> Vec<Word> {
-    let mut groups = vec![
-        (Point::ORIGIN, picture.barriers(&scene.links), None),
-        (Point::ORIGIN, picture.empty_seats(), None),
-    ];
+    let mut words = labels_in(picture.barriers(&scene.links), Point::ORIGIN, None);
+    words.extend(labels_in(picture.empty_seats(), Point::ORIGIN, None));
     for mark in marks {
         if let Mark::Stamp { glyph, at, message, .. } = mark {
-            groups.push((*at, glyph.shapes(), *message));
+            words.extend(labels_in(glyph.shapes(), *at, *message));
         }
     }
     for server in scene.servers.iter() {
-        groups.push((picture.ring.center(server.id), picture.server_face(server), None));
-        groups.push((Point::ORIGIN, picture.title(server), None));
+        let center = picture.ring.center(server.id);
+        words.extend(labels_in(picture.server_face(server), center, None));
+        words.extend(labels_in(picture.title(server), Point::ORIGIN, None));
     }
+    words
+}
+
+/// The labels among shapes that are drawn relative to `origin`, and that belong to `message` if one is given.
+fn labels_in(shapes: impl IntoIterator<Item = Shape>, origin: Point, message: Option<u64>) -> Vec<Word> {
+    /// Bounds shrink by this much, so that merely touching a label does not count as covering it.
+    const TOLERANCE: f64 = 0.5;
     let mut words = Vec::new();
-    for (origin, shapes, message) in groups {
-        for shape in shapes {
-            if let Shape::Label(label) = shape {
-                words.push(Word {
-                    bounds: label.bounds().moved(origin).grown(-0.5),
-                    text: label.text,
-                    message,
-                });
-            }
+    for shape in shapes {
+        if let Shape::Label(label) = shape {
+            words.push(Word {
+                bounds: label.bounds().moved(origin).grown(-TOLERANCE),
+                text: label.text,
+                message,
+            });
         }
     }
     words
@@ -150,6 +164,7 @@ fn covered_texts(picture: &Picture, scene: &Scene, now_us: u64) -> Vec<String> {
         .collect()
 }
 
+/// Whether a mark hides a text. A message does not hide its own label, and lines hide nothing.
 fn covers(mark: &Mark, word: &Word) -> bool {
     match mark {
         Mark::Stamp { glyph, at, message, .. } => {
@@ -166,6 +181,7 @@ fn no_message_or_effect_covers_text_at_any_stop() {
     for lang in [Lang::En, Lang::Zh] {
         at_every_stop(lang, |session| {
             let mut covered = Vec::new();
+            // Check the layers that the example asks for, if any, and the default ones.
             let own_layers = session.scene().presentation().layers;
             for layers in own_layers.into_iter().chain([Layers::DEFAULT]) {
                 let scene = layers.ring_of(&session.scene());
@@ -182,17 +198,20 @@ fn no_message_or_effect_covers_text_at_any_stop() {
 #[test]
 fn no_text_is_covered_wherever_an_election_or_a_write_is_paused() {
     for leader in 1..=5 {
-        let writes = (0..3).map(|nth| format!("at {} ms: write x={nth} by c1 to S{leader}\n", 110 + 70 * nth));
-        let mut session = session_at(
-            &format!("at 0 ms: time out S{leader}\n{}", writes.collect::<String>()),
-            0,
-        );
+        let mut script = format!("at 0 ms: time out S{leader}\n");
+        for (value, at_ms) in [110, 180, 250].into_iter().enumerate() {
+            script += &format!("at {at_ms} ms: write x={value} by c1 to S{leader}\n");
+        }
+        let mut session = session_at(&script, 0);
         for size in [LAPTOP, ARTICLE, PHONE] {
             let picture = Picture::new(&session.scene(), size, Layers::DEFAULT, Lang::En);
             for us in (0..320_000).step_by(700) {
                 session.seek_to_us(us);
                 let scene = session.ring_scene();
-                assert_eq!(covered_texts(&picture, &scene, us), [""; 0], "S{leader} at {us} µs");
+                let covered = covered_texts(&picture, &scene, us);
+                assert!(covered.is_empty(), "S{leader} at {us} µs: {covered:?}");
+
+                // Keeping clear of the texts must not change how a paused message looks.
                 for flight in picture.flights(&scene, Clock::at(us)) {
                     let while_playing = picture.flight(&scene, flight.message).glyph;
                     assert_eq!(flight.glyph, while_playing, "S{leader} at {us} µs and {size:?}");
@@ -295,14 +314,14 @@ fn every_server_has_a_log_and_the_first_client_has_a_place() {
 fn five_servers_show_their_values_on_a_phone_and_all_details_in_an_embed() {
     let scene = Session::new(1).scene();
     let detail = |size| Picture::new(&scene, size, Layers::DEFAULT, Lang::En).ring.detail;
-    assert_eq!([LAPTOP, (632.0, 580.0), (710.0, 478.0)].map(detail), [Detail::Full; 3]);
+    assert_eq!([LAPTOP, TALL_LAPTOP, EMBED].map(detail), [Detail::Full; 3]);
     assert_eq!([PHONE, (352.0, 316.0)].map(detail), [Detail::Small; 2]);
 }
 
 #[test]
 fn a_large_trace_or_a_tiny_area_still_has_a_seat_for_everyone() {
     for (size, servers) in [
-        ((632.0, 580.0), 12),
+        (TALL_LAPTOP, 12),
         ((352.0, 300.0), 200),
         ((1.0, 1.0), 5),
         ((0.0, 900.0), 9),

@@ -1,7 +1,7 @@
 //! The causes of commits, replies and crashes include what mattered and skip routine heartbeats.
 //!
 //! `cause_chain` lists an event and then its causes, latest first. A line that ends in "· manual" is something that the
-//! user did.
+//! user did. The *story* is the list of notable events on the page, which drops its oldest lines in a long run.
 
 use playground_text::Lang;
 use raft_core::{Index, Instant, NodeId, Reason, VoteDenial};
@@ -30,11 +30,18 @@ fn causes_name_a_workload_clients_first_request() {
     let applied = applied.unwrap().event;
     let why = select_event(&mut session, applied);
     let lines = cause_chain(&why);
-    let first = lines.last().unwrap();
+    let earliest = lines.last().unwrap();
     assert!(
-        first.starts_with("Client ") && first.contains(" to write "),
+        earliest.starts_with("Client ") && earliest.contains(" to write "),
         "{lines:?}"
     );
+}
+
+/// Runs far beyond the first few seconds, whose events the session then has to find by replaying.
+fn run_to_three_minutes(session: &mut Session) {
+    for minute in 1..=3 {
+        session.seek_to_us(minute * 60 * SECOND_US);
+    }
 }
 
 /// The sending and the arrival of the last message that has reached the leader.
@@ -60,10 +67,13 @@ fn acknowledgement_causes_skip_heartbeats() {
     let follower = sent.server.unwrap().0;
     let leader = arrival.server.unwrap().0;
 
+    // The chain goes from the latest heartbeat straight to the election, skipping all heartbeats in between.
     let sent_causes = cause_chain(&select_event(&mut session, sent.id.0));
     assert_eq!(sent_causes[0], format!("S{follower} acknowledges S{leader}’s message"));
     assert_eq!(sent_causes[1], format!("S{leader}’s heartbeat timer expired"));
     assert_eq!(sent_causes[2], format!("S{leader} became the leader of term 1"));
+
+    // It continues with a vote and the disk write for that vote, and stays short.
     let voted = format!(" voted for S{leader} in term 1");
     let voter = sent_causes
         .iter()
@@ -73,6 +83,7 @@ fn acknowledgement_causes_skip_heartbeats() {
     assert!(sent_causes.contains(&durable), "{sent_causes:?}");
     assert!(sent_causes.len() < 10, "{sent_causes:?}");
 
+    // The acknowledgement's arrival adds the heartbeat's arrival, and has the same causes from there on.
     let arrival_causes = cause_chain(&select_event(&mut session, arrival.id.0));
     assert_eq!(
         arrival_causes[0],
@@ -85,9 +96,7 @@ fn acknowledgement_causes_skip_heartbeats() {
     assert_eq!(arrival_causes[2..], sent_causes[1..]);
 
     // The causes stay the same however long the leader's term lasts, and however much of the story is dropped.
-    for minute in 1..=3 {
-        session.seek_to_us(minute * 60 * SECOND_US);
-    }
+    run_to_three_minutes(&mut session);
     let (sent, _) = last_acknowledgement(&session);
     let why = select_event(&mut session, sent.id.0);
     let later_causes = cause_chain(&why);
@@ -162,6 +171,7 @@ fn causes_include_earlier_decisions() {
             }
         }
     }
+    // Make sure that the seeds exercise both cases.
     assert!(denials > 0 && commits > 100, "{denials} denials, {commits} commits");
 }
 
@@ -197,6 +207,7 @@ fn assert_caused_by_commit(session: &mut Session, event: &Event, index: Index) {
     let commit = *session.timeline().milestones().iter().find(covers_index).unwrap();
     let why = select_event(session, event.id.0);
     let cites_commit = why.causes.iter().any(|line| line.event == commit.event.0);
+    // An event in the same step as the commit need not list it as a cause.
     assert!(cites_commit || commit.moment.step == event.step, "{why:?}");
 
     // The causes lead to the committed entry, not to the message that announced the commit.
@@ -210,15 +221,15 @@ fn causes_reach_beyond_the_story() {
     session.update(Action::SetWritesPerSecond { writes: 10 });
     session.seek_to_us(2 * SECOND_US);
     let leader = session.scene().leader.expect("a leader");
+
+    // Pick a follower's latest disk write, and ask for its causes minutes later.
     let events = session.timeline().events();
     let durable = events.iter().rev().find_map(|event| match (&event.kind, event.server) {
         (EventKind::WriteDurable { .. }, Some(NodeId(server))) if server != leader => Some((event.id.0, server)),
         _ => None,
     });
     let (event, follower) = durable.expect("a follower's write");
-    for minute in 1..=3 {
-        session.seek_to_us(minute * 60 * SECOND_US);
-    }
+    run_to_three_minutes(&mut session);
     let lines = cause_chain(&select_event(&mut session, event));
     let is_on_disk = |line: &str| line.starts_with("Entry ") && line.ends_with(&format!(" is on S{follower}’s disk"));
     assert!(is_on_disk(&lines[0]), "{lines:?}");
@@ -236,18 +247,27 @@ fn commit_causes_end_at_the_clients_request() {
     assert!(why.causes.len() >= 3, "{why:?}");
     let times: Vec<u64> = why.causes.iter().map(|line| line.at_us).collect();
     assert!(times.iter().rev().is_sorted(), "latest first: {times:?}");
-    let first = why.causes.last().unwrap();
-    assert!(
-        why.root == RootCause::ByHand && first.at_us <= details.stages[SENT_STAGE].done.unwrap().1,
-        "{why:?}"
-    );
+    let earliest = why.causes.last().unwrap();
+    let (_, sent_us) = details.stages[SENT_STAGE].done.unwrap();
+    assert_eq!(why.root, RootCause::ByHand, "{why:?}");
+    assert!(earliest.at_us <= sent_us, "{why:?}");
+}
+
+#[test]
+fn an_event_stays_selected_at_its_cause_until_the_history_changes() {
+    let mut session = session_with_leader(7);
+    session.update(Action::WriteNext);
+    session.advance_us(SECOND_US);
+    let (committed, _) = select_latest_write(&mut session).stages[COMMITTED_STAGE].done.unwrap();
+    let why = select_event(&mut session, committed);
+    let earliest = why.causes.last().unwrap();
 
     // Going to a cause moves the cursor and keeps the details open.
-    session.update(Action::GoToEvent { event: first.event });
-    assert_eq!(session.now_us(), first.at_us);
+    session.update(Action::GoToEvent { event: earliest.event });
+    assert_eq!(session.now_us(), earliest.at_us);
     assert!(matches!(session.scene().details.as_deref(), Some(Details::Event(details)) if details.event == committed));
 
-    // An event that does not exist in the new branch is deselected.
+    // A crash in the past starts a new branch. The commit does not exist there, so it is deselected.
     session.update(Action::Crash { server: 1 });
     assert_eq!(session.scene().selection, Selection::LatestWrite);
 }

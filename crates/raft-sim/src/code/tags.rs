@@ -8,7 +8,10 @@
 //!
 //! `by_tag!` encodes an enum as a variant's tag followed by its fields. Its first block lists the variants with named
 //! fields, and its second those with one unnamed field. `by_field!` encodes a struct. In both, the string names the
-//! item in error messages.
+//! item in error messages. Tags have a variable length, and those below 2^`min_bits` are the shortest.
+//!
+//! The remaining types implement [`Codec`] by hand: `put` encodes and `take` decodes. `take` returns no `Result`. It
+//! records a problem in the reader and returns a placeholder.
 
 use std::sync::Arc;
 
@@ -71,6 +74,7 @@ by_tag!(Operation, "operation", min_bits = 0, {
     0 = Write,
 });
 
+// `by_tag!` takes a single identifier, not a path.
 use kv::Write as KvWrite;
 by_tag!(KvWrite, "write", min_bits = 0, {
     0 = Put { key, value },
@@ -307,6 +311,7 @@ impl Codec for Rule {
 /// Encoded as the tags of the rules that are switched off.
 impl Codec for Rules {
     fn put(&self, w: &mut Writer) {
+        // List the rules by tag, so that a code does not depend on the order of the enum.
         let rules = (0..Rule::ALL.len() as u64).filter_map(rule_of);
         let off: Vec<Rule> = rules.filter(|&rule| !self.has(rule)).collect();
         off.put(w);
@@ -332,6 +337,7 @@ impl Codec for Arc<Settings> {
     }
 }
 
+/// Encoded as three lists. The outgoing voters are empty unless the configuration is joint.
 impl Codec for Configuration {
     fn put(&self, w: &mut Writer) {
         for members in [self.voters(), self.outgoing(), self.learners()] {

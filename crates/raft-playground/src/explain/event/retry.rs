@@ -11,8 +11,14 @@ use raft_sim::{Command, Event, EventId, EventKind, Links, MessageId, Operation, 
 use super::faults::Faults;
 use crate::explain::story::{Narrator, StoryLine};
 
+/// Latencies and disk writes at least this long can make an answer late.
+const LONG_US: u64 = 100_000;
+/// Any loss at all can explain a lost message.
+const LOSS_PPM_MIN: u64 = 1;
+
 /// The line about the user's action that lost or delayed the request or the answer, or that kept the server from
-/// answering.
+/// answering. `event` is the client's timeout, and `causes` are the events that led to it. Returns `None` for any other
+/// kind of event, or if no suspect applies.
 pub(super) fn why_unanswered<'a>(
     timeline: &Timeline,
     narrator: &'a Narrator,
@@ -47,7 +53,7 @@ pub(super) fn why_unanswered<'a>(
             .or_else(|| attempt.cluster_fault(event.id))
             .or_else(|| attempt.lossy_network()),
         RequestFate::AnswerLost(lost) => attempt.dropped_message(lost).or_else(|| attempt.lossy_network()),
-        // A paused server does not receive messages.
+        // A request stays in flight if its server is paused or its delivery is slow.
         RequestFate::InFlight => attempt
             .server_fault(event.id)
             .or_else(|| attempt.slow_delivery(request, answer)),
@@ -61,50 +67,7 @@ pub(super) fn why_unanswered<'a>(
     }
 }
 
-/// Latencies and disk writes at least this long can make an answer late.
-const LONG_US: u64 = 100_000;
-/// Any loss at all can explain a lost message.
-const LOSS_PPM_MIN: u64 = 1;
-
-/// Finds the last command before an event that changed a setting, and returns its line if the new value is at least
-/// `least`. `value` extracts the setting from a command, and returns `None` for unrelated commands.
-fn last_setting_at_least(
-    narrator: &Narrator,
-    before: EventId,
-    least: u64,
-    value: impl Fn(&Command) -> Option<u64>,
-) -> Option<&StoryLine> {
-    let mut lines = narrator.lines_between(0, before.0).iter().rev();
-    let (line, value) = lines.find_map(|line| match &line.event.kind {
-        EventKind::Commanded(command) => Some((line, value(command)?)),
-        _ => None,
-    })?;
-    (value >= least).then_some(line)
-}
-
-fn loss_ppm(command: &Command) -> Option<u64> {
-    match command {
-        Command::SetLoss { on: Links::All, ppm } => Some(*ppm),
-        _ => None,
-    }
-}
-
-fn latency_us_max(command: &Command) -> Option<u64> {
-    match command {
-        Command::SetLatency {
-            on: Links::All, us_max, ..
-        } => Some(*us_max),
-        _ => None,
-    }
-}
-
-fn disk_write_us_max(command: &Command) -> Option<u64> {
-    match command {
-        Command::SetDisk { disk, .. } => Some(disk.write_us_max),
-        _ => None,
-    }
-}
-
+/// How far a request got. Each `EventId` is the event in which that happened.
 enum RequestFate {
     /// The request was lost, or the server was down.
     Lost(EventId),
@@ -129,6 +92,7 @@ fn trace_request(
         return (fate, answer);
     };
     timeline.replay_between(asked.at, until.at, |event| {
+        // The replay goes by time, so it can include events just outside the attempt.
         if event.id <= asked.id || event.id >= until.id {
             return;
         }
@@ -158,16 +122,20 @@ struct FailedAttempt<'a, 'story> {
     timeline: &'a Timeline,
     narrator: &'story Narrator,
     causes: &'a [Event],
+    /// The event in which the client sent the request.
     asked: &'a Event,
+    /// The client's timeout.
     gave_up: &'a Event,
     server: NodeId,
 }
 
 /// The suspects. Each returns the line about its command, if it applies.
 impl<'story> FailedAttempt<'_, 'story> {
+    /// A command that dropped this very message. Unlike the other suspects, it returns the line about the loss.
     fn dropped_message(&self, lost: EventId) -> Option<&'story StoryLine> {
-        let command = self.timeline.event(self.timeline.event(lost)?.cause?)?;
-        let is_drop = matches!(command.kind, EventKind::Commanded(Command::Drop { .. }));
+        let cause_id = self.timeline.event(lost)?.cause?;
+        let cause = self.timeline.event(cause_id)?;
+        let is_drop = matches!(cause.kind, EventKind::Commanded(Command::Drop { .. }));
         if is_drop { self.narrator.line(lost.0) } else { None }
     }
 
@@ -215,19 +183,61 @@ impl<'story> FailedAttempt<'_, 'story> {
         // Follow the faults through the story. Blame the line that began the ongoing outage, or else the line that
         // began the last outage that ended after the request.
         let mut faults = Faults::default();
-        let mut ongoing: Option<&StoryLine> = None;
-        let mut ended = None;
+        let mut ongoing_outage: Option<&StoryLine> = None;
+        let mut ended_outage = None;
         for line in self.narrator.lines_between(0, until.0) {
             faults.update(&line.event, &members);
             if faults.can_answer(self.server, operation, is_quorum) {
-                if ongoing.is_some() && line.event.id > self.asked.id {
-                    ended = ongoing;
+                // An outage that ended before the request was sent cannot have delayed it.
+                if ongoing_outage.is_some() && line.event.id > self.asked.id {
+                    ended_outage = ongoing_outage;
                 }
-                ongoing = None;
-            } else if ongoing.is_none() {
-                ongoing = Some(line);
+                ongoing_outage = None;
+            } else if ongoing_outage.is_none() {
+                ongoing_outage = Some(line);
             }
         }
-        ongoing.or(ended)
+        ongoing_outage.or(ended_outage)
+    }
+}
+
+/// Finds the last command before an event that changed a setting, and returns its line if the new value is at least
+/// `least`. `value_of` extracts the setting from a command, and returns `None` for unrelated commands.
+fn last_setting_at_least(
+    narrator: &Narrator,
+    before: EventId,
+    least: u64,
+    value_of: impl Fn(&Command) -> Option<u64>,
+) -> Option<&StoryLine> {
+    for line in narrator.lines_between(0, before.0).iter().rev() {
+        if let EventKind::Commanded(command) = &line.event.kind
+            && let Some(value) = value_of(command)
+        {
+            return (value >= least).then_some(line);
+        }
+    }
+    None
+}
+
+fn loss_ppm(command: &Command) -> Option<u64> {
+    match command {
+        Command::SetLoss { on: Links::All, ppm } => Some(*ppm),
+        _ => None,
+    }
+}
+
+fn latency_us_max(command: &Command) -> Option<u64> {
+    match command {
+        Command::SetLatency {
+            on: Links::All, us_max, ..
+        } => Some(*us_max),
+        _ => None,
+    }
+}
+
+fn disk_write_us_max(command: &Command) -> Option<u64> {
+    match command {
+        Command::SetDisk { disk, .. } => Some(disk.write_us_max),
+        _ => None,
     }
 }

@@ -6,6 +6,16 @@
 //!
 //! The messages of a broadcast share one label. `wording` decides what the label says, `label_layout` fits it above the
 //! arrow, and `lines` draws the lines and their tips.
+//!
+//! ```text
+//! S1            S2
+//! o------------>|    a level message
+//! o--+          |    a late message leaves, and turns down at its lane's *corner*
+//! |  |          |    (other rows)
+//! |  +--------->|    the late message ends
+//! ```
+//!
+//! Each row is a [`Part`]: its shapes, the area that they take, and what a click selects.
 
 mod label_layout;
 mod lines;
@@ -20,7 +30,7 @@ use super::labels::fields_line;
 use super::rows::reaches_receiver;
 use super::{Part, Target};
 use crate::layout::{Point, Rect};
-use crate::model::sequence::{Fate, Message};
+use crate::model::sequence::{Fate, Message, Stamp};
 use crate::model::{Actor, Layers};
 use crate::palette::{SPOT, STAGE};
 use crate::picture::shape::{self, Dash, Shape};
@@ -36,11 +46,13 @@ const ARROW_HEIGHT: f64 = 10.0;
 const LANE_OFFSET: f64 = 16.0;
 const LANE_PITCH: f64 = 4.0;
 const LANES_MAX: u8 = 5;
-/// A cross or a tip can be right below the label, which then needs this much more room.
+/// Two vertical lines that are at most this far apart count as the same line.
+const SAME_X_TOLERANCE: f64 = 1.0;
+/// The extra room below a label that may have an arrowhead or a lost message's cross right under it.
 const CROSS_CLEARANCE: f64 = 4.0;
 /// The dot at which a message leaves its sender's lifeline.
 const DOT_RADIUS: f64 = 3.5;
-/// A label hides the lines that are this close to it, so that none is taken for a letter.
+/// A label's *plate*, its opaque background, extends this far to each side, so that no line is taken for a letter.
 const PLATE_MARGIN: f64 = 5.0;
 /// An arrow's area extends this far beyond its outer lifelines, and this far above its label.
 const SIDE_MARGIN: f64 = 5.0;
@@ -49,10 +61,10 @@ const TOP_MARGIN: f64 = 2.0;
 const DOTTED_OPACITY: f64 = 0.6;
 
 impl Canvas<'_> {
-    /// The row in which messages leave their sender.
+    /// Draws the row in which messages leave their sender: arrows for the level ones, and lanes for the late ones.
     pub(super) fn draw_sent(&mut self, level: &[&Message], late: &[&Message]) {
         let first = level.first().or(late.first()).expect("a row has a message");
-        let from = self.lifeline_x(first.from);
+        let start_x = self.lifeline_x(first.from);
         // A client often acts because of what has just happened, so its arrow goes below all of that.
         if first.from.server().is_none() {
             self.begin_row();
@@ -60,27 +72,29 @@ impl Canvas<'_> {
 
         // Don't say "lost" if the label is shared with late messages, which may still arrive.
         let mut part = if level.is_empty() {
-            self.blank_row(from)
+            self.blank_row(start_x)
         } else {
             let remark = if late.is_empty() { fate_remark(level) } else { None };
-            self.arrows_part(level, from, remark)
+            self.arrows_part(level, start_x, remark)
         };
         part.points
             .extend(level.iter().chain(late).map(|message| (message.from, message.sent)));
 
-        let start = Point::new(from, part.y);
-        let has_lanes = !self.subject.was_sent_earlier(first);
-        if has_lanes {
+        let start = Point::new(start_x, part.y);
+        // A late message that was sent before the diagram began gets neither a lane nor a dot.
+        let is_sent_in_diagram = !self.subject.was_sent_earlier(first);
+        if is_sent_in_diagram {
             self.reserve_lanes(late, start);
         }
-        if has_lanes || !level.is_empty() {
+        if is_sent_in_diagram || !level.is_empty() {
             part.shapes
                 .push(Shape::filled(shape::circle(start, DOT_RADIUS), self.arrow_color(first)));
         }
         self.add(part);
     }
 
-    /// The rows in which late messages of one broadcast end: one for each side of their sender.
+    /// Draws the rows in which late messages of one broadcast end: one for each side of their sender. `is_slow` labels
+    /// the messages as delayed, unless there is something else to say about their fate.
     pub(super) fn draw_ended(&mut self, messages: &[&Message], is_slow: bool) {
         let (left, right): (Vec<&Message>, Vec<_>) =
             messages.iter().partition(|message| self.direction_of(message) < 0.0);
@@ -102,6 +116,8 @@ impl Canvas<'_> {
 
         let remark = fate_remark(messages).or(is_slow.then(words::delayed));
         let part = self.arrows_part(messages, corner.x, remark);
+
+        // Connect the sender to the arrow: sideways to the corner, then down the lane.
         let start = Point::new(self.lifeline_x(messages[0].from), corner.y);
         let path = shape::polyline([start, corner, Point::new(corner.x, part.y)]);
         self.lane_shapes.push(Shape::stroked(path, self.arrow_pen(messages[0])));
@@ -113,9 +129,9 @@ impl Canvas<'_> {
         /// The dotted line's length, as a share of the distance between lifelines.
         const DOTTED_SHARE: f64 = 0.2;
         let sender = self.lifeline_x(messages[0].from);
-        let from = sender + self.direction_of(messages[0]) * DOTTED_SHARE * self.pitch;
-        let mut part = self.arrows_part(messages, from, Some(words::sent_earlier()));
-        let earlier_path = shape::polyline([sender, from].map(|x| Point::new(x, part.y)));
+        let start_x = sender + self.direction_of(messages[0]) * DOTTED_SHARE * self.pitch;
+        let mut part = self.arrows_part(messages, start_x, Some(words::sent_earlier()));
+        let earlier_path = shape::polyline([sender, start_x].map(|x| Point::new(x, part.y)));
         part.shapes
             .push(Shape::stroked(earlier_path, self.arrow_pen(messages[0]).with(Dash::Dotted)).faded(DOTTED_OPACITY));
         self.add(part);
@@ -142,7 +158,11 @@ impl Canvas<'_> {
     /// The corner of the nearest lane beside a lifeline. Lanes are shared if none is free.
     fn nearest_unused_lane(&self, start: Point, side: f64) -> Point {
         let corner = |lane: u8| Point::new(start.x + side * (LANE_OFFSET + LANE_PITCH * f64::from(lane)), start.y);
-        let is_free = |corner: &Point| self.lanes.iter().all(|lane| (lane.corner.x - corner.x).abs() > 1.0);
+        let is_free = |corner: &Point| {
+            self.lanes
+                .iter()
+                .all(|lane| (lane.corner.x - corner.x).abs() > SAME_X_TOLERANCE)
+        };
         (0..LANES_MAX).map(corner).find(is_free).unwrap_or(corner(0))
     }
 
@@ -160,9 +180,9 @@ impl Canvas<'_> {
         }
     }
 
-    /// The labeled arrows of one message or broadcast. `from` is the x of the sender's lifeline or of a lane, and
+    /// The labeled arrows of one message or broadcast. `start_x` is the x of the sender's lifeline or of a lane, and
     /// `remark` says what the network has done to the messages.
-    fn arrows_part(&self, messages: &[&Message], from: f64, remark: Option<Text>) -> Part {
+    fn arrows_part(&self, messages: &[&Message], start_x: f64, remark: Option<Text>) -> Part {
         let first = messages[0];
         let selected = messages
             .iter()
@@ -176,7 +196,7 @@ impl Canvas<'_> {
         let wording = self.arrow_wording(messages, remark, fields.as_deref());
 
         // From top to bottom, the area has the label, the first line, and any further lines of a broadcast.
-        let span = self.arrow_span(messages, from);
+        let span = self.arrow_span(messages, start_x);
         let label = LabelLayout::new(&wording.label, fields.as_deref(), &span);
         let width = label.width();
         let center_x = self.clamp_center(label.center_x, width);
@@ -189,34 +209,35 @@ impl Canvas<'_> {
         let top = area.top + TOP_MARGIN;
         let y = area.bottom() - fan_height - ARROW_HEIGHT / 2.0;
 
+        // Draw from back to front.
         let plate_left = center_x - width / 2.0 - PLATE_MARGIN;
         let plate = Rect::new(plate_left, top, width + 2.0 * PLATE_MARGIN, label.height());
-        let mut shapes = self.label_background(plate, messages, from);
+        let mut shapes = self.label_background(plate, messages, start_x);
         label.draw(Point::new(center_x, top), self.arrow_color(first), &mut shapes);
-        shapes.extend(self.lines_and_tips(messages, Point::new(from, y)));
+        shapes.extend(self.lines_and_tips(messages, Point::new(start_x, y)));
 
+        // A click selects the message, or the event if the arrow is the operator's. A broadcast keeps its selection.
         let target = match (first.from, first.to) {
             (Actor::Operator, _) | (_, Actor::Operator) => Target::Event(first.sent.event),
             _ => Target::Message(selected.unwrap_or(&first).sent.event),
         };
-        let arrivals = messages.iter().filter(|message| reaches_receiver(message));
         Part {
             target: Some(target),
             area,
             branches: self.click_areas(messages, area),
             shapes,
             text: wording.spoken,
-            points: arrivals
-                .filter_map(|message| Some((message.to, message.end?.0)))
-                .collect(),
+            points: arrivals(messages),
             y,
         }
     }
 
-    fn arrow_span(&self, messages: &[&Message], from: f64) -> ArrowSpan {
+    /// The horizontal room for a label. While lanes are in use, the label keeps farther from the lifelines.
+    fn arrow_span(&self, messages: &[&Message], start_x: f64) -> ArrowSpan {
         let sender = self.lifeline_x(messages[0].from);
         let receivers = || messages.iter().map(|message| self.lifeline_x(message.to));
-        let has_lanes = !self.lanes.is_empty() || (from - sender).abs() > 1.0;
+        let starts_beside_sender = (start_x - sender).abs() > SAME_X_TOLERANCE;
+        let has_lanes = !self.lanes.is_empty() || starts_beside_sender;
         ArrowSpan {
             sender,
             left: receivers().fold(sender, f64::min),
@@ -226,11 +247,14 @@ impl Canvas<'_> {
         }
     }
 
+    /// The room below a label, including the clearance for any cross or arrowhead along the line.
     fn arrow_height(&self, messages: &[&Message]) -> f64 {
         let all_arrive = messages
             .iter()
             .all(|message| matches!(message.end, Some((_, Fate::Arrived))));
-        if all_arrive && (messages.len() == 1 || self.subject.example.is_some()) {
+        // In an example, each message of a broadcast has its own line. Elsewhere, one line can have several arrowheads.
+        let has_one_tip_per_line = messages.len() == 1 || self.subject.example.is_some();
+        if all_arrive && has_one_tip_per_line {
             ARROW_HEIGHT
         } else {
             ARROW_HEIGHT + CROSS_CLEARANCE
@@ -238,13 +262,13 @@ impl Canvas<'_> {
     }
 
     /// A plate that hides the vertical lines behind a label, if there are any.
-    fn label_background(&self, plate: Rect, messages: &[&Message], from: f64) -> Vec<Shape> {
+    fn label_background(&self, plate: Rect, messages: &[&Message], start_x: f64) -> Vec<Shape> {
         const LINE_HALF_WIDTH: f64 = 2.0;
         const RADIUS: f64 = 3.0;
         let lifelines = self.lifelines.iter().map(|&actor| self.lifeline_x(actor));
         let lanes = self.lanes.iter().map(|lane| lane.corner.x);
         let walls = self.walls.positions.iter().copied();
-        let mut lines = lifelines.chain(lanes).chain(walls).chain([from]);
+        let mut lines = lifelines.chain(lanes).chain(walls).chain([start_x]);
         let covered = plate.left - LINE_HALF_WIDTH..plate.right() + LINE_HALF_WIDTH;
 
         let mut shapes = Vec::new();
@@ -264,13 +288,26 @@ impl Canvas<'_> {
         if messages.len() == 1 {
             return Vec::new();
         }
-        let branch = |message: &&Message| {
+        let click_area = |message: &&Message| {
             let center = Point::new(
                 self.lifeline_x(message.to) - self.direction_of(message) * self.pitch / 2.0,
                 area.center().y,
             );
             (Rect::around(center, self.pitch, area.height), message.sent.event)
         };
-        messages.iter().map(branch).collect()
+        messages.iter().map(click_area).collect()
     }
+}
+
+/// Where and when each message arrives, for those that reach their receiver.
+fn arrivals(messages: &[&Message]) -> Vec<(Actor, Stamp)> {
+    let mut points = Vec::new();
+    for message in messages {
+        if reaches_receiver(message)
+            && let Some((arrived, _)) = message.end
+        {
+            points.push((message.to, arrived));
+        }
+    }
+    points
 }

@@ -3,6 +3,10 @@
 //! Each server or client has a vertical *lifeline*, and the lifelines are evenly spaced. A *part* is an arrow, a badge,
 //! a band or a table. Parts are added in order, and each goes as high as it can: below every part that shares some of
 //! its width, and no higher than the previous part. Parts on different lifelines can thus share a row.
+//!
+//! A *badge* marks a change on one lifeline, and a *band* spans the diagram. A *wall* is a vertical bar between
+//! lifelines that shows a partition. The *window* is the visible height of a diagram that scrolls. Lengths are in
+//! pixels, and y grows downward.
 
 use playground_text::{Text, sequence as words, trace};
 
@@ -21,7 +25,7 @@ use crate::picture::shape::{self, Shape};
 pub(super) const FONT: Font = Font::regular(13.0);
 pub(super) const SMALL_FONT: Font = Font::regular(11.0);
 
-/// The distance between lifelines.
+/// The limits on the *pitch*, which is the distance between neighboring lifelines.
 pub(super) const PITCH_MIN: f64 = 62.0;
 const PITCH_MAX: f64 = 300.0;
 /// The room that the two outer lifelines need beside them together: half a badge each.
@@ -30,8 +34,9 @@ const OUTER_ROOM: f64 = 130.0;
 const GUTTER: f64 = 24.0;
 /// Whatever can be clicked is at least this high.
 pub(super) const TARGET_HEIGHT_MIN: f64 = 24.0;
-/// The lifelines show through a highlight.
+/// The opacity of a highlight, whose color is [`SPOT`]. The lifelines show through it.
 pub(super) const SPOT_OPACITY: f64 = 0.8;
+/// The empty space at the diagram's left and right edges.
 pub(super) const MARGIN: f64 = 4.0;
 
 /// A stretch of a server's lifeline with one look. It lasts until that server's next phase.
@@ -60,7 +65,7 @@ pub(super) struct Canvas<'a> {
     pub(super) pitch: f64,
     /// The extra space between two rows.
     pub(super) spacing: f64,
-    /// The extra height of a table's cells, which take their share of the spare room.
+    /// The extra height of a table's cells. It is proportional to `spacing`, so tables stretch along with the rows.
     pub(super) cell_growth: f64,
     /// Whether there are tables of states.
     has_states: bool,
@@ -74,13 +79,15 @@ pub(super) struct Canvas<'a> {
     top_min: f64,
     /// The phases of all servers, from top to bottom.
     pub(super) phases: Vec<Phase>,
-    /// The lanes in use, and the lines along those that have been freed.
+    /// The lanes in use.
     pub(super) lanes: Vec<Lane>,
+    /// The lines along the lanes that have been freed.
     pub(super) lane_shapes: Vec<Shape>,
     pub(super) walls: Walls,
 }
 
 impl<'a> Canvas<'a> {
+    /// An empty diagram with its lifelines spread across `width`. It gets wider if they do not fit at [`PITCH_MIN`].
     pub(super) fn new(
         subject: Subject<'a>,
         lifelines: Vec<Actor>,
@@ -102,10 +109,14 @@ impl<'a> Canvas<'a> {
 
         let room = width - MARGIN - left - indent;
         // Give each lifeline an equal column, or spread them farther if that still leaves the outer room.
-        let pitch = (room / count)
-            .max((room - OUTER_ROOM) / (count - 1.0).max(1.0))
-            .clamp(PITCH_MIN, PITCH_MAX);
+        let gap_count = count - 1.0;
+        let column_pitch = room / count;
+        let spread_pitch = (room - OUTER_ROOM) / gap_count.max(1.0);
+        let pitch = column_pitch.max(spread_pitch).clamp(PITCH_MIN, PITCH_MAX);
+
+        // Center the lifelines between the indent and the right edge.
         let right = (width - MARGIN).max(left + count * PITCH_MIN);
+        let first_x = (left + indent + right - gap_count * pitch) / 2.0;
         Canvas {
             subject,
             lifelines,
@@ -113,7 +124,7 @@ impl<'a> Canvas<'a> {
             spacing,
             cell_growth: spacing / 5.0,
             has_states,
-            first_x: (left + indent + right - (count - 1.0) * pitch) / 2.0,
+            first_x,
             left,
             right,
             parts: Vec::new(),
@@ -144,13 +155,13 @@ impl<'a> Canvas<'a> {
     /// The highest place for something between two edges: below whatever is there, and no higher than the previous
     /// part.
     pub(super) fn find_place(&self, left: f64, right: f64, height: f64) -> Rect {
-        let overlaps = |part: &&Part| part.area.left < right && left < part.area.right();
-        let below = self
-            .parts
-            .iter()
-            .filter(overlaps)
-            .map(|part| part.area.bottom() + self.spacing);
-        let top = below.fold(self.top_min, f64::max);
+        let mut top = self.top_min;
+        for part in &self.parts {
+            let shares_width = part.area.left < right && left < part.area.right();
+            if shares_width {
+                top = top.max(part.area.bottom() + self.spacing);
+            }
+        }
         Rect::new(left, top, right - left, height)
     }
 
@@ -180,20 +191,28 @@ impl<'a> Canvas<'a> {
 
     /// Adds a part, and highlights it if it shows the selected event or one of that event's causes.
     pub(super) fn add(&mut self, mut part: Part) {
-        if !part.text.is_empty() && part.points.iter().any(|(_, at)| self.is_marked(*at)) {
-            let spot = Shape::filled(shape::rounded(part.area.grown(2.0), 7.0), SPOT);
-            part.shapes.insert(0, spot.faded(SPOT_OPACITY));
+        const HIGHLIGHT_PADDING: f64 = 2.0;
+        const HIGHLIGHT_RADIUS: f64 = 7.0;
+
+        let has_label = !part.text.is_empty();
+        if has_label && part.points.iter().any(|(_, at)| self.is_marked(*at)) {
+            let highlight = Shape::filled(
+                shape::rounded(part.area.grown(HIGHLIGHT_PADDING), HIGHLIGHT_RADIUS),
+                SPOT,
+            );
+            part.shapes.insert(0, highlight.faded(SPOT_OPACITY));
         }
         self.top_min = part.area.top;
         self.parts.push(part);
     }
 
+    /// Whether an event is highlighted: it is the selected event or one of its causes.
     pub(super) fn is_marked(&self, at: Stamp) -> bool {
         let sequence = self.subject.sequence;
         sequence.causes.contains(&at.event) || sequence.selected == Some(at.event)
     }
 
-    /// Muted sentences across the diagram, each on its own line.
+    /// Draws a remark: muted sentences across the diagram, each on its own line.
     pub(super) fn draw_remark(&mut self, sentences: &[Text], target: Option<Target>) {
         let (lines, height) = self.remark_lines(sentences);
         let text = sentences
@@ -203,6 +222,7 @@ impl<'a> Canvas<'a> {
             .join(" ");
         let area = self.find_full_row(height);
         let center = Point::new(f64::midpoint(self.left, self.right), area.center().y);
+        // A rectangle in the background color hides the lifelines behind the text.
         let mut shapes = vec![Shape::filled(shape::rounded(area, 0.0), STAGE)];
         shapes.extend(text_block(&lines, center, SMALL_FONT, MUTED));
         self.add(Part {
@@ -218,9 +238,10 @@ impl<'a> Canvas<'a> {
 
     /// A remark's lines, and its height.
     fn remark_lines(&self, sentences: &[Text]) -> (Vec<String>, f64) {
+        const VERTICAL_PADDING: f64 = 11.0;
         let wrap = |text| SMALL_FONT.wrapped(&self.subject.localize(text), self.right - self.left);
         let lines: Vec<String> = sentences.iter().flat_map(wrap).collect();
-        let height = 11.0 + lines.len() as f64 * line_height(SMALL_FONT);
+        let height = VERTICAL_PADDING + lines.len() as f64 * line_height(SMALL_FONT);
         (lines, height)
     }
 
@@ -253,12 +274,13 @@ impl<'a> Canvas<'a> {
         } else {
             numbers.take_current(self.subject.sequence.step)
         };
-        let mut numbers = numbers.finish(&mut self);
+        let mut number_shapes = numbers.finish(&mut self);
 
+        // The table's position depends on its height, so lay it out once just to measure it.
         let table_height = self.closing_table(&rows).map(|table| table.area.height);
         let bottom = self.padded_rows_bottom(table_height, footer, window_height);
 
-        // The lifelines lead into the table.
+        // The lifelines and walls end behind the middle of the table.
         let end = bottom + table_height.unwrap_or(0.0) / 2.0;
         let mut behind: Vec<Shape> = self
             .lifelines
@@ -268,11 +290,12 @@ impl<'a> Canvas<'a> {
         behind.extend(self.walls.finish(end));
         behind.append(&mut self.lane_shapes);
 
+        // Place the table at `bottom`, and the footer directly below it.
         self.top_min = bottom;
         self.spacing = 0.0;
         self.parts.extend(self.closing_table(&rows));
         if let Some(number) = table_number {
-            numbers.extend(number_in_margin(number, bottom + TITLE_OFFSET));
+            number_shapes.extend(number_in_margin(number, bottom + TITLE_OFFSET));
         }
         if !footer.is_empty() {
             self.draw_remark(footer, None);
@@ -283,7 +306,7 @@ impl<'a> Canvas<'a> {
             heads: self.lifelines.iter().map(|&actor| self.lifeline_head(actor)).collect(),
             behind,
             parts: self.parts,
-            numbers,
+            numbers: number_shapes,
         }
     }
 
@@ -292,7 +315,8 @@ impl<'a> Canvas<'a> {
         (!rows.is_empty()).then(|| self.states_table(&words::state_now(), rows))
     }
 
-    /// The y at which the space below the rows ends, and the table or the footer begins.
+    /// The y at which the space below the rows ends, and the table or the footer begins. The space is chosen so
+    /// that the window's top edge avoids cutting through a part when the diagram is scrolled to its end.
     fn padded_rows_bottom(&self, table_height: Option<f64>, footer: &[Text], window_height: f64) -> f64 {
         /// The space below the last row.
         const GAP_WITHOUT_TABLE: f64 = 10.0;
@@ -301,7 +325,8 @@ impl<'a> Canvas<'a> {
         let footer_height = if footer.is_empty() {
             0.0
         } else {
-            self.remark_lines(footer).1
+            let (_, height) = self.remark_lines(footer);
+            height
         };
         let gap = if table_height.is_none() {
             GAP_WITHOUT_TABLE
@@ -325,6 +350,7 @@ impl<'a> Canvas<'a> {
         let areas = || self.parts.iter().map(|part| part.area);
         let is_gap = |&y: &f64| areas().all(|area| y <= area.top + TOLERANCE || area.bottom() - TOLERANCE <= y);
 
+        // Unless `from` is in a gap already, the next gap begins at the bottom of some part.
         let bottoms = areas()
             .map(Rect::bottom)
             .filter(|y| (from..from + DISTANCE_MAX).contains(y));

@@ -3,6 +3,9 @@
 //! The table has a cell below each server's lifeline. Its first row has the roles. Depending on the layers, further
 //! rows have the votes, the timers, the voters, the log (one row per index), the state machine, and *tallies*, which
 //! show whose votes or copies count toward a majority.
+//!
+//! *Layers* are the kinds of detail that a picture can show or hide. Most texts come in several *wordings*, from long
+//! to short, so that the table can use one that fits. `trace::name` wraps a string that needs no translation.
 
 use playground_text::{Text, logs, picture, sequence as words, story, trace};
 
@@ -42,7 +45,7 @@ pub(super) enum CellKind {
         state: EntryState,
     },
     Snapshot,
-    /// A voter, and whether it counts.
+    /// A voter in a tally, and whether its vote or its copy of the entry has been counted.
     Voter(bool),
 }
 
@@ -87,6 +90,7 @@ pub(super) fn state_rows(subject: &Subject, states: &States, lifelines: &[Actor]
     if layers.has(Layers::LOGS) {
         add_log_rows(subject, &servers, &mut rows);
     }
+    // Empty state machines alone are not worth a second row.
     let has_more_than_roles = rows.len() > 1;
     if layers.has(Layers::VALUES) && (has_more_than_roles || has_any(|state| !state.values.is_empty())) {
         rows.push(server_row(&servers, vec![logs::state(), words::values()], values_cell));
@@ -121,10 +125,11 @@ fn waiting_client_cells(states: &States, lifelines: &[Actor]) -> Vec<(Actor, Cel
         .collect()
 }
 
+/// Adds a row for each log index that is shown. If all logs are still empty after term 0, one row says so instead.
 fn add_log_rows(subject: &Subject, servers: &[(Actor, &ServerState)], rows: &mut Vec<StateRow>) {
     let logs: Vec<&LogTail> = servers.iter().map(|(_, state)| &state.log).collect();
-    let has_term = servers.iter().any(|(_, state)| state.standing.term > 0);
-    if has_term && logs.iter().all(|log| log.last_index == 0) {
+    let is_past_term_zero = servers.iter().any(|(_, state)| state.standing.term > 0);
+    if is_past_term_zero && logs.iter().all(|log| log.last_index == 0) {
         rows.push(server_row(servers, Vec::new(), |_| Cell::plain(words::empty_log())));
     }
 
@@ -217,6 +222,7 @@ fn vote_cell(state: &ServerState) -> Cell {
     Cell::plain(state.voted_for.map_or_else(words::no_vote_recorded, words::voted_for))
 }
 
+/// The voters according to the server's own log. In joint consensus, the old and the new voters each get a line.
 fn voters_cell(state: &ServerState) -> Cell {
     let list = |group: &Vec<u64>| group.iter().copied().map(story::server).reduce(words::with_space);
     let groups: Vec<Text> = state.voters.iter().filter_map(list).collect();
@@ -247,21 +253,30 @@ fn first_index(subject: &Subject) -> u64 {
     next.and_then(|stop| stop.entries.iter().copied().min()).unwrap_or(1)
 }
 
-/// The last few indexes, as far as it is known what every log has there.
+/// The indexes that can have a row: those of the last [`INDEXES_MAX`] at which every log's content is known.
 fn shown_indexes(logs: &[&LogTail], hides_no_ops: bool) -> Vec<u64> {
     let last = logs.iter().map(|log| log.last_index).max().unwrap_or(0);
-    // The tails cover only the last indexes of the longest log. If that log is hidden, earlier entries can be unknown.
-    let is_known = |&index: &u64| {
-        let is_outside = |log: &LogTail| index <= log.compacted_index || log.last_index < index;
-        logs.iter().all(|log| is_outside(log) || log.get(index).is_some())
-    };
-    // Hiding no-ops only affects index 1, because a later no-op may have replaced a write.
-    let is_wanted = |&index: &u64| {
+    let first = last.saturating_sub(INDEXES_MAX) + 1;
+
+    let mut indexes = Vec::new();
+    for index in first..=last {
+        if !logs.iter().all(|log| is_known_at(log, index)) {
+            continue;
+        }
+        // Only a no-op at index 1 can be hidden, because a later one may have replaced a write.
         let mut entries = logs.iter().filter_map(|log| log.get(index));
-        index > 1 || !hides_no_ops || entries.any(|entry| &*entry.label != NO_OP_LABEL)
-    };
-    let known = (last.saturating_sub(INDEXES_MAX) + 1..=last).filter(is_known);
-    known.filter(is_wanted).collect()
+        let is_hidden = index == 1 && hides_no_ops && entries.all(|entry| &*entry.label == NO_OP_LABEL);
+        if !is_hidden {
+            indexes.push(index);
+        }
+    }
+    indexes
+}
+
+/// Whether a log's tail tells what is at an index: a snapshot, nothing, or an entry. All tails cover only the last
+/// indexes of the cluster's longest log. If that server has no lifeline, the table can ask for earlier indexes.
+fn is_known_at(log: &LogTail, index: u64) -> bool {
+    index <= log.compacted_index || log.last_index < index || log.get(index).is_some()
 }
 
 fn log_cell(server: &ServerState, index: u64, subject: &Subject) -> Cell {
@@ -284,7 +299,8 @@ fn log_cell(server: &ServerState, index: u64, subject: &Subject) -> Cell {
 }
 
 /// How to draw an entry, which normally reflects what its own server knows. To understand a violation, the reader must
-/// see what was really committed. So in a diagram with one, `is_committed` overrides the states that don't tell.
+/// see what was really committed. So a diagram with a violation shows `is_committed` wherever the state leaves it open:
+/// for `Unknown` entries, and for those `Kept` on a crashed server's disk.
 fn entry_state(entry: &EntryView, is_committed: bool, subject: &Subject) -> EntryState {
     let usual = if subject.layers.has(Layers::COMMITS) {
         subject.layers.shown_state(entry.state)
@@ -298,6 +314,7 @@ fn entry_state(entry: &EntryView, is_committed: bool, subject: &Subject) -> Entr
     }
 }
 
+/// Names an entry by its membership change or its command. An entry with neither is named by its term alone.
 fn entry_wordings(entry: &EntryView, is_retry: bool, layers: Layers) -> Vec<Text> {
     let terms = vec![words::term(entry.term), picture::term_in_short(entry.term)];
     let name = match (entry.change, &*entry.label) {
