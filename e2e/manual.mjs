@@ -5,10 +5,13 @@ import { readFileSync } from "node:fs";
 
 const text = readFileSync(new URL("../docs/recipes.md", import.meta.url), "utf8").replaceAll("\r", "");
 
+// One pattern finds both, so that a `#` comment inside a code block is not taken for a heading.
+const HEADING_OR_CODE_BLOCK = /^#+ ([^\n]*)|^```\w*\n(.*?)^```$/gms;
+
 /** The code blocks under each heading that has any. */
 export const snippets = {};
 let heading;
-for (const [, title, code] of text.matchAll(/^#+ ([^\n]*)|^```\w*\n(.*?)^```$/gms)) {
+for (const [, title, code] of text.matchAll(HEADING_OR_CODE_BLOCK)) {
   if (title) heading = title;
   else (snippets[heading] ??= []).push(code);
 }
@@ -22,11 +25,13 @@ export function snippetsOf(heading, count) {
 export const LEADING_RECIPE = "Put a figure in your documentation";
 export const INSTALLATION = "Install the npm package";
 
+// The main recipe has a figure's script, the commands that render it, and the Markdown that shows it.
 const [script, commands, markdown] = snippetsOf(LEADING_RECIPE, 3);
 export { markdown, script };
 
-/** The leading recipe's commands, with a generator's folders from the table. */
+/** The main recipe's commands, with the folders that the manual's table lists for a site generator such as Hugo. */
 export function commandsFor(generator) {
+  // A row looks like: | [Generator](link) | `sources` | `target` |
   const [, sources, target] = new RegExp(`^\\| \\[${generator}\\]\\S* \\| \`(.*)\` \\| \`(.*)\` \\|$`, "m").exec(text);
   return commands.replace(/render \S+/, `render ${sources}`).replace(/copy \S+/, `copy ${target}`);
 }

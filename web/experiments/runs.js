@@ -1,4 +1,5 @@
-// The list of runs: collects each run's reports and finds the settings that distinguish the runs.
+// The runs that an experiment's chart compares. A run measures one choice of settings in many trials, whose results
+// arrive in batches called reports.
 
 /** @import { Report, Run, Settings } from "./types.js" */
 
@@ -12,15 +13,32 @@ const RUNS_MAX = 4;
  * @returns {Run[]}
  */
 export function withNewRun(runs, settings) {
-  const same = runs.find((run) =>
-    Object.keys(settings).every((name) => name === "crashes" || run.settings[name] === settings[name]),
-  );
-  const kept = runs.filter((run) => run !== same).slice(1 - RUNS_MAX);
-  const color = same?.color ?? [...Array(RUNS_MAX).keys()].findIndex((free) => kept.every((run) => run.color !== free));
+  const replaced = runs.find((run) => isSameCluster(run.settings, settings));
+  const othersMax = RUNS_MAX - 1;
+  const kept = runs.filter((run) => run !== replaced).slice(-othersMax);
+  const color = replaced?.color ?? firstFreeColor(kept);
   return [...kept, { settings, color, state: "running", trials: [], planned: 1, trialUsMax: 0, figures: {} }];
 }
 
 /**
+ * Ignores the number of crashes to simulate, which only decides how long a run is.
+ * @param {Settings} earlier
+ * @param {Settings} settings
+ */
+function isSameCluster(earlier, settings) {
+  return Object.keys(settings).every((name) => name === "crashes" || earlier[name] === settings[name]);
+}
+
+/** @param {Run[]} runs */
+function firstFreeColor(runs) {
+  const used = runs.map((run) => run.color);
+  let color = 0;
+  while (used.includes(color)) color++;
+  return color;
+}
+
+/**
+ * Appends a report's trials to the run. The report's other values replace the run's.
  * @param {Run} run
  * @param {Report} report
  */

@@ -5,28 +5,32 @@ import { queryAll, sentencesOf } from "./parts.js";
 
 const KEY = "raft-playground-learned";
 
-/** @type {Set<string>} */
+/**
+ * The IDs of the finished sections.
+ * @type {Set<string>}
+ */
 const done = new Set();
 
+/** Adds a tick to each finished section that has none yet. */
 export function showProgress() {
+  loadProgress();
+  // The article's template has the tick's label in the reader's language.
+  const sentences = sentencesOf(document.querySelector("#verdicts"));
+  const ariaLabel = sentences.find(({ className }) => className === "done")?.textContent;
+  for (const item of queryAll(document, "nav li:not(:has(.tick))")) {
+    const section = item.querySelector("a")?.hash.slice(1) ?? "";
+    if (!done.has(section)) continue;
+    const tick = document.createElement("span");
+    Object.assign(tick, { className: "tick", role: "img", ariaLabel, textContent: "✓" });
+    item.append(tick);
+  }
+}
+
+function loadProgress() {
   try {
     for (const id of localStorage.getItem(KEY)?.split(" ") ?? []) done.add(id);
   } catch {
     // Without storage, the ticks last as long as the page.
-  }
-  const label = sentencesOf(document.querySelector("#verdicts")).find(
-    ({ className }) => className === "done",
-  )?.textContent;
-  for (const item of queryAll(document, "nav li:not(:has(.tick))")) {
-    if (!done.has(item.querySelector("a")?.hash.slice(1) ?? "")) continue;
-    item.append(
-      Object.assign(document.createElement("span"), {
-        className: "tick",
-        role: "img",
-        ariaLabel: label,
-        textContent: "✓",
-      }),
-    );
   }
 }
 
@@ -34,6 +38,7 @@ export function showProgress() {
 export function noteDone(section) {
   if (done.has(section)) return;
   done.add(section);
+  // This also merges in what other tabs have stored, so it must come before saving.
   showProgress();
   try {
     localStorage.setItem(KEY, [...done].join(" "));

@@ -1,4 +1,4 @@
-//! The bugs that a mistake or a diagnosis can name as a cause.
+//! The likely bug in a traced program, which the checker reports as the cause of a problem that it has found.
 
 use playground_text::{Text, trace as words};
 use raft_core::Rule;
@@ -21,6 +21,7 @@ impl Cause {
         Cause { text, rule: None }
     }
 
+    /// The bug of ignoring a rule. If no sentence describes that bug, the text is the rule's ID.
     #[doc(hidden)]
     pub fn of(rule: Rule) -> Cause {
         Cause {
@@ -29,10 +30,11 @@ impl Cause {
         }
     }
 
-    /// A server treated `had` of `all` servers as a majority.
-    pub(crate) fn too_few(had: usize, all: usize) -> Cause {
+    /// A server treated `counted` of `total` servers as a majority.
+    pub(crate) fn too_few(counted: usize, total: usize) -> Cause {
         let mut cause = Cause::of(Rule::Majority);
-        if had * 2 != all {
+        // The rule's own sentence says "half of the servers", which is only right for exactly half.
+        if counted * 2 != total {
             cause.text = words::blame_too_few();
         }
         cause

@@ -1,4 +1,5 @@
-//! Handles the script's requests in the scenario language.
+//! Handles the *phrases* that the element's JavaScript sends. A phrase is one instruction or condition in the scenario
+//! language, such as `crash S1` or `S1 leads`.
 
 use playground_text::{Text, problems};
 use raft_playground::session::Phrase;
@@ -6,14 +7,21 @@ use raft_playground::session::Phrase;
 use super::App;
 
 impl App {
-    /// Runs an instruction (`do`), sets or clears a goal that pauses time (`until`, `forget`), jumps to a goal
-    /// (`skip-to`) or evaluates a condition (`holds`).
+    /// Applies the phrase `text` according to `kind`:
+    ///
+    /// - `do` runs it as an instruction.
+    /// - `until` makes playback pause once it holds, and `forget` cancels that.
+    /// - `skip-to` jumps to the moment at which it holds.
+    /// - `holds`, the default, returns whether it holds now. The other kinds return `true` if they succeed.
     pub(crate) fn answer(&self, kind: &str, text: &str) -> Result<bool, Text> {
         let names = self.read(|_, _, locale| locale.names);
         let phrase = Phrase { text, names };
         let mut session = self.session.borrow_mut();
+        // A trace of another program has no simulated cluster to act on.
+        if self.trace.borrow().is_some() {
+            return Err(problems::not_in_a_trace(text));
+        }
         match kind {
-            _ if self.trace.borrow().is_some() => Err(problems::not_in_a_trace(text)),
             "do" => session.perform(phrase).map(|()| true),
             "until" => session.stop_when(phrase).map(|()| true),
             "skip-to" => session.skip_to(phrase).map(|()| true),

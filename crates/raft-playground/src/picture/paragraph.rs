@@ -10,23 +10,27 @@ use crate::palette::Shade;
 
 /// Captions with more lines than this are truncated.
 const LINES_MAX: usize = 12;
+/// How much taller a line is than its font size.
+const LEADING: f64 = 6.0;
 
 pub(super) struct Paragraph {
+    /// The letters of each line. Each has its own font, because code looks different from prose.
     lines: Vec<Vec<(char, Font)>>,
     font: Font,
 }
 
 impl Paragraph {
     pub(super) fn new(spans: &[Span], font: Font, width: f64) -> Paragraph {
-        Paragraph::measured_by(Font::width_in_any_font, spans, font, width)
+        Paragraph::wrap(Font::width_in_any_font, spans, font, width)
     }
 
     /// The height of a caption in a live figure, where the browser breaks the lines.
     pub(super) fn live_height(spans: &[Span], font: Font, width: f64) -> f64 {
-        Paragraph::measured_by(Font::width, spans, font, width).height()
+        Paragraph::wrap(Font::width, spans, font, width).height()
     }
 
-    fn measured_by(measure: fn(Font, &str) -> f64, spans: &[Span], font: Font, width: f64) -> Paragraph {
+    /// Breaks the text into lines of at most `width`, as measured by `measure`.
+    fn wrap(measure: fn(Font, &str) -> f64, spans: &[Span], font: Font, width: f64) -> Paragraph {
         let letters = spans.iter().flat_map(|span| {
             let font = if span.is_code { font.for_code() } else { font };
             span.text.chars().map(move |letter| (letter, font))
@@ -44,10 +48,13 @@ impl Paragraph {
         self.lines.len() as f64 * self.line_height()
     }
 
+    /// One SVG text element per line, starting at the paragraph's top left `corner`.
     pub(super) fn elements(&self, corner: Point, color: Shade, colors: Colors) -> Vec<Element> {
         let element = |(nth, line): (usize, &Vec<(char, Font)>)| {
+            // Join consecutive letters in the same font into one run of text.
             let runs = line.chunk_by(|(_, font), (_, next)| font == next);
             let runs = runs.map(|run| (run.iter().map(|(letter, _)| letter).collect(), run[0].1));
+            // A line is positioned by the middle of its left edge.
             let start = corner + Point::new(0.0, (nth as f64 + 0.5) * self.line_height());
             Element::line_of_text(runs.collect(), start, self.font, colors.of(color))
         };
@@ -55,6 +62,6 @@ impl Paragraph {
     }
 
     fn line_height(&self) -> f64 {
-        self.font.size() + 6.0
+        self.font.size() + LEADING
     }
 }

@@ -1,4 +1,7 @@
-//! How property violations are hashed.
+//! How violations of Raft's properties enter the trace hash, the fingerprint of a history.
+//!
+//! The macros hash the listed fields in order, except those after a semicolon. A variant is preceded by its number.
+//! Links contain the hash, so rows are never changed or renumbered.
 
 use super::TraceHash;
 use super::table::{Hashed, fields, variants};
