@@ -1,4 +1,7 @@
 // The element in an article: it fits, loads when the reader scrolls near it, and cleans up after itself.
+//
+// The article is `example.html`, with the elements `#first` and `#second`. A `Playground` wraps one element: `host` is
+// its locator, `set` sets an attribute, and `call` calls a method.
 
 import { readdirSync } from "node:fs";
 
@@ -33,6 +36,7 @@ test("the element is at most 600 px high and shows Play, the ring and the headli
   await page.setViewportSize({ width: 760, height: 900 });
   await page.goto("example.html");
   const element = page.locator("#first");
+  // Starting must not change the size that the element has reserved.
   const reserved = await element.boundingBox();
   const first = new Playground(element);
   await first.ready();
@@ -119,6 +123,7 @@ test("an off-screen element loads only when the reader scrolls near it or a scri
 
 /** The DOM counters once garbage collection has settled; timers and idle callbacks delay some of it. */
 async function settledCounters(page, devTools) {
+  // Collect until the number of nodes has not fallen for five rounds in a row.
   let last = { nodes: Infinity };
   let quietRounds = 0;
   while (quietRounds < 5) {
@@ -139,7 +144,7 @@ async function churnElements(page, devTools) {
       element.seed = String(nth);
       document.querySelector("main").prepend(element);
       await element.ready;
-      // The last change to its text then comes from the painter, and not from a render.
+      // Pause first, so that the last change to the element's text comes from the animation code, not from a render.
       await element.command("--pause");
       element.remove();
       await new Promise((resolve) => setTimeout(resolve));
@@ -148,10 +153,12 @@ async function churnElements(page, devTools) {
 
   const { nodes, jsEventListeners } = await settledCounters(page, devTools);
   const bindings = readdirSync(pageFolder).find((name) => name.startsWith("bindings-"));
-  const memory = await page.evaluate(
-    async (name) => (await (await import(`./${name}`)).default()).memory.buffer.byteLength,
-    bindings,
-  );
+  // Initializing the bindings again returns the exports of the WebAssembly instance that is already running.
+  const memory = await page.evaluate(async (name) => {
+    const { default: initialize } = await import(`./${name}`);
+    const wasm = await initialize();
+    return wasm.memory.buffer.byteLength;
+  }, bindings);
   return { nodes, jsEventListeners, memory };
 }
 
@@ -182,8 +189,10 @@ test("a removed element resumes where it was when it is reinserted", async ({ pa
   const { removed, reinserted } = await first.host.evaluate(async (element) => {
     const parent = element.parentElement;
     element.remove();
+    // Wait until the element has freed its playground.
     while (element.shadowRoot.querySelector(".playground")) await new Promise(requestAnimationFrame);
     const removed = element.snapshot();
+    // A call on a removed element is queued until it is reinserted.
     element.seek(1_600_000);
     parent.prepend(element);
     await element.ready;
@@ -195,6 +204,7 @@ test("a removed element resumes where it was when it is reinserted", async ({ pa
 });
 
 test("properties set before the script loads apply, and clearing one restores its default", async ({ page, watch }) => {
+  // The page below also misspells the attribute `nodes` as `node`, which must cause a warning.
   watch.expects(/Did you mean/);
   const warnings = [];
   page.on("console", (message) => message.type() === "warning" && warnings.push(message.text()));
@@ -237,6 +247,7 @@ test("a failed download is reported once, and tried again in a new place @firefo
     let errorCount = 0;
     element.addEventListener("raft-error", () => {
       errorCount++;
+      // Reading `ready` asks the element to start. That must not cause a loop of retries and errors.
       element.ready.catch(() => {});
     });
     document.querySelector("main").append(element);
@@ -247,6 +258,7 @@ test("a failed download is reported once, and tried again in a new place @firefo
   expect(errorCount).toBe(1);
   await expect(host.getByRole("alert")).toContainText(t("loading.not_loaded"));
 
+  // Once the network works, moving the element makes it try again.
   await page.unroute(scripts);
   await host.evaluate((element) => document.querySelector("main").prepend(element));
   await new Playground(host).ready();
@@ -277,16 +289,21 @@ test("Tab skips over the element, and Enter moves the focus into it", async ({ p
     }
   });
   const focusedId = () => page.evaluate(() => document.activeElement.id);
+
+  // The whole element is one tab stop between the two links.
   await page.locator("#beforebegin").focus();
   await page.keyboard.press("Tab");
   expect(await focusedId()).toBe("first");
 
   await page.keyboard.press("Tab");
   expect(await focusedId()).toBe("afterend");
+
+  // Enter focuses a button inside it.
   await page.keyboard.press("Shift+Tab");
   await page.keyboard.press("Enter");
   await expect(first.host.locator(":focus")).toHaveRole("button");
 
+  // From there, Tab stays inside the element.
   await page.keyboard.press("Tab");
   expect(await focusedId()).toBe("first");
 });
@@ -295,20 +312,26 @@ test("methods partition, heal, step, reset, and export a link and an SVG", async
   const first = await openFirst(page);
   const beginning = await first.snapshot();
   await first.call("seek", 1_000_000);
+
+  // The Heal button is visible only while links are cut.
   await first.call("partition", [
     [1, 2],
     [3, 4, 5],
   ]);
   await expect(first.button(t("cluster.heal"))).toBeVisible();
-
   await first.call("heal");
   await expect(first.button(t("cluster.heal"))).toBeHidden();
+
+  // A step advances the time.
   const { nowUs } = await first.snapshot();
   await first.call("step");
   await expect.poll(async () => (await first.snapshot()).nowUs).toBeGreaterThan(nowUs);
+
+  // Export this moment.
   const [link, picture] = await first.host.evaluate(async (element) => [element.shareUrl(), await element.toSVG()]);
   expect(picture).toMatch(/^<svg .*S1.*<\/svg>$/s);
 
+  // A reset goes back to the beginning, and the link restores the exported moment.
   await first.call("reset");
   expect((await first.snapshot()).servers).toEqual(beginning.servers);
   await first.set("state", link);
@@ -329,6 +352,8 @@ test("a `readonly` element with all parts shown does not let the reader start a 
   await openFirst(page);
   const whole = await addElement(page, { seed: "7", show: "all", readonly: "" });
   await whole.ready();
+
+  // Try both ways to start a new cluster: another number of servers, and the menu item.
   await whole.chooseServers(7);
   await whole.button(t("cluster.settings")).click();
   await whole.button(t("controls.more")).click();
@@ -345,6 +370,7 @@ test("an iframe takes its options from the URL and reports its height, even when
   const height = await page.evaluate(async () => {
     const frame = document.createElement("iframe");
     frame.sandbox = "allow-scripts";
+    // `onclick` is not an option, so it must not be copied to the element.
     frame.src = "embed.html?nodes=3&show=ring&onclick=alert(1)";
     frame.width = "720";
     const reportedHeight = new Promise((resolve) =>

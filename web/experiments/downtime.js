@@ -4,6 +4,9 @@
 // Each trial crashes a leader and measures the time until the next one is elected (`trial.us`). That time is null if
 // the trial gave up after `run.trialUsMax`. A run is many trials with the same settings. Its curve shows which share of
 // them had a leader after a given time, as in figure 16 of the Raft paper. `types.d.ts` describes the methods.
+//
+// `run.figures` holds a run's statistics in microseconds. A statistic is null if it falls among the trials that gave
+// up. Settings and chart coordinates are in milliseconds. `words(key, ...values)` returns a translated text.
 
 import { formatCount, formatTime } from "./numbers.js";
 import { differs } from "./runs.js";
@@ -64,6 +67,7 @@ export const downtime = {
     { name: "crashes", label: "crashes_label", initial: 1_000, stops: () => [10, 30, 100, 300, 1_000, 3_000, 10_000] },
   ],
 
+  // The simulator's function and its arguments, with the times in microseconds.
   job: ({ timeoutMin, timeoutMax, latency, servers, crashes }) => [
     "start_downtime",
     timeoutMin * 1_000,
@@ -92,18 +96,17 @@ export const downtime = {
 
   points,
 
+  // The median trial.
   typical: (points) => points[Math.floor(points.length / 2)],
 
   sentence(run, words, published) {
-    const { timeoutMin, timeoutMax, latency } = run.settings;
     const crashes = formatCount(run.trials.length);
     const failed = countLeaderlessTrials(run);
     const wait = formatTime(run.trialUsMax / 1_000);
     if (failed === run.trials.length) {
       const result = words("all_failed", crashes, wait);
-      if (timeoutMin === timeoutMax) return words("sentences", result, words("no_randomness"));
-      const roundTrip = 2 * latency;
-      return timeoutMin < 2 * roundTrip ? words("sentences", result, words("too_short")) : result;
+      const cause = explainNoLeader(run.settings, words);
+      return cause === undefined ? result : words("sentences", result, cause);
     }
 
     const [median, p99, longest] = STATISTICS.map((name) => formatStatistic(run, name, words));
@@ -115,16 +118,19 @@ export const downtime = {
   },
 
   describe({ trial: { seed, us, terms } }, run, words) {
+    // Trials are seeded from 0, but the reader counts them from 1.
+    const trialNumber = seed + 1;
     return words(
       us === null ? "not_elected" : "elected",
-      formatCount(seed + 1),
+      formatCount(trialNumber),
       formatTime((us ?? run.trialUsMax) / 1_000),
       formatCount(terms),
     );
   },
 
-  slowdown({ at: [ms] }, { settings }) {
-    const wanted = Math.max(REPLAY_MS / ms, REPLAYED_TIMEOUT_MS_MIN / settings.timeoutMin);
+  slowdown(point, { settings }) {
+    const [downtimeMs] = point.at;
+    const wanted = Math.max(REPLAY_MS / downtimeMs, REPLAYED_TIMEOUT_MS_MIN / settings.timeoutMin);
     return Math.round(Math.min(wanted, SLOWDOWN_MAX));
   },
 
@@ -151,19 +157,34 @@ export const downtime = {
 };
 
 /**
+ * Says why no trial elected a leader, or returns undefined if the settings show no obvious cause.
+ * @param {Settings} settings
+ * @param {Words} words
+ */
+function explainNoLeader({ timeoutMin, timeoutMax, latency }, words) {
+  if (timeoutMin === timeoutMax) return words("no_randomness");
+  // With a timeout this close to the round-trip time, servers time out again before an election can finish.
+  const roundTrip = 2 * latency;
+  if (timeoutMin < 2 * roundTrip) return words("too_short");
+  return undefined;
+}
+
+/**
+ * One of the paper's curves, as a dashed line.
  * @param {Published} curve
  * @param {Run[]} runs
  * @param {boolean} isNarrow
  * @returns {Series}
  */
 function publishedSeries(curve, runs, isNarrow) {
-  // If a run has the same settings, the curve takes that run's color and needs no label of its own.
+  // If a run has the same settings and a median, the curve takes that run's color and needs no label of its own.
   const run = runs.find((run) => publishedFor(run, [curve]) && run.figures.medianUs);
   const label = run ? [] : [curveName(curve, isNarrow)];
   return { id: formatTimeouts(curve), line: curve.line, isDashed: true, color: run?.color, label };
 }
 
 /**
+ * A run's curve, with its median marked.
  * @param {Run} run
  * @param {Run[]} runs All runs in the chart.
  * @param {Words} words
@@ -217,8 +238,9 @@ function publishedFor({ settings }, published) {
 }
 
 /**
+ * Formats a statistic as a time. A null statistic is only known to be over the trials' time limit.
  * @param {Run} run
- * @param {string} name
+ * @param {string} name A key of `run.figures`.
  * @param {Words} words
  */
 function formatStatistic(run, name, words) {
@@ -274,6 +296,8 @@ function timeAxis(runs, words, isNarrow) {
   const earliestMs = Math.min(75, ...runs.map((run) => run.settings.timeoutMin / 2));
   const min = [20, 10].find((ms) => ms < earliestMs) ?? 5;
 
+  // Logarithmic ticks: 10, 20, … 90, 100, 200, and so on. The powers of ten and the end of the axis have labels, and
+  // a wide chart also labels 30, 300 and so on.
   /** @type {Axis["ticks"]} */
   const ticks = [];
   for (let decade = 1; decade < AXIS_MS_MAX; decade *= 10) {

@@ -2,6 +2,7 @@
 //!
 //! The tests drive nodes directly. They either connect a few servers with `deliver`, or play a single server's peers
 //! with `receive`. A follower's next deadline is its election timeout, so `wait_for_deadline` makes it a candidate.
+//! `servers[0]` is S1. A `Limit` counts the rounds of a loop, so that an endless one fails instead of hanging.
 
 use std::collections::VecDeque;
 
@@ -43,7 +44,7 @@ impl Server {
     fn wait(&mut self, us: u64) -> Vec<Message<SizedCommand>> {
         self.now = self.now.after_us(us);
         self.node.tick(self.now, &mut self.effects);
-        self.carry_out()
+        self.process_effects()
     }
 
     /// Moves the server's clock to its next deadline.
@@ -54,7 +55,7 @@ impl Server {
 
     fn step(&mut self, input: Input<SizedCommand>) -> Vec<Message<SizedCommand>> {
         self.node.step(self.now, input, &mut self.effects);
-        self.carry_out()
+        self.process_effects()
     }
 
     fn receive(&mut self, from: NodeId, term: Term, body: Body<SizedCommand>) -> Vec<Message<SizedCommand>> {
@@ -63,7 +64,7 @@ impl Server {
     }
 
     /// Confirms writes until the node issues no more, and returns the messages that it has sent.
-    fn carry_out(&mut self) -> Vec<Message<SizedCommand>> {
+    fn process_effects(&mut self) -> Vec<Message<SizedCommand>> {
         let mut sent = Vec::new();
         let mut limit = Limit::default();
         loop {
@@ -135,35 +136,40 @@ fn leader_with_check_quorum() -> Server {
     leader
 }
 
+/// Lets time pass without any replies until the leader steps down. Returns how long that took, in microseconds.
+fn wait_for_step_down(leader: &mut Server) -> u64 {
+    let since = leader.now;
+    let mut limit = Limit::default();
+    while leader.is_leader() {
+        limit.count();
+        leader.wait_for_deadline();
+    }
+    leader.now.since_us(since)
+}
+
+/// A follower's reply that it has the leader's first entry.
+fn no_op_acknowledged() -> Body<SizedCommand> {
+    Body::AppendEntriesReply {
+        match_index: Index(1),
+        round: Round(1),
+    }
+}
+
 #[test]
 fn a_leader_steps_down_after_one_election_timeout() {
     let timeout_us = Settings::default().election_timeout_us_max;
-    let time_as_leader_us = |leader: &mut Server| {
-        let since = leader.now;
-        let mut limit = Limit::default();
-        while leader.is_leader() {
-            limit.count();
-            leader.wait_for_deadline();
-        }
-        leader.now.since_us(since)
-    };
+    let mut leader = leader_with_check_quorum();
+    assert_eq!(wait_for_step_down(&mut leader), timeout_us);
+}
 
-    let mut never_answered = leader_with_check_quorum();
-    assert_eq!(time_as_leader_us(&mut never_answered), timeout_us);
-
-    // The timeout starts when the last majority of replies arrives.
-    let mut answered = leader_with_check_quorum();
-    answered.wait(timeout_us - 1);
-    for follower in [2, 4] {
-        let match_index = Index(1);
-        let round = Round(1);
-        answered.receive(
-            NodeId(follower),
-            Term(1),
-            Body::AppendEntriesReply { match_index, round },
-        );
-    }
-    assert_eq!(time_as_leader_us(&mut answered), timeout_us);
+#[test]
+fn replies_from_a_majority_restart_the_step_down_timeout() {
+    let timeout_us = Settings::default().election_timeout_us_max;
+    let mut leader = leader_with_check_quorum();
+    leader.wait(timeout_us - 1);
+    leader.receive(NodeId(2), Term(1), no_op_acknowledged());
+    leader.receive(NodeId(4), Term(1), no_op_acknowledged());
+    assert_eq!(wait_for_step_down(&mut leader), timeout_us);
 }
 
 #[test]
@@ -173,6 +179,7 @@ fn every_valid_term_has_a_successor() {
         let mut servers = cluster(3);
         servers[1].receive(NodeId(3), Term(term), Body::RequestVoteReply { granted: false });
 
+        // Run the cluster for 20 s, in ticks of 10 ms.
         for _ in 0..2_000 {
             let sent = servers.iter_mut().flat_map(|server| server.wait(10_000)).collect();
             deliver(&mut servers, sent);
@@ -214,6 +221,7 @@ fn a_new_leader_inherits_commands_of_the_maximum_size() {
 
     successor.wait_for_deadline();
     successor.receive(NodeId(3), Term(2), Body::RequestVoteReply { granted: true });
+    // The sum of the two sizes saturates instead of overflowing.
     assert_eq!(successor.node.leader_state().unwrap().uncommitted_bytes, u64::MAX);
 }
 
@@ -229,36 +237,38 @@ fn a_leader_leaves_an_initial_joint_configuration() {
     assert_eq!(*servers[0].node.configuration(), voters(2));
 }
 
-#[test]
-fn an_incoming_snapshot_is_dropped_when_useless() {
-    let chunk = || {
-        Body::InstallSnapshot(InstallSnapshot {
-            last: Position {
-                term: Term(1),
-                index: Index(2),
-            },
-            configuration: voters(3),
-            offset: 0,
-            data: vec![7; 100],
-            done: false,
-            round: Round(1),
-        })
+/// A follower that has the first 100 bytes of S2's snapshot of entries 1 and 2.
+fn follower_with_partial_snapshot() -> Server {
+    let chunk = InstallSnapshot {
+        last: Position {
+            term: Term(1),
+            index: Index(2),
+        },
+        configuration: voters(3),
+        offset: 0,
+        data: vec![7; 100],
+        done: false,
+        round: Round(1),
     };
-    let entries = || vec![entry(Term(1), Payload::NoOp), entry(Term(1), Payload::NoOp)];
-
-    // A follower keeps an incomplete snapshot.
     let mut follower = Server::new(1, Settings::default(), voters(3));
-    follower.receive(NodeId(2), Term(1), chunk());
+    follower.receive(NodeId(2), Term(1), Body::InstallSnapshot(chunk));
     assert_eq!(follower.node.snapshot_bytes_received(), 100);
+    follower
+}
 
-    // A second follower commits the snapshot's entries from its log before the snapshot is complete.
-    let mut caught_up = Server::new(1, Settings::default(), voters(3));
-    caught_up.receive(NodeId(2), Term(1), chunk());
-    caught_up.receive(NodeId(2), Term(1), append(entries(), Index(2)));
-    assert_eq!(caught_up.node.snapshot_bytes_received(), 0, "the snapshot is obsolete");
+#[test]
+fn a_partial_snapshot_is_dropped_when_its_entries_are_committed() {
+    let mut follower = follower_with_partial_snapshot();
+    let entries = vec![entry(Term(1), Payload::NoOp), entry(Term(1), Payload::NoOp)];
+    follower.receive(NodeId(2), Term(1), append(entries, Index(2)));
+    assert_eq!(follower.node.snapshot_bytes_received(), 0, "the snapshot is obsolete");
+}
 
-    // A new leader takes over before the first follower's snapshot is complete.
-    follower.receive(NodeId(3), Term(2), append(entries(), Index(0)));
+#[test]
+fn a_partial_snapshot_is_dropped_when_a_new_leader_takes_over() {
+    let mut follower = follower_with_partial_snapshot();
+    let entries = vec![entry(Term(1), Payload::NoOp), entry(Term(1), Payload::NoOp)];
+    follower.receive(NodeId(3), Term(2), append(entries, Index(0)));
     assert_eq!(
         follower.node.snapshot_bytes_received(),
         0,
@@ -287,6 +297,8 @@ fn removes_committed_entry(rules: Rules) -> bool {
     follower.node.log().term_at(Index(1)) == Some(Term(2))
 }
 
+/// Under *sound* rules, no server sends a message that contradicts a committed entry, so a follower ignores it as
+/// damaged. If a missing rule makes such messages possible, the follower must obey, or the bug would stay hidden.
 #[test]
 fn only_unsound_rules_let_a_follower_remove_committed_entries() {
     assert!(!removes_committed_entry(Rules::ALL));
@@ -303,6 +315,7 @@ fn only_unsound_rules_let_a_follower_remove_committed_entries() {
 
 #[test]
 fn a_sink_may_drop_a_message_without_building_it() {
+    /// Drops every message, and fails the test at the second one.
     struct FullQueue {
         dropped: u32,
     }
@@ -318,9 +331,7 @@ fn a_sink_may_drop_a_message_without_building_it() {
     let mut leader = Server::new(1, Settings::default(), Configuration::new([1, 2].map(NodeId)));
     leader.wait_for_deadline();
     leader.receive(NodeId(2), Term(1), Body::RequestVoteReply { granted: true });
-    let match_index = Index(1);
-    let round = Round(1);
-    leader.receive(NodeId(2), Term(1), Body::AppendEntriesReply { match_index, round });
+    leader.receive(NodeId(2), Term(1), no_op_acknowledged());
 
     // The node must end up in the same state whether the sink builds the message or drops it.
     let mut with_ordinary_sink = leader.node.clone();

@@ -33,7 +33,7 @@ fn position() -> impl Strategy<Value = Position> {
     })
 }
 
-/// Joint or not, with or without learners, of which some may still vote on the old side.
+/// Any configuration. It can be joint, and a learner of the new side can still be a voter of the old side.
 fn configuration() -> impl Strategy<Value = Configuration> {
     let ids = || btree_set((0u64..9).prop_map(NodeId), 0..5);
     (ids(), ids(), ids()).prop_map(|(old, new, learners)| {
@@ -111,44 +111,45 @@ fn hard_state() -> impl Strategy<Value = HardState> {
 
 /// A disk with some entries, perhaps compacted, and the writes that led to it.
 fn disk_and_writes() -> impl Strategy<Value = (Stable<String>, Vec<Write<String>>)> {
-    let parts = (
-        configuration(),
-        hard_state(),
-        vec(entry(), 0..80),
-        any::<(u64, u64, Vec<u8>)>(),
-    );
-    parts.prop_map(
-        |(configuration, hard_state, entries, (snapshot_choice, base_choice, data))| {
-            let mut stable = Stable::new(configuration.clone());
-            let append = Write {
-                hard_state: Some(hard_state),
-                snapshot: None,
-                suffix: Some(Suffix {
-                    first_index: Index(1),
-                    entries: entries.into_iter().collect(),
-                }),
-            };
-            stable.write(append.clone());
+    let snapshot_inputs = any::<(u64, u64, Vec<u8>)>();
+    let inputs = (configuration(), hard_state(), vec(entry(), 0..80), snapshot_inputs);
+    inputs.prop_map(|(configuration, hard_state, entries, snapshot_inputs)| {
+        // The first write fills the log.
+        let mut stable = Stable::new(configuration.clone());
+        let append = Write {
+            hard_state: Some(hard_state),
+            snapshot: None,
+            suffix: Some(Suffix {
+                first_index: Index(1),
+                entries: entries.into_iter().collect(),
+            }),
+        };
+        stable.write(append.clone());
 
-            // Take a snapshot anywhere in the log, and compact up to any index that it covers.
-            let index = Index(snapshot_choice % (stable.log.last_index().0 + 1));
-            let last = stable.log.position_at(index).unwrap();
-            let snapshot = raft_core::Snapshot {
-                last,
-                configuration,
-                data,
-            };
-            let compact = Write {
-                snapshot: Some(SnapshotWrite {
-                    snapshot: snapshot.into(),
-                    keep_after: Some(Index(base_choice % (index.0 + 1))),
-                }),
-                ..Write::default()
-            };
-            stable.write(compact.clone());
-            (stable, vec![append, compact])
-        },
-    )
+        // The second takes a snapshot anywhere in the log, and compacts up to any index that the snapshot covers.
+        let (snapshot_choice, compaction_choice, data) = snapshot_inputs;
+        let snapshot_index = index_up_to(stable.log.last_index(), snapshot_choice);
+        let last = stable.log.position_at(snapshot_index).unwrap();
+        let snapshot = raft_core::Snapshot {
+            last,
+            configuration,
+            data,
+        };
+        let compact = Write {
+            snapshot: Some(SnapshotWrite {
+                snapshot: snapshot.into(),
+                keep_after: Some(index_up_to(snapshot_index, compaction_choice)),
+            }),
+            ..Write::default()
+        };
+        stable.write(compact.clone());
+        (stable, vec![append, compact])
+    })
+}
+
+/// Maps an arbitrary number to an index from 0 to `max`.
+fn index_up_to(max: Index, choice: u64) -> Index {
+    Index(choice % (max.0 + 1))
 }
 
 proptest! {
@@ -224,8 +225,18 @@ fn the_encoding_does_not_change() {
         r#"{"term":2,"payload":{"Configuration":{"voters":[1,2,3],"outgoing":[],"learners":[4]}}}]}}"#
     );
     assert_eq!(serde_json::to_string(&write).unwrap(), json);
-    let bytes = [1, 2, 1, 1, 0, 1, 5, 3, 2, 0, 2, 1, 7, 2, 2, 3, 1, 2, 3, 0, 1, 4];
-    assert_eq!(postcard::to_allocvec(&write).unwrap(), bytes);
+
+    // Postcard writes 0 for `None` and 1 for `Some`, a list's length before its items, and a variant as its number.
+    let fields: [&[u8]; 7] = [
+        &[1, 2, 1, 1],          // The hard state: term 2, voted for S1.
+        &[0],                   // No snapshot.
+        &[1, 5, 3],             // The suffix: from index 5, three entries.
+        &[2, 0],                // Term 2, a no-op.
+        &[2, 1, 7],             // Term 2, the command 7.
+        &[2, 2],                // Term 2, a configuration.
+        &[3, 1, 2, 3, 0, 1, 4], // Its three voters, no outgoing voters and one learner.
+    ];
+    assert_eq!(postcard::to_allocvec(&write).unwrap(), fields.concat());
 }
 
 #[test]
@@ -288,23 +299,28 @@ fn the_order_of_message_kinds_does_not_change() {
 }
 
 #[test]
-fn members_may_have_any_order_but_only_one_role() {
+fn members_are_sorted_and_deduplicated() {
     let read = |json| serde_json::from_str::<Configuration>(json).unwrap();
     let configuration = read(r#"{"voters":[3,1,2,1],"outgoing":[],"learners":[]}"#);
     assert_eq!(configuration, Configuration::new([1, 2, 3].map(NodeId)));
+}
 
+#[test]
+fn a_voter_that_is_also_a_learner_is_refused() {
     let why = decoding_error::<Configuration>(r#"{"voters":[1,2],"outgoing":[],"learners":[2]}"#);
     assert!(why.contains("server 2 is both a voter and a learner"), "{why}");
 }
 
 #[test]
 fn a_client_has_one_session() {
+    // Each session is `[client, serial, answer]`.
     let why = decoding_error::<Sessions<u64>>("[[1,5,0],[2,1,0],[1,4,0]]");
     assert!(why.contains("client 1 has two sessions"), "{why}");
 }
 
 #[test]
 fn a_log_beyond_the_maximum_index_is_refused() {
+    // The log begins after index `u64::MAX`, so its entry's index would overflow.
     let why = decoding_error::<Log<u64>>(
         r#"{"base":{"term":1,"index":18446744073709551615},"entries":[{"term":1,"payload":"NoOp"}]}"#,
     );
@@ -313,8 +329,8 @@ fn a_log_beyond_the_maximum_index_is_refused() {
 
 #[test]
 fn snapshot_beyond_the_log_is_refused() {
-    // The snapshot ends after the log's last entry.
-    let mut stable = Stable::<u64>::new(Configuration::new([NodeId(1)]));
+    // The log is empty, but the snapshot claims to end with entry 7.
+    let stable = Stable::<u64>::new(Configuration::new([NodeId(1)]));
     let mut json = serde_json::to_value(&stable).unwrap();
     json["snapshot"]["last"] = serde_json::json!({"term": 1, "index": 7});
     let why = serde_json::from_value::<Stable<u64>>(json).unwrap_err().to_string();
@@ -322,8 +338,12 @@ fn snapshot_beyond_the_log_is_refused() {
         why.contains("the snapshot ends with entry 7 of term 1, which is not in the log"),
         "{why}"
     );
+}
 
-    // The snapshot ends before the log begins.
+#[test]
+fn snapshot_before_the_log_is_refused() {
+    // The log begins after entry 7, but the snapshot is still the empty one.
+    let mut stable = Stable::<u64>::new(Configuration::new([NodeId(1)]));
     stable.log.reset(Position {
         term: Term(1),
         index: Index(7),

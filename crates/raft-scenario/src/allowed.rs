@@ -14,7 +14,7 @@ use crate::line::Line;
 use crate::server_selector::ServerSelector;
 use raft_sim::{Command, Operation};
 
-/// A kind of command.
+/// A kind of move. [`Tool::of`] lists the commands that belong to each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tool {
     Crash,
@@ -116,64 +116,94 @@ impl Allowed {
             } else {
                 allowed.permits.push(Permit::parse(line)?);
             }
-            if !line.accept_sign(",") && !line.accept("and") {
-                line.accept_sign(".");
-                return line.expect_end().map(|()| allowed);
+            let has_more = line.accept_sign(",") || line.accept("and");
+            if !has_more {
+                break;
             }
         }
+        // The final period is optional.
+        line.accept_sign(".");
+        line.expect_end()?;
+        Ok(allowed)
     }
 
     /// The permit for a tool, or `None` if the tool is forbidden. A listed tool keeps its limits despite "everything".
     pub fn permit(&self, tool: Tool) -> Option<Permit> {
-        let named = self.permits.iter().find(|permit| permit.tool == tool).cloned();
+        if let Some(listed) = self.permits.iter().find(|permit| permit.tool == tool) {
+            return Some(listed.clone());
+        }
         let is_included = self.is_everything && !BEYOND_EVERYTHING.contains(&tool);
-        named.or(is_included.then(|| Permit {
+        is_included.then(|| Permit {
             tool,
             times_max: None,
             except: Vec::new(),
-        }))
+        })
     }
 
-    /// The total number of allowed moves; `None` if a tool has no limit.
+    /// The total number of allowed moves; `None` if a tool has no limit or the sum overflows.
     pub(crate) fn moves_max(&self) -> Option<u64> {
         if self.is_everything {
             return None;
         }
-        let mut limits = self.permits.iter().map(|permit| permit.times_max);
-        limits.try_fold(0, |total: u64, times| total.checked_add(times?))
+        let mut total: u64 = 0;
+        for permit in &self.permits {
+            total = total.checked_add(permit.times_max?)?;
+        }
+        Some(total)
     }
 }
 
 impl Permit {
+    /// Parses a tool and its optional limits, as in "crash twice except S1".
     fn parse(line: &mut Line<'_>) -> Result<Permit, ParseError> {
-        let named = NAMES.iter().find(|(names, _)| line.accept_any(names));
-        let &(_, tool) = named.ok_or_else(|| line.expected(grammar::kind_of_move()))?;
-        let times_max = if line.accept("once") {
-            Some(1)
-        } else if line.accept("twice") {
-            Some(2)
-        } else if line.is_at_digit() {
-            let times = line.integer(grammar::number())?;
-            line.expect("times")?;
-            Some(times)
-        } else {
-            None
-        };
-        let mut except = Vec::new();
-        if line.accept_any(&["except", "but not"]) {
-            let _is_optional = line.accept("those of");
-            let start = *line;
-            except = match ServerSelector::parse_joined(line)? {
-                ServerSelector::Server(id) => vec![id],
-                ServerSelector::List(ids) => ids,
-                _ => return Err(start.expected(grammar::list_of_servers())),
-            };
-        }
+        let tool = parse_tool(line)?;
+        let times_max = parse_times_max(line)?;
+        let except = parse_exceptions(line)?;
         Ok(Permit {
             tool,
             times_max,
             except,
         })
+    }
+}
+
+fn parse_tool(line: &mut Line<'_>) -> Result<Tool, ParseError> {
+    for &(names, tool) in NAMES {
+        if line.accept_any(names) {
+            return Ok(tool);
+        }
+    }
+    Err(line.expected(grammar::kind_of_move()))
+}
+
+/// Parses "once", "twice" or "3 times". Returns `None` if no such limit follows.
+fn parse_times_max(line: &mut Line<'_>) -> Result<Option<u64>, ParseError> {
+    if line.accept("once") {
+        Ok(Some(1))
+    } else if line.accept("twice") {
+        Ok(Some(2))
+    } else if line.is_at_digit() {
+        let times = line.integer(grammar::number())?;
+        line.expect("times")?;
+        Ok(Some(times))
+    } else {
+        Ok(None)
+    }
+}
+
+/// Parses "except S1" or "but not those of S4". Returns no servers if no exception follows.
+fn parse_exceptions(line: &mut Line<'_>) -> Result<Vec<NodeId>, ParseError> {
+    if !line.accept_any(&["except", "but not"]) {
+        return Ok(Vec::new());
+    }
+    // These words are optional.
+    line.accept("those of");
+    let start = *line;
+    match ServerSelector::parse_joined(line)? {
+        ServerSelector::Server(id) => Ok(vec![id]),
+        ServerSelector::List(ids) => Ok(ids),
+        // The servers must be named. A selector like "the leader" depends on the cluster's state.
+        _ => Err(start.expected(grammar::list_of_servers())),
     }
 }
 

@@ -1,133 +1,164 @@
 //! What the parser accepts, and the positions and wording of its errors.
+//!
+//! The texts follow `HEAD`, a title and a description of four lines, so they begin on line 5. `parse_error` adds that
+//! header itself, and returns "no error" for a valid text.
 
 use raft_core::{ElectionStyle, SettingsError};
-use raft_scenario::{ParseErrorKind, Scenario};
+use raft_scenario::{ParseError, ParseErrorKind, Scenario};
 use raft_sim::ConfigError;
 
 use crate::support::{HEAD, parse_error};
 
+#[track_caller]
+fn check(text: &str, message: &str) {
+    assert_eq!(parse_error(text), message, "{text}");
+}
+
+#[test]
+fn a_valid_script_has_no_error() {
+    check("at 0 ms: expect nobody leads", "no error");
+}
+
+#[test]
+fn a_repeated_setting_is_refused() {
+    check(
+        "servers: 3\nservers: 3",
+        "line 6, column 1: this setting appears twice; remove one of the two lines",
+    );
+    check(
+        "seed: 3\nseed: 4",
+        "line 6, column 1: the seed appears twice; remove one of the two lines",
+    );
+}
+
+#[test]
+fn a_missing_colon_or_unit_gets_a_correction() {
+    check(
+        "heartbeat 50 ms",
+        "line 5, column 11: a colon is missing; write \"heartbeat: 50 ms\"",
+    );
+    check(
+        "at 0 ms: set heartbeat 50 ms",
+        "line 5, column 24: a colon is missing; write \"set heartbeat: 50 ms\"",
+    );
+    check(
+        "latency: 10",
+        "line 5, column 12: the unit after 10 is missing; write \"10 ms\"",
+    );
+    check("loss: 5", "line 5, column 8: the unit after 5 is missing; write \"5%\"");
+}
+
 #[test]
 fn errors_name_position_and_expectation() {
-    // `parse_error` puts a four-line header above each text, so the texts begin on line 5.
-    let expected = [
-        ("at 0 ms: expect nobody leads", "no error"),
-        (
-            "servers: many",
-            "line 5, column 10: expected a number of servers, like \"3\", found \"many\"",
-        ),
-        (
-            "servers: 3\nservers: 3",
-            "line 6, column 1: this setting appears twice; remove one of the two lines",
-        ),
-        (
-            "seed: 3\nseed: 4",
-            "line 6, column 1: the seed appears twice; remove one of the two lines",
-        ),
-        (
-            "heartbeat 50 ms",
-            "line 5, column 11: a colon is missing; write \"heartbeat: 50 ms\"",
-        ),
-        (
-            "at 0 ms: set heartbeat 50 ms",
-            "line 5, column 24: a colon is missing; write \"set heartbeat: 50 ms\"",
-        ),
-        (
-            "latency: 10",
-            "line 5, column 12: the unit after 10 is missing; write \"10 ms\"",
-        ),
-        (
-            "latency: 10 to 15 m",
-            "line 5, column 19: expected \"ms\", \"us\" or \"s\", found \"m\"",
-        ),
-        ("loss: 5", "line 5, column 8: the unit after 5 is missing; write \"5%\""),
-        (
-            "without: two-votes",
-            "line 5, column 10: there is no rule \"two-votes\"",
-        ),
-        (
-            "at 5 h: crash S1",
-            "line 5, column 6: expected \"ms\", \"us\" or \"s\", found \"h\"",
-        ),
-        (
-            "at 9999999 s: crash S1",
-            "line 5, column 4: the time is too long: the maximum is one hour (\"3600 s\")",
-        ),
-        (
-            "at 0 ms: crash S10",
-            "line 5, column 16: expected a server, \"S1\" to \"S9\" or \"the leader\", found \"S10\"",
-        ),
-        (
-            "at 0 ms: crash S1 S2",
-            "line 5, column 19: expected the end of the line, found \"S2\"; \
-             separate servers with commas, like \"S1, S2\"",
-        ),
-        (
-            "at 0 ms: explode S1",
-            "line 5, column 10: expected an instruction, like \"crash S1\", or \"expect\", found \"explode\"",
-        ),
-        (
-            "at 0 ms:\n  drop the next parcel from S1",
-            "line 6, column 17: there is no kind of message \"parcel\"; \
-             name a kind, like \"message\", \"heartbeat\" or \"vote\"",
-        ),
-        (
-            "when S1 dreams: crash S1",
-            "line 5, column 9: expected a server condition, like \"leads\" or \"has entry 2\", found \"dreams\"",
-        ),
-        (
-            "seed: 3\n  crash S1",
-            "line 6, column 3: this line is indented, so it belongs to the line above; remove the leading spaces",
-        ),
-        (
-            "at 0 ms: expect violated gravity",
-            "line 5, column 26: there is no property \"gravity\"",
-        ),
-        (
-            "at 0 ms: write x=1 if y=2 by c1",
-            "line 5, column 23: expected the same key, found \"y\"",
-        ),
-        (
-            "at 0 ms: set servers: 3",
-            "line 5, column 14: expected a server setting, like \"heartbeat: 50 ms\", found \"servers\"; this setting \
-             cannot change during a run; put it before the first step",
-        ),
-        (
-            "disk: 20 to 10 ms",
-            "line 5, column 7: the shorter time must come first",
-        ),
-        (
-            "at 0 ms: latency 20 to 10 ms",
-            "line 5, column 18: the shorter time must come first",
-        ),
-        (
-            "at 0 ms: the disk of S1 takes 20 to 10 ms",
-            "line 5, column 31: the shorter time must come first",
-        ),
-        (
-            "loss: 500 %",
-            "line 5, column 7: the number is too large: the maximum is 100",
-        ),
-        (
-            "at 0 ms: loss 100.0001 %",
-            "line 5, column 15: the number is too large: the maximum is 100",
-        ),
-        (
-            "at 0 ms: the clock of S1 runs 100 % slow",
-            "line 5, column 31: the number is too large: the maximum is 90",
-        ),
-        ("at 0 ms: the clock of S1 runs 90 % slow", "no error"),
-        (
-            "at 0 ms: the clock of S1 runs 900.1 % fast",
-            "line 5, column 31: the number is too large: the maximum is 900",
-        ),
-    ];
-    for (rest, message) in expected {
-        assert_eq!(parse_error(rest), message, "{rest}");
-    }
+    check(
+        "servers: many",
+        "line 5, column 10: expected a number of servers, like \"3\", found \"many\"",
+    );
+    check(
+        "latency: 10 to 15 m",
+        "line 5, column 19: expected \"ms\", \"us\" or \"s\", found \"m\"",
+    );
+    check(
+        "at 5 h: crash S1",
+        "line 5, column 6: expected \"ms\", \"us\" or \"s\", found \"h\"",
+    );
+    check(
+        "at 0 ms: crash S10",
+        "line 5, column 16: expected a server, \"S1\" to \"S9\" or \"the leader\", found \"S10\"",
+    );
+    check(
+        "at 0 ms: crash S1 S2",
+        "line 5, column 19: expected the end of the line, found \"S2\"; \
+         separate servers with commas, like \"S1, S2\"",
+    );
+    check(
+        "at 0 ms: explode S1",
+        "line 5, column 10: expected an instruction, like \"crash S1\", or \"expect\", found \"explode\"",
+    );
+    check(
+        "when S1 dreams: crash S1",
+        "line 5, column 9: expected a server condition, like \"leads\" or \"has entry 2\", found \"dreams\"",
+    );
+    check(
+        "at 0 ms: write x=1 if y=2 by c1",
+        "line 5, column 23: expected the same key, found \"y\"",
+    );
+}
+
+#[test]
+fn an_unknown_name_is_quoted() {
+    check(
+        "without: two-votes",
+        "line 5, column 10: there is no rule \"two-votes\"",
+    );
+    check(
+        "at 0 ms:\n  drop the next parcel from S1",
+        "line 6, column 17: there is no kind of message \"parcel\"; \
+         name a kind, like \"message\", \"heartbeat\" or \"vote\"",
+    );
+    check(
+        "at 0 ms: expect violated gravity",
+        "line 5, column 26: there is no property \"gravity\"",
+    );
+}
+
+#[test]
+fn a_misplaced_instruction_or_setting_is_explained() {
+    check(
+        "seed: 3\n  crash S1",
+        "line 6, column 3: this line is indented, so it belongs to the line above; remove the leading spaces",
+    );
+    check(
+        "at 0 ms: set servers: 3",
+        "line 5, column 14: expected a server setting, like \"heartbeat: 50 ms\", found \"servers\"; this setting \
+         cannot change during a run; put it before the first step",
+    );
+}
+
+#[test]
+fn a_reversed_range_is_refused() {
+    check(
+        "disk: 20 to 10 ms",
+        "line 5, column 7: the shorter time must come first",
+    );
+    check(
+        "at 0 ms: latency 20 to 10 ms",
+        "line 5, column 18: the shorter time must come first",
+    );
+    check(
+        "at 0 ms: the disk of S1 takes 20 to 10 ms",
+        "line 5, column 31: the shorter time must come first",
+    );
+}
+
+#[test]
+fn a_number_above_its_maximum_is_refused() {
+    check(
+        "at 9999999 s: crash S1",
+        "line 5, column 4: the time is too long: the maximum is one hour (\"3600 s\")",
+    );
+    check(
+        "loss: 500 %",
+        "line 5, column 7: the number is too large: the maximum is 100",
+    );
+    check(
+        "at 0 ms: loss 100.0001 %",
+        "line 5, column 15: the number is too large: the maximum is 100",
+    );
+    check(
+        "at 0 ms: the clock of S1 runs 100 % slow",
+        "line 5, column 31: the number is too large: the maximum is 90",
+    );
+    check("at 0 ms: the clock of S1 runs 90 % slow", "no error");
+    check(
+        "at 0 ms: the clock of S1 runs 900.1 % fast",
+        "line 5, column 31: the number is too large: the maximum is 900",
+    );
 }
 
 #[test]
 fn an_indented_instruction_continues_the_description() {
+    // The line becomes part of the description above it, which leaves the scenario without a script.
     assert!(parse_error("  crash S1").starts_with("line 5, column 1: the script is missing"));
 }
 
@@ -181,6 +212,17 @@ fn settings_only_have_to_be_valid_together() {
 
 #[test]
 fn synonyms_parse_like_the_documented_phrases() {
+    // Each step's trigger and actions, without the details of how they were written.
+    let meaning = |script: &str| {
+        let scenario = Scenario::parse(&format!("{HEAD}{script}")).unwrap_or_else(|error| panic!("{error}"));
+        let mut steps = Vec::new();
+        for step in scenario.script {
+            let actions: Vec<_> = step.actions.into_iter().map(|(_, _, action)| action).collect();
+            steps.push((step.when, actions));
+        }
+        steps
+    };
+
     for (synonym, documented) in [
         ("at 0 ms: heal", "at 0 ms: heal everything"),
         ("at 0 ms: heal; crash S1", "at 0 ms: heal everything; crash S1"),
@@ -209,15 +251,6 @@ fn synonyms_parse_like_the_documented_phrases() {
             "when c1 was refused by S2: crash S1",
         ),
     ] {
-        let meaning = |script: &str| {
-            let scenario = Scenario::parse(&format!("{HEAD}{script}")).unwrap_or_else(|error| panic!("{error}"));
-            let steps = scenario.script.into_iter();
-            let steps = steps.map(|step| {
-                let actions = step.actions.into_iter().map(|(_, _, action)| action);
-                (step.when, actions.collect::<Vec<_>>())
-            });
-            steps.collect::<Vec<_>>()
-        };
         assert_eq!(meaning(synonym), meaning(documented), "{synonym}");
     }
 }
@@ -231,28 +264,32 @@ fn an_unknown_subject_gets_a_hint() {
     );
 }
 
-/// The order of the settings does not matter.
+fn parse_election_style(settings: &str) -> Result<ElectionStyle, ParseError> {
+    let scenario = Scenario::parse(&format!("{HEAD}{settings}\nat 0 ms: crash S1"))?;
+    Ok(scenario.config.raft.election_style)
+}
+
 #[test]
 fn a_heartbeat_timeout_means_two_stages() {
-    let style = |settings: &str| {
-        let scenario = Scenario::parse(&format!("{HEAD}{settings}\nat 0 ms: crash S1"));
-        scenario.map(|scenario| scenario.config.raft.election_style)
-    };
-    let timeout = "heartbeat timeout: 100 ms";
-    let standard = "election: standard";
-    let two = "election: two-stage";
-    let in_two_stages = ElectionStyle::TwoStage {
+    let two_stage = ElectionStyle::TwoStage {
         heartbeat_timeout_us: 100_000,
     };
     for settings in [
-        timeout.to_string(),
-        format!("{timeout}\n{two}"),
-        format!("{two}\n{timeout}"),
+        "heartbeat timeout: 100 ms",
+        "heartbeat timeout: 100 ms\nelection: two-stage",
+        "election: two-stage\nheartbeat timeout: 100 ms",
     ] {
-        assert_eq!(style(&settings), Ok(in_two_stages), "{settings}");
+        assert_eq!(parse_election_style(settings), Ok(two_stage), "{settings}");
     }
-    for settings in [format!("{timeout}\n{standard}"), format!("{standard}\n{timeout}")] {
-        let error = style(&settings).unwrap_err().to_string();
+}
+
+#[test]
+fn a_heartbeat_timeout_conflicts_with_the_standard_election() {
+    for settings in [
+        "heartbeat timeout: 100 ms\nelection: standard",
+        "election: standard\nheartbeat timeout: 100 ms",
+    ] {
+        let error = parse_election_style(settings).unwrap_err().to_string();
         assert_eq!(
             error,
             "line 6, column 1: the standard election has no heartbeat timeout; \

@@ -1,4 +1,7 @@
 //! The replicated state machine: a map from keys to values.
+//!
+//! A client that gets no answer retries, so the same write can be in the log twice. The [`Store`] therefore keeps a
+//! *session* for each client, with the serial number and the answer of its latest write, and applies each write once.
 
 use std::ops::Deref;
 use std::sync::Arc;
@@ -218,26 +221,42 @@ fn take_text(bytes: &mut &[u8]) -> Option<Arc<str>> {
 mod tests {
     use super::*;
 
-    #[test]
-    fn a_snapshot_restores_the_state() {
-        let mut state = Store::default();
-        assert_eq!(Store::restore(&state.snapshot()), state);
-        // Two clients make three writes. The second write fails, so the sessions hold both kinds of answer.
-        for (serial, (key, value)) in [("x", "1"), ("", "empty key"), ("键", "值")].into_iter().enumerate() {
+    /// A store after three writes by two clients. Client 1's write fails, so the sessions hold both kinds of answer.
+    fn sample_store() -> Store {
+        let writes = [
+            (ClientId(0), Serial(0), "x", None, "1"),
+            (ClientId(1), Serial(1), "", Some("something"), "empty key"),
+            (ClientId(0), Serial(2), "键", None, "值"),
+        ];
+        let mut store = Store::default();
+        for (client, serial, key, expected, value) in writes {
             let write = Write::CompareAndSet {
                 key: key.into(),
-                expected: (serial == 1).then(|| "something".into()),
+                expected: expected.map(Arc::from),
                 value: value.into(),
             };
-            let command = Command::new(ClientId(serial as u64 % 2), Serial(serial as u64), write);
-            let _ = state.apply(Rules::ALL, &command);
+            let _ = store.apply(Rules::ALL, &Command::new(client, serial, write));
         }
-        assert_eq!(state.iter().count(), 2);
-        assert_eq!(state.sessions().iter().count(), 2);
-        let bytes = state.snapshot();
-        assert_eq!(Store::restore(&bytes), state);
+        store
+    }
 
-        // A truncated snapshot must not cause a panic.
+    #[test]
+    fn a_snapshot_restores_an_empty_store() {
+        let store = Store::default();
+        assert_eq!(Store::restore(&store.snapshot()), store);
+    }
+
+    #[test]
+    fn a_snapshot_restores_the_map_and_the_sessions() {
+        let store = sample_store();
+        assert_eq!(store.iter().count(), 2);
+        assert_eq!(store.sessions().iter().count(), 2);
+        assert_eq!(Store::restore(&store.snapshot()), store);
+    }
+
+    #[test]
+    fn a_truncated_snapshot_causes_no_panic() {
+        let bytes = sample_store().snapshot();
         for end in 0..bytes.len() {
             let _ = Store::restore(&bytes[..end]);
         }

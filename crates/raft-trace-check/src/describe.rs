@@ -1,4 +1,12 @@
 //! Describes a trace's findings. The command and the page share these texts, each with its own server `names`.
+//!
+//! `names` is indexed by [`ServerId`]. There are three kinds of finding:
+//!
+//! - A [`Violation`] is a broken guarantee. Its evidence is a list of [`Step`]s, each a fact about one server.
+//! - A [`Doubt`] looks like a violation, but a correct server could have written the same lines.
+//! - [`Skipped`] lists the lines of the file that have the same [`Problem`].
+//!
+//! Samples of JSON are passed to the texts as arguments, because they are the same in every language.
 
 use std::rc::Rc;
 
@@ -31,11 +39,11 @@ pub fn guarantee(guarantee: Guarantee) -> [Text; 2] {
     }
 }
 
-/// A violation in a few words.
+/// Sums up a violation by the step that completed it, or else by the name of its guarantee.
 pub fn headline(names: &[Rc<str>], violation: &Violation) -> Text {
-    let last = violation.contradiction.last();
-    let server = last.map_or("", |last| &names[usize::from(last.server.0)]);
-    match last.map(|last| last.fact) {
+    let last_step = violation.contradiction.last();
+    let server = last_step.map_or("", |step| &names[usize::from(step.server.0)]);
+    match last_step.map(|step| step.fact) {
         Some(Fact::Elected { term }) => words::two_leaders(term),
         Some(Fact::Voted { term, .. }) => words::voted_twice(server, term),
         Some(Fact::TermFell { .. }) => words::term_fell(server),
@@ -81,6 +89,7 @@ pub fn sentence(history: &History, names: &[Rc<str>], step: &Step) -> Text {
     }
 }
 
+/// Describes an entry by its term and content, as far as the trace reports them.
 fn entry_text(history: &History, id: EntryId) -> Text {
     let entry = history.entry(id);
     match (&*entry.value, entry.term) {
@@ -90,7 +99,7 @@ fn entry_text(history: &History, id: EntryId) -> Text {
     }
 }
 
-/// The usual bug in a program that breaks this rule.
+/// The usual bug in a program that breaks this rule, or `None` if there is no text for the rule.
 pub fn blame(rule: Rule) -> Option<Text> {
     Some(match rule {
         Rule::OneVotePerTerm => words::blame_one_vote_per_term(),
@@ -150,19 +159,24 @@ pub fn skipped(skipped: &Skipped) -> Text {
         // `tac` is the Unix command that reverses a file's lines.
         Problem::NewestFirst => words::newest_first("tac"),
         Problem::Damaged => words::damaged(),
+        // This problem concerns the whole file, so there are no lines to list.
         Problem::Archive(kind) => return words::archive(kind),
     };
-    let lines: Vec<String> = skipped.lines.iter().map(|&line| grouped(line.into())).collect();
-    let more = if skipped.count > lines.len() as u64 {
-        ", …"
-    } else {
-        ""
-    };
-    let named = lines.join(", ") + more;
+    let lines = list_line_numbers(skipped);
     match skipped.count {
-        1 => words::skipped(what, &named),
-        count => words::skipped_lines(what, &grouped(count), &named),
+        1 => words::skipped(what, &lines),
+        count => words::skipped_lines(what, &grouped(count), &lines),
     }
+}
+
+/// Lists the lines with a problem, as in `3, 17, …`. Only the first few line numbers were kept.
+fn list_line_numbers(skipped: &Skipped) -> String {
+    let numbers: Vec<String> = skipped.lines.iter().map(|&line| grouped(line.into())).collect();
+    let mut list = numbers.join(", ");
+    if skipped.count > numbers.len() as u64 {
+        list.push_str(", …");
+    }
+    list
 }
 
 /// Says what a line leaves unclear, and which field would settle it.
@@ -188,6 +202,8 @@ pub fn guessed_run(line: u32) -> Text {
 
 /// The verdict if nothing is broken. It says whether events may be missing.
 pub fn all_hold(skipped: &[Skipped]) -> Text {
+    // These problems hide no event of the run: the line was the program's other output, was read after all in another
+    // unit of time, or came after the run had ended.
     let loses_nothing = |skipped: &Skipped| {
         matches!(
             skipped.problem,

@@ -86,9 +86,9 @@ pub struct Server {
     pub snapshot: u64,
     /// The log, which may contain entries of unknown term or content.
     pub log: Log,
-    /// The server's configuration, as an index into [`History::members`].
+    /// The server's configuration, as a slot in [`History::members`].
     pub members: Option<u32>,
-    /// The servers that this server's messages cannot reach, as an argument for [`History::cut`].
+    /// The servers that this server's messages cannot reach, as a slot for [`History::cut`].
     pub cut: Option<u32>,
 }
 
@@ -125,18 +125,18 @@ pub enum Change {
     Term(u64),
     Vote(Option<ServerId>),
     Commit(u64),
-    /// The log changed: an index in the table of these changes.
+    /// The log changed. Holds a slot for [`History::log_change`].
     Log(u32),
     /// The entries up to this index were replaced by a snapshot.
     Snapshot(u64),
-    /// The configuration changed. Holds an index into [`History::members`].
+    /// The configuration changed. Holds a slot in [`History::members`].
     Members(u32),
-    /// The server's outgoing links changed. Holds an argument for [`History::cut`].
+    /// The server's outgoing links changed. Holds a slot for [`History::cut`].
     Cut(u32),
     Sent(MessageId),
     Received(MessageId),
     Lost(MessageId),
-    /// A free-text note from the trace. Holds an index into the table of notes.
+    /// A free-text note from the trace. Holds a slot for [`History::note`].
     Noted(u32),
 }
 
@@ -260,11 +260,18 @@ impl History {
     /// What changed in an event.
     #[must_use]
     pub fn changes(&self, event: usize) -> &[Change] {
+        let Some(current) = self.events.get(event) else {
+            return &[];
+        };
         // An event's changes start where the previous event's changes end.
-        let end = |event: &Event| event.changes_end as usize;
-        let previous = event.checked_sub(1).and_then(|before| self.events.get(before));
-        let range = previous.map_or(0, end)..self.events.get(event).map_or(0, end);
-        self.changes.get(range).unwrap_or_default()
+        let start = if event == 0 {
+            0
+        } else {
+            self.events[event - 1].changes_end as usize
+        };
+        self.changes
+            .get(start..current.changes_end as usize)
+            .unwrap_or_default()
     }
 
     /// What an event changed on one server, which is nothing if the event happened on another.
@@ -287,7 +294,7 @@ impl History {
         &self.entries[id.0 as usize]
     }
 
-    /// Whether two entries are equal, as far as the trace shows.
+    /// Whether two entries are equal, as far as the trace shows. An unreported term or content matches any other.
     #[must_use]
     pub fn are_same(&self, a: EntryId, b: EntryId) -> bool {
         if a == b {
@@ -352,6 +359,7 @@ impl History {
     #[must_use]
     pub fn state(&self, position: usize) -> State {
         let position = position.min(self.events.len());
+        // Start from the latest keyframe at or before the position, or from the initial state if there is none.
         let last = self.keyframes.len().saturating_sub(1);
         let keyframe = self.keyframes.get((position / EVENTS_PER_KEYFRAME).min(last));
         let mut state = keyframe.cloned().unwrap_or_else(|| State::new(self.servers.len()));
@@ -413,6 +421,7 @@ impl State {
     pub fn in_flight<'a>(&'a self, history: &'a History) -> impl Iterator<Item = (MessageId, &'a Flight)> {
         let flight = |&id: &MessageId| Some((id, history.messages.get(id.0 as usize)?));
         let flights = self.sent.iter().filter_map(flight);
+        // The event with the index `position` is the next to happen, so a message that ends in it is still in flight.
         flights.filter(|(_, flight)| flight.ended as usize >= self.position)
     }
 
@@ -434,6 +443,7 @@ impl State {
         match change {
             Change::Started => {
                 server.role = Role::Follower;
+                // The commit index is volatile. After a start, only the snapshot is known to be committed.
                 server.commit = Some(server.snapshot);
             }
             Change::Role(role) => server.role = role,
@@ -442,25 +452,41 @@ impl State {
             Change::Commit(index) => server.commit = Some(index),
             Change::Log(slot) => {
                 let (change, entries) = history.log_change(slot);
-                if change.keeps < server.log.base() {
-                    server.log.reset(change.keeps);
-                }
-                server.log.truncate(change.keeps);
-                entries.iter().for_each(|&entry| server.log.push(entry));
+                server.replace_entries_after(change.keeps, entries);
             }
-            Change::Snapshot(index) => {
-                server.snapshot = index;
-                // A snapshot beyond the commit index can come from the leader, and replace entries that conflict with
-                // it.
-                let may_be_installed = server.role != Role::Leader && server.commit.is_none_or(|commit| index > commit);
-                if may_be_installed || index > server.log.last_index() {
-                    server.log.begin_after(index);
-                }
-            }
+            Change::Snapshot(index) => server.record_snapshot(index),
             Change::Members(slot) => server.members = Some(slot),
             Change::Cut(slot) => server.cut = Some(slot),
             Change::Sent(message) => self.sent.push(message),
+            // These change no state. The end of a message's flight is looked up in `Flight::ended`.
             Change::Received(_) | Change::Lost(_) | Change::Noted(_) => (),
+        }
+    }
+}
+
+impl Server {
+    /// Keeps the log up to `last_kept` and appends `entries`.
+    fn replace_entries_after(&mut self, last_kept: u64, entries: &[EntryId]) {
+        // If the new entries begin before the log's first entry, the log has to start over there.
+        if last_kept < self.log.base() {
+            self.log.reset(last_kept);
+        }
+        self.log.truncate(last_kept);
+        for &entry in entries {
+            self.log.push(entry);
+        }
+    }
+
+    /// Records a snapshot that covers the log up to `index`.
+    ///
+    /// The covered entries usually stay in the log. They are dropped if the log ends before `index`, or if the snapshot
+    /// may have come from the leader, because it can then replace entries that conflict with it.
+    fn record_snapshot(&mut self, index: u64) {
+        self.snapshot = index;
+        // A server's own snapshots cover only entries that it has committed.
+        let may_be_from_leader = self.role != Role::Leader && self.commit.is_none_or(|commit| index > commit);
+        if may_be_from_leader || index > self.log.last_index() {
+            self.log.begin_after(index);
         }
     }
 }

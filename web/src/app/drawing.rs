@@ -3,6 +3,9 @@
 //! A scene reaches the screen in two ways. Yew *renders* the document, which is slow. The [`Painter`] *paints* what
 //! moves, which is fast. A scene that differs from the last one only in motion needs no render.
 //!
+//! Scenes come from the *player*, which is the simulated session or the open trace. A *part* is one area of the page,
+//! such as the ring or the log table. The *look* is the choice of visible parts and layers.
+//!
 //! [`App::refresh`] fetches a scene at some [`Pace`]. If a render is needed, the [`Phase`] is `Rendering` until
 //! [`App::end_render`], and then `Shown`. A seek renders only the ring and leads to `Behind` instead. From there,
 //! [`App::catch_up`] renders one more part whenever the browser is idle, until the scene on screen is the player's.
@@ -34,7 +37,8 @@ pub(super) struct Drawing {
     /// The layout of the ring, updated before each render.
     pub(super) picture: Picture,
     pub(super) phase: Phase,
-    /// The time of the last frame or report; `None` if a different history has started since.
+    /// The cluster time of the last frame or report, against which [`Drawing::has_jumped_to`] detects a seek. `None` if
+    /// a different history has started since.
     pub(super) ran_to_us: Cell<Option<u64>>,
     /// Spreads rendering over several frames; `None` if the user prefers reduced motion.
     pub(super) scheduler: Option<DrawScheduler>,
@@ -119,35 +123,52 @@ impl Drawing {
         });
     }
 
-    /// Called once everything due at this pace is on screen.
+    /// Called once everything due at this pace is on screen. After a seek, schedules the next part to catch up.
     fn finish_pace(&mut self, pace: Pace, ctx: &Context<App>) {
-        self.phase = Phase::Shown;
-        if matches!(pace, Pace::Seeking | Pace::CatchingUp) && self.scheduler.is_some() {
+        // Without a scheduler, every render covers all parts.
+        let may_have_stale_parts = matches!(pace, Pace::Seeking | Pace::CatchingUp) && self.scheduler.is_some();
+        if may_have_stale_parts {
             self.phase = Phase::Behind;
             self.frames.request_idle(&ctx.link().callback(|()| Msg::CatchUp));
+        } else {
+            self.phase = Phase::Shown;
         }
     }
 }
 
 impl App {
-    /// Advances time. Returns whether a render is needed.
+    /// Plays and draws one animation frame, and requests the next. Returns whether a render is needed.
     pub(super) fn on_frame(&mut self, ctx: &Context<App>, elapsed: Elapsed) -> bool {
-        let has_jumped = self.drawing.has_jumped_to(self.now().us);
-        for _ in 0..elapsed.frames {
-            self.player().tick(elapsed.us / elapsed.frames);
-        }
-        if !has_jumped {
-            self.drawing.ran_to_us.set(Some(self.now().us));
-        }
+        self.advance_player(elapsed);
         self.drawing.painter.begin_frame(elapsed.us);
+
         // One render at a time: if every frame started a new one, none would ever finish.
-        let needs_render = !self.drawing.is_rendering() && self.refresh_and_paint(ctx, Pace::Playing);
-        let can_rest = !self.drawing.is_rendering() && self.drawing.painter.moves_only_timers();
-        self.drawing.frames.request_next(can_rest);
+        let needs_render = if self.drawing.is_rendering() {
+            false
+        } else {
+            self.refresh_and_paint(ctx, Pace::Playing)
+        };
+
+        // If only the timers move, the loop can skip frames.
+        let can_skip_frames = !self.drawing.is_rendering() && self.drawing.painter.moves_only_timers();
+        self.drawing.frames.request_next(can_skip_frames);
         needs_render
     }
 
-    /// Fetches the session's current scene. Returns whether a render is needed.
+    /// Passes the elapsed real time to the player.
+    fn advance_player(&mut self, elapsed: Elapsed) {
+        let has_jumped = self.drawing.has_jumped_to(self.now().us);
+        // Each skipped frame gets its own tick, so that the player does not mistake them for one slow frame.
+        for _ in 0..elapsed.frames {
+            self.player().tick(elapsed.us / elapsed.frames);
+        }
+        // Playing is not a seek. But if a seek came before this frame, keep the old time so that it is still detected.
+        if !has_jumped {
+            self.drawing.ran_to_us.set(Some(self.now().us));
+        }
+    }
+
+    /// Fetches the player's current scene and makes it the one to show. Returns whether a render is needed.
     pub(super) fn refresh(&mut self, ctx: &Context<App>, pace: Pace) -> bool {
         let mut scene = self.next_scene(pace);
         self.ui.locale = self.locale_for(&scene);
@@ -163,14 +184,10 @@ impl App {
         let mut needs_render = self.update_ring(ctx, &scene, has_new_look);
         self.request_measurements(ctx, &scene, has_new_look);
 
-        // Adopt the scene, report it, and start or stop the frame loop to match.
+        // Adopt the scene and report what has changed.
         let before = std::mem::replace(&mut self.drawing.scene, scene);
         needs_render |= self.report_changes(ctx, &before);
-        let is_playing = self.drawing.scene.playing;
-        self.viewport.is_asked_to_play &= is_playing;
-        self.drawing
-            .frames
-            .set_running(is_playing && self.viewport.lets_time_run());
+        self.start_or_stop_frames();
 
         if needs_render || self.drawing.is_rendering() {
             self.drawing.phase = Phase::Rendering(pace);
@@ -178,6 +195,16 @@ impl App {
             self.drawing.finish_pace(pace, ctx);
         }
         needs_render
+    }
+
+    /// Runs the frame loop only while the scene is playing and the viewport lets time run.
+    fn start_or_stop_frames(&mut self) {
+        let is_playing = self.drawing.scene.playing;
+        // A script's request to play off screen ends when playback stops.
+        self.viewport.is_asked_to_play &= is_playing;
+        self.drawing
+            .frames
+            .set_running(is_playing && self.viewport.lets_time_run());
     }
 
     /// Compares a new scene with the one on screen, and returns whether a render is needed. Motion alone goes straight
@@ -192,6 +219,7 @@ impl App {
             return false;
         }
 
+        // Keep the rendered servers if only their moving parts have changed.
         if !have_same_structure(&ring.servers, &self.drawing.servers) {
             if ring.servers.len() != self.drawing.servers.len() {
                 ctx.link().send_message(Msg::Resized);

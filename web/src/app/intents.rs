@@ -1,8 +1,8 @@
 //! Handles the user's intents.
 //!
-//! Parts never change the app's state themselves; they send an [`Intent`]. An intent that wraps an [`Action`] goes to
-//! the session or the open trace, through [`App::on_action`]. The others mostly change the view state or ask the
-//! element's script for something, such as copying a link.
+//! Components never change the app's state themselves; they send an [`Intent`]. An intent that wraps an [`Action`] goes
+//! to the session or the open trace, through [`App::on_action`]. The others mostly change the view state or ask the
+//! *script*, the custom element's JavaScript, for something, such as copying a link.
 
 use std::rc::Rc;
 
@@ -27,7 +27,7 @@ use crate::ui::{Intent, Tab};
 
 impl App {
     /// Handles one intent. Returns whether a render is needed, which it is unless an arm returns early. An arm that
-    /// affects the scene has to fetch the new scene itself.
+    /// affects the scene has to fetch the new scene itself, with `refresh`.
     pub(super) fn on_intent(&mut self, ctx: &Context<App>, intent: Intent) -> bool {
         let script = &ctx.props().script;
         match intent {
@@ -64,9 +64,10 @@ impl App {
             Intent::Share(kind) => self.share(ctx, kind),
             // A trace cannot be partitioned.
             Intent::Draw(_) if self.drawing.scene.trace.is_some() => return false,
-            Intent::Draw(draw) => {
+            // The user is drawing a partition line across the ring.
+            Intent::Draw(gesture) => {
                 let before = self.partitioning;
-                if let Some(action) = self.partitioning.update(draw, &self.drawing.picture.ring) {
+                if let Some(action) = self.partitioning.update(gesture, &self.drawing.picture.ring) {
                     self.ui.send(action);
                 }
                 return before != self.partitioning;
@@ -106,20 +107,19 @@ impl App {
                 script.notify("class", &());
                 self.refresh(ctx, Pace::Whole);
             }
-            Intent::EditExample => self.ask_for_editor(script, true),
+            Intent::EditExample => {
+                let is_example = true;
+                self.ask_for_editor(script, is_example);
+            }
             Intent::EditCluster => {
                 let session = self.session.get_mut();
+                // After a move in a puzzle (`proof` encodes the moves), edit the user's history instead of the puzzle.
                 let is_example = session.shows_example() && session.proof().is_none();
                 self.ask_for_editor(script, is_example);
             }
             Intent::ForgetSolved => Solved::forget(),
             Intent::Cancel => self.cancel_job(script),
-            Intent::CloseTrace => {
-                self.trace.take();
-                self.panels.tab = Tab::Story;
-                script.report_setting("trace", "");
-                self.refresh(ctx, Pace::Whole);
-            }
+            Intent::CloseTrace => self.close_trace(ctx),
         }
         true
     }
@@ -152,9 +152,11 @@ impl App {
         legend::add(&mut self.panels.legend_signs, &self.drawing.scene, &latest);
     }
 
-    /// Asks the element's script to share a link, a trace or an image. The content sent along depends on the `kind`.
+    /// Asks the script to run the command `kind` of `share.js`, such as "link" or "svg". Each command takes one string,
+    /// whose meaning depends on the command.
     fn share(&mut self, ctx: &Context<App>, kind: &str) {
         let content = match kind {
+            // The text of the trace file.
             "trace" => {
                 let (recording, until) = self.session.get_mut().recorded();
                 trace::write(&recording, until)
@@ -166,7 +168,9 @@ impl App {
                 self.refresh(ctx, Pace::Whole);
                 state.to_owned()
             }
+            // The query string for a link to the failure table.
             "table" => self.session.get_mut().table_query().unwrap_or_default(),
+            // The open example: only its ID for homework, and otherwise its address.
             _ => {
                 self.panels.share_status = ShareStatus::Nothing;
                 match &self.drawing.scene.example {
@@ -178,6 +182,15 @@ impl App {
         ctx.props().script.notify("share", &[kind, &content]);
     }
 
+    /// Returns from a trace to the simulated cluster.
+    fn close_trace(&mut self, ctx: &Context<App>) {
+        self.trace.take();
+        self.panels.tab = Tab::Story;
+        ctx.props().script.report_setting("trace", "");
+        self.refresh(ctx, Pace::Whole);
+    }
+
+    /// Cancels the slow operation in progress, such as opening an example or a link.
     fn cancel_job(&self, script: &ElementScript) {
         self.job.cancel();
         // Point the address back at what is open, and stop scripts from waiting for `ready`.
@@ -197,10 +210,13 @@ impl App {
             script.ask_for_texts(lang);
             return;
         }
+
         self.appearance.next_lang = None;
         self.ui.locale.lang = lang;
+        // The last announcement for screen readers is in the old language.
         self.announcer.text = AttrValue::default();
         script.notify("lang", &PageLanguage::of(lang));
+        // Each language has its own file of examples.
         if self.drawing.scene.example.is_some() {
             ctx.link().send_message(Msg::Examples(examples::Msg::Load));
         }

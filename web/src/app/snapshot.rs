@@ -25,10 +25,12 @@ struct Snapshot {
     playing: bool,
     /// Whether playback is suspended because the playground is not visible.
     waiting: bool,
+    /// Real time divided by cluster time.
     slowdown: f64,
     lang: &'static str,
     seed: String,
     trace_hash: String,
+    /// The server that keyboard shortcuts act on.
     selected: Option<u64>,
     /// The server that would receive a write.
     leader: Option<u64>,
@@ -44,6 +46,7 @@ struct Snapshot {
     messages: Vec<MessageSnapshot>,
     clients: Vec<ClientSnapshot>,
     properties: Vec<PropertySnapshot>,
+    /// The notable events, in words.
     story: Vec<String>,
 }
 
@@ -57,12 +60,15 @@ struct ServerSnapshot {
     term: u64,
     leader: Option<u64>,
     voted_for: Option<u64>,
+    /// The servers that have granted their vote to this one.
     votes: Vec<u64>,
     commit_index: u64,
     durable_index: u64,
     log: Vec<EntrySnapshot>,
+    /// The state machine's keys and values.
     #[serde(serialize_with = "serialize_pairs")]
     state: Rc<[(Rc<str>, Rc<str>)]>,
+    /// The leader's nextIndex for this server; `None` if no leader tracks it.
     next_index: Option<u64>,
     match_index: Option<u64>,
 }
@@ -120,29 +126,32 @@ pub(crate) fn snapshot(app: &App) -> JsValue {
     let now_us = app.now().us;
     let is_suspended = !app.viewport.lets_time_run();
     let mut snapshot = app.read(|session, scene, locale| Snapshot::of(now_us, is_suspended, session, scene, locale));
-    let progress = app.panels.current_lesson();
-    let task = progress.and_then(|progress| homework_suffix(progress.lesson()));
-    let hand_in = app.panels.hand_in(app.scene()).and_then(|hand_in| hand_in.suffix());
-    // Concatenate the two link suffixes. The result is `None` if both are missing.
-    snapshot.task = task.into_iter().chain(hand_in).reduce(|task, hand_in| task + &hand_in);
+    snapshot.task = task_suffix(app);
     to_js(&snapshot)
 }
 
+/// The link suffix for the open homework, followed by the one for the student's answer. `None` if there is neither.
+fn task_suffix(app: &App) -> Option<String> {
+    let progress = app.panels.current_lesson();
+    let homework = progress.and_then(|progress| homework_suffix(progress.lesson()));
+    let answer = app.panels.hand_in(app.scene()).and_then(|hand_in| hand_in.suffix());
+    match (homework, answer) {
+        (Some(homework), Some(answer)) => Some(homework + &answer),
+        (homework, answer) => homework.or(answer),
+    }
+}
+
 impl Snapshot {
+    /// Fills in everything except `task`, which depends on the panels rather than the scene.
     fn of(now_us: u64, is_suspended: bool, session: &Session, scene: &Scene, locale: Locale) -> Snapshot {
-        let cut_directions = |link: &LinkView| {
-            [
-                link.cut_a_to_b.then_some([link.a, link.b]),
-                link.cut_b_to_a.then_some([link.b, link.a]),
-            ]
-        };
         let servers = scene.servers.iter().zip(scene.logs.iter());
+        // An example no longer counts as open once the user has changed its cluster.
         let example = scene.example.as_ref().filter(|open| !open.has_left);
         Snapshot {
             now_us,
             playing: scene.playing,
             waiting: scene.playing && is_suspended,
-            cut: scene.links.iter().flat_map(cut_directions).flatten().collect(),
+            cut: cut_directions(&scene.links),
             rules_off: scene.cluster.off.iter().map(|rule| rule.id()).collect(),
             task: None,
             names: locale.names.given().iter().map(ToString::to_string).collect(),
@@ -174,6 +183,19 @@ impl Snapshot {
             story: scene.story.iter().map(|item| item.what.text(locale)).collect(),
         }
     }
+}
+
+fn cut_directions(links: &[LinkView]) -> Vec<[u64; 2]> {
+    let mut cut = Vec::new();
+    for link in links {
+        if link.cut_a_to_b {
+            cut.push([link.a, link.b]);
+        }
+        if link.cut_b_to_a {
+            cut.push([link.b, link.a]);
+        }
+    }
+    cut
 }
 
 fn server_snapshot(server: &ServerView, row: &LogRow, locale: Locale) -> ServerSnapshot {

@@ -7,6 +7,8 @@
 //! The servers sit on an ellipse around the *hub*. Lengths are in the ring's units, and a *scale* is the number of
 //! pixels per unit: at a smaller scale, servers and cards keep their size in units while the frame grows. The first
 //! size at which anything fits wins. If none does, or there are too many servers, [`crowded_ring`] is the fallback.
+//!
+//! A server's *reach* is the radius that encloses its shape and its timer. The *key* is the legend in the footer.
 
 use super::crowded::crowded_ring;
 use super::ellipse::seat_on_ellipse;
@@ -49,6 +51,8 @@ const TRIANGLE_ASPECTS: [f64; 3] = [ASPECT_MAX, 1.4, 1.0];
 const WIDER_CARDS: [f64; 4] = [1.5, 1.3, 1.13, 1.06];
 /// Wider cards must leave at least this share of the distance between neighbors.
 const SPACING_KEPT_MIN: f64 = 0.9;
+/// The space between the footer and the bottom of the frame.
+const FOOTER_GAP: f64 = 2.0;
 /// The most footer rows for the key, the picture's legend.
 const KEY_ROWS_MAX: f64 = 2.0;
 /// An area counts as flat if its width is more than this many times its height.
@@ -80,11 +84,15 @@ fn largest_that_fits(spec: RingSpec) -> Ring {
     if spec.seats() > SERVERS_MAX {
         return crowded_ring(spec);
     }
-    let mut sizes = SIZES
-        .iter()
-        .flat_map(|range| range.scales().map(|scale| (range.detail, scale)));
-    let found = sizes.find_map(|(detail, scale)| find_best_seating(ring_without_seats(spec.clone(), detail, scale)));
-    found.map_or_else(|| crowded_ring(spec), with_wider_cards)
+    for range in &SIZES {
+        for scale in range.scales() {
+            let empty_ring = ring_without_seats(spec.clone(), range.detail, scale);
+            if let Some(ring) = find_best_seating(empty_ring) {
+                return with_wider_cards(ring);
+            }
+        }
+    }
+    crowded_ring(spec)
 }
 
 /// Gives spare width to the narrow cards of a small ring, so that they show more entries and longer notes.
@@ -92,16 +100,19 @@ fn with_wider_cards(ring: Ring) -> Ring {
     if ring.detail == Detail::Full {
         return ring;
     }
-    let widened = |factor: f64| {
-        find_best_seating(Ring {
+    // Take the widest cards that fit without pushing the servers too close together.
+    for factor in WIDER_CARDS {
+        let empty_ring = Ring {
             card_width: ring.card_width * factor,
             ..ring_without_seats(ring.spec.clone(), ring.detail, ring.scale)
-        })
-    };
-    let mut candidates = WIDER_CARDS.into_iter().filter_map(widened);
-    candidates
-        .find(|wider| neighbor_distance(&wider.seats) >= SPACING_KEPT_MIN * neighbor_distance(&ring.seats))
-        .unwrap_or(ring)
+        };
+        if let Some(wider) = find_best_seating(empty_ring)
+            && neighbor_distance(&wider.seats) >= SPACING_KEPT_MIN * neighbor_distance(&ring.seats)
+        {
+            return wider;
+        }
+    }
+    ring
 }
 
 /// Lays out the frame and the footer at one size. The seats and everything around them are still to be placed.
@@ -109,9 +120,14 @@ pub(super) fn ring_without_seats(spec: RingSpec, detail: Detail, scale: f64) -> 
     let frame = Rect::new(0.0, 0.0, spec.width.max(1.0) / scale, spec.height.max(1.0) / scale);
     let width = frame.width - 2.0 * MARGIN;
     let key_rows = count_key_rows(&spec, detail, width);
-    // A footer that was asked for has at least one row.
+    // The status line takes one more row. If the spec asks for a footer, it gets at least one row.
     let rows = (key_rows + f64::from(spec.has_status)).max(f64::from(spec.has_footer));
-    let footer = Rect::new(MARGIN, frame.height - 2.0 - rows * FOOTER_ROW, width, rows * FOOTER_ROW);
+    let footer = Rect::new(
+        MARGIN,
+        frame.height - FOOTER_GAP - rows * FOOTER_ROW,
+        width,
+        rows * FOOTER_ROW,
+    );
     Ring {
         footer: (rows > 0.0).then_some(footer),
         spec,
@@ -135,11 +151,12 @@ fn count_key_rows(spec: &RingSpec, detail: Detail, width: f64) -> f64 {
     if detail == Detail::Mini {
         return 1.0;
     }
-    let [with_signs, without_signs] = spec.key_widths;
+    // Messages with text labels explain themselves, so the key can leave out their symbols.
+    let [with_symbols, without_symbols] = spec.key_widths;
     let key_width = if spec.has_words(detail) {
-        without_signs
+        without_symbols
     } else {
-        with_signs
+        with_symbols
     };
     (key_width / width).ceil().min(KEY_ROWS_MAX)
 }
@@ -163,12 +180,6 @@ fn find_best_seating(mut ring: Ring) -> Option<Ring> {
     /// A lone server's spacing is infinite, which would give every placement the same score.
     const SPACING_MAX: f64 = 1e6;
     let servers = ring.spec.seats();
-    // With an even number of servers, turning the ring saves height.
-    let turns: &[bool] = match servers {
-        2 | 4 => &[true],
-        6 | 8 => &[true, false],
-        _ => &[false],
-    };
 
     // A card beside the top server makes the picture lopsided, which is only worth it in a wide, flat area.
     let is_flat = servers > 1 && ring.frame.width > FLAT_ASPECT * ring.frame.height;
@@ -176,9 +187,10 @@ fn find_best_seating(mut ring: Ring) -> Option<Ring> {
     let aspects: &[f64] = if servers == 3 { &TRIANGLE_ASPECTS } else { &[ASPECT_MAX] };
 
     let mut best: Option<(f64, Vec<Seat>)> = None;
-    for &is_turned in turns {
+    for &is_turned in rotations_to_try(servers) {
         let directions = seat_directions(servers, is_turned);
         for placements in Placements::all() {
+            // The poles are the seats straight above and below the hub.
             if placements.poles == Placement::Beside && !is_flat {
                 continue;
             }
@@ -188,6 +200,7 @@ fn find_best_seating(mut ring: Ring) -> Option<Ring> {
                 .collect();
             let penalty = placements.penalty();
             for &aspect_max in aspects {
+                // The trial seats go into the ring itself, where `is_seating_valid` reads them.
                 ring.seats = seat_on_ellipse(&ring, seating_area(&ring), &directions, &cards, aspect_max);
                 let score = neighbor_distance(&ring.seats).min(SPACING_MAX) * (1.0 - penalty);
                 let is_best = best.as_ref().is_none_or(|(best_score, _)| score > *best_score);
@@ -198,6 +211,16 @@ fn find_best_seating(mut ring: Ring) -> Option<Ring> {
         }
     }
     best.map(|(_, seats)| Ring { seats, ..ring })
+}
+
+/// The values of `is_turned` to try; see [`seat_directions`]. With an even number of servers, turning the ring by half
+/// a seat saves height: four servers form a square instead of a diamond.
+fn rotations_to_try(servers: usize) -> &'static [bool] {
+    match servers {
+        2 | 4 => &[true],
+        6 | 8 => &[true, false],
+        _ => &[false],
+    }
 }
 
 /// The distance between the closest neighbors.
@@ -220,6 +243,7 @@ fn is_seating_valid(ring: &Ring) -> bool {
 
 /// The shortest acceptable link between neighbors. Larger clusters make do with shorter links.
 fn link_length_min(ring: &Ring) -> f64 {
+    // A multiple of the level of detail's usual minimum, `path_min`.
     let mut factor = match (ring.seats.len(), ring.detail) {
         (..=3, Detail::Full | Detail::Compact | Detail::Small) => 1.5,
         (..=5, _) => 1.0,
@@ -237,6 +261,7 @@ fn link_length_min(ring: &Ring) -> f64 {
 
 /// Whether every card is inside `room` and clear of the other cards, the servers and the links between neighbors.
 fn are_cards_clear(ring: &Ring, room: Rect) -> bool {
+    // The more servers and the less detail, the closer a card may come to a link.
     let gap_to_links = match (ring.seats.len(), ring.detail) {
         (..=5, Detail::Full) => 10.0,
         (..=3, Detail::Compact | Detail::Small) => 6.0,
@@ -244,10 +269,14 @@ fn are_cards_clear(ring: &Ring, room: Rect) -> bool {
         _ => 0.0,
     };
     let cards = || ring.seats.iter().filter_map(|seat| Some(seat.card?.bounds));
-    cards().enumerate().all(|(nth, card)| {
-        room.overhang(card) == 0.0
-            && cards().take(nth).all(|other| !other.grown(CARD_GAP).overlaps(card))
+    for (nth, card) in cards().enumerate() {
+        let is_clear = room.overhang(card) == 0.0
+            && cards().take(nth).all(|earlier| !earlier.grown(CARD_GAP).overlaps(card))
             && ring.seats.iter().all(|seat| card.distance(seat.center) >= ring.reach)
-            && neighbors(&ring.seats).all(|(from, to)| !card.grown(gap_to_links).is_crossed_by(from, to))
-    })
+            && neighbors(&ring.seats).all(|(from, to)| !card.grown(gap_to_links).is_crossed_by(from, to));
+        if !is_clear {
+            return false;
+        }
+    }
+    true
 }

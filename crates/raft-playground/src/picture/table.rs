@@ -10,6 +10,9 @@
 //!
 //! The `headings` and the `states` take the width that they need, and the `grid` of entries gets the rest. `pointers`
 //! draws the marks below the cells. This file puts the parts together and draws the entries.
+//!
+//! A *chip* is an entry's box with its label. A scene's *omissions* are the rows, columns and entries that the figure
+//! leaves out. The [`TableStyle`] decides whether the rows have pointers, or larger cells instead.
 
 mod grid;
 mod headings;
@@ -82,13 +85,15 @@ struct Row<'a> {
 }
 
 impl Row<'_> {
+    /// The vertical center of the cells.
     fn middle(&self) -> f64 {
         self.top + CELL_TOP + self.cell_height / 2.0
     }
 }
 
 impl Picture {
-    /// The table, with its top left corner at the origin. `is_alone` says that the image has no ring.
+    /// Draws the table from back to front, with its top left corner at the origin. `is_alone` says that the image has
+    /// no ring; only then can the table go without pointers.
     pub(super) fn table(&self, scene: &Scene, width: f64, is_alone: bool) -> Vec<Mark> {
         let style = if is_alone {
             TableStyle::of_lone_table(self.layers, scene.presentation().omissions, scene.logs.len())
@@ -101,11 +106,12 @@ impl Picture {
         let grid_width = width - headings.right - MARGIN - states_width;
         let grid = self.lay_out_grid(scene, &rows, headings.right, grid_width);
 
-        // Draw what lies behind and around the rows.
+        // Draw the background: the corner's labels, the stripes, the span below the last row, and the highlights.
         let mut marks = self.corner_labels(scene);
         draw_stripes(&rows, style, width, &mut marks);
         if style == TableStyle::CommitSpan {
-            marks.extend(self.commit_span_marks(scene, &grid, HEAD_HEIGHT + ROW_HEIGHT * rows.len() as f64));
+            let bottom = HEAD_HEIGHT + ROW_HEIGHT * rows.len() as f64;
+            marks.extend(self.commit_span_marks(scene, &grid, bottom));
         }
         for target in self.pointed_at(scene).targets() {
             marks.extend(grid.area(target, &rows).map(spot));
@@ -113,8 +119,11 @@ impl Picture {
 
         // Label the columns.
         draw_column_indexes(&grid, &mut marks);
-        let states_left = width - MARGIN - states_width + 2.0 * MARGIN;
-        if states_width > 0.0 {
+        let has_states = states_width > 0.0;
+        // The state machines' column ends at the right margin. Its width includes two margins before its text.
+        let states_column_left = width - MARGIN - states_width;
+        let states_left = states_column_left + 2.0 * MARGIN;
+        if has_states {
             let heading = self.localize(&logs::state());
             marks.push(text_at(
                 heading,
@@ -124,16 +133,17 @@ impl Picture {
             ));
         }
 
-        let is_large = style != TableStyle::Pointers && self.fits_large_labels(scene, &rows, &grid);
+        // Draw each row from left to right.
+        let has_large_labels = style != TableStyle::Pointers && self.fits_large_labels(scene, &rows, &grid);
         for row in &rows {
             marks.extend(self.row_heading(row.server, &headings, width, row.middle()));
             self.draw_snapshot(row, &grid, &mut marks);
             self.draw_lag(scene, row, &grid, &mut marks);
-            self.draw_entries(scene, row, &grid, is_large, &mut marks);
+            self.draw_entries(scene, row, &grid, has_large_labels, &mut marks);
             for &pointer in &row.pointers {
                 marks.extend(self.pointer_marks(pointer, &grid, row.top));
             }
-            if states_width > 0.0 {
+            if has_states {
                 marks.extend(self.state_machine_marks(row.log, Point::new(states_left, row.middle())));
             }
         }
@@ -147,12 +157,15 @@ impl Picture {
         let rows = self.table_rows(scene, TableStyle::Pointers);
         let grid = self.lay_out_grid(scene, &rows, left, width_max - left - MARGIN - states_width);
 
+        // The grid may have left out columns. Showing them all takes one for each index up to the last.
         let columns = grid.indexes.last().copied().unwrap_or(0) as f64;
         let needed = left + grid.column_width * columns + NAME_ROOM + states_width + MARGIN;
+        // A narrower table would lose its column for the state machines.
         let width_min = if states_width > 0.0 { WIDTH_FOR_STATES } else { 0.0 };
         needed.max(width_min).min(width_max).ceil()
     }
 
+    /// Lays out the rows that are not omitted, from top to bottom.
     fn table_rows<'a>(&self, scene: &'a Scene, style: TableStyle) -> Vec<Row<'a>> {
         let omissions = scene.presentation().omissions;
         let (row_height, cell_height) = row_and_cell_heights(style, omissions.rows_left(scene.logs.len()));
@@ -180,7 +193,8 @@ impl Picture {
 
     /// An entry's box and label. Some examples show only the terms, as the paper's figures do.
     fn table_chip(&self, scene: &Scene, entry: &EntryView, width_max: f64) -> Chip {
-        let mut chip = self.chip(entry, Detail::Compact, true, width_max);
+        let shows_term = true;
+        let mut chip = self.chip(entry, Detail::Compact, shows_term, width_max);
         if scene.cluster.shows_only_terms {
             let term = self
                 .layers
@@ -188,11 +202,13 @@ impl Picture {
                 .then(|| (entry.term.to_string(), TERM_FONT));
             chip.lines = Vec::from_iter(term);
         } else if entry.change.is_some() {
-            chip = self.chip(entry, Detail::Full, true, width_max);
+            // A membership change is always labeled in full.
+            chip = self.chip(entry, Detail::Full, shows_term, width_max);
         }
         chip
     }
 
+    /// Whether every entry in the grid still fits its column after growing by [`ENLARGEMENT`].
     fn fits_large_labels(&self, scene: &Scene, rows: &[Row], grid: &Grid) -> bool {
         let mut entries = rows
             .iter()
@@ -226,7 +242,7 @@ impl Picture {
         }
     }
 
-    fn draw_entries(&self, scene: &Scene, row: &Row, grid: &Grid, is_large: bool, marks: &mut Vec<Mark>) {
+    fn draw_entries(&self, scene: &Scene, row: &Row, grid: &Grid, has_large_labels: bool, marks: &mut Vec<Mark>) {
         let Row { log, top, .. } = *row;
         let omissions = scene.presentation().omissions;
         for &index in &grid.indexes {
@@ -237,7 +253,7 @@ impl Picture {
                 continue;
             };
             let mut chip = self.table_chip(scene, &entry, cell.width);
-            if is_large {
+            if has_large_labels {
                 chip.size = [grid.column_width - LARGE_CELL_GAP, cell.height].map(tenths);
                 for (_, font) in &mut chip.lines {
                     *font = font.scaled(ENLARGEMENT);
@@ -280,6 +296,7 @@ fn text_at(text: String, font: Font, color: Shade, start: Point) -> Mark {
     Mark::stamp(Glyph::plain_text(text, font, color), center)
 }
 
+/// How the entry at `index` looks, or `None` if the log does not have it.
 fn entry_view(row: &LogRow, index: u64) -> Option<EntryView> {
     let entry = row.entry(index)?;
     Some(EntryView {

@@ -4,6 +4,9 @@
 //! several fields consistent: a command, for example, also changes the undo stack and can invalidate the selection.
 //! It knows nothing about examples, which drive it from outside just as the user does.
 //!
+//! The *cursor* is the moment on screen. The *opening* is the recording that plays on a first visit: an election and
+//! then a write. The *followed write* is the one whose progress the details panel shows, stage by stage.
+//!
 //! The selection, the sequence panel and the cached scenes refer to events of the current history, so they must be told
 //! when it changes. Three methods change it: `record` adds a command, `switch_history` goes to another branch of the
 //! same cluster, and `replace_timeline` shows another cluster.
@@ -107,12 +110,18 @@ impl Workbench {
     /// Must be called before an action is carried out. The commands that the action records are undone together.
     pub(crate) fn begin_action(&mut self, action: &Action) {
         self.undo_stack.begin();
+
+        // A seek leaves the story (the list of past events) incomplete, to keep dragging the slider fast. Any other
+        // action completes it first.
         if !matches!(action, Action::SeekTo { .. }) {
             self.playhead.complete_story();
         }
+
+        // If playback has paused for a followed write, it must not resume by itself once the user moves the cursor.
         if action.moves_time() {
             self.playhead.playback.forget_write();
         }
+
         // Selecting an arrow in the sequence diagram moves the cursor only temporarily. If the user continues from
         // there, forget the way back.
         if (action.moves_time() || action.changes_cluster()) && !matches!(action, Action::SelectArrow { .. }) {
@@ -132,12 +141,13 @@ impl Workbench {
 
 /// Playing.
 impl Workbench {
-    /// Choosing a speed ends the first visit's pacing.
+    /// Sets the slowdown factor, in thousandths: 1,000 is real time. Choosing a speed ends the first visit's pacing.
     pub(crate) fn set_slowdown(&mut self, milli: u64) {
         self.is_paced = false;
         self.playhead.playback.set_slowdown(milli);
     }
 
+    /// The slowdown that the first visit's pacing asks for at the cursor, if any.
     pub(crate) fn paced_slowdown_milli(&self) -> Option<u64> {
         if self.is_paced {
             opening::slowdown_milli(self.timeline())
@@ -156,6 +166,7 @@ impl Workbench {
         stops
     }
 
+    /// Pauses and simulates one step at the user's request.
     pub(crate) fn step_forward(&mut self, on_violation: OnViolation) {
         self.playhead.announcer.set_last_action(LastAction::Stepped);
         self.playhead.pause();
@@ -168,6 +179,7 @@ impl Workbench {
             let must_stop = self.step(on_violation);
             if must_stop {
                 self.playhead.pause();
+                // Playback stops short of `us`, so its leftover fraction of a microsecond no longer applies.
                 self.playhead.playback.drop_remainder();
                 return;
             }
@@ -182,7 +194,8 @@ impl Workbench {
         let Some(write) = followed(timeline, self.selected.current()) else {
             return Ok(());
         };
-        // Pin the selection to this write, because the workload's clients will soon write again.
+        // If the write comes from the automatic workload, pin the selection to it, because the workload's clients will
+        // soon write again.
         if !write.is_own(timeline) {
             self.selected.show(write.selection());
         }
@@ -211,9 +224,12 @@ impl Workbench {
         if self.is_paced && self.timeline().moment() == self.timeline().end() {
             self.playhead.forget_commands_to_come();
         }
+
+        // The command changes everything after the cursor, so drop whatever refers to that part of the history.
         self.invalidate_history_views();
         self.sequence_panel.forget_after(self.world().steps());
         self.selected.forget_future(self.playhead.timeline());
+
         self.first_steps.before_command(&command, self.playhead.timeline());
         self.undo_stack.record(command, &mut self.playhead);
     }
@@ -231,6 +247,7 @@ impl Workbench {
             Revert::History { recording, end, cursor } => {
                 self.switch_history(|timeline| {
                     timeline.restore(*recording, end);
+                    // Restoring always switches the history.
                     true
                 });
                 self.playhead.jump_within_history(cursor);
@@ -265,7 +282,8 @@ impl Workbench {
         }
     }
 
-    /// Lets `switch` choose another history of this cluster. Returns whether it did.
+    /// Lets `switch` choose another history of this cluster. `switch` returns whether it did, and so does this method.
+    /// A selection from after the point where the two histories diverge is dropped.
     fn switch_history(&mut self, switch: impl FnOnce(&mut Timeline) -> bool) -> bool {
         let has_switched = self
             .playhead
@@ -277,7 +295,7 @@ impl Workbench {
         has_switched
     }
 
-    /// Returns the old timeline. The selection and the undo stack are left to the caller.
+    /// Shows another cluster and returns the old timeline. The selection and the undo stack are left to the caller.
     fn replace_timeline(&mut self, timeline: Timeline) -> Timeline {
         self.invalidate_history_views();
         self.sequence_panel.history_changed();

@@ -1,4 +1,8 @@
 //! Parses a setting: its name, optionally some servers, a colon and its value, as in "heartbeat of S2: 50 ms".
+//!
+//! A [`Line`] is a cursor into one line of the script. Its `accept` methods skip the given words if they come next, and
+//! return whether they did; its `expect` methods fail instead. Copying a `Line` saves a position, to look ahead from or
+//! to point an error at.
 
 use playground_text::{grammar, hints};
 use raft_core::{ElectionStyle, ReadMode, Retention, Rule};
@@ -28,17 +32,20 @@ impl Setting {
         let start = *line;
         let mut name = NameReader {
             start,
+            // Only an instruction has words before the name.
             is_instruction: beginning.column() < start.column(),
             servers: None,
             missing_colon: None,
         };
         let Some(setting) = Setting::parse_name_and_value(&mut name, line)? else {
-            // If a name matched but lacked its colon, `expect_colon` builds the error.
-            return match name.missing_colon {
-                Some(mut name_end) => name_end.expect_colon(beginning).map(|()| None),
-                None => Ok(None),
-            };
+            if let Some(mut name_end) = name.missing_colon {
+                // A name matched but no colon follows, so this fails with the right error.
+                name_end.expect_colon(beginning)?;
+            }
+            return Ok(None);
         };
+
+        // Reject "of S2" on a setting that all servers share.
         if name.servers.is_some() && !setting.can_differ_by_server() {
             let hint = if setting.can_differ_by_link() {
                 hints::without_of_or_links()
@@ -136,12 +143,15 @@ impl<'a> NameReader<'a> {
         if !ahead.accept_synonyms(other_names(name)) && !ahead.accept(name) {
             return false;
         }
-        let servers = ahead.optional(affected_servers);
+        let servers = ahead.optional(parse_affected_servers);
         if ahead.accept_sign(":") || (self.is_instruction && ahead.accept_synonyms(&["to"])) {
             *line = ahead;
             self.servers = servers;
             return true;
         }
+
+        // The missing colon is not an error yet, because a longer name may still match: "heartbeat" is tried before
+        // "heartbeat timeout".
         if self.missing_colon.is_none_or(|end| end.column() <= ahead.column()) {
             self.missing_colon = Some(ahead);
         }
@@ -150,7 +160,7 @@ impl<'a> NameReader<'a> {
 }
 
 /// Parses "of S2" or "for S2".
-fn affected_servers(line: &mut Line<'_>) -> Result<ServerSelector, ParseError> {
+fn parse_affected_servers(line: &mut Line<'_>) -> Result<ServerSelector, ParseError> {
     if !line.accept("for") {
         line.expect("of")?;
     }
@@ -187,23 +197,33 @@ fn parse_election(line: &mut Line<'_>) -> Result<ElectionStyle, ParseError> {
 
 /// Parses which entries a server retains after a manual snapshot. Scripts call these entries the *reserve*.
 fn parse_reserve(line: &mut Line<'_>) -> Result<Retention, ParseError> {
-    let mut values = [Retention::Nothing, Retention::ForFollowers, Retention::ForNextLeader].into_iter();
-    values
-        .find(|&retention| line.accept(reserve_name(retention)))
-        .ok_or_else(|| line.expected(one_of(&["none", "for followers", "for the next leader"])))
+    for retention in [Retention::Nothing, Retention::ForFollowers, Retention::ForNextLeader] {
+        if line.accept(reserve_name(retention)) {
+            return Ok(retention);
+        }
+    }
+    Err(line.expected(one_of(&["none", "for followers", "for the next leader"])))
 }
 
+/// Parses "answer" or "stay silent". Returns whether former leaders answer.
 fn parse_former_leaders(line: &mut Line<'_>) -> Result<bool, ParseError> {
-    let mut values = [true, false].into_iter();
-    values
-        .find(|&answer| line.accept(former_leaders_name(answer)))
-        .ok_or_else(|| line.expected(one_of(&[true, false].map(former_leaders_name))))
+    let answer = former_leaders_name(true);
+    let stay_silent = former_leaders_name(false);
+    if line.accept(answer) {
+        Ok(true)
+    } else if line.accept(stay_silent) {
+        Ok(false)
+    } else {
+        Err(line.expected(one_of(&[answer, stay_silent])))
+    }
 }
 
+/// Parses "none", or a list like "pre-vote, check-quorum". The options that are not listed are off.
 fn parse_options(line: &mut Line<'_>) -> Result<Setting, ParseError> {
     let mut pre_vote = false;
     let mut check_quorum = false;
     let mut announce_commit = false;
+    // An option must come first, unless the list says "none", and after each separator. Separators are optional.
     let mut needs_option = !line.accept_any(&["none", "off"]);
     loop {
         if line.accept_any(&["pre-vote", "prevote"]) {

@@ -41,6 +41,7 @@ const DISTANCE_CODE_BITS: u32 = 5;
 /// A prime near 2^32 divided by the golden ratio, for multiplicative hashing.
 const HASH_MULTIPLIER: u32 = 0x9e37_79b1;
 
+/// Compresses greedily: `abcabcabc` becomes the literals `abc` and a match of length 6 at distance 3.
 pub(super) fn deflate(bytes: &[u8]) -> Vec<u8> {
     let mut writer = BitWriter::default();
     writer.bits(FINAL_FIXED_BLOCK, 3);
@@ -48,19 +49,27 @@ pub(super) fn deflate(bytes: &[u8]) -> Vec<u8> {
     let mut table = MatchTable(vec![0; 1 << HASH_BITS]);
     let mut at = 0;
     while at < bytes.len() {
-        let (length, distance) = table.longest_match(bytes, at);
-        let next = if length >= LENGTH_MIN {
+        let next = if let Some(Match { length, distance }) = table.find_match(bytes, at) {
             put_match(&mut writer, length, distance);
             at + length
         } else {
             put_symbol(&mut writer, u16::from(bytes[at]));
             at + 1
         };
-        (at..next).for_each(|position| table.insert(bytes, position));
+        // A later match can start at any of the bytes just encoded.
+        for position in at..next {
+            table.insert(bytes, position);
+        }
         at = next;
     }
     put_symbol(&mut writer, END_OF_BLOCK);
     writer.into_bytes()
+}
+
+/// A repetition of the `length` bytes that start `distance` bytes earlier.
+struct Match {
+    length: usize,
+    distance: usize,
 }
 
 /// Maps the hash of three bytes to their latest position plus one; zero if they have not occurred.
@@ -80,14 +89,17 @@ impl MatchTable {
         }
     }
 
-    /// The length and distance of the match at this position. The length is zero if there is no match.
-    fn longest_match(&mut self, bytes: &[u8], at: usize) -> (usize, usize) {
-        let match_start = self.slot(bytes, at).and_then(|slot| slot.checked_sub(1));
-        let Some(match_start) = match_start.filter(|match_start| at - match_start <= DISTANCE_MAX) else {
-            return (0, 0);
-        };
-        let pairs = bytes[match_start..].iter().zip(&bytes[at..]).take(LENGTH_MAX);
-        (pairs.take_while(|(a, b)| a == b).count(), at - match_start)
+    /// Finds a match for the bytes at `at`. Only the latest position with the same hash is tried.
+    fn find_match(&mut self, bytes: &[u8], at: usize) -> Option<Match> {
+        let start = self.slot(bytes, at)?.checked_sub(1)?;
+        let distance = at - start;
+        if distance > DISTANCE_MAX {
+            return None;
+        }
+        let pairs = bytes[start..].iter().zip(&bytes[at..]).take(LENGTH_MAX);
+        let length = pairs.take_while(|(a, b)| a == b).count();
+        // After a hash collision, too few bytes are equal.
+        (length >= LENGTH_MIN).then_some(Match { length, distance })
     }
 }
 
@@ -193,11 +205,16 @@ mod tests {
     }
 
     #[test]
-    fn every_match_length_and_distance_round_trips() {
+    fn every_match_length_round_trips() {
         assert_round_trips(b"");
         for length in 0..600 {
             assert_round_trips(&vec![7; length]);
         }
+    }
+
+    #[test]
+    fn near_and_far_matches_round_trip() {
+        // Each input is random bytes whose beginning repeats after `distance`. The last two are too far for a match.
         let mut random = raft_core::Random::new(1);
         let noise: Vec<u8> = (0..40_000).map(|_| random.between(0, 255) as u8).collect();
         for distance in (0..64).chain([100, 1_000, 10_000, 24_577, 32_767, 32_768, 32_769, 39_000]) {
@@ -222,15 +239,19 @@ mod tests {
 
     #[test]
     fn invalid_data_is_rejected() {
+        // A valid stream with one byte too few, and with one too many.
         let fine = deflate(b"abcabcabc");
         assert_eq!(inflate(&fine[..fine.len() - 1], 99), Err(CodeError::Damaged));
         let longer = [fine.as_slice(), &[0]].concat();
         assert_eq!(inflate(&longer, 99), Err(CodeError::Damaged));
-        // Three invalid streams: a match before the first byte, a stored block without a length, and an empty input.
+
+        // A match that starts before the first byte.
         let mut writer = BitWriter::default();
         writer.bits(FINAL_FIXED_BLOCK, 3);
         put_match(&mut writer, 3, 1);
         assert_eq!(inflate(&writer.into_bytes(), 99), Err(CodeError::Damaged));
+
+        // A stored block without a length, and no block at all.
         assert_eq!(inflate(&[0b001], 99), Err(CodeError::Damaged));
         assert_eq!(inflate(&[], 99), Err(CodeError::Damaged));
     }

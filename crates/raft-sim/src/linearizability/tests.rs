@@ -4,7 +4,9 @@
 //! (compare-and-set), `read x` and `local x` (a local read). The answers are `done`, `failed` and `got 1`. A minus sign
 //! means no value. Random histories are tested in [`history`](crate::history).
 //!
-//! In the expected violations, `2.1` means client 2's first call.
+//! In the expected violations, `2.1` means client 2's first call, and "the start" means that no other call is to
+//! blame. An *explanation* is one way in which the calls so far may have taken effect. If a key has too many, or has a
+//! violation, the checker gives up on it for a while and counts its answers as *unjudged*.
 
 use std::sync::Arc;
 
@@ -97,7 +99,7 @@ fn check_continued(start: &[&str], rest: &[&str], expected: &[&str]) {
 }
 
 #[test]
-fn one_after_the_other() {
+fn sequential_calls_see_the_latest_write() {
     check(
         &["1 read x", "1 got -", "1 put x 1", "1 done", "2 read x", "2 got 1"],
         &[],
@@ -152,6 +154,7 @@ fn a_later_read_cannot_miss_a_write_that_was_already_read() {
 
 #[test]
 fn abandoned_write_can_take_effect_later() {
+    // Client 1's put never returns. It takes effect between the two reads.
     let start = [
         "1 put x 1",
         "2 put x 2",
@@ -205,8 +208,10 @@ fn compare_and_set_succeeds_or_fails() {
     check(&start, &[]);
     check_continued(&start, &["3 read x", "3 got 2"], &[]);
     check_continued(&start, &["3 read x", "3 got 1"], &["3.1 contradicts 2.2"]);
+}
 
-    // A compare-and-set must not fail if the value matches, or succeed if it does not.
+#[test]
+fn compare_and_set_must_succeed_exactly_if_the_value_matches() {
     check(
         &["1 put x 1", "1 done", "2 cas x 1 2", "2 failed"],
         &["2.1 contradicts 1.1"],
@@ -229,12 +234,16 @@ fn two_clients_cannot_both_take_a_lock() {
 }
 
 #[test]
-fn a_retry_that_is_applied_twice() {
+fn a_compare_and_set_that_is_applied_twice() {
     // The first attempt succeeded, and its answer was lost; the second attempt found its own value.
     let start = ["1 cas x - 1", "2 read x", "2 got 1", "1 failed"];
     check(&start, &["1.1 contradicts 2.1, who saw its value"]);
     let start = ["1 cas x - 1", "1 failed"];
     check(&start, &["1.1 contradicts the start"]);
+}
+
+#[test]
+fn a_put_that_is_applied_twice() {
     // The second attempt overwrote what others had written in the meantime.
     let start = ["1 put x 1", "2 read x", "2 got 1", "3 put x 3", "3 done", "1 done"];
     check_continued(&start, &["2 read x", "2 got 1"], &["2.2 contradicts 3.1"]);
@@ -248,12 +257,17 @@ fn open_calls_at_the_end_need_no_explanation() {
 #[test]
 fn an_answer_that_does_not_belong_to_the_call() {
     check(&["1 put x 1", "1 got 1"], &["1.1 contradicts the start"]);
+}
+
+#[test]
+fn an_answer_without_a_call_is_ignored() {
     check(&["1 done"], &[]);
 }
 
 #[test]
 fn checking_resumes_after_a_violation() {
     let mut script = CallScript::default();
+    // "2 got -" misses the write. The two answers after it are wrong too, but their reads overlap.
     let lines = [
         "1 put x 1",
         "1 done",
@@ -285,26 +299,41 @@ fn checking_resumes_after_a_violation() {
 #[test]
 fn sixteen_open_writes_need_few_explanations() {
     let mut script = CallScript::default();
-    (1..=16).for_each(|client| script.run_line(&format!("{client} put x {client}")));
+    for client in 1..=16 {
+        script.run_line(&format!("{client} put x {client}"));
+    }
     for client in 1..=16 {
         script.run_line(&format!("{client} done"));
         assert!(script.checker.explanations() <= client);
     }
-    assert_eq!((script.violations.len(), script.checker.unjudged()), (0, 0));
+    assert_eq!(script.violations.len(), 0);
+    assert_eq!(script.checker.unjudged(), 0);
 }
 
 #[test]
 fn a_key_with_too_many_explanations_is_not_checked() {
     let mut script = CallScript::default();
+    // While the put of c is open, fifteen clients try to flip the value between a and b.
     script.run(&["1 put x a", "1 done", "1 put x c"]);
-    (2..=9).for_each(|client| script.run_line(&format!("{client} cas x a b")));
-    (10..=16).for_each(|client| script.run_line(&format!("{client} cas x b a")));
+    for client in 2..=9 {
+        script.run_line(&format!("{client} cas x a b"));
+    }
+    for client in 10..=16 {
+        script.run_line(&format!("{client} cas x b a"));
+    }
     assert_eq!(script.checker.unjudged(), 0);
+
+    // Too many combinations of them can have come before the put, so the checker gives up when it returns.
     script.run_line("1 done");
     assert_eq!(script.checker.unjudged(), 1);
     assert_eq!(script.checker.explanations(), 0);
-    (2..=16).for_each(|client| script.run_line(&format!("{client} done")));
+
+    // The fifteen other answers are not checked either.
+    for client in 2..=16 {
+        script.run_line(&format!("{client} done"));
+    }
     assert_eq!(script.checker.unjudged(), 16);
+
     // The check continues after the next call that runs alone, which is not checked itself.
     script.run(&["1 put x d", "1 done", "1 read x", "1 got c"]);
     assert_eq!(script.violations, ["1.4 contradicts 1.3"]);
@@ -314,6 +343,7 @@ fn a_key_with_too_many_explanations_is_not_checked() {
 fn a_read_that_stays_open_is_not_checked() {
     let mut script = CallScript::default();
     script.run_line("1 read x");
+    // The read could return any of these values, which are more than the checker remembers.
     for value in 0..2 * Linearizability::VALUES_MAX {
         script.run_line(&format!("2 put x {value}"));
         script.run_line("2 done");

@@ -2,7 +2,9 @@
 //!
 //! The [`Listener`] must see every event, in order. It reports each one to the [`Recorder`], and remembers what it
 //! needs to word later events, such as a server's log before a truncation. A *badge* is a label on one lifeline, a
-//! *band* goes across all lifelines, and a server's *standing* is its role and term.
+//! *band* goes across all lifelines, and a server's *standing* is its role and term. The *operator* is whoever gives
+//! commands from outside the cluster. A *story* is a diagram with captions or notes; only a story gets minor badges,
+//! such as those for appends and disk writes. The diagram identifies a server by the number in its [`NodeId`].
 //!
 //! This file handles the network and the servers' processes and disks. `clients` handles requests and answers,
 //! `commands` handles interventions from outside, and `decisions` handles what Raft itself decides.
@@ -30,7 +32,7 @@ const LOG_TERMS_MAX: u64 = 12;
 #[derive(Debug)]
 pub(super) struct Listener {
     pub(super) recorder: Recorder,
-    /// Each server's commit index, to tell which entries a new one adds.
+    /// Each server's commit index, to tell which entries are newly committed when it advances.
     commits: HashMap<u64, u64>,
     /// The reason for the latest refusal, by refusing and refused server. It is kept because the reply may have to wait
     /// for the disk.
@@ -92,6 +94,7 @@ impl Listener {
     /// Records one event. `world` is the cluster after the event's whole step.
     pub(super) fn observe(&mut self, timeline: &Timeline, world: &World, event: &Event) {
         self.recorder.begin_event(event.step, event.id.0, event.at.0);
+        // The clients have their own handler, which sees every event.
         self.observe_clients(timeline, world, event);
         match &event.kind {
             EventKind::Commanded(command) => {
@@ -118,6 +121,7 @@ impl Listener {
                 }
             }
             _ => {
+                // The remaining events belong to one server.
                 if let Some(server) = event.server {
                     self.observe_server(world, server.0, event);
                 }
@@ -137,14 +141,18 @@ impl Listener {
         }
     }
 
+    /// Records an event on the server `id`.
     fn observe_server(&mut self, world: &World, id: u64, event: &Event) {
+        // Server IDs start at 1.
         let Some(server) = world.servers().get(id as usize - 1) else {
             return;
         };
         match event.kind {
+            // The server's decisions and messages
             EventKind::Because(reason) => self.observe_decision(world, server, event.step, reason),
             EventKind::Sent { message, to } => {
                 self.observe_send(world, server, message, to);
+                // Heartbeats are routine, but those that confirm a read must be shown.
                 if self.read_step == Some(event.step) {
                     self.recorder.keep(message.0);
                 }
@@ -163,18 +171,7 @@ impl Listener {
                 kept, had, lost_vote, ..
             } => {
                 let lost_entries = had.0.saturating_sub(kept.0);
-                let text = if lost_vote.is_some() {
-                    words::crashes_with_vote()
-                } else if lost_entries > 0 {
-                    words::crashes_with_entries(lost_entries)
-                } else {
-                    words::crashes()
-                };
-                let crashed = Standing {
-                    role: Role::Crashed,
-                    term: 0,
-                };
-                self.recorder.change(id, Some(crashed), Badge::Fault(text));
+                self.observe_crash(id, lost_vote.is_some(), lost_entries);
             }
 
             // The server's disk
@@ -188,10 +185,12 @@ impl Listener {
         }
     }
 
+    /// Starts the arrow for a message between two servers. A refusal is labeled with the reason that was saved for it.
     fn observe_send(&mut self, world: &World, sender: &Server, message: MessageId, to: NodeId) {
         let from = sender.id().0;
         self.update_standing(sender, None);
 
+        // The event has only the message's ID, so look up its content in the network.
         let mut flying = world.in_flight().filter(|flying| flying.id == message);
         let Some((_, sent)) = flying.find_map(flight::between_servers) else {
             return;
@@ -228,6 +227,22 @@ impl Listener {
         }
     }
 
+    /// Records a crash. Its badge says what had not reached the disk: the vote, or else the number of entries.
+    fn observe_crash(&mut self, id: u64, has_lost_vote: bool, lost_entries: u64) {
+        let text = if has_lost_vote {
+            words::crashes_with_vote()
+        } else if lost_entries > 0 {
+            words::crashes_with_entries(lost_entries)
+        } else {
+            words::crashes()
+        };
+        let crashed = Standing {
+            role: Role::Crashed,
+            term: 0,
+        };
+        self.recorder.change(id, Some(crashed), Badge::Fault(text));
+    }
+
     /// A server starts or restarts as a follower, so whatever was remembered about its log is out of date.
     fn observe_start(&mut self, server: &Server, term: Term) {
         let id = server.id().0;
@@ -236,7 +251,8 @@ impl Listener {
         self.logs.insert(id, server.log().clone());
         self.writes.retain(|write| write.server != id);
 
-        let badge = if self.recorder.standing(id).is_some() {
+        let has_run_before = self.recorder.standing(id).is_some();
+        let badge = if has_run_before {
             Badge::Fact(words::restarts(), Layers::NONE)
         } else {
             Badge::Fact(words::starts(), Layers::CHANGING_MEMBERS)
@@ -275,9 +291,15 @@ impl Listener {
 /// The directions of links that are cut, as sender and receiver.
 pub(super) fn cuts(world: &World) -> Vec<(u64, u64)> {
     let ids = || world.servers().iter().map(Server::id);
-    let links = ids().flat_map(|from| ids().map(move |to| (from, to)));
-    let cuts = links.filter(|&(from, to)| from != to && world.network().is_cut(from, to));
-    cuts.map(|(from, to)| (from.0, to.0)).collect()
+    let mut cuts = Vec::new();
+    for from in ids() {
+        for to in ids() {
+            if from != to && world.network().is_cut(from, to) {
+                cuts.push((from.0, to.0));
+            }
+        }
+    }
+    cuts
 }
 
 fn are_no_ops(server: &Server, first: u64, last: u64) -> bool {
@@ -291,7 +313,7 @@ fn standing(server: &Server) -> Standing {
     }
 }
 
-/// The terms of a server's entries, as in the paper's figures.
+/// The terms of a server's entries, as in the paper's figures: `1 1 2`, or `… 2 3` if earlier entries are left out.
 pub(super) fn log_of(server: &Server) -> Text {
     let log = server.log();
     let last = log.last_index().0;
