@@ -23,18 +23,20 @@ import { t } from "./texts.mjs";
 
 const SECOND_US = 1_000_000;
 const RECORDING_US = 600 * SECOND_US;
-const WRITE_EVERY_US = 100_000;
+const WRITES_PER_SECOND = 10;
 // Each client waits for its answer, so even the highest rate of writes keeps only about 40 messages in flight.
 // Duplicates add more.
 const CROWDED = "index.html?nodes=9&writes-per-second=1000&duplication=10&seed=7";
 
+// The latency is in milliseconds, and the throughputs are in bytes per second.
 const SLOW_4G = { offline: false, latency: 150, downloadThroughput: 1_600_000 / 8, uploadThroughput: 750_000 / 8 };
 
 const median = (values) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
 const percentile = (values, share) => values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) * share)];
 
+// The measurements, by their names on the command line.
 const measurements = {
-  arriving: measureArrival,
+  arriving: measureFirstVisit,
   playing: measurePlayback,
   load: countCrowdedMessages,
   crowded: measureCrowdedPlayback,
@@ -89,7 +91,7 @@ process.exitCode = areBudgetsMet ? 0 : 1;
  * A first visit on Slow 4G, with Brotli, until a click has crashed a server. Only the time after the download has a
  * budget.
  */
-async function measureArrival() {
+async function measureFirstVisit() {
   const server = await serve(pageFolder, 0, { brotli: true });
   try {
     for (const locale of ["en", "zh-CN"]) {
@@ -126,7 +128,7 @@ async function timeFirstVisit(server, locale, network) {
   return { total: crashedMs / 1_000, afterDownload: (crashedMs - downloadedMs) / 1_000 };
 }
 
-/** Five servers at the default speed, beside an empty page that moves 30 circles by hand. */
+/** Five servers at the default speed, beside an empty page that moves 30 circles with a plain script. */
 async function measurePlayback() {
   // Each round plays another history, from its first election on.
   await compareWithCircles("5 servers", { shapes: 30, address: (round) => `index.html?seed=${round + 1}` });
@@ -151,14 +153,15 @@ async function countCrowdedMessages() {
 
 /** Compares the tutorial with every figure set to play against the tutorial with only the visible one playing. */
 async function measureTutorial() {
+  // `#timers` is the figure that ends up in view. Figures out of sight should cost nothing, even if they are playing.
   const playOne = (page) => playFigures(page, "#timers");
   const playAll = (page) => playFigures(page, "#heartbeats ~ section figcaption + raft-playground, #timers");
   const rounds = { one: [], all: [] };
   // The two costs should be equal and one round varies by a tenth, so this needs more rounds than the other
   // comparisons.
   for (let round = 0; round < 7; round++) {
-    rounds.one.push(await busyShare(urlOf(dist, "learn.html"), playOne));
-    rounds.all.push(await busyShare(urlOf(dist, "learn.html"), playAll));
+    rounds.one.push(await measureBusyShare(urlOf(dist, "learn.html"), playOne));
+    rounds.all.push(await measureBusyShare(urlOf(dist, "learn.html"), playAll));
   }
 
   report("main thread, the tutorial with one figure playing", median(rounds.one) * 1000, "ms a second");
@@ -179,12 +182,15 @@ function playFigures(page, selector) {
   }, selector);
 }
 
-/** Compares the main-thread time of playback with that of moving `shapes` circles. */
+/**
+ * Compares the main-thread time of playback with that of moving `shapes` circles. `address(round)` is the page to
+ * open in each round, and the optional `prepare(page)` runs before the timing starts.
+ */
 async function compareWithCircles(what, { shapes, address, prepare }) {
   const rounds = { page: [], circles: [] };
   for (let round = 0; round < 5; round++) {
-    rounds.circles.push(await busyShare(urlOf(yardsticks, `circles.html?shapes=${shapes}`)));
-    rounds.page.push(await busyShare(urlOf(dist, address(round)), prepare));
+    rounds.circles.push(await measureBusyShare(urlOf(yardsticks, `circles.html?shapes=${shapes}`)));
+    rounds.page.push(await measureBusyShare(urlOf(dist, address(round)), prepare));
   }
 
   const circles = median(rounds.circles);
@@ -195,28 +201,30 @@ async function compareWithCircles(what, { shapes, address, prepare }) {
 }
 
 /** The fraction of ten seconds for which the main thread is busy. Throws if simulated time does not advance. */
-async function busyShare(address, prepare) {
+async function measureBusyShare(address, prepare) {
   const page = await openPage(address);
   await prepare?.(page);
   const client = await page.context().newCDPSession(page);
   await client.send("Performance.enable");
-  const read = async () => {
-    const { metrics } = await client.send("Performance.getMetrics");
-    const value = (name) => metrics.find((metric) => metric.name === name).value;
-    return { now: value("Timestamp"), task: value("TaskDuration") };
-  };
 
-  // Nothing of ours runs in the page meanwhile.
+  // Let the page settle, then leave it alone between the two readings, so that the benchmark adds no work.
   await pause(1_000);
-  const shown = await simulatedTime(page);
-  const before = await read();
+  const simulatedBeforeUs = await simulatedTime(page);
+  const before = await readMainThreadClocks(client);
   await pause(10_000);
-  const after = await read();
+  const after = await readMainThreadClocks(client);
 
-  const moved = shown === undefined || (await simulatedTime(page)) !== shown;
+  // A stalled playground would look fast. The page of circles has no simulated time to check.
+  const moved = simulatedBeforeUs === undefined || (await simulatedTime(page)) !== simulatedBeforeUs;
   await page.context().close();
-  if (!moved) throw new Error(`time is stuck at ${shown}`);
-  return (after.task - before.task) / (after.now - before.now);
+  if (!moved) throw new Error(`time is stuck at ${simulatedBeforeUs}`);
+  return (after.busySeconds - before.busySeconds) / (after.wallSeconds - before.wallSeconds);
+}
+
+async function readMainThreadClocks(client) {
+  const { metrics } = await client.send("Performance.getMetrics");
+  const value = (name) => metrics.find((metric) => metric.name === name).value;
+  return { wallSeconds: value("Timestamp"), busySeconds: value("TaskDuration") };
 }
 
 /** The simulated time of the playground that is measured, if the page has one. */
@@ -224,7 +232,7 @@ function simulatedTime(page) {
   return page.evaluate(() => document.querySelector("#timers, [full-page]")?.snapshot().nowUs);
 }
 
-/** Plays the crowded cluster from a busy moment; gives the average number of messages in flight before it. */
+/** Counts the messages in flight every millisecond from 1 s to 1.2 s, then starts playback. Returns the average. */
 function playCrowded(page) {
   return page.locator("raft-playground").evaluate(async (element) => {
     if (element.snapshot().servers.length !== 9) throw new Error("the option `nodes` does nothing");
@@ -252,13 +260,16 @@ async function measureSeeking() {
 /** How fast the page simulates, records and narrates a history, beside how fast the native simulator runs. */
 async function measureSimulation() {
   const native = cargoRun("raft-evidence", "--", "bench");
+  // Read the speed from the native benchmark's table. `crates/raft-evidence/src/bench.rs` names the rows.
   const figure = /^the same with all properties checked\s+([\d.]+)/m.exec(native.stdout)?.[1];
   if (!figure) throw new Error(`raft-evidence did not tell the native figure:\n${native.stdout}${native.stderr}`);
 
   const speeds = [];
   for (let round = 0; round < 3; round++) {
     const page = await openPage(urlOf(dist, `index.html?seed=${round + 1}`));
-    speeds.push((RECORDING_US / SECOND_US / (await recordHistory(page))) * 1000);
+    const simulatedSeconds = RECORDING_US / SECOND_US;
+    const realMs = await recordHistory(page);
+    speeds.push((simulatedSeconds / realMs) * 1000);
     await page.context().close();
   }
 
@@ -271,19 +282,19 @@ async function measureSimulation() {
 /** Simulates ten minutes with ten writes a second. Returns the real time that this took, in ms. */
 function recordHistory(page) {
   return page.locator("raft-playground").evaluate(
-    (element, [end, every]) => {
+    (element, { endUs, writesPerSecond }) => {
       element.pause();
       const start = performance.now();
-      element.setAttribute("writes-per-second", String(1_000_000 / every));
+      element.setAttribute("writes-per-second", String(writesPerSecond));
       // Seek one minute at a time, as a reader might.
-      for (let us = 60_000_000; us <= end; us += 60_000_000) element.seek(us);
+      for (let us = 60_000_000; us <= endUs; us += 60_000_000) element.seek(us);
       return performance.now() - start;
     },
-    [RECORDING_US, WRITE_EVERY_US],
+    { endUs: RECORDING_US, writesPerSecond: WRITES_PER_SECOND },
   );
 }
 
-/** The default clips of five servers at 640 pixels. */
+/** The size of exported animations ("clips") and the time to save them, for five servers at 640 pixels. */
 async function measureClips() {
   const write = (element) => element.write("x", "1");
   const crashLeader = (element) => element.crash(element.snapshot().leader);
@@ -329,6 +340,7 @@ async function measureTrace(folder, { events, secondsMax }) {
   if (written.status !== 0) throw new Error(`no trace was written:\n${written.stderr}`);
 
   const page = await openPage(urlOf(dist, "index.html?seed=1"));
+  // A file input hands the trace to the page, where `openAndSeek` picks it up.
   await page.evaluate(() => document.body.append(Object.assign(document.createElement("input"), { type: "file" })));
   await page.locator("body > input").setInputFiles(file);
   const { opened, seeks } = await page.evaluate(openAndSeek);
@@ -339,13 +351,13 @@ async function measureTrace(folder, { events, secondsMax }) {
   const sequenceMs = await page.evaluate(openSequence, t("sequence.tab"));
   report("opening its sequence diagram", sequenceMs, "ms", { atMost: 300, aim: 100 });
 
-  const memory = await memoryOfPage();
-  if (memory) report("memory of the page", memory / 1_000_000, "GB", { atMost: 1.5 });
+  const memoryKb = await peakRendererMemoryKb();
+  if (memoryKb) report("memory of the page", memoryKb / 1_000_000, "GB", { atMost: 1.5 });
   await page.context().close();
 }
 
-/** The most memory that the largest page has had, in KB, on Linux. */
-async function memoryOfPage() {
+/** The peak resident memory (`VmHWM`) of the largest renderer process. It is 0 on systems other than Linux. */
+async function peakRendererMemoryKb() {
   const client = await browser.newBrowserCDPSession();
   const { processInfo } = await client.send("SystemInfo.getProcessInfo");
   const pages = processInfo.filter(({ type, id }) => type === "renderer" && existsSync(`/proc/${id}/status`));
@@ -354,8 +366,8 @@ async function memoryOfPage() {
 }
 
 /** Runs a program of the workspace. */
-function cargoRun(...rest) {
-  const args = ["run", "--release", "--locked", "--quiet", "--package", ...rest];
+function cargoRun(crate, ...rest) {
+  const args = ["run", "--release", "--locked", "--quiet", "--package", crate, ...rest];
   return spawnSync("cargo", args, { cwd: new URL("..", import.meta.url), encoding: "utf8" });
 }
 

@@ -1,19 +1,27 @@
 // Messages and clients: interacting with them by mouse, touch and keyboard.
 //
 // Messages and timers are drawn on a canvas, so these tests look at its "ink": how opaque the canvas is around a
-// position, from 0 to 1.
+// position, from 0 to 1. Tests that click a message during playback set `speed` to 1000, a slowdown at which the
+// message hardly moves.
 
 import { ANY, startingWith, t } from "../texts.mjs";
 import { expect, createTouchDrag, isolated, Playground, test } from "./playground.mjs";
 
+// The write that most tests watch: the client sends it, the leader's messages are in flight, those messages have
+// arrived, and the client has its answer.
+const WRITE_US = 1_000_000;
+const MID_FLIGHT_US = 1_020_000;
+const ARRIVED_US = 1_060_000;
+const ANSWERED_US = 1_150_000;
+
 /** Paused while the leader's messages with a client's write are in flight. */
 async function openMidWrite(page) {
   const playground = await Playground.openPaused(page);
-  await playground.call("seek", 1_000_000);
+  await playground.call("seek", WRITE_US);
   await playground.host.locator("button.write").click();
   await expect.poll(async () => (await playground.snapshot()).clients.length).toBe(1);
   // About halfway: later, the entries are above the followers' logs, where the canvas is painted anyway.
-  await playground.call("seek", 1_020_000);
+  await playground.call("seek", MID_FLIGHT_US);
   await playground.host.locator(".ring").scrollIntoViewIfNeeded();
   return playground;
 }
@@ -36,6 +44,12 @@ async function expectInk(playground, message, inkMin = SOLID) {
   await expect.poll(() => playground.inkAt(message), message.text).toBeGreaterThan(inkMin);
 }
 
+/** Seeks to where a message has covered `share` of its flight, and returns the message with its position there. */
+async function seekAlongFlight(playground, { id, sentUs, arrivesUs }, share) {
+  await playground.call("seek", sentUs + Math.round((arrivesUs - sentUs) * share));
+  return (await playground.messages()).find((message) => message.id === id);
+}
+
 /** Checks that clicking a message had no side effects. */
 async function expectUntouched(playground) {
   await expect(playground.host.locator(".link.cut")).toHaveCount(0);
@@ -49,7 +63,7 @@ test("the canvas draws every message in flight and none that has arrived", async
   expect(before.length).toBeGreaterThan(3);
   for (const message of before) await expectInk(playground, message, FAINT);
 
-  await playground.call("seek", 1_060_000);
+  await playground.call("seek", ARRIVED_US);
   const after = await playground.messages();
   for (const message of after) await expectInk(playground, message, FAINT);
   // The old positions that no message is near now must be blank.
@@ -103,16 +117,16 @@ test("entries stay visible even in heavy traffic", async ({ page }) => {
   await playground.set("writes-per-second", "500");
 
   // Find a moment at which three messages with entries are clear of all others, so that the ink is their own.
-  let arrows = [];
-  for (let us = 1_200_000; arrows.length <= 2 && us < 1_300_000; us += 3_000) {
+  let loneMessages = [];
+  for (let us = 1_200_000; loneMessages.length < 3 && us < 1_300_000; us += 3_000) {
     await playground.call("seek", us);
     const messages = await playground.messages();
     const isAlone = (one) => messages.every((other) => one === other || distance(one, other) > 30);
-    arrows = messages.filter((message) => message.kind === "entries" && isAlone(message));
+    loneMessages = messages.filter((message) => message.kind === "entries" && isAlone(message));
   }
   await playground.settledCanvasImage();
-  expect(arrows.length).toBeGreaterThan(2);
-  for (const arrow of arrows) await expectInk(playground, arrow);
+  expect(loneMessages.length).toBeGreaterThan(2);
+  for (const message of loneMessages) await expectInk(playground, message);
 });
 
 /** The point at a share of a full turn around a timer, clockwise from its top. */
@@ -127,6 +141,8 @@ test("the arc around a server shows the time left on its timer, on one scale for
     playground.host.evaluate(({ shadowRoot }) =>
       [...shadowRoot.querySelectorAll(".remaining")].map(({ textContent }) => Number(/\d+/.exec(textContent))),
     );
+  // A full circle stands for the longest timeout. The arc is thin, so only a tiny square of the canvas is sampled.
+  const SAMPLE_PX = 2;
   const LONGEST_TIMEOUT_MS = 300;
   for (const us of [12_000, 111_000]) {
     await playground.call("seek", us);
@@ -138,14 +154,22 @@ test("the arc around a server shows the time left on its timer, on one scale for
       // The arc, which is translucent, must end between these two points.
       const beforeEnd = pointOnTimer(timers[server], share - 0.03);
       const afterEnd = pointOnTimer(timers[server], share + 0.03);
-      await expect.poll(() => playground.inkAt(beforeEnd, 2), `S${server + 1} after ${us} µs`).toBeGreaterThan(0.3);
-      await expect.poll(() => playground.inkAt(afterEnd, 2), `S${server + 1} after ${us} µs`).toBeLessThan(BLANK);
+      await expect
+        .poll(() => playground.inkAt(beforeEnd, SAMPLE_PX), `S${server + 1} after ${us} µs`)
+        .toBeGreaterThan(0.3);
+      await expect
+        .poll(() => playground.inkAt(afterEnd, SAMPLE_PX), `S${server + 1} after ${us} µs`)
+        .toBeLessThan(BLANK);
     }
   }
 });
 
+/** A thumbnail's cells range from 0 (blank) to 255 (painted). Differences up to this one are noise. */
+const CELL_TOLERANCE = 60;
+
 /** The number of cells that are drawn in only one of two thumbnails. */
-const countDifferences = (one, other) => one.filter((ink, part) => Math.abs(ink - other[part]) > 60).length;
+const countDifferences = (one, other) =>
+  one.filter((painted, cell) => Math.abs(painted - other[cell]) > CELL_TOLERANCE).length;
 
 test("messages follow the new layout after the cluster size changes", async ({ page, context }) => {
   const used = await Playground.openPaused(page);
@@ -175,11 +199,10 @@ test("messages follow the new layout after the cluster size changes", async ({ p
 
 test("a message moves steadily along its path", async ({ page }) => {
   const playground = await openMidWrite(page);
-  const { id, sentUs, arrivesUs } = await playground.messageWithEntries();
+  const flight = await playground.messageWithEntries();
   const points = [];
   for (const share of [0.25, 0.5, 0.75]) {
-    await playground.call("seek", sentUs + Math.round((arrivesUs - sentUs) * share));
-    const message = (await playground.messages()).find((message) => message.id === id);
+    const message = await seekAlongFlight(playground, flight, share);
     await expectInk(playground, message);
     points.push(message);
   }
@@ -276,14 +299,15 @@ test("hovering over a message shows a grab cursor and a tooltip", async ({ page 
   expect(await cursor()).toBe("grab");
 
   // The message moves on while the pointer stays.
-  await playground.call("seek", 1_060_000);
+  await playground.call("seek", ARRIVED_US);
   await expect(picture).not.toHaveAttribute("title", text);
 });
 
 test("Duplicate adds a message and Drop removes one", async ({ page }) => {
   const playground = await openMidWrite(page);
-  const [{ x, y }, ...others] = await playground.messages();
-  const count = others.length + 1;
+  const messages = await playground.messages();
+  const count = messages.length;
+  const { x, y } = messages[0];
   await page.mouse.click(x, y);
   await details(playground)
     .getByRole("button", { name: t("details.duplicate") })
@@ -305,25 +329,23 @@ test("Duplicate adds a message and Drop removes one", async ({ page }) => {
 
 test("a message is delayed by dragging it back along its way @firefox", async ({ page }) => {
   const playground = await openMidWrite(page);
-  const { id, arrivesUs, sentUs } = await playground.messageWithEntries();
-  const placeAt = async (share) => {
-    await playground.call("seek", sentUs + Math.round((arrivesUs - sentUs) * share));
-    return (await playground.messages()).find((message) => message.id === id);
-  };
-  const back = await placeAt(0.1);
-  const { x, y } = await placeAt(0.5);
+  const flight = await playground.messageWithEntries();
+  const { id, arrivesUs, sentUs } = flight;
+  const back = await seekAlongFlight(playground, flight, 0.1);
+  const { x, y } = await seekAlongFlight(playground, flight, 0.5);
 
   await page.mouse.move(x, y);
   await page.mouse.down();
   await page.mouse.move(back.x, back.y, { steps: 4 });
   // The message follows the pointer, but is not delayed until it is released.
   await expect.poll(() => playground.inkAt(back)).toBeGreaterThan(SOLID);
-  // Its arrow still reaches toward where it was.
+  // The old position fades, but is not blank, because the arrow still reaches toward it.
   await expect.poll(() => playground.inkAt({ x, y })).toBeLessThan(0.65);
 
   await page.mouse.up();
   const delayed = (await playground.snapshot()).messages.find((message) => message.id === id);
-  expect(delayed.arrivesUs).toBeGreaterThan(arrivesUs + (arrivesUs - sentUs));
+  const flightUs = arrivesUs - sentUs;
+  expect(delayed.arrivesUs).toBeGreaterThan(arrivesUs + flightUs);
   await expectUntouched(playground);
 });
 
@@ -351,7 +373,7 @@ test("a client shows its pending request and its answer, and opens by keyboard",
   await expect(client).toHaveAccessibleName(/x=1 …/);
   expect(await playground.texts()).toContain(t("picture.waiting_for", "x=1"));
 
-  await playground.call("seek", 1_150_000);
+  await playground.call("seek", ANSWERED_US);
   await expect(client).toHaveAccessibleName(/✓ x=1/);
   expect(await playground.texts()).toContain(t("picture.written", "x=1"));
   await client.focus();
@@ -362,7 +384,7 @@ test("a client shows its pending request and its answer, and opens by keyboard",
 
   // Each line leads back to its moment.
   await panel.getByRole("button").last().click();
-  await expect.poll(async () => (await playground.snapshot()).nowUs).toBe(1_000_000);
+  await expect.poll(async () => (await playground.snapshot()).nowUs).toBe(WRITE_US);
 });
 
 isolated.describe("touch", () => {
@@ -371,18 +393,17 @@ isolated.describe("touch", () => {
   isolated("dragging a message delays it, and in an article a swipe beside it scrolls the page", async ({ page }) => {
     const playground = await openMidWrite(page);
     const touch = await createTouchDrag(page);
-    const { id, to, ...at } = await playground.messageWithEntries();
+    const { id, to, x: startX, y: startY } = await playground.messageWithEntries();
     const arrivalUs = async () => (await playground.snapshot()).messages.find((message) => message.id === id).arrivesUs;
     const leader = await playground.shape(await playground.leader()).boundingBox();
     const before = await arrivalUs();
 
     // Drag the message halfway back to the leader.
-    await touch(
-      { x: at.x, y: at.y },
-      { x: (at.x + leader.x + leader.width / 2) / 2, y: (at.y + leader.y + leader.height / 2) / 2 },
-    );
+    const halfway = { x: (startX + leader.x + leader.width / 2) / 2, y: (startY + leader.y + leader.height / 2) / 2 };
+    await touch({ x: startX, y: startY }, halfway);
     expect(await arrivalUs(), `to S${to}`).toBeGreaterThan(before);
 
+    // An upward swipe through the middle of the ring hits no message, so the browser must still scroll.
     const article = await Playground.openPaused(page, "example.html");
     await article.host.scrollIntoViewIfNeeded();
     const scrolled = await page.evaluate(() => scrollY);
@@ -396,6 +417,7 @@ isolated.describe("touch", () => {
     const playground = await openMidWrite(page);
     await expect(playground.host.locator(".link-hit").first()).toHaveCSS("stroke-width", "24px");
     const { x, y } = await playground.messageWithEntries();
+    // A tap that is off center still hits the message.
     await page.touchscreen.tap(x + 8, y - 8);
     await expect(details(playground)).toBeVisible();
     await expectUntouched(playground);

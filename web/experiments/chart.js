@@ -5,7 +5,9 @@
 
 import { FONT_PX, LINE_PX, layOutLabels } from "./labels.js";
 
+/** @import { LabelBox } from "./labels.js" */
 /** @import { Axis, Pair, Plot, Series, Shape } from "./types.js" */
+/** @typedef {Shape[1]} Attributes */
 
 // One hue per run. Mixed with 30% of the page's text color, each is legible on light and dark backgrounds.
 export const HUES = ["#2f86dd", "#e0661a", "#1f9d5f", "#b85bcb"];
@@ -14,7 +16,12 @@ export const HUES = ["#2f86dd", "#e0661a", "#1f9d5f", "#b85bcb"];
 export const NARROW_PX = 480;
 
 const MARGIN = { left: 46, right: 18, top: 34, bottom: 42 };
-const OPACITY = { grid: 0.12, minorTick: 0.35, baseline: 0.55 };
+const OPACITY = { grid: 0.12, minorTick: 0.35, baseline: 0.55, tickLabel: 0.75, markerLines: 0.45, graySeries: 0.7 };
+const WEIGHT = { regular: 400, bold: 600 };
+const SOLID_LINE = { "stroke-width": 2.4 };
+const DASHED_LINE = { "stroke-width": 1.4, "stroke-dasharray": "4 3" };
+const POINTER_LINE = { "stroke-width": 0.8 };
+const DOT = { r: 2.6, opacity: 0.45 };
 // How far the axes' ticks and the baselines of their texts are from the plot's area, in pixels.
 const OFFSET = { tick: 5, minorTick: 4, xLabel: 18, xTitle: 37, yLabel: 6, yTitle: 15 };
 // A text looks centered on a line if its baseline is this far below the line.
@@ -50,6 +57,7 @@ export class Chart {
   }
 
   /**
+   * Draws the axes and every series with its label. A "curve" is a series converted to pixels.
    * @param {Map<string, number>} labelChoices The previous label positions, which are updated in place.
    * @returns {Shape[]}
    */
@@ -68,10 +76,11 @@ export class Chart {
   /**
    * The whole chart, with a hole for each label. A chart has no background color that could hide the grid behind a
    * label, so the grid is clipped instead.
-   * @param {(import("./labels.js").LabelBox | undefined)[]} labels
+   * @param {(LabelBox | undefined)[]} labels
    * @returns {Shape}
    */
   #clipPath(labels) {
+    // One rectangle around everything, then one for each label. The even-odd rule turns the inner ones into holes.
     let d = `M0 0H${this.#area.right + MARGIN.right}V${this.#area.bottom + MARGIN.bottom}H0Z`;
     for (const box of labels) {
       if (box) {
@@ -89,15 +98,15 @@ export class Chart {
    */
   marker(values, color) {
     const [x, y] = this.pixel(values);
+    const toAxes = `M${this.#area.left} ${y}H${x}V${this.#area.bottom}`;
+    const halo = { cx: x, cy: y, r: 9, fill: "currentColor", "fill-opacity": 0.15 };
+    const dot = { cx: x, cy: y, r: 4, fill: "currentColor" };
     return [
       "g",
       { class: `run-${color}`, stroke: "currentColor" },
-      [
-        "path",
-        { d: `M${this.#area.left} ${y}H${x}V${this.#area.bottom}`, fill: "none", opacity: 0.45, ...CLIPPED_AT_LABELS },
-      ],
-      ["circle", { cx: x, cy: y, r: 9, fill: "currentColor", "fill-opacity": 0.15 }],
-      ["circle", { cx: x, cy: y, r: 4, fill: "currentColor" }],
+      ["path", { d: toAxes, fill: "none", opacity: OPACITY.markerLines, ...CLIPPED_AT_LABELS }],
+      ["circle", halo],
+      ["circle", dot],
     ];
   }
 
@@ -160,7 +169,9 @@ export class Chart {
         kept.push([right, round(lastY + ((y - lastY) * (right - lastX)) / (x - lastX))]);
         break;
       }
-      if (!last || nth === line.length - 1 || Math.hypot(x - last[0], y - last[1]) >= 1) kept.push([x, y]);
+      const isFinalPoint = nth === line.length - 1;
+      const isDistinct = !last || Math.hypot(x - last[0], y - last[1]) >= 1;
+      if (isDistinct || isFinalPoint) kept.push([x, y]);
     }
     return kept;
   }
@@ -173,40 +184,58 @@ function gridLine(d, opacity) {
 
 /** @type {(label: string, position: { x: number, y: number, anchor: string }) => Shape} */
 function tickLabel(label, { x, y, anchor }) {
-  return ["text", { x, y, "text-anchor": anchor, "font-size": FONT_PX - 1, opacity: 0.75 }, label];
+  return ["text", { x, y, "text-anchor": anchor, "font-size": FONT_PX - 1, opacity: OPACITY.tickLabel }, label];
 }
 
 /**
  * @param {Series} curve The curve, in pixels.
- * @param {import("./labels.js").LabelBox | undefined} labelBox
+ * @param {LabelBox | undefined} labelBox
  * @returns {Shape}
  */
 function drawSeries({ line, dots = [], color, isDashed }, labelBox) {
-  /** @type {Shape[1]} */
-  const style = isDashed ? { "stroke-width": 1.4, "stroke-dasharray": "4 3" } : { "stroke-width": 2.4 };
+  /** @type {Attributes} */
+  const style = isDashed ? DASHED_LINE : SOLID_LINE;
   /** @type {Shape[]} */
-  const shapes = [
-    ...dots.map(([cx, cy]) => /** @type {Shape} */ (["circle", { cx, cy, r: 2.6, opacity: 0.45 }])),
-    ["path", { d: `M${line.join(" ")}`, fill: "none", stroke: "currentColor", "stroke-linejoin": "round", ...style }],
-  ];
+  const shapes = [];
+  for (const [cx, cy] of dots) shapes.push(["circle", { cx, cy, ...DOT }]);
+  shapes.push([
+    "path",
+    { d: pathThrough(line), fill: "none", stroke: "currentColor", "stroke-linejoin": "round", ...style },
+  ]);
+  if (labelBox) shapes.push(...drawLabel(labelBox, isDashed ? WEIGHT.regular : WEIGHT.bold));
 
-  if (labelBox?.pointer) {
-    const ends = labelBox.pointer.map((end) => end.map(round));
-    shapes.push(["path", { d: `M${ends.join(" ")}`, stroke: "currentColor", "stroke-width": 0.8 }]);
-  }
-  if (labelBox) {
-    for (const [nth, words] of labelBox.lines.entries()) {
-      const x = round(labelBox.x);
-      const y = round(labelBox.top + nth * LINE_PX + FONT_PX - 1);
-      const weight = nth === 0 && !isDashed ? 600 : 400;
-      shapes.push(["text", { x, y, "text-anchor": labelBox.anchor, "font-weight": weight }, words]);
-    }
-  }
-
-  /** @type {Shape[1]} */
-  const tint = color === undefined ? { opacity: 0.7 } : { class: `run-${color}` };
+  // A run's class sets `currentColor`. A series without a color is drawn in the text color, faded to gray.
+  /** @type {Attributes} */
+  const tint = color === undefined ? { opacity: OPACITY.graySeries } : { class: `run-${color}` };
   return ["g", { fill: "currentColor", "font-size": FONT_PX, ...tint }, ...shapes];
 }
+
+/**
+ * A label's lines of text, and the thin line that points from it to its curve, if it has one.
+ * @param {LabelBox} box
+ * @param {number} firstLineWeight
+ * @returns {Shape[]}
+ */
+function drawLabel(box, firstLineWeight) {
+  /** @type {Shape[]} */
+  const shapes = [];
+  if (box.pointer) {
+    const ends = box.pointer.map((end) => end.map(round));
+    shapes.push(["path", { d: pathThrough(ends), stroke: "currentColor", ...POINTER_LINE }]);
+  }
+  for (const [nth, words] of box.lines.entries()) {
+    const baseline = round(box.top + nth * LINE_PX + FONT_PX - 1);
+    const weight = nth === 0 ? firstLineWeight : WEIGHT.regular;
+    shapes.push(["text", { x: round(box.x), y: baseline, "text-anchor": box.anchor, "font-weight": weight }, words]);
+  }
+  return shapes;
+}
+
+/**
+ * The path data for straight lines through the points, such as "M1,2 3,4".
+ * @param {number[][]} points
+ */
+const pathThrough = (points) => `M${points.join(" ")}`;
 
 /**
  * How far along an axis a value is, from 0 to 1.

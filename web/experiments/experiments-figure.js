@@ -33,7 +33,9 @@ const TEXTS = { downtime: downtimeTexts, throughput: throughputTexts };
 export class Figure {
   #host;
   #experiment;
+  /** Looks up a text by its key, in the reader's language. */
   #words;
+  /** The curves from the Raft paper's figure 16, for comparison. */
   #published;
   /** @type {Run[]} */
   #runs = [];
@@ -44,6 +46,7 @@ export class Figure {
   #running;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #redrawTimer;
+  /** The error message that is shown in place of the result; empty if there is none. */
   #failure = "";
   /** Whether another build has replaced this one, so that only a reload helps. */
   #isOutdated = false;
@@ -57,6 +60,7 @@ export class Figure {
   #result = html("p", { class: "result" });
   #choiceText = html("p");
   #table = html("div", { class: "table", id: "table", tabindex: "0", role: "group" });
+  /** Only for screen readers. */
   #announcement = html("p", { class: "unseen", role: "status" });
 
   /**
@@ -136,6 +140,11 @@ export class Figure {
     );
   }
 
+  #runButtonLabel() {
+    if (this.#isOutdated) return this.#words("reload");
+    return this.#words(this.#running ? "stop" : "run");
+  }
+
   /** One button serves as Run, Stop and Reload. */
   #onRunButton() {
     if (this.#isOutdated) location.reload();
@@ -143,10 +152,14 @@ export class Figure {
     else this.run();
   }
 
-  /** @param {string} attribute */
+  /**
+   * Applies one of the host's attributes to its control. An invalid value is reported as `raft-error`.
+   * @param {string} attribute
+   */
   readAttribute(attribute) {
     const control = this.#experiment.controls.find((one) => attributeOf(one) === attribute);
-    const message = control && this.#controls.read(control, this.#host.getAttribute(attribute));
+    if (!control) return;
+    const message = this.#controls.read(control, this.#host.getAttribute(attribute));
     if (!message) return;
     console.warn(`<raft-experiment> ${message}`);
     this.#dispatch("error", { message });
@@ -176,6 +189,7 @@ export class Figure {
       if (!running.signal.aborted) this.#fail(reason);
     }
 
+    // An aborted run has already been stopped. A newer one may be in progress, which `stop` must not end.
     if (running.signal.aborted) return null;
     this.stop();
     if (run.state !== "complete") return null;
@@ -200,7 +214,9 @@ export class Figure {
     if (run.state === "running") run.state = "stopped";
     this.#runs = this.#measuredRuns();
 
-    const curve = this.#redraw().find((one) => one.run === run);
+    // Unless the reader has chosen a trial, choose a typical one, so that there is something to replay.
+    const curves = this.#redraw();
+    const curve = curves.find((one) => one.run === run);
     if (curve && !this.#picker.choice) this.#picker.choose({ run, point: this.#experiment.typical(curve.points) });
     this.#announcement.textContent = this.#result.textContent;
   }
@@ -219,15 +235,15 @@ export class Figure {
   #replayChoice(opener) {
     if (!this.#picker.choice) return;
     const { point, run } = this.#picker.choice;
-    const caption = this.#words(
-      "sentences",
-      this.#experiment.describe(point, run, this.#words),
-      this.#words("watching"),
-    );
+    const description = this.#experiment.describe(point, run, this.#words);
+    const caption = this.#words("sentences", description, this.#words("watching"));
     const trial = { code: point.trial.code, slowdown: this.#experiment.slowdown(point, run), caption };
 
-    if (this.#failure) this.#redrawSoon();
-    this.#failure = "";
+    // Remove an earlier error message.
+    if (this.#failure) {
+      this.#failure = "";
+      this.#redrawSoon();
+    }
     this.#viewer.open(trial, opener).catch((reason) => this.#fail(reason));
   }
 
@@ -250,9 +266,9 @@ export class Figure {
     this.#figure.classList.toggle("has-runs", runs.length > 0);
     this.#figure.classList.toggle("running", Boolean(this.#running));
 
-    const action = this.#running ? "stop" : "run";
-    this.#buttons.run.textContent = this.#words(this.#isOutdated ? "reload" : action);
-    this.#buttons.clear.disabled = this.#buttons.table.disabled = !runs.length;
+    this.#buttons.run.textContent = this.#runButtonLabel();
+    this.#buttons.table.disabled = runs.length === 0;
+    this.#buttons.clear.disabled = runs.length === 0;
     this.#progress.value = last ? last.trials.length / last.planned : 0;
 
     this.#result.replaceChildren(...renderMarkup(this.#failure || this.#describeRun(last)));
@@ -284,12 +300,13 @@ export class Figure {
     this.#choiceText.className = choice ? `run-${choice.run.color}` : "";
     this.#buttons.watch.disabled = !choice;
 
-    for (const [name, value] of Object.entries({
-      "aria-valuetext": stripMarkup(description),
-      "aria-describedby": "keys",
-    })) {
-      if (choice) element.setAttribute(name, value);
-      else element.removeAttribute(name);
+    // Tell screen readers about the chosen trial. The hidden paragraph `#keys` explains the keyboard controls.
+    if (choice) {
+      element.setAttribute("aria-valuetext", stripMarkup(description));
+      element.setAttribute("aria-describedby", "keys");
+    } else {
+      element.removeAttribute("aria-valuetext");
+      element.removeAttribute("aria-describedby");
     }
   }
 
@@ -300,7 +317,7 @@ export class Figure {
   }
 
   /**
-   * A run's settings for `raft-result`. A control without stops is a switch, whose value becomes a boolean.
+   * A run's settings for `raft-result`. A control without slider stops is a switch, whose value becomes a boolean.
    * @param {Run} run
    */
   #publicSettings({ settings }) {
@@ -312,7 +329,8 @@ export class Figure {
   /** @param {unknown} reason */
   #fail(reason) {
     this.#isOutdated = reason instanceof LoadError && reason.isOutdated;
-    this.#announcement.textContent = this.#failure = this.#words("failed", String(reason));
+    this.#failure = this.#words("failed", String(reason));
+    this.#announcement.textContent = this.#failure;
     this.#redraw();
     this.#dispatch("error", { message: String(reason) });
   }
@@ -327,7 +345,7 @@ export class Figure {
 }
 
 /**
- * @param {string[][]} rows
+ * @param {string[][]} rows The first row and the first column are headings.
  * @param {string} title
  */
 function createTable([head, ...rows], title) {

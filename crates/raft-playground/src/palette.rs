@@ -32,7 +32,7 @@ pub struct TermColor {
     pub fill: Shade,
 }
 
-/// The colors repeat after this many terms, alternating between normal and strong shades.
+/// The number of hues for terms. Terms 1 to 8 use them as they are, and terms 9 to 16 in a darker, *strong* variant.
 pub const TERM_COLORS: usize = 8;
 
 const fn shade(name: &'static str, light: u32, dark: u32) -> Shade {
@@ -258,6 +258,10 @@ mod tests {
     /// The least contrast that WCAG 2 allows at level AA, for text and for graphics.
     const TEXT_CONTRAST: f64 = 4.5;
     const LINE_CONTRAST: f64 = 3.0;
+    /// The gray of term 0 is held to a lower standard than other text.
+    const NO_TERM_CONTRAST: f64 = 3.5;
+    /// The least contrast between a color and its strong variant.
+    const STRENGTH_CONTRAST: f64 = 1.25;
     const THEMES: [Theme; 2] = [Theme::Light, Theme::Dark];
 
     /// `Element::following_theme` finds a shade by its light color.
@@ -308,27 +312,43 @@ mod tests {
     }
 
     #[test]
-    fn text_is_readable_on_every_background() {
+    fn text_is_readable_on_page_backgrounds() {
         for background in [PAPER, PANEL, STAGE] {
             for text in [INK, MUTED, LINK, GOOD, BAD] {
                 assert_contrast(text, background, TEXT_CONTRAST);
             }
             for color in TERMS.into_iter().chain(STRONG_TERMS).chain([NO_TERM]) {
-                assert_contrast(
-                    color.line,
-                    background,
-                    if color == NO_TERM { 3.5 } else { TEXT_CONTRAST },
-                );
+                let at_least = if color == NO_TERM {
+                    NO_TERM_CONTRAST
+                } else {
+                    TEXT_CONTRAST
+                };
+                assert_contrast(color.line, background, at_least);
             }
         }
+    }
+
+    #[test]
+    fn text_and_outlines_stand_out_from_normal_fills() {
         for color in TERMS.into_iter().chain([NO_TERM]) {
             assert_contrast(INK, color.fill, TEXT_CONTRAST);
             assert_contrast(MUTED, color.fill, TEXT_CONTRAST);
             assert_contrast(color.line, color.fill, LINE_CONTRAST);
         }
+    }
+
+    #[test]
+    fn ink_is_readable_on_strong_fills() {
+        for color in STRONG_TERMS {
+            assert_contrast(INK, color.fill, TEXT_CONTRAST);
+        }
+    }
+
+    /// Leaders and committed entries, for example, have a line color as their background.
+    #[test]
+    fn inverted_text_is_readable() {
         assert_contrast(PANEL, INK, TEXT_CONTRAST);
         for color in TERMS.into_iter().chain(STRONG_TERMS).chain([NO_TERM]) {
-            assert_contrast(INK, color.fill, TEXT_CONTRAST);
             assert_contrast(PANEL, color.line, TEXT_CONTRAST);
         }
     }
@@ -338,28 +358,41 @@ mod tests {
         for theme in THEMES {
             for (i, a) in TERMS.iter().enumerate() {
                 for b in &TERMS[..i] {
-                    let (Rgb(r1, g1, b1), Rgb(r2, g2, b2)) = (a.line.of(theme), b.line.of(theme));
-                    let apart = r1.abs_diff(r2).max(g1.abs_diff(g2)).max(b1.abs_diff(b2));
+                    let apart = largest_channel_difference(a.line.of(theme), b.line.of(theme));
                     assert!(apart >= 30, "{} and {} in {theme:?}: {apart}", a.line.name, b.line.name);
                 }
             }
         }
     }
 
+    fn largest_channel_difference(Rgb(r1, g1, b1): Rgb, Rgb(r2, g2, b2): Rgb) -> u8 {
+        r1.abs_diff(r2).max(g1.abs_diff(g2)).max(b1.abs_diff(b2))
+    }
+
+    /// Projects a color onto the color wheel, which has gray at its center, red at 0°, green at 120° and blue at -120°.
+    /// Returns the distance from the center and the angle in degrees.
+    fn chroma_and_hue(Rgb(red, green, blue): Rgb) -> (f64, f64) {
+        let [red, green, blue] = [red, green, blue].map(f64::from);
+        let sin_120 = 0.75_f64.sqrt();
+        let x = red - (green + blue) / 2.0;
+        let y = (green - blue) * sin_120;
+        (x.hypot(y), y.atan2(x).to_degrees())
+    }
+
     /// A crashed server is gray, with a red cross and a red label. Green means success.
     #[test]
     fn no_term_is_gray_red_or_green() {
-        let chroma_and_hue = |Rgb(r, g, b): Rgb| {
-            let [r, g, b] = [r, g, b].map(f64::from);
-            let (x, y) = (r - (g + b) / 2.0, (g - b) * 0.75_f64.sqrt());
-            (x.hypot(y), y.atan2(x).to_degrees())
-        };
+        const GRAY_CHROMA_MAX: f64 = 50.0;
+        const DEGREES_FROM_RED_MIN: f64 = 30.0;
+        let green_hues = 60.0..=180.0;
+
         for theme in THEMES {
             let (_, red) = chroma_and_hue(BAD.of(theme));
             for TermColor { line, .. } in TERMS {
                 let (chroma, hue) = chroma_and_hue(line.of(theme));
-                assert!(chroma > 50.0 && (hue - red).abs() > 30.0, "{} in {theme:?}", line.name);
-                assert!(!(60.0..=180.0).contains(&hue), "{} in {theme:?}", line.name);
+                assert!(chroma > GRAY_CHROMA_MAX, "{} in {theme:?}", line.name);
+                assert!((hue - red).abs() > DEGREES_FROM_RED_MIN, "{} in {theme:?}", line.name);
+                assert!(!green_hues.contains(&hue), "{} in {theme:?}", line.name);
             }
         }
     }
@@ -368,8 +401,8 @@ mod tests {
     fn terms_of_one_color_differ_in_strength() {
         for (weak, strong) in TERMS.into_iter().zip(STRONG_TERMS) {
             // The fills of entries and servers, and the lines of lanes.
-            assert_contrast(strong.fill, weak.fill, 1.25);
-            assert_contrast(strong.line, weak.line, 1.25);
+            assert_contrast(strong.fill, weak.fill, STRENGTH_CONTRAST);
+            assert_contrast(strong.line, weak.line, STRENGTH_CONTRAST);
         }
     }
 
@@ -381,6 +414,10 @@ mod tests {
         assert_eq!(term_class(9), "term-9");
         assert_eq!(term_class(17), "term-1");
         assert_eq!(term_class(u64::MAX), "term-15");
+    }
+
+    #[test]
+    fn css_has_term_classes_and_custom_properties() {
         assert!(term_rules().starts_with(".term-none{--term-line:var(--term-none-line);"));
         assert!(
             term_rules().ends_with(".term-16{--term-line:var(--term-8-strong);--term-fill:var(--term-8-strong-fill)}")

@@ -3,6 +3,13 @@
 //! Such a script names no release, but releases differ in their [`Behavior`]. If the script fails with one behavior, it
 //! is played again with the next. Each run is an attempt. The order of the attempts never changes, so a passing script
 //! always gets the same history. A script with `version: 2` has only one attempt.
+//!
+//! 1. The first attempt uses the behavior that the script was parsed with.
+//! 2. If it fails, the other [`BEHAVIORS`] are tried until one passes.
+//! 3. If it passes, the script may be played once more with today's defaults. That run is never shown. It only reveals
+//!    whether the script depends on an older default.
+//!
+//! If the behavior made a difference, [`Attempts::note`] tells the author which header lines would pin it down.
 
 use std::collections::VecDeque;
 
@@ -13,7 +20,7 @@ use raft_sim::{Command, Config, Recording};
 use crate::setting::{former_leaders_line, reserve_line};
 use crate::{FailureKind, Play, Scenario, warning};
 
-/// The header line that gives a script one meaning.
+/// The header line that selects today's defaults and turns the retries off.
 pub(crate) const VERSION_LINE: &str = "version: 2";
 
 /// The settings whose defaults differ between the releases that had no `version`.
@@ -93,6 +100,7 @@ pub struct Attempts {
     /// The behavior of the first attempt.
     first: Behavior,
     untried: VecDeque<Behavior>,
+    /// The attempt to show, of those made so far; see `is_best`.
     best: Option<Attempt>,
     /// The best attempt's warnings.
     warnings: Option<Text>,
@@ -120,16 +128,23 @@ pub struct Judged {
 impl Attempts {
     pub fn new(scenario: Scenario) -> Attempts {
         let first = Behavior::of(&scenario.config);
-        let unspecified = UnspecifiedSettings {
+
+        // A retry can only vary what the script leaves open. In a puzzle, it never varies what former leaders do,
+        // because stored solutions depend on that.
+        let variable = UnspecifiedSettings {
             former_leaders: scenario.unspecified.former_leaders && scenario.puzzle.is_none(),
             ..scenario.unspecified
         };
-        // Only behaviors that agree with everything that the script specifies are tried.
-        let others = BEHAVIORS.into_iter().filter(|&other| other != first);
+        let mut untried = VecDeque::new();
+        for other in BEHAVIORS {
+            let agrees_with_script = first.overridden_by(other, variable) == other;
+            if other != first && agrees_with_script {
+                untried.push_back(other);
+            }
+        }
+
         Attempts {
-            untried: others
-                .filter(|&other| first.overridden_by(other, unspecified) == other)
-                .collect(),
+            untried,
             scenario,
             first,
             best: None,
@@ -179,7 +194,8 @@ impl Attempts {
         self.has_failed |= attempt.failed_line.is_some();
 
         self.drop_pointless_attempts(attempt, play);
-        if is_best && !self.has_failed {
+        let has_passed_first_time = is_best && !self.has_failed;
+        if has_passed_first_time {
             self.plan_check_with_current_defaults(attempt);
         }
 
@@ -195,25 +211,28 @@ impl Attempts {
         }
     }
 
-    /// The first attempt that passes is the best. If all fail, it is the first one, unless keeping fewer entries gets
-    /// the script further.
+    /// Whether `attempt` beats all earlier attempts.
     fn is_best(&self, attempt: Attempt) -> bool {
         let Some(best) = self.best else { return true };
-        let Some(best_line) = best.failed_line else {
-            return false;
-        };
-        let Some(line) = attempt.failed_line else { return true };
-        line > best_line && attempt.behavior.former_leaders_answer == self.first.former_leaders_answer
+        match (best.failed_line, attempt.failed_line) {
+            // The first attempt that passes wins.
+            (None, _) => false,
+            (Some(_), None) => true,
+            // Of two failures, the earlier attempt wins, unless another retention alone gets the script further.
+            (Some(best_line), Some(line)) => {
+                line > best_line && attempt.behavior.former_leaders_answer == self.first.former_leaders_answer
+            }
+        }
     }
 
     /// A script that has passed or exceeded a limit is not retried. Without a manual snapshot, another retention would
     /// make no difference.
     fn drop_pointless_attempts(&mut self, attempt: Attempt, play: &Play) {
-        let is_stopped = play
+        let has_exceeded_limit = play
             .failures
             .iter()
             .any(|failure| failure.kind == FailureKind::TooManySteps);
-        if is_stopped || attempt.failed_line.is_none() {
+        if has_exceeded_limit || attempt.failed_line.is_none() {
             self.untried.clear();
         }
         if !attempt.has_manual_snapshot {
@@ -244,11 +263,18 @@ impl Attempts {
     /// Tells the author if the result depends on the behavior that was chosen for the script.
     fn note_on_behavior(&self) -> Option<Text> {
         let best = self.best?;
-        let note = match best.failed_line {
-            None if self.has_failed => problems::passes_with_older_behavior,
-            Some(_) if best.behavior != self.first => problems::fails_with_older_behavior,
-            _ => return None,
-        };
+        match best.failed_line {
+            None if self.has_failed => Some(problems::passes_with_older_behavior(self.header_lines_for(best))),
+            Some(_) if best.behavior != self.first => {
+                Some(problems::fails_with_older_behavior(self.header_lines_for(best)))
+            }
+            _ => None,
+        }
+    }
+
+    /// The header lines that would make the script always play as in `best`: the version, and each unspecified setting
+    /// that differs from that version's default.
+    fn header_lines_for(&self, best: Attempt) -> Vec<Text> {
         let unspecified = self.scenario.unspecified;
         let chosen = best.behavior;
         let mut lines = vec![grammar::quoted(VERSION_LINE)];
@@ -261,7 +287,7 @@ impl Attempts {
         {
             lines.push(grammar::quoted(&reserve_line(chosen.manual_retention)));
         }
-        Some(note(lines))
+        lines
     }
 }
 

@@ -1,6 +1,8 @@
 //! Edge cases of faults: what is in progress when they begin, and what happens while they last.
 //!
-//! Most tests start from a [`Watched`] cluster, which has run for one second and so has a leader.
+//! Most tests start from a [`Watched`] cluster, which has run for one second and so has a leader. It collects
+//! every event, whereas `&mut ()` discards them. The number after a configuration is the seed, and times are in
+//! microseconds.
 
 mod disks;
 mod watched;
@@ -16,6 +18,7 @@ use raft_sim::{
 use self::watched::{SECOND, Watched, three_servers};
 use crate::limit::Limit;
 
+/// The follower's election deadline passes during the pause, but the queued heartbeats reset the timer first.
 #[test]
 fn resume_handles_messages_before_timers() {
     let mut watched = Watched::new(Config::default(), 1);
@@ -35,6 +38,7 @@ fn resume_handles_messages_before_timers() {
     );
 }
 
+/// The messages in a paused server's queue must not vanish without an event when the server crashes.
 #[test]
 fn crash_while_paused_ends_every_message() {
     let mut watched = Watched::new(Config::default(), 1);
@@ -44,6 +48,7 @@ fn crash_while_paused_ends_every_message() {
     watched.command(&Command::Crash { server });
     watched.wait(SECOND);
 
+    // Find the messages that were sent but have no final event. Only those still in flight may remain.
     let mut open: BTreeSet<MessageId> = BTreeSet::new();
     for event in &watched.events {
         match event.kind {
@@ -58,6 +63,7 @@ fn crash_while_paused_ends_every_message() {
     assert_eq!(open, in_flight, "every message must end in an event");
 }
 
+/// A partition and a setting for all disks also apply to a server that is added later.
 #[test]
 fn a_new_server_has_the_current_faults() {
     let mut watched = Watched::new(three_servers(), 1);
@@ -99,6 +105,8 @@ fn duplicate_can_outlive_a_lost_original() {
     let mut config = three_servers();
     config.network.loss_ppm = 500_000;
     let mut watched = Watched::new(config, 3);
+
+    // A message is marked as lost while it is still in flight. Run until there is such a message.
     let mut limit = Limit::default();
     let message = loop {
         limit.count();
@@ -123,16 +131,18 @@ fn duplicate_can_outlive_a_lost_original() {
     assert!(!matches!(end.kind, EventKind::Lost { .. }), "{end:?}");
 }
 
+/// A read is marked as stale exactly if it misses a completed write, even if the leader that applied the write is down.
 #[test]
 fn stale_read_is_marked_with_newer_servers_down() {
     let put = |value: &str| Command::put(ClientId(1), "x", value);
-    let key = "x";
     let mut marked = 0;
     for seed in 0..20 {
         let mut watched = Watched::new(three_servers(), seed);
         let Some(leader) = watched.world.leader() else { continue };
         let returned = |kind: &EventKind| matches!(kind, EventKind::Returned { .. });
         let follower = watched.follower();
+
+        // Let every server apply x=1. Then write x=2, and crash the leader as soon as the client has its answer.
         watched.command(&put("1").to(leader));
         watched.await_event(returned);
         watched.wait(SECOND);
@@ -141,7 +151,7 @@ fn stale_read_is_marked_with_newer_servers_down() {
         watched.command(&Command::Crash { server: leader });
 
         // The follower has usually not yet learned that the second write is committed.
-        watched.command(&Command::read(ClientId(2), key, ReadMode::Local).to(follower));
+        watched.command(&Command::read(ClientId(2), "x", ReadMode::Local).to(follower));
         let EventKind::Returned { answer, stale, .. } = watched.await_event(returned).kind else {
             unreachable!("await_event returns a matching event")
         };
@@ -150,6 +160,7 @@ fn stale_read_is_marked_with_newer_servers_down() {
         assert_eq!(stale, is_old, "seed {seed}: {answer:?}");
         marked += u64::from(stale);
     }
+    // The test proves nothing unless stale reads actually happen.
     assert!(marked > 10, "in {marked} histories of 20");
 }
 
@@ -171,6 +182,7 @@ fn an_unused_link_does_not_suspend_liveness() {
     assert!(world.properties().unwrap().violation(Property::LeaderEmerges).is_some());
 }
 
+/// The liveness checks must not take a slow snapshot transfer for a follower that is stuck.
 #[test]
 fn a_snapshot_that_arrives_byte_by_byte_is_progress() {
     let mut config = three_servers();
@@ -179,6 +191,8 @@ fn a_snapshot_that_arrives_byte_by_byte_is_progress() {
     let mut watched = Watched::new(config, 1);
     let leader = watched.leader();
     let server = watched.follower();
+
+    // Compact entries that the follower has missed, so that it needs the snapshot.
     watched.command(&Command::Crash { server });
     for number in 0..12 {
         watched.command(&Command::put(ClientId(1), format!("key{number}"), "value-value"));
@@ -195,6 +209,7 @@ fn a_snapshot_that_arrives_byte_by_byte_is_progress() {
     assert_eq!(properties.violations().count(), 0);
 }
 
+/// The client first asks a crashed server and has to retry. The answer's chain of causes still leads to the command.
 #[test]
 fn causes_of_a_retry_reach_its_command() {
     let mut watched = Watched::new(Config::default(), 1);
@@ -225,6 +240,7 @@ fn causes_of_the_first_commit_reach_a_start() {
     assert_eq!(first.cause, None);
 }
 
+/// Extreme workload intervals pass the configuration check, so simulating them must not panic.
 #[test]
 fn valid_intervals_can_be_simulated() {
     let mut random = Random::new(1);
@@ -247,25 +263,31 @@ fn valid_intervals_can_be_simulated() {
 #[test]
 fn a_link_can_be_cut_before_its_server_is_added() {
     let mut watched = Watched::new(three_servers(), 1);
-    let from = watched.leader();
-    let to = NodeId(4);
-    watched.command(&Command::Cut { from, to });
+    let leader = watched.leader();
+    let newcomer = NodeId(4);
+    watched.command(&Command::Cut {
+        from: leader,
+        to: newcomer,
+    });
     watched.command(&Command::SetLatency {
-        on: Links::One { from: to, to: from },
+        on: Links::One {
+            from: newcomer,
+            to: leader,
+        },
         us_min: 90_000,
         us_max: 90_000,
     });
 
     watched.command(&Command::ChangeMembers {
-        change: Change::AddLearner(to),
+        change: Change::AddLearner(newcomer),
     });
     watched.wait(SECOND);
-    assert_eq!(watched.last_on_disk(to), 0, "the link is still cut");
-    assert_eq!(watched.world.network().link(to, from).latency_us_min, 90_000);
+    assert_eq!(watched.last_on_disk(newcomer), 0, "the link is still cut");
+    assert_eq!(watched.world.network().link(newcomer, leader).latency_us_min, 90_000);
 
     watched.command(&Command::HealAll);
     watched.wait(SECOND);
-    assert!(watched.last_on_disk(to) > 0);
+    assert!(watched.last_on_disk(newcomer) > 0);
 }
 
 #[test]
@@ -297,6 +319,7 @@ fn clock_set_back_delays_the_election() {
     }
 
     watched.command(&Command::Crash { server: leader });
+    // The restarted server sets a new timer. The followers' old timers are still 20 seconds away.
     watched.command(&Command::Restart { server: leader });
     watched.wait(19 * SECOND);
 
@@ -322,6 +345,7 @@ fn a_stopped_workload_finishes_its_calls_and_starts_no_more() {
     let open = world.calls().count();
     assert!(open > 0);
 
+    // Client 4 is not part of the workload, so its call still goes ahead.
     let mut events = Vec::new();
     world.command(&Command::StopWorkload, &mut events);
     world.command(&Command::put(ClientId(4), "x", "1"), &mut events);

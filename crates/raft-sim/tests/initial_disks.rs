@@ -20,6 +20,7 @@ fn parse_disk(server: u64, text: &str) -> InitialDisk {
         match &word[..1] {
             "@" => disk.term = Term(number),
             ">" => disk.vote = Some(NodeId(number)),
+            // Append an entry. Rebuilding the disk also moves the server to that entry's term.
             _ => disk = InitialDisk::new(disk.server, [disk.log, vec![Term(number)]].concat()),
         }
     }
@@ -38,6 +39,7 @@ fn cluster(disks: &[&str]) -> Config {
     }
 }
 
+/// The logs in the Raft paper's figure 6, with the leader's first.
 const FIGURE_6: [&str; 5] = [
     "1 1 1 2 3 3 3 3",
     "1 1 1 2 3",
@@ -46,6 +48,8 @@ const FIGURE_6: [&str; 5] = [
     "1 1 1 2 3 3 3",
 ];
 
+/// The logs in the paper's figure 7: the future leader's, then those of followers (a) to (f).
+///
 /// The paper gives no current terms. Four servers must have reached term 7 to elect (d); (c) cannot have voted for it.
 const FIGURE_7: [&str; 7] = [
     "1 1 1 4 4 5 5 6 6 6 @7",
@@ -100,76 +104,100 @@ fn the_figures_are_accepted_with_their_committed_entries() {
     assert_eq!(FIGURE_8.map(|disks| committed(&disks)), [1, 1, 1, 2, 3]);
 }
 
-#[test]
-fn unreachable_disks_are_refused_with_the_reason() {
-    #[track_caller]
-    fn check(config: &Config, server: u64, message: &str) {
-        let Err(ConfigError::InitialDisk(error)) = config.check() else {
-            panic!("not refused");
-        };
-        assert_eq!(error.to_string(), message);
-        assert_eq!(error.server.0, server, "{message}");
-    }
-
-    let mut config = cluster(&["1", "1"]);
-    config.initial_disks[1].server = NodeId(3);
-    check(&config, 3, "there is no S3: the last server is S2");
-    config.initial_disks[1].server = NodeId(1);
-    check(&config, 1, "S1 has more than one initial disk");
-
-    let long = "1 ".repeat(33);
-    // The disks, the server that is blamed, and the message.
-    let cases: [(&[&str], u64, &str); 13] = [
-        (&[&long], 1, "S1's log has 33 entries, but the limit is 32"),
-        (&["0 1"], 1, "S1's entry 1 is from term 0, but terms start at 1"),
-        (
-            &["1 3 2"],
-            1,
-            "S1's entry 3 is from term 2 and follows an entry from term 3, but terms in a log never decrease",
-        ),
-        (&["1 3 @2"], 1, "S1 is in term 2, so it cannot have entry 2 from term 3"),
-        (&["100"], 1, "S1 is in term 100, but the limit is 99"),
-        (&["1 >2"], 1, "S1 cannot have voted for S2: the last server is S1"),
-        (&[">1"], 1, "S1 cannot have voted in term 0, which has no election"),
-        (
-            &["1 1 3", "1 2 3"],
-            2,
-            "S2 and S1 both have entry 3 from term 3, so their logs must be identical up to that entry (Log Matching)",
-        ),
-        (
-            &["1 2 2", "1 1 2"],
-            2,
-            "S2 and S1 both have entry 3 from term 2, so their logs must be identical up to that entry (Log Matching)",
-        ),
-        (
-            &["1 2", "1 1 2"],
-            2,
-            "term 2 starts at index 3 on S2 and at index 2 on S1, but a term has only one leader",
-        ),
-        (
-            &["1", "1 2", "1"],
-            2,
-            "S2 has an entry from term 2, so at least 2 servers must be in that term or a later one to have elected \
-             its leader, not just 1",
-        ),
-        (
-            &["1 1 @2", "1 1 @2", "1 2"],
-            3,
-            "S3 has an entry from term 2, but that term's leader could not have won a majority: it lacked entry 2 \
-             from term 1, so S1 would have refused to vote for it",
-        ),
-        (
-            &["1 >1", "1 >2", "1 >3"],
-            2,
-            "S2 voted for S2 in term 1, which leaves too few votes for any server that could have created that \
-             term's entries",
-        ),
-    ];
-    for (disks, server, message) in cases {
-        check(&cluster(disks), server, message);
-    }
+/// Asserts that the configuration is refused with `message`, and that `server` is blamed.
+#[track_caller]
+fn assert_refused(config: &Config, server: u64, message: &str) {
+    let Err(ConfigError::InitialDisk(error)) = config.check() else {
+        panic!("not refused");
+    };
+    assert_eq!(error.to_string(), message);
+    assert_eq!(error.server.0, server, "{message}");
 }
 
+#[test]
+fn each_disk_needs_a_server_of_its_own() {
+    let mut config = cluster(&["1", "1"]);
+    config.initial_disks[1].server = NodeId(3);
+    assert_refused(&config, 3, "there is no S3: the last server is S2");
+    config.initial_disks[1].server = NodeId(1);
+    assert_refused(&config, 1, "S1 has more than one initial disk");
+}
+
+#[test]
+fn a_disk_that_is_invalid_by_itself_is_refused() {
+    let long = "1 ".repeat(33);
+    assert_refused(&cluster(&[&long]), 1, "S1's log has 33 entries, but the limit is 32");
+    assert_refused(
+        &cluster(&["0 1"]),
+        1,
+        "S1's entry 1 is from term 0, but terms start at 1",
+    );
+    assert_refused(
+        &cluster(&["1 3 2"]),
+        1,
+        "S1's entry 3 is from term 2 and follows an entry from term 3, but terms in a log never decrease",
+    );
+    assert_refused(
+        &cluster(&["1 3 @2"]),
+        1,
+        "S1 is in term 2, so it cannot have entry 2 from term 3",
+    );
+    assert_refused(&cluster(&["100"]), 1, "S1 is in term 100, but the limit is 99");
+    assert_refused(
+        &cluster(&["1 >2"]),
+        1,
+        "S1 cannot have voted for S2: the last server is S1",
+    );
+    assert_refused(
+        &cluster(&[">1"]),
+        1,
+        "S1 cannot have voted in term 0, which has no election",
+    );
+}
+
+#[test]
+fn contradictory_logs_are_refused() {
+    assert_refused(
+        &cluster(&["1 1 3", "1 2 3"]),
+        2,
+        "S2 and S1 both have entry 3 from term 3, so their logs must be identical up to that entry (Log Matching)",
+    );
+    assert_refused(
+        &cluster(&["1 2 2", "1 1 2"]),
+        2,
+        "S2 and S1 both have entry 3 from term 2, so their logs must be identical up to that entry (Log Matching)",
+    );
+    assert_refused(
+        &cluster(&["1 2", "1 1 2"]),
+        2,
+        "term 2 starts at index 3 on S2 and at index 2 on S1, but a term has only one leader",
+    );
+}
+
+#[test]
+fn entries_from_an_impossible_election_are_refused() {
+    assert_refused(
+        &cluster(&["1", "1 2", "1"]),
+        2,
+        "S2 has an entry from term 2, so at least 2 servers must be in that term or a later one to have elected \
+             its leader, not just 1",
+    );
+    assert_refused(
+        &cluster(&["1 1 @2", "1 1 @2", "1 2"]),
+        3,
+        "S3 has an entry from term 2, but that term's leader could not have won a majority: it lacked entry 2 \
+             from term 1, so S1 would have refused to vote for it",
+    );
+    assert_refused(
+        &cluster(&["1 >1", "1 >2", "1 >3"]),
+        2,
+        "S2 voted for S2 in term 1, which leaves too few votes for any server that could have created that \
+             term's entries",
+    );
+}
+
+/// Term 2's leader was elected with the log `1`, so S1 or S2 voted for it before getting the log `1 1`. Only a leader
+/// of term 3 can have sent that second entry afterward.
 #[test]
 fn a_voter_can_get_a_better_log_only_from_a_later_leader() {
     let is_accepted = |disks: &[&str]| cluster(disks).check().is_ok();
@@ -182,6 +210,7 @@ fn a_voter_can_get_a_better_log_only_from_a_later_leader() {
     );
 }
 
+/// The votes make S2 the leader of term 2. S1's log shows that this leader had entry 1, so S2's log cannot be empty.
 #[test]
 fn only_a_server_with_the_right_log_can_have_led() {
     assert_eq!(cluster(&["1 2 >2", "1 @2 >2", "1"]).check(), Ok(()));
@@ -219,6 +248,7 @@ fn the_leader_of_figure_7_repairs_all_logs() {
     assert_eq!(violated(&world), []);
 }
 
+/// Entry 2 is committed on S1 and S2. S3 lacks it, and so can win only if voters don't compare logs.
 #[test]
 fn a_leader_without_an_initially_committed_entry_is_a_violation() {
     let mut config = cluster(&["1 1", "1 1", "1"]);

@@ -6,6 +6,10 @@
 //! is an [`article`]. [`Page::classes`] and [`Page::view`] must choose the same layout.
 //!
 //! A hidden part is usually rendered as `Part::default()` instead of being left out; [`Part`] explains why.
+//!
+//! The *stage* holds the ring of servers and the buttons below it. The *guide* is the panel with tabs. The *transport*
+//! holds the playback controls and the timeline, which has one *lane* per server. A *trace* is a run of another Raft
+//! implementation, shown in place of the simulated cluster.
 
 mod article;
 pub(crate) mod classroom;
@@ -95,6 +99,8 @@ impl Page<'_> {
         let show = self.appearance.show;
         let is_full_page = self.appearance.is_full_page;
         let is_figure = figure::is_sufficient_for(self);
+        // The key forces a new body when the parts or the layout change: Yew 0.23 panics if some children are added and
+        // others removed at once.
         let key = format!("{}{is_figure}", article::shown_parts(self).0);
         let role = if is_full_page { "main" } else { "group" };
         let label = controls::title().text(self.ui.locale);
@@ -109,8 +115,6 @@ impl Page<'_> {
             <>
                 if show == PartSet::ALL { { self.header().html() } }
                 { notes }
-                // The key forces a new element when the parts change: Yew 0.23 panics if some are added and others
-                // removed at once.
                 <div {key} class="body" {role} aria-label={label}>{ body }</div>
                 { parts::menus::server(self).html() }
                 <div class="popover" id="signs" popover="auto">{ parts::legend(self).html() }</div>
@@ -156,9 +160,10 @@ impl Page<'_> {
         let tab = self.tab();
         let tabs = self.tab_bar_props(tab);
         let logs = (self.shows_logs() || tab == Tab::Logs).then(|| parts::logs(self));
+        let has_buttons = true;
         html! {
             <>
-                { self.stage(self.actions(true).html()) }
+                { self.stage(self.actions(has_buttons).html()) }
                 { Part::new(tabs::view, tabs).html() }
                 { self.guide(tab).html() }
                 if tab == Tab::Sequence {
@@ -183,12 +188,7 @@ impl Page<'_> {
             tab,
             frame,
             has_first_steps: self.appearance.is_full_page,
-            example: match &scene.example {
-                _ if scene.trace.is_some() => Some(trace_words::guarantees()),
-                Some(open) if open.kind == ExampleKind::Puzzle => Some(practice::puzzle()),
-                Some(_) => Some(words::example()),
-                None => None,
-            },
+            example: self.example_tab_label(),
             has_rules: scene.trace.is_none(),
             has_script: self.is_editing() && !frame.has_editor_column,
             is_editing: self.is_editing(),
@@ -198,28 +198,22 @@ impl Page<'_> {
         }
     }
 
+    /// The label of `Tab::Example`, which shows a trace's guarantees, a puzzle or an example. `None` if none is open.
+    fn example_tab_label(&self) -> Option<Text> {
+        if self.scene.trace.is_some() {
+            return Some(trace_words::guarantees());
+        }
+        match self.scene.example.as_ref()?.kind {
+            ExampleKind::Puzzle => Some(practice::puzzle()),
+            ExampleKind::Plain | ExampleKind::Tour => Some(words::example()),
+        }
+    }
+
     /// The ring, with the row of actions below it.
     fn stage(&self, actions: Html) -> Html {
         let Page { scene, ui, servers, .. } = *self;
         let class = classes!("picture", self.partitioning.is_drawing_mode.then_some("draws"));
-        // The first steps point at the leader when they invite the reader to click it.
-        let invited = match self.panels.tab {
-            Tab::Start => first_steps::invited_leader(scene),
-            _ => None,
-        };
-        let highlight = self.picture.pointed_at(scene);
-        let open = scene.example.as_ref();
-        let ring = ring::Props {
-            picture: self.picture.clone(),
-            pointed: highlight.targets().chain(invited.map(Target::Server)).collect(),
-            servers: servers.clone(),
-            links: scene.links.clone(),
-            zones: scene.zones.clone(),
-            selection: scene.selection,
-            marked: scene.marked,
-            is_puzzle: open.is_some_and(|open| open.kind == ExampleKind::Puzzle),
-            ui: ui.clone(),
-        };
+        let ring = self.ring_props();
         let upper_layers = ring::UpperLayers {
             picture: self.picture.clone(),
             servers: servers.clone(),
@@ -244,7 +238,30 @@ impl Page<'_> {
         }
     }
 
-    /// The row below the ring. A trace always has one, for choosing a run.
+    fn ring_props(&self) -> ring::Props {
+        let Page { scene, ui, servers, .. } = *self;
+        // The checklist for new users points at the leader when it invites the reader to click it.
+        let invited = match self.panels.tab {
+            Tab::Start => first_steps::invited_leader(scene),
+            _ => None,
+        };
+        let highlight = self.picture.pointed_at(scene);
+        let open = scene.example.as_ref();
+        ring::Props {
+            picture: self.picture.clone(),
+            pointed: highlight.targets().chain(invited.map(Target::Server)).collect(),
+            servers: servers.clone(),
+            links: scene.links.clone(),
+            zones: scene.zones.clone(),
+            selection: scene.selection,
+            marked: scene.marked,
+            is_puzzle: open.is_some_and(|open| open.kind == ExampleKind::Puzzle),
+            ui: ui.clone(),
+        }
+    }
+
+    /// The row below the ring. A trace always has one, for choosing a run. Otherwise the row holds the cluster's
+    /// buttons, if the layout wants them (`has_buttons`) and their layer is on.
     fn actions(&self, has_buttons: bool) -> Part {
         match &self.scene.trace {
             Some(open) => Part::new(trace::summary, (open.clone(), self.ui.clone())),
@@ -285,7 +302,7 @@ impl Page<'_> {
         }
     }
 
-    /// The open panels: a lesson above the guide, and details and branches over it.
+    /// The open panels: a lesson, which sits above the guide, and overlays such as the details and the branches.
     fn open_panels(&self) -> Html {
         let panels = [
             parts::panels::lesson(self),

@@ -40,6 +40,7 @@ pub(crate) enum Event {
 pub(crate) struct Server {
     node: Node<Add>,
     effects: Effects<Add>,
+    /// The replicated state machine: one counter for each client.
     counters: Counters,
     network: Arc<Network>,
     started: Clock,
@@ -50,13 +51,27 @@ pub(crate) struct Server {
     /// Messages that must not be sent yet, each with the write that it waits for.
     held: Vec<(Seq, Message<Add>)>,
 
-    /// The client whose proposal the node is handling.
+    /// The client whose proposal the node is handling, until `Effect::Proposed` or `Effect::Refused` follows.
     proposing: Option<Sender<Answer>>,
-    /// Clients that wait for an entry to be applied, with the term of that entry: another leader may replace it.
-    writers: BTreeMap<Index, (Term, Sender<Answer>)>,
-    /// Clients that wait to read a counter.
-    readers: BTreeMap<ReadId, (ClientId, Sender<Answer>)>,
+    /// The accepted proposals that have not been applied yet, by the index of their entry.
+    proposals: BTreeMap<Index, PendingProposal>,
+    reads: BTreeMap<ReadId, PendingRead>,
+    /// The ID of the latest read. Each read gets the next one.
     latest_read: ReadId,
+}
+
+/// A client that waits for its entry to be applied.
+struct PendingProposal {
+    /// The entry's term. If the entry applied at its index has another term, a later leader has replaced it.
+    term: Term,
+    client: Sender<Answer>,
+}
+
+/// A client that waits until it is safe to read a counter.
+struct PendingRead {
+    /// Whose counter to read.
+    owner: ClientId,
+    client: Sender<Answer>,
 }
 
 impl Server {
@@ -67,6 +82,7 @@ impl Server {
         disk: Sender<(Seq, Write<Add>)>,
         network: Arc<Network>,
     ) -> Server {
+        // The seed randomizes election timeouts, so it should differ between servers and between restarts.
         let seed = UNIX_EPOCH.elapsed().map_or(0, |time| time.as_micros() as u64) ^ id.0;
         Server {
             counters: Counters::restore(&stable.snapshot),
@@ -78,8 +94,8 @@ impl Server {
             durable: Seq(0),
             held: Vec::new(),
             proposing: None,
-            writers: BTreeMap::new(),
-            readers: BTreeMap::new(),
+            proposals: BTreeMap::new(),
+            reads: BTreeMap::new(),
             latest_read: ReadId(0),
         }
     }
@@ -133,14 +149,17 @@ impl Server {
                 Effect::Restore { snapshot } => self.counters = Counters::restore(&snapshot),
                 Effect::Apply { index, entry } => {
                     let result = self.counters.apply(index, &entry);
-                    let writer = self.writers.remove(&index).filter(|(term, _)| *term == entry.term);
-                    if let (Some(result), Some((_, client))) = (result, writer) {
-                        answer(&client, result);
+                    if let Some(proposal) = self.proposals.remove(&index)
+                        && proposal.term == entry.term
+                        && let Some(result) = result
+                    {
+                        answer(&proposal.client, result);
                     }
                 }
                 Effect::Proposed { index, term } => {
-                    let client = self.proposing.take();
-                    self.writers.extend(client.map(|client| (index, (term, client))));
+                    if let Some(client) = self.proposing.take() {
+                        self.proposals.insert(index, PendingProposal { term, client });
+                    }
                 }
                 Effect::Refused { why } => {
                     if let Some(client) = self.proposing.take() {
@@ -148,12 +167,12 @@ impl Server {
                     }
                 }
                 Effect::ReadReady { id, .. } => {
-                    if let Some((owner, client)) = self.readers.remove(&id) {
+                    if let Some(PendingRead { owner, client }) = self.reads.remove(&id) {
                         answer(&client, Answer::Counter(self.counters.of(owner)));
                     }
                 }
                 Effect::ReadRefused { id, why } => {
-                    if let Some((_, client)) = self.readers.remove(&id) {
+                    if let Some(PendingRead { client, .. }) = self.reads.remove(&id) {
                         answer(&client, Answer::Refused(why));
                     }
                 }
@@ -161,9 +180,10 @@ impl Server {
             }
         }
 
-        // The next leader may commit these writes or replace them. Their clients need not wait to find out.
+        // If this server has stepped down, the next leader may commit its pending proposals or replace them. Tell the
+        // clients now, so that they can retry.
         if self.node.leader_state().is_none() {
-            for (_, client) in std::mem::take(&mut self.writers).into_values() {
+            for PendingProposal { client, .. } in std::mem::take(&mut self.proposals).into_values() {
                 answer(&client, Answer::OutcomeUnknown);
             }
         }
@@ -189,7 +209,7 @@ impl Server {
                 self.latest_read.0 += 1;
                 let id = self.latest_read;
                 let mode = ReadMode::ReadIndex;
-                self.readers.insert(id, (owner, client));
+                self.reads.insert(id, PendingRead { owner, client });
                 self.step(Input::Read { id, mode });
             }
             // A voter that lacks the log would only make majorities harder to reach.
@@ -214,6 +234,7 @@ impl Server {
     fn maybe_compact(&mut self) {
         let index = self.counters.applied;
         let is_due = index.0 >= self.node.snapshot().last.index.0 + ENTRIES_PER_SNAPSHOT;
+        // A snapshot includes the members, and a server that has just joined may not know them at this index yet.
         if is_due && self.node.knows_members_at(index) {
             let data = self.counters.to_snapshot();
             self.step(Input::Compact { index, data });

@@ -2,6 +2,9 @@
 //!
 //! Clocks and disks do not move by themselves either. Everything that happens adds a line to the *transcript*, which is
 //! the output that the script expects. `S(id)` prints a server's name, such as `S1`.
+//!
+//! A disk write stays *pending* until the script makes it durable, and the server holds back the messages that depend
+//! on it. The `show` methods append to the transcript, and `words` formats the values in it.
 
 use std::collections::BTreeMap;
 use std::fmt::Display;
@@ -35,7 +38,7 @@ pub(crate) struct Cluster {
     network: Vec<Message<String>>,
     /// The transcript since the last call of [`Cluster::take_transcript`].
     transcript: String,
-    /// The kinds of the reasons in the transcript.
+    /// The kind of each `Reason` and `Refusal` in the transcript, as named by the module `kinds`.
     kinds: Vec<&'static str>,
 }
 
@@ -46,6 +49,13 @@ pub(crate) struct MessageSelector {
     pub(crate) to: Option<NodeId>,
     /// The n-th of the messages that match, from 1; all of them if `None`.
     pub(crate) only: Option<usize>,
+}
+
+impl MessageSelector {
+    /// Whether the message has the selected sender and receiver. `None` matches any server.
+    fn matches_ends(&self, message: &Message<String>) -> bool {
+        self.from.is_none_or(|from| from == message.from) && self.to.is_none_or(|to| to == message.to)
+    }
 }
 
 impl Cluster {
@@ -77,8 +87,8 @@ impl Cluster {
 
     /// Restarts a server that has done nothing yet, with a changed disk.
     pub(crate) fn use_disk(&mut self, id: NodeId, change: impl FnOnce(&mut Stable<String>)) -> Result<()> {
-        let server = self.server(id)?;
-        let mut disk = server.disk().clone();
+        // A server has done nothing yet if it equals one that has just started from the same disk.
+        let mut disk = self.server(id)?.disk().clone();
         let untouched = Server::with_disk(id, self.settings.clone(), disk.clone());
         if self.server(id)? != &untouched {
             return Err(format!("{} has already run", S(id)).into());
@@ -167,6 +177,7 @@ impl Cluster {
 
     /// Duplicates messages. The copies arrive after all others.
     pub(crate) fn duplicate(&mut self, selector: &MessageSelector) -> Result<()> {
+        // Select by removing, then put the originals back.
         let before = self.network.clone();
         let picked = self.remove_selected(selector)?;
         self.network = before;
@@ -223,6 +234,7 @@ impl Cluster {
     pub(crate) fn stabilize(&mut self, ids: &[NodeId]) -> Result<()> {
         let mut limit = Limit::default();
         loop {
+            // Panics if the cluster never settles.
             limit.count();
             let mut is_stable = true;
             for &id in ids {
@@ -249,24 +261,17 @@ impl Cluster {
     /// Shows the role of a server, its state and its disk.
     pub(crate) fn show_status(&mut self, id: NodeId) -> Result<()> {
         let server = self.server(id)?;
-        let Some(node) = server.node() else {
-            let Stable {
-                hard_state,
-                snapshot,
-                log,
-            } = server.disk();
-            let status = format!(
-                "{} is down; on its disk: term {}, {}; {}log {}",
-                S(id),
-                hard_state.current_term,
-                words::vote(hard_state.voted_for),
-                words::snapshot(snapshot).map_or(String::new(), |snapshot| snapshot + "; "),
-                words::log(log)
-            );
-            self.show(status);
-            return Ok(());
+        let status = match server.node() {
+            Some(node) => self.running_status(id, node),
+            None => crashed_status(id, server.disk()),
         };
+        self.show(status);
+        Ok(())
+    }
 
+    /// A line with the node's state. The members follow unless they are simply all servers as voters, and a leader adds
+    /// each server's replication progress.
+    fn running_status(&self, id: NodeId, node: &raft_core::Node<String>) -> String {
         let mut lines = vec![format!(
             "{} is {} in term {}, {}; {}log {}; durable {}, committed {}",
             S(id),
@@ -286,8 +291,7 @@ impl Cluster {
             let progress = leader.progress.iter();
             lines.extend(progress.map(|(id, progress)| format!("  {}", words::progress(id, progress))));
         }
-        self.show(lines.join("\n"));
-        Ok(())
+        lines.join("\n")
     }
 
     pub(crate) fn show_network(&mut self) {
@@ -306,7 +310,6 @@ impl Cluster {
 
     /// Passes an input to a server. Fails if the server is down.
     pub(crate) fn step(&mut self, id: NodeId, input: Input<String>) -> Result<()> {
-        self.role(id)?;
         self.showing_role_change(id, |cluster| {
             let effects = cluster.server_mut(id)?.step(input);
             cluster.carry_out(id, effects);
@@ -314,7 +317,8 @@ impl Cluster {
         })
     }
 
-    /// Runs `act`, and then adds a line to the transcript if the server's role has changed.
+    /// Runs `act`, and then adds a line to the transcript if the server's role has changed. Fails without running
+    /// `act` if the server is down.
     fn showing_role_change(&mut self, id: NodeId, act: impl FnOnce(&mut Cluster) -> Result<()>) -> Result<()> {
         let before = words::role(self.role(id)?);
         act(self)?;
@@ -363,10 +367,10 @@ impl Cluster {
                 }
                 Effect::Because(reason) => {
                     self.kinds.push(reason_kind(&reason));
-                    let missing = self.servers[&id].missing_rules.of(&effect);
+                    let switched_off_rule = self.servers[&id].missing_rules.of(&effect);
                     let node = self.servers[&id].node().expect("only a running server decides");
-                    let words = self.describe.map(|describe| describe(node, &reason, missing));
-                    self.show(format_args!("{DECISION}{}", words.unwrap_or_default()));
+                    let explanation = self.describe.map(|describe| describe(node, &reason, switched_off_rule));
+                    self.show(format_args!("{DECISION}{}", explanation.unwrap_or_default()));
                 }
             }
         }
@@ -383,12 +387,13 @@ impl Cluster {
 
     /// Removes the selected messages from the network.
     fn remove_selected(&mut self, selector: &MessageSelector) -> Result<Vec<Message<String>>> {
-        let mut nth = 0;
+        let mut matches_so_far = 0;
         let picked = self.network.extract_if(.., |message| {
-            let fits =
-                selector.from.is_none_or(|from| from == message.from) && selector.to.is_none_or(|to| to == message.to);
-            nth += usize::from(fits);
-            fits && selector.only.is_none_or(|only| only == nth)
+            if !selector.matches_ends(message) {
+                return false;
+            }
+            matches_so_far += 1;
+            selector.only.is_none_or(|only| only == matches_so_far)
         });
         let picked: Vec<Message<String>> = picked.collect();
         if picked.is_empty() {
@@ -413,4 +418,15 @@ impl Cluster {
     fn show(&mut self, line: impl Display) {
         self.transcript += &format!("{line}\n");
     }
+}
+
+fn crashed_status(id: NodeId, disk: &Stable<String>) -> String {
+    format!(
+        "{} is down; on its disk: term {}, {}; {}log {}",
+        S(id),
+        disk.hard_state.current_term,
+        words::vote(disk.hard_state.voted_for),
+        words::snapshot(&disk.snapshot).map_or(String::new(), |snapshot| snapshot + "; "),
+        words::log(&disk.log)
+    )
 }

@@ -3,6 +3,10 @@
 //! A link to a solution names a puzzle and carries a recording, which the grader replays and judges. If the teacher has
 //! set homework, the recording is judged against that puzzle, whichever one the link names. Otherwise it is judged
 //! against the link's own puzzle, which is trusted only if it is built in: a student can edit an embedded one.
+//!
+//! Only a link's fragment matters, such as `puzzle=next-in-line&v1.…`. The part from `v1.` on is a [`Code`], the
+//! encoded recording, which a puzzle's link calls its *proof*. Two optional fields can follow: a [`Lesson`], which
+//! holds the teacher's open-ended task, and a [`HandIn`], which holds the student's name and answer.
 
 use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -27,7 +31,7 @@ pub struct Grader {
     library: Library,
     lang: Lang,
     /// A cache of the puzzles whose source is embedded in the links, by id. A class hands in the same puzzle many
-    /// times.
+    /// times. `None` means that the source could not be built.
     custom: HashMap<String, Option<Rc<Example>>>,
     /// The puzzle that the teacher has set.
     homework: Option<Rc<Example>>,
@@ -77,10 +81,11 @@ impl Grade {
 
     /// Adds what helps to spot copied solutions: the fingerprint of the moves in `code`, and whether they are obvious.
     /// The task begins at `start`.
-    fn with_run(self, code: &str, start: Instant) -> Grade {
+    fn with_fingerprint(self, code: &str, start: Instant) -> Grade {
         let Some(run) = Run::of(code) else { return self };
         Grade {
             run: run.fingerprint(),
+            // Students can hit on the same single move by chance, and single-stepping gives everyone the same times.
             is_obvious: self.moves.is_some_and(|moves| moves <= 1) || run.is_stepped(start),
             ..self
         }
@@ -107,37 +112,45 @@ impl Grader {
 
     /// Sets the puzzle in this link's fragment as the homework for all later grading, and returns its title. If the
     /// fragment has no puzzle, each link is graded against its own puzzle.
-    pub fn set_homework(&mut self, link: &str) -> Option<String> {
-        // A link to a step of the solution names the puzzle as an example.
-        let puzzle = target_of(link).and_then(|target| self.find_example(target.example()?.0));
-        self.homework = puzzle.filter(|example| example.puzzle().is_some());
+    pub fn set_homework(&mut self, fragment: &str) -> Option<String> {
+        self.homework = self.find_linked_puzzle(fragment);
         self.homework.as_ref().map(|example| example.title.to_string())
     }
 
+    fn find_linked_puzzle(&mut self, fragment: &str) -> Option<Rc<Example>> {
+        let target = target_of(fragment)?;
+        // Examples count too, because a link to a step of the solution names the puzzle as an example.
+        let (id, _step) = target.example()?;
+        self.find_example(id).filter(|example| example.puzzle().is_some())
+    }
+
     /// Whether every part of a link's fragment can be decoded. Nothing is simulated.
-    pub fn is_whole(&self, link: &str) -> bool {
+    pub fn is_whole(&self, fragment: &str) -> bool {
         let exists = |id: &str| self.library.find(id).is_some() || example_text(id).is_some();
-        let is_target_whole = target_of(link).is_some_and(|target| match target {
+        let is_target_whole = target_of(fragment).is_some_and(|target| match target {
             LinkTarget::Recording(_) => true,
             LinkTarget::Example { id, .. } => exists(&id),
             LinkTarget::Puzzle { id, proof } => exists(&id) && proof.is_none_or(|code| Code::decode(&code).is_ok()),
         });
         is_target_whole
-            && !matches!(Lesson::in_link(link), Some(Err(_)))
-            && !matches!(HandIn::in_link(link), Some(Err(_)))
+            && !matches!(Lesson::in_link(fragment), Some(Err(_)))
+            && !matches!(HandIn::in_link(fragment), Some(Err(_)))
     }
 
     /// Grades a link's fragment.
-    pub fn grade(&mut self, link: &str) -> Grade {
-        let mut grade = match target_of(link) {
+    pub fn grade(&mut self, fragment: &str) -> Grade {
+        let mut grade = match target_of(fragment) {
             Some(LinkTarget::Puzzle { id, proof }) => self.grade_solution(&id, proof.as_deref()),
             Some(LinkTarget::Recording(code)) => {
-                Grade::ungraded().with_run(&code, start_of_task(link).unwrap_or(Instant(0)))
+                Grade::ungraded().with_fingerprint(&code, start_of_task(fragment).unwrap_or(Instant(0)))
             }
             Some(LinkTarget::Example { .. }) => Grade::ungraded(),
             None => self.invalid_grade(&words::link_damaged()),
         };
-        match HandIn::in_link(link) {
+
+        // Add the student's name and answer. Damage to them is reported only if nothing else is, and never changes the
+        // verdict.
+        match HandIn::in_link(fragment) {
             Some(Ok(hand_in)) => {
                 grade.name = hand_in.name;
                 grade.answer = hand_in.answer;
@@ -148,6 +161,7 @@ impl Grader {
         grade
     }
 
+    /// Grades a link to the puzzle `id`. `proof` is the code of the student's moves, if the link has any.
     fn grade_solution(&mut self, id: &str, proof: Option<&str>) -> Grade {
         let Some(puzzle) = self.find_example(id) else {
             let why = match ExampleOrigin::of(id) {
@@ -166,14 +180,18 @@ impl Grader {
 
         let is_trusted = self.homework.is_some() || self.library.find(id).is_some();
         let grade = self.judge(&puzzle, code, is_trusted);
-        let start = Instant(puzzle.stops.first().map_or(0, |task| task.us));
-        Grade { puzzle: title, ..grade }.with_run(code, start)
+        let start = Instant(puzzle.stops.first().map_or(0, |first_stop| first_stop.us));
+        Grade { puzzle: title, ..grade }.with_fingerprint(code, start)
     }
 
     /// Replays a recording against the homework or, if there is none, against the link's own puzzle.
+    /// `is_trusted` says that the student cannot have edited the puzzle that is used.
     fn judge(&self, linked_puzzle: &Rc<Example>, code: &str, is_trusted: bool) -> Grade {
         let puzzle = self.homework.as_ref().unwrap_or(linked_puzzle);
         let has_other_task = task_of(puzzle) != task_of(linked_puzzle);
+
+        // An open attempt has not reached the goals, and a void one does not count. A solution to the homework is
+        // accepted even if its link names another puzzle.
         let (verdict, moves) = match check_solution(puzzle, code) {
             AttemptResult::Solved { moves } if is_trusted => (GradeVerdict::Solved, Some(moves)),
             AttemptResult::Solved { moves } => (GradeVerdict::Unconfirmed, Some(moves)),
@@ -200,6 +218,7 @@ impl Grader {
 
     fn invalid_grade(&self, why: &Text) -> Grade {
         Grade {
+            verdict: GradeVerdict::Invalid,
             reason: why.text(self.lang),
             ..Grade::default()
         }
@@ -224,30 +243,33 @@ fn build_custom_puzzle(id: &str, lang: Lang) -> Option<Rc<Example>> {
     Some(Rc::new(example))
 }
 
-/// A puzzle's goals and allowed moves, stripped of their wording.
+/// A puzzle's goals and allowed moves, stripped of their wording, so that a reworded puzzle compares equal.
 fn task_of(puzzle: &Example) -> Option<Task> {
     let Exercise::Goals { task, .. } = puzzle.stops.first()?.exercise.as_ref()? else {
         return None;
     };
     let mut task = Task::parse(task).ok()?;
     task.source.clear();
-    task.goals.iter_mut().for_each(|goal| goal.words = Default::default());
+    for goal in &mut task.goals {
+        goal.words = Default::default();
+    }
     Some(task)
 }
 
 /// The time at which the open-ended task in a link begins.
-fn start_of_task(link: &str) -> Option<Instant> {
-    let lesson = Lesson::in_link(link)?.ok()?;
+fn start_of_task(fragment: &str) -> Option<Instant> {
+    let lesson = Lesson::in_link(fragment)?.ok()?;
     let LinkTarget::Recording(code) = &lesson.moments.first()?.target else {
         return None;
     };
     Some(Code::decode(code).ok()?.moment.at)
 }
 
-/// What a link opens, without the task and the name that follow it.
-fn target_of(link: &str) -> Option<LinkTarget> {
+/// What a link opens, which is everything before its optional `Lesson` and `HandIn` fields.
+fn target_of(fragment: &str) -> Option<LinkTarget> {
     let field_starts = [super::link::FIELD, super::hand_in::FIELD]
         .into_iter()
-        .filter_map(|field| link.find(field));
-    LinkTarget::read(&link[..field_starts.min().unwrap_or(link.len())])
+        .filter_map(|field| fragment.find(field));
+    let target_end = field_starts.min().unwrap_or(fragment.len());
+    LinkTarget::read(&fragment[..target_end])
 }

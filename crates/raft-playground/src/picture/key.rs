@@ -19,6 +19,14 @@ use crate::view::{Layers, layer_of};
 /// The space after each sign of an item, and between items.
 const GAP: f64 = 4.0;
 const BETWEEN_ITEMS: f64 = 11.0;
+
+// The sizes of the signs. A pair is a width and a height.
+const ENTRY_WIDTH: f64 = 15.0;
+const ENTRY_HEIGHT: f64 = 12.0;
+const LINK_SIZE: [f64; 2] = [16.0, 2.8];
+const LINK_CORNER_RADIUS: f64 = 1.4;
+const PIP_SIZE: f64 = 11.0;
+const MAJORITY_BAR_SIZE: [f64; 2] = [1.4, 13.0];
 const TIMER_SIZE: f64 = 13.0;
 const TIMER_RADIUS: f64 = 5.5;
 /// The share of a full circle that the sample timer shows.
@@ -29,8 +37,9 @@ const SIGN_FONT: Font = Font::regular(10.0);
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Key {
     pub(super) symbols: Vec<Symbol>,
-    /// The symbols that are not in the picture at the moment. They keep their room, but are not drawn.
+    /// The symbols that are not in the picture at the moment. They count toward `width`, but are not drawn.
     pub(super) absent: Vec<Symbol>,
+    /// Whether the picture shows the replies to heartbeats.
     pub(super) has_routine_replies: bool,
     pub(super) lang: Lang,
 }
@@ -145,45 +154,52 @@ impl Key {
 
     /// The glyphs that come before a symbol's meaning.
     fn signs(&self, symbol: Symbol, wording: Wording, font: Font) -> Vec<Glyph> {
-        let entry = |state| Chip::blank(state, 15.0, 12.0);
-        let sign = |&kind| kind_glyph(kind, Some(String::new()), NO_TERM.line, SIGN_FONT, self.lang).0;
-        let mut glyphs: Vec<Glyph> = message_kinds(symbol).iter().map(sign).collect();
-        if symbol == Symbol::Tally {
-            glyphs.extend(self.tally_signs(wording, font));
-        }
-        glyphs.extend(match symbol {
-            Symbol::Committed => Some(Glyph::Entry(entry(EntryState::Committed))),
-            Symbol::Uncommitted => Some(Glyph::Entry(entry(EntryState::Uncommitted))),
-            Symbol::NotDurable => Some(Glyph::Entry(entry(EntryState::NotDurable))),
-            Symbol::Kept => Some(Glyph::Entry(entry(EntryState::Kept))),
-            Symbol::Differs => Some(Glyph::Entry(Chip {
+        let entry = |state| Chip::blank(state, ENTRY_WIDTH, ENTRY_HEIGHT);
+        let kinds = message_kinds(symbol).iter();
+        let mut glyphs: Vec<Glyph> = kinds.map(|&kind| self.message_sign(kind)).collect();
+        match symbol {
+            Symbol::Tally => glyphs.extend(self.tally_signs(wording, font)),
+            Symbol::Committed => glyphs.push(Glyph::Entry(entry(EntryState::Committed))),
+            Symbol::Uncommitted => glyphs.push(Glyph::Entry(entry(EntryState::Uncommitted))),
+            Symbol::NotDurable => glyphs.push(Glyph::Entry(entry(EntryState::NotDurable))),
+            Symbol::Kept => glyphs.push(Glyph::Entry(entry(EntryState::Kept))),
+            Symbol::Differs => glyphs.push(Glyph::Entry(Chip {
                 differs: true,
                 ..entry(EntryState::Unknown)
             })),
-            Symbol::NoOp => Some(Glyph::Entry(Chip::no_op(font, self.lang))),
-            Symbol::SlowLink | Symbol::AlteredLink => Some(Glyph::Plate(Plate {
-                size: [16.0, 2.8].map(tenths),
-                radius: tenths(1.4),
+            Symbol::NoOp => glyphs.push(Glyph::Entry(Chip::no_op(font, self.lang))),
+            Symbol::SlowLink | Symbol::AlteredLink => glyphs.push(Glyph::Plate(Plate {
+                size: LINK_SIZE.map(tenths),
+                radius: tenths(LINK_CORNER_RADIUS),
                 fill: Some(WIRE),
                 pen: None,
             })),
-            Symbol::Lost => Some(lost_message()),
-            Symbol::Heartbeat => self.has_routine_replies.then(routine_reply),
-            _ => None,
-        });
+            Symbol::Lost => glyphs.push(lost_message()),
+            Symbol::Heartbeat if self.has_routine_replies => glyphs.push(routine_reply()),
+            // The other messages need nothing more, and `Item::draw` adds the timer's sign.
+            _ => {}
+        }
         glyphs
     }
 
-    /// Each kind of pip with its meaning, if there is room, and then the bar that marks a majority.
+    /// A message's icon, without a label or a term's color.
+    fn message_sign(&self, kind: MessageKind) -> Glyph {
+        let empty_label = Some(String::new());
+        let (glyph, _trail_color) = kind_glyph(kind, empty_label, NO_TERM.line, SIGN_FONT, self.lang);
+        glyph
+    }
+
+    /// The signs for a *tally*, which counts votes or copies with one dot (a *pip*) per server and a bar at the
+    /// majority. Only the long wording explains each kind of pip.
     fn tally_signs(&self, wording: Wording, font: Font) -> Vec<Glyph> {
         let pip = |state| Glyph::Pip {
             state,
-            size: tenths(11.0),
+            size: tenths(PIP_SIZE),
             color: NO_TERM.line,
         };
         let text = |text: Text| Glyph::plain_text(text.text(self.lang), font, MUTED);
         let bar = Glyph::Plate(Plate {
-            size: [1.4, 13.0].map(tenths),
+            size: MAJORITY_BAR_SIZE.map(tenths),
             radius: tenths(0.0),
             fill: Some(INK),
             pen: None,
@@ -254,7 +270,7 @@ fn can_appear(symbol: Symbol, scene: &Scene, layers: Layers) -> bool {
 }
 
 impl Picture {
-    /// The key for log tables without a ring.
+    /// The key for log tables without a ring. It lists the kinds of entry in the visible rows of any of the scenes.
     pub(super) fn table_key(&self, scenes: &[&Scene], row: Rect) -> Vec<Mark> {
         let is_shown = |log: &&LogRow| !scenes[0].presentation().omissions.hides_row(log.server);
         let logs = || scenes.iter().flat_map(|scene| scene.logs.iter()).filter(is_shown);
@@ -308,6 +324,7 @@ impl Item {
             .iter()
             .map(Glyph::width)
             .chain(self.has_timer.then_some(TIMER_SIZE));
+        // There is no gap after the last glyph.
         widths.map(|width| width + GAP).sum::<f64>() - GAP
     }
 
@@ -340,6 +357,10 @@ mod tests {
 
     #[test]
     fn every_example_with_up_to_five_servers_has_room_for_its_whole_key() {
+        const LAPTOP: (f64, f64) = (838.0, 453.0);
+        const ARTICLE: (f64, f64) = (670.0, 344.0);
+        const PHONE: (f64, f64) = (382.0, 316.0);
+
         let mut problems = Vec::new();
         for lang in [Lang::En, Lang::Zh] {
             for example in library(lang).chapters.into_iter().flat_map(|chapter| chapter.examples) {
@@ -347,12 +368,11 @@ mod tests {
                 let layers = example.presentation.layers.unwrap_or(Layers::DEFAULT);
                 let mut session = Session::new(1);
                 session.update(Action::OpenExample { example, stop: 0 });
-                // A laptop, an article, and a phone.
-                for size in [(838.0, 453.0), (670.0, 344.0), (382.0, 316.0)] {
+                for size in [LAPTOP, ARTICLE, PHONE] {
                     let picture = Picture::new(&session.scene(), size, layers, lang);
                     let (mut wanted, meanings) = draw_whole_key(&picture);
                     // A tally has its own words, so a phone's key can do without it.
-                    wanted.retain(|&symbol| symbol != Symbol::Tally || size.0 > 400.0);
+                    wanted.retain(|&symbol| symbol != Symbol::Tally || size.0 > PHONE.0);
                     if picture.ring.seats.len() <= 5 && meanings < wanted.len() {
                         problems.push(format!("{id} in {lang:?} at {size:?}: {wanted:?}"));
                     }

@@ -4,16 +4,21 @@
 //! costs a little for its distance from the message's true position, and more for whatever it covers. A *sign* is a
 //! message without words, so covering one costs far less than covering text.
 //!
+//! A [`Flight`] is a message with its glyph and its route. A position on the route is a curve parameter `t`, from 0
+//! to 1. Messages are identified by their index in `flights`.
+//!
 //! During playback, messages pass each other instead, because dodging would make them jerk.
 
 use super::flight::Flight;
 use super::network::BAR_HALF_LENGTH;
 use crate::layout::{Barriers, Curve, CurveRange, Rect, Ring};
 
-/// The number of places along a route that are tried.
-const PLACES: u32 = 32;
+/// A route is divided into this many intervals, and the ends of each interval are tried.
+const ROUTE_INTERVALS: u32 = 32;
 /// If a route has no free place, it bends by each of these distances in turn. Positive ones bend it to the right.
 const BENDS: [f64; 5] = [0.0, 12.0, -12.0, 26.0, -26.0];
+/// A client's message has no link to keep to, so it can bend this many times as far.
+const CLIENT_BEND_FACTOR: f64 = 4.0;
 /// A message that was placed early can be in the way of a later one, so all are placed again up to this many times.
 const ROUNDS_MAX: usize = 4;
 /// With more messages than this, signs may overlap each other.
@@ -29,7 +34,7 @@ const MESSAGE_GAP: f64 = 3.0;
 /// An arrowhead can reach this far into a server at no cost.
 const ARROWHEAD_TOLERANCE: f64 = 2.0;
 
-/// Moves the messages apart, and returns the positions in `flights` of those that still cover text or have text
+/// Moves the messages apart, and returns the indexes in `flights` of those that still cover text or have text
 /// covered.
 pub(super) fn spread(
     flights: &mut [Flight],
@@ -47,16 +52,19 @@ pub(super) fn spread(
         true_t,
         places: vec![None; flights.len()],
     };
+
+    // Give every message a turn, and repeat until nothing is covered, not even a sign.
     let order = placing_order(flights);
     for _ in 0..ROUNDS_MAX {
-        for &nth in &order {
-            search.places[nth] = Some(search.best_place(nth));
+        for &index in &order {
+            search.places[index] = Some(search.best_place(index));
         }
         if search.conflicts(COVERS_SIGN).is_empty() {
             break;
         }
     }
 
+    // Note what is still unreadable, then move the messages to their places.
     let conflicts = search.conflicts(COVERS_TEXT);
     let places = search.places;
     for (flight, place) in flights.iter_mut().zip(places.into_iter().flatten()) {
@@ -66,13 +74,13 @@ pub(super) fn spread(
     conflicts
 }
 
-/// The positions in `flights`, ordered so that the messages with the least freedom choose first.
+/// The indexes in `flights`, ordered so that the messages with the least freedom choose first.
 fn placing_order(flights: &[Flight]) -> Vec<usize> {
     let mut order: Vec<usize> = (0..flights.len()).collect();
-    order.sort_by_key(|&nth| {
+    order.sort_by_key(|&index| {
         let Flight {
             message, glyph, route, ..
-        } = &flights[nth];
+        } = &flights[index];
         let free_length = route
             .curve
             .at(route.clear.start)
@@ -95,8 +103,10 @@ struct Search<'a> {
     places: Vec<Option<Place>>,
 }
 
+/// Where a message could be drawn, and the boxes that it would occupy there.
 #[derive(Clone, Copy)]
 struct Place {
+    /// The message's route, possibly bent.
     curve: Curve,
     t: f64,
     body: Rect,
@@ -105,18 +115,25 @@ struct Place {
 
 impl Search<'_> {
     /// The cheapest place for a message. Further bends are tried only while that place is as bad as covering text.
-    fn best_place(&self, nth: usize) -> Place {
-        let flight = &self.flights[nth];
-        let true_t = self.true_t[nth];
+    fn best_place(&self, index: usize) -> Place {
+        let flight = &self.flights[index];
+        let true_t = self.true_t[index];
+        // Only the stretch on which the message touches neither its sender nor its receiver is searched.
         let CurveRange { start, end } = flight.route.clear;
-        let (mut best_cost, mut best) = self.try_place(nth, true_t, 0.0);
+
+        // The place to beat is the true position on the unbent route.
+        let mut best = self.place_at(index, true_t, 0.0);
+        let mut best_cost = self.total_cost(index, best);
         for bend in BENDS {
-            for t in (0..=PLACES).map(|step| start + (end - start) * f64::from(step) / f64::from(PLACES)) {
-                // A place costs at least its distance, so distant places need no pricing.
+            for step in 0..=ROUTE_INTERVALS {
+                let t = start + (end - start) * f64::from(step) / f64::from(ROUTE_INTERVALS);
+                // A place costs at least its distance, so distant places cannot win.
                 if (t - true_t).abs() < best_cost {
-                    let (cost, place) = self.try_place(nth, t, bend);
+                    let place = self.place_at(index, t, bend);
+                    let cost = self.total_cost(index, place);
                     if cost.total_cmp(&best_cost).is_lt() {
-                        (best_cost, best) = (cost, place);
+                        best = place;
+                        best_cost = cost;
                     }
                 }
             }
@@ -127,25 +144,33 @@ impl Search<'_> {
         best
     }
 
-    /// Puts a message at `t` on its route, which is bent to the right by `bend`. Returns the total cost and the place.
-    fn try_place(&self, nth: usize, t: f64, bend: f64) -> (f64, Place) {
-        let flight = &self.flights[nth];
-        // A client's message has no link to keep to, so it can bend farther.
-        let bend_factor = if flight.message.is_between_servers() { 1.0 } else { 4.0 };
+    /// The place at `t` on a message's route, after the route is bent to the right by `bend`.
+    fn place_at(&self, index: usize, t: f64, bend: f64) -> Place {
+        let flight = &self.flights[index];
+        let bend_factor = if flight.message.is_between_servers() {
+            1.0
+        } else {
+            CLIENT_BEND_FACTOR
+        };
         let curve = flight.route.curve.bent([bend * bend_factor; 2]);
         let [body, arrowhead] = flight.footprint(curve, t);
-        let place = Place {
+        Place {
             curve,
             t,
             body,
             arrowhead,
-        };
-        (self.cost(nth, place) + (t - self.true_t[nth]).abs(), place)
+        }
     }
 
-    /// The positions of the messages whose places cost at least `cost_min`.
+    /// The cost of a place's collisions, plus its distance from the message's true position.
+    fn total_cost(&self, index: usize, place: Place) -> f64 {
+        self.cost_of_collisions(index, place) + (place.t - self.true_t[index]).abs()
+    }
+
+    /// The indexes of the messages whose collisions cost at least `cost_min`.
     fn conflicts(&self, cost_min: f64) -> Vec<usize> {
-        let is_conflict = |&nth: &usize| self.places[nth].is_some_and(|place| self.cost(nth, place) >= cost_min);
+        let is_conflict =
+            |&index: &usize| self.places[index].is_some_and(|place| self.cost_of_collisions(index, place) >= cost_min);
         (0..self.flights.len()).filter(is_conflict).collect()
     }
 
@@ -155,6 +180,7 @@ impl Search<'_> {
         for label in self.labels {
             cost += overlap_cost(label.overlap(body).max(label.overlap(arrowhead)), COVERS_TEXT);
         }
+        // The bars across cut links and the servers are both treated as circles.
         for barrier in &self.barriers.on_links {
             let depth = BAR_HALF_LENGTH * self.ring.radius - body.distance(barrier.at);
             cost += overlap_cost(depth, COVERS_SIGN);
@@ -168,23 +194,26 @@ impl Search<'_> {
     }
 
     /// The cost of everything that a message would cover or overtake at a place.
-    fn cost(&self, nth: usize, place: Place) -> f64 {
-        let flight = &self.flights[nth];
+    fn cost_of_collisions(&self, index: usize, place: Place) -> f64 {
+        let flight = &self.flights[index];
         let mut cost = self.cost_of_obstacles(place);
-        for (position, (other, taken)) in self.flights.iter().zip(&self.places).enumerate() {
-            if position == nth {
+        for (other_index, (other, other_place)) in self.flights.iter().zip(&self.places).enumerate() {
+            if other_index == index {
                 continue;
             }
-            let Some(taken) = *taken else {
+            let Some(other_place) = *other_place else {
                 continue;
             };
             let are_signs = !flight.glyph.has_text() && !other.glyph.has_text();
             if are_signs && self.flights.len() > SEPARATED_MAX {
                 continue;
             }
-            cost += cost_of_covering(flight, place, other, taken);
+            cost += cost_of_covering(flight, place, other, other_place);
 
-            let is_swapped = (place.t - taken.t) * (self.true_t[nth] - self.true_t[position]) < 0.0;
+            // The messages have swapped if this one's lead over the other has changed its sign.
+            let lead = place.t - other_place.t;
+            let true_lead = self.true_t[index] - self.true_t[other_index];
+            let is_swapped = lead * true_lead < 0.0;
             if is_swapped && should_keep_order(flight, other) {
                 cost += OVERTAKES;
             }
@@ -198,16 +227,17 @@ fn should_keep_order(one: &Flight, other: &Flight) -> bool {
     one.message.ends() == other.message.ends() && !one.message.is_routine() && !other.message.is_routine()
 }
 
-/// The cost of one message at `place` covering or crowding another at `taken`.
-fn cost_of_covering(flight: &Flight, place: Place, other: &Flight, taken: Place) -> f64 {
+/// The cost of one message at `place` covering or crowding another at `other_place`.
+fn cost_of_covering(flight: &Flight, place: Place, other: &Flight, other_place: Place) -> f64 {
     let Place { body, arrowhead, .. } = place;
     let has_text = flight.glyph.has_text();
     let other_has_text = other.glyph.has_text();
+    // Only bodies have text, so an overlap is expensive if a body with text is part of it.
     let weight = |is_text| if is_text { COVERS_TEXT } else { COVERS_SIGN };
-    overlap_cost(body.overlap(taken.body), weight(has_text || other_has_text))
-        + overlap_cost(body.overlap(taken.arrowhead), weight(has_text))
-        + overlap_cost(arrowhead.overlap(taken.body), weight(other_has_text))
-        + overlap_cost(body.grown(MESSAGE_GAP).overlap(taken.body), CROWDS)
+    overlap_cost(body.overlap(other_place.body), weight(has_text || other_has_text))
+        + overlap_cost(body.overlap(other_place.arrowhead), weight(has_text))
+        + overlap_cost(arrowhead.overlap(other_place.body), weight(other_has_text))
+        + overlap_cost(body.grown(MESSAGE_GAP).overlap(other_place.body), CROWDS)
 }
 
 /// The cost of an overlap. Deeper overlaps cost a little more, which pushes two messages apart over several rounds.

@@ -11,7 +11,7 @@ use crate::layout::{Font, Point, tenths};
 use crate::palette::{PANEL, STAGE, Shade, Theme, shades};
 
 pub const NAMESPACE: &str = "http://www.w3.org/2000/svg";
-/// How much wider than its place a label can be without touching its neighbors, on both sides together.
+/// How much wider than its reserved width a label can be without touching its neighbors, counting both sides.
 const OVERHANG_MAX: f64 = 4.0;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -27,13 +27,19 @@ pub struct Element {
 pub enum Colors {
     /// As numbers, which every program understands.
     Fixed(Theme),
-    /// Like `Fixed`, but the ring has no ground of its own, as in an embedded figure.
+    /// Like `Fixed`, but the ring's background has the panel's color, as in an embedded figure.
     Flat(Theme),
     /// As CSS custom properties, which follow the reader's theme.
     Variable,
 }
 
 impl Colors {
+    /// Whether the output may be read by a converter, and so needs the workarounds.
+    fn is_for_file(self) -> bool {
+        self != Colors::Variable
+    }
+
+    /// The value of a `fill` or `stroke` attribute.
     pub(super) fn of(self, shade: Shade) -> String {
         match self {
             Colors::Flat(theme) if shade == STAGE => PANEL.of(theme).to_string(),
@@ -95,14 +101,8 @@ impl Element {
                     .with("stroke-width", pen.width)
                     .with_some("stroke-dasharray", dashes)
             }
-            // Only browsers can be trusted to paint a stroke behind the letters, so a file gets a plate instead.
-            Shape::Label(label @ Label { halo: Some(halo), .. }) if colors != Colors::Variable => {
-                let plate = Shape::filled(shape::rounded(label.bounds(), 4.0), *halo).faded(0.8);
-                let letters = Label {
-                    halo: None,
-                    ..label.clone()
-                };
-                Element::new("g").containing([Element::of(&plate, colors), label_element(&letters, colors)])
+            Shape::Label(label @ Label { halo: Some(halo), .. }) if colors.is_for_file() => {
+                label_on_backdrop(label, *halo, colors)
             }
             Shape::Label(label) => label_element(label, colors),
         }
@@ -140,12 +140,12 @@ impl Element {
         self.containing([Element::new("style").with_text(format!("@media(prefers-color-scheme:dark){{{rules}}}"))])
     }
 
+    /// Collects a CSS rule for each light palette color in this tree, which replaces it with its dark counterpart.
     fn add_dark_rules(&self, rules: &mut BTreeSet<String>) {
-        for (name, value) in self
-            .attributes
-            .iter()
-            .filter(|(name, _)| ["fill", "stroke"].contains(name))
-        {
+        for (name, value) in &self.attributes {
+            if !["fill", "stroke"].contains(name) {
+                continue;
+            }
             if let Some(shade) = shades().find(|shade| shade.light.to_string() == *value) {
                 // `:root` keeps the rule from applying to a page that inlines the image.
                 rules.insert(format!("svg:root [{name}='{value}']{{{name}:{}}}", shade.dark));
@@ -176,40 +176,62 @@ pub(super) fn opacity_attribute(opacity: f64) -> Option<String> {
     (opacity < 0.995).then(|| format!("{opacity:.2}"))
 }
 
-fn label_element(label: &Label, colors: Colors) -> Element {
-    // A fallback typeface is squeezed to the width that the layout has reserved.
-    let is_measured = label.font.knows(&label.text) && label.text.chars().count() > 1;
-    let scale_x = if is_measured {
-        narrowing_scale(label, colors)
-    } else {
-        None
+/// Replaces a label's *halo*, the outline that sets it off from its background, with a translucent rectangle. Only
+/// browsers can be trusted to paint an outline behind the letters.
+fn label_on_backdrop(label: &Label, halo: Shade, colors: Colors) -> Element {
+    const CORNER_RADIUS: f64 = 4.0;
+    const OPACITY: f64 = 0.8;
+
+    let backdrop = Shape::filled(shape::rounded(label.bounds(), CORNER_RADIUS), halo).faded(OPACITY);
+    let letters = Label {
+        halo: None,
+        ..label.clone()
     };
-    let narrowing = scale_x.map(|scale_x| narrowing_matrix(label, scale_x));
-    // The matrix scales `textLength` too, so divide by the scale to end up at the reserved width.
-    let width = is_measured.then(|| tenths(label.width() / scale_x.unwrap_or(1.0)));
-    Element::new("text")
+    Element::new("g").containing([Element::of(&backdrop, colors), label_element(&letters, colors)])
+}
+
+fn label_element(label: &Label, colors: Colors) -> Element {
+    let mut text = Element::new("text")
         .with("x", tenths(label.center.x))
         .with("y", tenths(label.baseline()))
         .with_some("font-family", label.font.is_code.then_some(crate::layout::CODE_FAMILY))
         .with("font-size", tenths(label.font.size()))
         .with("font-weight", if label.font.is_bold { "700" } else { "400" })
-        .with("fill", colors.of(label.color))
-        .with_some("transform", narrowing)
-        .with_some("text-anchor", scale_x.is_some().then_some("start"))
-        .with_some("textLength", width)
-        .with_some("lengthAdjust", width.map(|_| "spacingAndGlyphs"))
-        .with_some("stroke", label.halo.map(|halo| colors.of(halo)))
-        .with_some("stroke-width", label.halo.map(|_| tenths(Label::HALO_WIDTH)))
-        .with_some("paint-order", label.halo.map(|_| "stroke"))
-        .with_text(label.text.clone())
+        .with("fill", colors.of(label.color));
+
+    // A single character keeps its natural width, and so does a text whose width is only an estimate.
+    if label.font.knows(&label.text) && label.text.chars().count() > 1 {
+        text = with_reserved_width(text, label, colors);
+    }
+    if let Some(halo) = label.halo {
+        text = text
+            .with("stroke", colors.of(halo))
+            .with("stroke-width", tenths(Label::HALO_WIDTH))
+            .with("paint-order", "stroke");
+    }
+    text.with_text(label.text.clone())
+}
+
+/// Fits a label's `text` element to the width that the layout has reserved, in case it is drawn in a fallback typeface.
+fn with_reserved_width(mut text: Element, label: &Label, colors: Colors) -> Element {
+    let mut length = label.width();
+    if let Some(scale_x) = narrowing_scale(label, colors) {
+        text = text
+            .with("transform", narrowing_matrix(label, scale_x))
+            .with("text-anchor", "start");
+        // The matrix scales `textLength` too, so divide by the scale to end up at the reserved width.
+        length /= scale_x;
+    }
+    text.with("textLength", tenths(length))
+        .with("lengthAdjust", "spacingAndGlyphs")
 }
 
 /// The factor by which a file narrows a label that could overflow, because rsvg-convert ignores `textLength`. Programs
 /// that support `textLength` stretch the label back to the reserved width.
 fn narrowing_scale(label: &Label, colors: Colors) -> Option<f64> {
-    let is_file = colors != Colors::Variable;
     let scale_x = (label.width() + OVERHANG_MAX) / label.font.width_in_any_font(&label.text);
-    (is_file && scale_x < 0.99).then(|| (scale_x * 100.0).round() / 100.0)
+    // The factor is rounded to two decimals, and narrowing by 1% or less is not worth a transform.
+    (colors.is_for_file() && scale_x < 0.99).then(|| (scale_x * 100.0).round() / 100.0)
 }
 
 /// The transform for a narrowed label. Older versions of rsvg-convert misplace such a label if it is anchored at its

@@ -29,17 +29,19 @@ pub use included::library;
 #[cfg(not(target_family = "wasm"))]
 mod included;
 
-/// Converts a played scenario into an example. `code` is its recording, positioned at the first stop.
+/// Converts a played scenario into an example. `code` is its recording, positioned at the first stop, and `end`
+/// is the moment at which it ends. The ID, the twin and the outcomes are left empty for the caller to fill in.
 pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc<str>, lang: Lang) -> Example {
     let localized = |text: &LocalizedText| in_lang(text, lang);
     let mut stops = to_stops(scenario, play, end, lang);
     let search_terms = search_terms(scenario, lang);
 
     let sequence = to_sequence_options(scenario, play, stops[0].moment(), lang);
+    // Record at each stop how far the leader has lowered its followers' nextIndex since the previous one.
     add_steps_back(&play.recording, &mut stops);
 
     let mut cast = cast(play, &stops);
-    // A server with a name has a seat, even if it never joins.
+    // A server with a name gets room in the ring, even if it never joins.
     cast.servers = cast.servers.max(scenario.presentation.names.given().len());
 
     Example {
@@ -63,11 +65,18 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
     }
 }
 
-/// The sequence diagram starts where the author says, or else at a time chosen from the recording.
+/// The sequence diagram's options: those that the script sets, and those that depend on how it played.
 fn to_sequence_options(scenario: &Scenario, play: &Play, first_stop: Moment, lang: Lang) -> SequenceOptions {
     let DiagramStarts { start, breaks } = diagram_starts(scenario, play);
-    let chosen_start = start.map(|start| start.at).or(play.story_start);
-    let from_us = chosen_start.map_or_else(|| story_start_us(&play.recording, first_stop), |at| at.0);
+
+    // Start at `begin the diagram`, or else after the election that `leader:` asks for. If the script has neither,
+    // choose a time from the recording.
+    let from_us = match start.map(|start| start.at).or(play.story_start) {
+        Some(at) => at.0,
+        None => story_start_us(&play.recording, first_stop),
+    };
+
+    // The operator needs a lifeline only if the diagram includes one of its requests to the leader.
     let is_shown_operator_request =
         |(moment, command): &(Moment, Command)| moment.at.0 >= from_us && label::request_to_leader(command).is_some();
     SequenceOptions {
@@ -93,12 +102,11 @@ fn to_stops(scenario: &Scenario, play: &Play, end: Moment, lang: Lang) -> Vec<St
         });
     }
 
-    // If the servers' initial terms were chosen for the author, the first caption lists them.
+    // Some initial logs need higher terms than their last entries suggest. If the parser had to choose such terms,
+    // the first caption lists them.
     if scenario.has_chosen_terms {
-        let disks = scenario.config.initial_disks.iter();
-        let terms = words::chosen_terms(disks.map(|disk| words::term_of(disk.server.0, disk.term.0)).collect());
-        stops[0].text = [&*stops[0].text, &terms.text(lang)].join("\n").trim_start().into();
-        // The run changes the logs, so show the initial logs first.
+        stops[0].text = with_initial_terms(&stops[0].text, scenario, lang);
+        // If the only stop is at the end, the terms and logs may have changed by then, so add a stop at the start.
         if !has_captions && end != Moment::default() {
             let text = stops[0].text.clone();
             let start = blank_stop(Moment::default());
@@ -108,10 +116,18 @@ fn to_stops(scenario: &Scenario, play: &Play, end: Moment, lang: Lang) -> Vec<St
     stops
 }
 
+/// Adds a line with each server's initial term to a caption, which can be empty.
+fn with_initial_terms(caption: &str, scenario: &Scenario, lang: Lang) -> Rc<str> {
+    let disks = scenario.config.initial_disks.iter();
+    let terms = words::chosen_terms(disks.map(|disk| words::term_of(disk.server.0, disk.term.0)).collect());
+    format!("{caption}\n{}", terms.text(lang)).trim_start().into()
+}
+
 fn to_stop(scenario: &Scenario, stop: &raft_scenario::Stop, lang: Lang) -> Stop {
     let localized = |text: &LocalizedText| in_lang(text, lang);
     Stop {
         exercise: to_exercise(scenario, stop, lang),
+        // If the `when` before the caption timed out, the caption may be untrue, so it names that line.
         text: match stop.missed_line {
             Some(line) => words::missed_caption(line as u64, &localized(&stop.text))
                 .text(lang)
@@ -145,6 +161,7 @@ fn to_exercise(scenario: &Scenario, stop: &raft_scenario::Stop, lang: Lang) -> O
         words: stop.task.goals.iter().map(|goal| localized(&goal.words)).collect(),
         puzzle: scenario.puzzle.as_ref().map(|puzzle| Puzzle {
             moves: puzzle.moves,
+            // `line` is where the script says `solution:`.
             has_solution: puzzle.line.is_some(),
             hint: localized(&puzzle.hint),
         }),
@@ -186,7 +203,7 @@ fn in_lang(text: &LocalizedText, lang: Lang) -> Rc<str> {
 struct DiagramStarts {
     /// The last time before the first caption.
     start: Option<Moment>,
-    /// Each time after the first caption.
+    /// Each time after the first caption. The diagram begins anew at these moments.
     breaks: Vec<Moment>,
 }
 
@@ -194,24 +211,24 @@ fn diagram_starts(scenario: &Scenario, play: &Play) -> DiagramStarts {
     let mut start = None;
     let mut breaks = Vec::new();
     let mut has_caption = false;
-    let moment = |line: usize| {
-        play.lines
-            .iter()
-            .find(|(played, _)| *played == line)
-            .map(|(_, moment)| *moment)
-    };
     for step in &scenario.script {
-        for (line, _, action) in &step.actions {
+        for (line, _text, action) in &step.actions {
             match action {
                 ScriptAction::Say(_) => has_caption = true,
-                ScriptAction::BeginDiagram if has_caption => breaks.extend(moment(*line)),
+                ScriptAction::BeginDiagram if has_caption => breaks.extend(moment_of_line(play, *line)),
                 // Start at the step's first line, so that the diagram includes the step's other instructions.
-                ScriptAction::BeginDiagram => start = moment(step.line),
+                ScriptAction::BeginDiagram => start = moment_of_line(play, step.line),
                 _ => {}
             }
         }
     }
     DiagramStarts { start, breaks }
+}
+
+/// When a line of the script first ran, if it ran at all.
+fn moment_of_line(play: &Play, line: usize) -> Option<Moment> {
+    let (_, moment) = play.lines.iter().find(|(played, _)| *played == line)?;
+    Some(*moment)
 }
 
 fn blank_stop(moment: Moment) -> Stop {

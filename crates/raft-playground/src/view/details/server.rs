@@ -2,6 +2,9 @@
 //!
 //! The details are a list of sections, with one function for each. A running server's values come from its node. A
 //! crashed server has no node, so its persistent state comes from its disk and its volatile state is shown as lost.
+//!
+//! There are two kinds of time. `now` is *cluster time*, which the page shows. The instants inside a node are readings
+//! of its server's own clock, which can drift or jump.
 
 use std::cmp::Ordering;
 
@@ -18,6 +21,7 @@ use crate::view::majorities::candidate_electorate;
 use crate::view::votes;
 
 const PPM_PER_PERCENT: u64 = 10_000;
+const US_PER_MS: u64 = 1_000;
 
 impl ServerDetails {
     pub(super) fn of(timeline: &Timeline, id: u64) -> Option<ServerDetails> {
@@ -31,28 +35,37 @@ impl ServerDetails {
             term: node.map_or(disk.hard_state.current_term, Node::current_term).0,
             diagram: RoleDiagram::of(timeline, server),
             sections: sections(timeline, server),
-            state: (server.state().into_iter().flat_map(kv::Store::iter))
-                .map(|(key, value)| (key.to_string(), value.to_string()))
-                .collect(),
+            state: key_value_pairs(server),
             peers: node.map(peers).unwrap_or_default(),
-            title: crate::view::servers::server(timeline.world(), server, None).title(),
-            votes: node.map(|node| votes_of(timeline.world(), node)).unwrap_or_default(),
+            title: crate::view::servers::server(world, server, None).title(),
+            votes: node.map(|node| votes_of(world, node)).unwrap_or_default(),
         })
     }
 }
 
+/// The contents of the server's state machine. A crashed server has none.
+fn key_value_pairs(server: &raft_sim::Server) -> Vec<(String, String)> {
+    let pairs = server.state().into_iter().flat_map(kv::Store::iter);
+    pairs.map(|(key, value)| (key.to_string(), value.to_string())).collect()
+}
+
+/// The sections in display order. A section without fields is left out.
 fn sections(timeline: &Timeline, server: &raft_sim::Server) -> Vec<FieldSection> {
+    const EXPANDED: bool = true;
+    const COLLAPSED: bool = false;
+
+    // One section covers both what is on the disk and what a crash loses.
     let mut disk = on_disk(timeline.world(), server);
     crashes(&mut disk, timeline, server);
-    // The flag says whether a section starts out expanded.
+
     let sections = [
-        persistent_fields(server).headed(words::persistent(), true),
-        volatile_fields(server).headed(words::volatile(), true),
-        role_fields(server, timeline.world().now()).headed(words::role_state(), true),
-        timer_fields(server, timeline.world().now()).headed(words::timers(), true),
-        disk.headed(words::disk_and_crash(), true),
-        configuration_fields(server).headed(words::configuration(), false),
-        sessions(server).headed(words::sessions(), false),
+        persistent_fields(server).headed(words::persistent(), EXPANDED),
+        volatile_fields(server).headed(words::volatile(), EXPANDED),
+        role_fields(server, timeline.world().now()).headed(words::role_state(), EXPANDED),
+        timer_fields(server, timeline.world().now()).headed(words::timers(), EXPANDED),
+        disk.headed(words::disk_and_crash(), EXPANDED),
+        configuration_fields(server).headed(words::configuration(), COLLAPSED),
+        session_fields(server).headed(words::sessions(), COLLAPSED),
     ];
     sections.into_iter().flatten().collect()
 }
@@ -66,6 +79,7 @@ fn persistent_fields(server: &raft_sim::Server) -> FieldList {
     };
     section.paper("currentTerm", words::number(term.0));
     section.paper("votedFor", servers(voted_for));
+
     let log = server.log();
     let last = log.last_position();
     let first = log.first_index();
@@ -75,10 +89,12 @@ fn persistent_fields(server: &raft_sim::Server) -> FieldList {
         Ordering::Greater => words::log_of(first.0, last.index.0, last.term.0),
     };
     section.paper("log[]", entries);
+
     let snapshot = match server.node() {
         Some(node) => node.snapshot().last,
         None => server.disk().stable().snapshot.last,
     };
+    // Index 0 means that the server has no snapshot yet.
     if snapshot.index.0 > 0 {
         section.value(
             words::snapshot_up_to(),
@@ -90,16 +106,17 @@ fn persistent_fields(server: &raft_sim::Server) -> FieldList {
 
 fn volatile_fields(server: &raft_sim::Server) -> FieldList {
     let mut section = FieldList::default();
-    let snapshot = server.disk().stable().snapshot.last.index.0;
+    // A crashed server will restart from its snapshot, or from index 0 if it has none.
+    let snapshot_index = server.disk().stable().snapshot.last.index.0;
     let commit_index = match server.node() {
         Some(node) => words::number(node.commit_index().0),
-        None => words::lost_and_then(snapshot),
+        None => words::lost_and_then(snapshot_index),
     };
     section.paper("commitIndex", commit_index.clone());
     // A server applies entries in the same step in which it learns that they are committed.
     section.paper("lastApplied", commit_index);
     if server.node().is_none() {
-        let state = match snapshot {
+        let state = match snapshot_index {
             0 => words::state_lost(),
             _ => words::state_lost_but_snapshot(),
         };
@@ -115,11 +132,12 @@ fn role_fields(server: &raft_sim::Server, now: Instant) -> FieldList {
     match node.role() {
         CoreRole::Follower(follower) => {
             section.value(words::leader(), servers(follower.leader));
+            // With lease reads, a server that has just started pretends to have heard from a leader. Don't show that.
             if let Some(heard) = follower.heard
                 && server.has_known_leader()
                 && let Some(us) = age_us(server, heard, now)
             {
-                section.value(words::last_heard(), words::last_heard_ago(us / 1_000));
+                section.value(words::last_heard(), words::last_heard_ago(us / US_PER_MS));
             }
         }
         CoreRole::PreCandidate(candidate) => {
@@ -132,6 +150,7 @@ fn role_fields(server: &raft_sim::Server, now: Instant) -> FieldList {
             } else if candidate.own_vote {
                 words::voted_for_itself()
             } else {
+                // In a two-stage election, a candidate may already have voted for another one.
                 words::voted_before()
             };
             section.value(words::own_vote(), own_vote);
@@ -140,6 +159,7 @@ fn role_fields(server: &raft_sim::Server, now: Instant) -> FieldList {
             if let Some(lease) = leader.lease {
                 section.value(words::lease(), lease_end_text(server, lease.deadline, now));
             } else if node.settings().lease_drift_ppm_max.is_some() {
+                // Leases are enabled, but this leader holds none.
                 section.value(words::lease(), words::none());
             }
             let reads = leader.reads.len() + leader.early_reads.len();
@@ -164,9 +184,10 @@ fn tally_text(node: &Node<kv::Command>, votes: &ByNode<bool>) -> Text {
     groups.reduce(words::old_and_new).unwrap_or_else(words::none)
 }
 
+/// How long ago a lease expired, or else the cluster time at which it will.
 fn lease_end_text(server: &raft_sim::Server, deadline: Instant, now: Instant) -> Text {
     match age_us(server, deadline, now) {
-        Some(us @ 1..) => words::expired_ago(us / 1_000),
+        Some(us @ 1..) => words::expired_ago(us / US_PER_MS),
         _ => controls::seconds(server.clock().time_of(deadline).0),
     }
 }
@@ -177,23 +198,18 @@ fn age_us(server: &raft_sim::Server, reading: Instant, now: Instant) -> Option<u
     server.clock().shows_at(now).0.checked_sub(reading.0)
 }
 
+/// The timers of the server's role, its clock's drift, and its backlog.
 fn timer_fields(server: &raft_sim::Server, now: Instant) -> FieldList {
     let mut section = FieldList::default();
-    let clock = server.clock();
     let mut add_timer = |name: Text, timer: Option<Timer>| {
         if let Some(timer) = timer {
-            // The duration is in the server's own time, even if its clock drifts or has jumped.
-            let duration_ms = timer.deadline.since_us(timer.started) / 1_000;
-            let due = match age_us(server, timer.deadline, now) {
-                Some(us @ 1..) => words::expired_ago(us / 1_000),
-                _ => words::due(clock.time_of(timer.deadline).0, duration_ms),
-            };
-            section.value(name, due);
+            section.value(name, timer_text(server, timer, now));
         }
     };
     match server.node().map(Node::role) {
-        // As in the ring, a server that is no voter shows no election timer.
+        // As in the ring, a server that is not a voter shows no election timer.
         Some(CoreRole::Follower(_)) if !server.configuration().is_voter(server.id()) => {}
+        // In a two-stage election, the same timer also holds the random delay before the follower campaigns.
         Some(CoreRole::Follower(follower)) if follower.waits_to_stand => {
             add_timer(words::random_wait(), follower.election_timer);
         }
@@ -216,15 +232,29 @@ fn timer_fields(server: &raft_sim::Server, now: Instant) -> FieldList {
         }
         None => {}
     }
-    let percent = clock.drift_ppm().unsigned_abs() / PPM_PER_PERCENT;
-    let drift = match clock.drift_ppm() {
-        0 => words::clock_accurate(),
-        1.. => words::fast_by(percent),
-        _ => words::slow_by(percent),
-    };
-    section.value(words::clock_field(), drift);
+
+    section.value(words::clock_field(), drift_text(server.clock().drift_ppm()));
     section.count(words::backlog(), server.backlog());
     section
+}
+
+/// How long ago a timer expired, or else when it is due and how long it runs.
+fn timer_text(server: &raft_sim::Server, timer: Timer, now: Instant) -> Text {
+    // The duration is in the server's own time, even if its clock drifts or has jumped.
+    let duration_ms = timer.deadline.since_us(timer.started) / US_PER_MS;
+    match age_us(server, timer.deadline, now) {
+        Some(us @ 1..) => words::expired_ago(us / US_PER_MS),
+        _ => words::due(server.clock().time_of(timer.deadline).0, duration_ms),
+    }
+}
+
+fn drift_text(drift_ppm: i64) -> Text {
+    let percent = drift_ppm.unsigned_abs() / PPM_PER_PERCENT;
+    match drift_ppm.cmp(&0) {
+        Ordering::Equal => words::clock_accurate(),
+        Ordering::Greater => words::fast_by(percent),
+        Ordering::Less => words::slow_by(percent),
+    }
 }
 
 fn configuration_fields(server: &raft_sim::Server) -> FieldList {
@@ -239,7 +269,8 @@ fn configuration_fields(server: &raft_sim::Server) -> FieldList {
     section
 }
 
-fn sessions(server: &raft_sim::Server) -> FieldList {
+/// The serial number of each client's last write. The pseudo-client that owns the initial log entries is left out.
+fn session_fields(server: &raft_sim::Server) -> FieldList {
     let mut section = FieldList::default();
     let sessions = server.state().into_iter().flat_map(|state| state.sessions().iter());
     for (client, serial, _) in sessions.filter(|(client, ..)| *client != InitialDisk::CLIENT) {
@@ -258,10 +289,9 @@ fn votes_of(world: &World, node: &Node<kv::Command>) -> Vec<VoteMark> {
 
 /// What a leader knows about its followers.
 fn peers(node: &Node<kv::Command>) -> Vec<Peer> {
-    let progress = node
-        .leader_state()
-        .into_iter()
-        .flat_map(|leader| leader.progress.iter());
+    let Some(leader) = node.leader_state() else {
+        return Vec::new();
+    };
     let peer = |(server, progress): (NodeId, &raft_core::Progress)| Peer {
         server: server.0,
         next_index: progress.next_index.0,
@@ -272,5 +302,6 @@ fn peers(node: &Node<kv::Command>) -> Vec<Peer> {
             ProgressState::Snapshot { .. } => words::sends_snapshot(),
         },
     };
-    progress.filter(|(server, _)| *server != node.id()).map(peer).collect()
+    let followers = leader.progress.iter().filter(|(server, _)| *server != node.id());
+    followers.map(peer).collect()
 }

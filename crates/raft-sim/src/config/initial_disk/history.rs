@@ -10,6 +10,10 @@
 //!
 //! The disks reveal less than one might expect. A leader can send an entry and crash before writing it. A candidate can
 //! collect votes and crash before writing its term. A leader can replicate older entries and leave none of its own.
+//!
+//! A term's *base* is the entry just before the term's first one, and so the last entry that its leader had when it was
+//! elected. In a log with the terms `1 1 3 3`, the base of term 3 is entry 2; `disk.last_before(term)` finds it.
+//! Positions compare by term and then by index, so the log with the greater last position is more up-to-date.
 
 use raft_core::{NodeId, Position, Term};
 
@@ -27,14 +31,12 @@ pub(crate) fn complete(config: &Config) -> Result<Vec<InitialDisk>, InitialDiskE
         }
     }
 
-    let last_term = disks.iter().map(|disk| disk.last().term).max().unwrap_or_default();
-    for term in (1..=last_term.0).map(Term) {
-        let Some(election) = Election::of(config, term) else {
-            continue;
-        };
+    // Each possible voter that is still in an election's term and has no vote is given one for the winner. Otherwise it
+    // could help to elect a second leader in that term.
+    for election in elections(config) {
         let leader = election.winner()?;
         for disk in &mut disks {
-            if disk.term == term && election.log_allows_vote(disk) {
+            if disk.term == election.term && election.log_allows_vote(disk) {
                 disk.vote.get_or_insert(leader);
             }
         }
@@ -46,14 +48,17 @@ pub(crate) fn complete(config: &Config) -> Result<Vec<InitialDisk>, InitialDiskE
 /// `Config::choose_initial_terms` is this strict, because existing links contain disks that would fail.
 pub(super) fn check_strictly(config: &Config) -> Result<(), InitialDiskError> {
     complete(config)?;
-    let last_terms = config.initial_disks.iter().map(|disk| disk.last().term);
-    let last_term = last_terms.max().unwrap_or_default();
-    for term in (1..=last_term.0).map(Term) {
-        if let Some(election) = Election::of(config, term) {
-            election.check_survivors()?;
-        }
+    for election in elections(config) {
+        election.check_survivors()?;
     }
     Ok(())
+}
+
+/// The election of each term that has entries, oldest first.
+fn elections(config: &Config) -> impl Iterator<Item = Election<'_>> {
+    let last_terms = config.initial_disks.iter().map(|disk| disk.last().term);
+    let last_term = last_terms.max().unwrap_or_default();
+    (1..=last_term.0).filter_map(move |term| Election::of(config, Term(term)))
 }
 
 /// Attributes a problem to this disk's server.
@@ -112,6 +117,8 @@ fn check_pair(disk: &InitialDisk, other: &InitialDisk) -> Result<(), Problem> {
             continue;
         }
 
+        // The logs contradict each other. If they share an entry from this term, as `1 1 3` and `1 2 3` do, that entry
+        // violates Log Matching. Otherwise, as with `1 2` and `1 1 2`, the term starts at two different indexes.
         let index = base.index.next();
         let other_index = other_base.index.next();
         let entry = Position {
@@ -190,7 +197,7 @@ impl Election<'_> {
             return Err(self.leader_behind(voter));
         }
 
-        // A majority of the servers must also be free of a vote for someone else.
+        // A majority must also not have voted for someone else. The witness is the likeliest winner, so try it first.
         let candidates = self.participants().filter(|disk| self.could_have_led(disk));
         for candidate in std::iter::once(self.witness).chain(candidates) {
             let supporters = self
@@ -207,12 +214,13 @@ impl Election<'_> {
                 return Err(blame(voter)(Problem::VotesContradict { term, candidate }));
             }
         }
+        // Unreachable: the possible voters are a majority, so without such a vote the witness would have won.
         panic!("the witness lacks a vote");
     }
 
     /// The disks that have reached the election's term.
     fn participants(&self) -> impl Iterator<Item = &InitialDisk> {
-        in_term(self.config, self.term)
+        disks_at_or_past(self.config, self.term)
     }
 
     fn possible_voters(&self) -> impl Iterator<Item = &InitialDisk> {
@@ -234,23 +242,21 @@ impl Election<'_> {
         })
     }
 
-    /// Checks that no voter had an older entry that beats the winner's log. If a server in a later term has such an
-    /// entry, another server must have kept it without voting, and each server can keep only one branch of the log.
+    /// Checks that the older entries that beat the winner's log could have survived this election.
+    ///
+    /// A server with such an entry would have denied its vote. So if the entry is now on a server in a later term, some
+    /// server kept it without voting. One server can keep only one *branch*, a set of entries that fit into one log.
+    /// There must be enough servers both to keep every branch and to elect the winner.
     fn check_survivors(&self) -> Result<(), InitialDiskError> {
         let term = self.term;
         let (in_later_term, in_this_term): (Vec<_>, Vec<_>) =
-            in_term(self.config, term).partition(|disk| disk.term > term);
+            disks_at_or_past(self.config, term).partition(|disk| disk.term > term);
         let is_ahead = |disk: &InitialDisk| disk.last_before(term) > self.base;
 
         // Count the branches that beat the winner's log. Each needs a server in a later term that did not vote.
-        let mut ahead: Vec<_> = in_later_term.iter().filter(|disk| is_ahead(disk)).collect();
+        let mut ahead: Vec<&InitialDisk> = in_later_term.iter().copied().filter(|disk| is_ahead(disk)).collect();
         ahead.sort_by_key(|disk| disk.last_before(term));
-        // An entry is the tip of a branch if none of the more up-to-date logs contains it.
-        let ends_branch = |&nth: &usize| {
-            let entry = ahead[nth].last_before(term);
-            !ahead[nth + 1..].iter().any(|other| other.has(entry))
-        };
-        let branches = (0..ahead.len()).filter(ends_branch).count();
+        let branches = count_branches(&ahead, term);
 
         // The servers in later terms must also supply the votes that those still in this term cannot.
         let same_term_voters = in_this_term.iter().filter(|disk| !is_ahead(disk)).count();
@@ -272,16 +278,37 @@ impl Election<'_> {
     /// That is how S3 gets entry 2 in the paper's figure 8 (c).
     fn log_allows_vote(&self, voter: &InitialDisk) -> bool {
         let entry = voter.last_before(self.term);
-        let could_have_sent = |later: Term| match Election::of(self.config, later) {
-            Some(election) => election.witness.has(entry),
-            // A leader that left no entries could have had any log.
-            None => in_term(self.config, later).count() >= self.config.majority(),
-        };
-        entry <= self.base || (self.term.0 + 1..=voter.term.0).map(Term).any(could_have_sent)
+        if entry <= self.base {
+            return true;
+        }
+        let mut later_terms = (self.term.0 + 1..=voter.term.0).map(Term);
+        later_terms.any(|later| leader_could_have_sent(self.config, later, entry))
     }
 }
 
-/// The disks that have reached a term.
-fn in_term(config: &Config, term: Term) -> impl Iterator<Item = &InitialDisk> {
+/// Whether `term` could have had a leader whose log contained `entry`.
+fn leader_could_have_sent(config: &Config, term: Term, entry: Position) -> bool {
+    match Election::of(config, term) {
+        Some(election) => election.witness.has(entry),
+        // A leader that left no entries could have had any log, but a majority must have reached its term.
+        None => disks_at_or_past(config, term).count() >= config.majority(),
+    }
+}
+
+/// Counts the branches among these disks' entries from before `term`. The logs `1 1`, `1 1 1` and `1 2` have two,
+/// because the second extends the first. The disks must be sorted by `last_before(term)`.
+fn count_branches(disks: &[&InitialDisk], term: Term) -> usize {
+    let mut branches = 0;
+    for (nth, disk) in disks.iter().enumerate() {
+        // An entry is the tip of a branch if none of the following logs contains it.
+        let entry = disk.last_before(term);
+        if !disks[nth + 1..].iter().any(|other| other.has(entry)) {
+            branches += 1;
+        }
+    }
+    branches
+}
+
+fn disks_at_or_past(config: &Config, term: Term) -> impl Iterator<Item = &InitialDisk> {
     config.initial_disks.iter().filter(move |disk| disk.term >= term)
 }

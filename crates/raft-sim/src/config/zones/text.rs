@@ -32,7 +32,7 @@ pub enum ZonesError {
     Witness,
     /// There are too many servers, or no voters.
     Total,
-    /// A round trip is missing, superfluous, unreadable or too long.
+    /// A round trip is missing, superfluous, unreadable or too long. `pairs` is the number of pairs of zones.
     RoundTrips { pairs: u64 },
     /// The zones do not add up to [`Config::servers`].
     OtherServers,
@@ -68,6 +68,7 @@ impl FromStr for Zones {
             Some(times) => read_times(times).unwrap_or_default(),
             None => vec![ROUND_TRIP_US_DEFAULT],
         };
+        // A single time applies to every pair of zones.
         if let [for_all] = zones.round_trips_us[..] {
             zones.round_trips_us = vec![for_all; zones.pairs().count()];
         }
@@ -78,16 +79,17 @@ impl FromStr for Zones {
 
 /// Reads the standard syntax or, failing that, an informal one.
 fn read_any_list(text: &str) -> Result<Vec<Zone>, ZonesError> {
-    let standard = read_list(text);
+    let standard = read_standard_list(text);
     if standard.is_err()
         && let Some(rewritten) = rewrite_informal(text)
     {
-        return read_list(&rewritten);
+        return read_standard_list(&rewritten);
     }
     standard
 }
 
-fn read_list(mut text: &str) -> Result<Vec<Zone>, ZonesError> {
+/// Reads the zones before the `@` in the standard syntax.
+fn read_standard_list(mut text: &str) -> Result<Vec<Zone>, ZonesError> {
     let mut list = Vec::new();
     while let Some(start) = text.find(|letter| !is_separator(letter)) {
         let default_name = DEFAULT_NAMES.get(list.len()).ok_or(ZonesError::Count)?;
@@ -102,6 +104,7 @@ fn read_list(mut text: &str) -> Result<Vec<Zone>, ZonesError> {
 /// Rewrites informal layouts such as `2-2-1`, `2/2/1`, `5 nodes`, `dc1 3 + dc2 2` or `北京2 上海2` in the standard syntax.
 /// Returns `None` for any other form.
 fn rewrite_informal(text: &str) -> Option<String> {
+    // Either every part is a bare size, or the zones have names.
     let sizes: Option<Vec<String>> = text.split(['-', '/', '+']).map(size_without_unit).collect();
     match sizes {
         Some(sizes) => Some(sizes.join("+")),
@@ -112,22 +115,30 @@ fn rewrite_informal(text: &str) -> Option<String> {
 /// Rewrites `dc1 3 dc2 2` as `dc1:3+dc2:2`. The words before each size are that zone's name.
 fn rewrite_named_zones(text: &str) -> Option<String> {
     let mut zones = Vec::new();
-    let mut name = Vec::new();
+    let mut name_words = Vec::new();
     for word in text.split(is_separator).filter(|word| !word.is_empty()) {
         // Chinese has no spaces, so the size is the word's ASCII suffix: `2` in `北京2`. For `dc1`, that suffix is the
         // whole word, which is not a size and so belongs to the name.
-        let size = word.rsplit(|letter: char| !letter.is_ascii()).next()?;
-        if read_size(size).is_none() {
-            name.push(word);
+        let prefix = word.trim_end_matches(|letter: char| letter.is_ascii());
+        let suffix = &word[prefix.len()..];
+        if read_size(suffix).is_none() {
+            name_words.push(word);
             continue;
         }
-        name.extend(word.strip_suffix(size).filter(|start| !start.is_empty()));
-        if name.is_empty() {
+
+        // A size ends the zone, which must have a name.
+        if !prefix.is_empty() {
+            name_words.push(prefix);
+        }
+        if name_words.is_empty() {
             return None;
         }
-        zones.push(format!("{}:{size}", std::mem::take(&mut name).join(" ")));
+        zones.push(format!("{}:{suffix}", name_words.join(" ")));
+        name_words.clear();
     }
-    if !name.is_empty() || text.contains([':', '=']) {
+
+    // Leftover words are a name without a size. A text with `:` or `=` was meant to be in the standard syntax.
+    if !name_words.is_empty() || text.contains([':', '=']) {
         return None;
     }
     Some(zones.join("+"))
@@ -136,8 +147,11 @@ fn rewrite_named_zones(text: &str) -> Option<String> {
 /// Turns `3` and `3 nodes` into `3`, and `1 learner` into `1L`.
 fn size_without_unit(size: &str) -> Option<String> {
     let size = size.trim();
-    let (count, unit) = size.split_at(size.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(size.len()));
+    let digits_end = size.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(size.len());
+    let (count, unit) = size.split_at(digits_end);
     let count: u64 = count.parse().ok()?;
+
+    // Ignore the Chinese measure word, as in `3个节点` ("3 nodes"), and the English plural.
     let unit = unit.trim().trim_start_matches('个').trim().to_lowercase();
     match unit.trim_end_matches('s') {
         "" | "node" | "server" | "voter" | "节点" | "投票节点" | "投票成员" | "台" => {
@@ -158,11 +172,13 @@ fn has_witness(text: &str) -> bool {
 
 /// Parses one zone and returns it along with the remaining text.
 fn read_zone<'a>(text: &'a str, default_name: &str) -> Option<(Zone, &'a str)> {
+    // A zone that starts with its size has no name.
     let (name, text) = match read_size(first_word(text)) {
         Some(_) => (default_name, text),
         None => text.split_once([':', '='])?,
     };
-    let word = first_word(text.trim_start());
+    let text = text.trim_start();
+    let word = first_word(text);
     let (voters, learners) = read_size(word)?;
     let zone = Zone {
         name: name.trim().into(),
@@ -170,7 +186,7 @@ fn read_zone<'a>(text: &'a str, default_name: &str) -> Option<(Zone, &'a str)> {
         learners,
         newcomers: Vec::new(),
     };
-    Some((zone, &text.trim_start()[word.len()..]))
+    Some((zone, &text[word.len()..]))
 }
 
 /// Parses `3`, `2L` or `2/1L` into the numbers of voters and learners.
@@ -201,8 +217,9 @@ fn is_separator(letter: char) -> bool {
 
 /// Converts a full-width character, as typed on a Chinese keyboard, to ASCII. The two ranges are in the same order.
 fn half_width(letter: char) -> char {
+    const FULL_WIDTH_OFFSET: u32 = 0xfee0;
     match letter {
-        '\u{ff01}'..='\u{ff5e}' => char::from_u32(letter as u32 - 0xfee0).unwrap_or(letter),
+        '\u{ff01}'..='\u{ff5e}' => char::from_u32(letter as u32 - FULL_WIDTH_OFFSET).unwrap_or(letter),
         _ => letter,
     }
 }
@@ -211,10 +228,14 @@ fn half_width(letter: char) -> char {
 pub(super) fn is_name(name: &str) -> bool {
     let is_allowed =
         |letter: char| half_width(letter) == letter && (letter.is_alphanumeric() || " -_.".contains(letter));
+    // The name `2 east` would be read back as an unnamed zone of two servers, followed by the zone `east`.
+    let starts_with_size = name
+        .split_once(' ')
+        .is_some_and(|(first, _)| read_size(first).is_some());
     (1..=Zones::NAME_CHARS_MAX).contains(&name.chars().count())
         && name.chars().all(is_allowed)
         && name.trim() == name
-        && name.split_once(' ').is_none_or(|(first, _)| read_size(first).is_none())
+        && !starts_with_size
 }
 
 impl Zones {
@@ -270,6 +291,7 @@ fn write_zone(zone: &Zone, default_name: &str) -> String {
 
 impl fmt::Display for Zones {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        // Equal round trips are written only once, and not at all if they are the default.
         let mut times = self.round_trips_us.clone();
         if times.iter().all(|&us| us == times[0]) {
             times.truncate(1);
