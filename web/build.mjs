@@ -1,7 +1,10 @@
-// Turns a folder with `index.html` and the compiled programs into the page, by adding the scripts, the style sheets and
-// the tutorial. Both `cargo xtask` and Trunk run it as their last step:
+// Builds the static site: bundles the scripts and style sheets, and adds the tutorial and the other pages. Both
+// `cargo xtask` and Trunk run it as their last step:
 //
 //     node build.mjs <page> <assets> <version> <commit>
+//
+// <page> is the output folder. It starts with `index.html` and the compiled WebAssembly, which this script replaces.
+// <assets> holds what `crates/page-assets` has generated: translations, palettes, pictures and other data.
 //
 // Files loaded by a script have a hash in their names. Files referenced from HTML keep their names, and our own pages
 // add the hash as a query string. This way a cache cannot mix files from two builds.
@@ -24,14 +27,14 @@ const webFolder = fileURLToPath(new URL(".", import.meta.url));
 
 // The folders of `src/` in cascade order. `page` lays out the others, so it comes last.
 const STYLE_FOLDERS = ["ui", "menus", "ring", "logs", "time", "guide", "page"];
-// Several parts build on these, so they come first.
+// Other sheets override these, so they come first.
 const BASE_SHEETS = ["ui/base.css", "guide/panel.css", "ui/popover.css"];
 // The tutorial's sheets in `learn/`, in cascade order.
 const TUTORIAL_SHEETS = ["learn.css", "figures.css", "exercises.css", "wide-screen.css", "fallbacks.css", "marks.css"];
-// Loaded when they are first opened, each from its folder.
+// The scenario editor, the class grader and the clip exporter are loaded on demand. Maps each to its source folder.
 const TOOLS = { "editor.js": "teaching", "class.js": "teaching", "clip.js": "clips" };
-// Our own articles and what only they need. `raft-playground copy` takes all other files.
-const ARTICLES = /^(learn|compare|experiments?|article|example|preferences)[.-]/;
+// The files that only our own articles need. `raft-playground copy` leaves them out when it copies the playground.
+const ARTICLE_FILES = /^(learn|compare|experiments?|article|example|preferences)[.-]/;
 // The oldest browsers supported according to docs/using.md.
 const TARGET = ["chrome120", "firefox128", "safari17.4"];
 // The syntax of the scripts that tell older browsers that they are unsupported: any browser with `import()` can parse
@@ -47,20 +50,24 @@ const fileNames = {};
 await addPlayground();
 await addPages();
 await addExperiments();
-await addFrame();
+await addIframePage();
 await addTutorial();
 addServiceWorker();
-// Browsers fetch neither the command nor the previews, so they come after the service worker has listed its files.
-await addCommand();
-for (const name of readdirSync(join(webFolder, "previews")))
-  addFile(name, readFileSync(join(webFolder, "previews", name)));
+// Browsers fetch neither the CLI nor the previews, so they come after the service worker has listed its files.
+await addCli();
+addPreviews();
 
+/** Adds `raft-playground.js`, which defines the custom element, and everything that it loads. */
 async function addPlayground() {
-  const data = addDataScripts();
+  const dataScripts = addDataScripts();
 
   // wasm-bindgen's script, minified. We never use its default WebAssembly URL, but a bundler would look for that file.
-  const bindings = { stdin: { contents: takeInput("web.js") }, format: /** @type {const} */ ("esm") };
-  addHashed("bindings.js", await compile({ ...bindings, define: { "import.meta.url": "location.href" } }));
+  const bindings = await compile({
+    stdin: { contents: takeInput("web.js") },
+    format: "esm",
+    define: { "import.meta.url": "location.href" },
+  });
+  addHashed("bindings.js", bindings);
   addHashed("web_bg.wasm", takeInput("web_bg.wasm"));
 
   addHashed("styles.js", `export default ${JSON.stringify(await styleSheet())};\n`);
@@ -72,8 +79,8 @@ async function addPlayground() {
   const script = await bundle("element/raft-playground.js", {
     format: "iife",
     entry: "raft-playground.js",
-    imported: ["bindings.js", "web_bg.wasm", "encoding.wasm", "styles.js", ...data, ...Object.keys(TOOLS)],
-    named: ["canvas-worker.js"],
+    imported: ["bindings.js", "web_bg.wasm", "encoding.wasm", "styles.js", ...dataScripts, ...Object.keys(TOOLS)],
+    referenced: ["canvas-worker.js"],
     ...OLD_SYNTAX,
   });
   addFile("raft-playground.js", script);
@@ -91,6 +98,7 @@ function addDataScripts() {
   return scripts;
 }
 
+/** Adds the main page and the sample pages that embed the playground. */
 async function addPages() {
   for (const path of ["page/icon.svg", "page/example.css", "article.html", "example.html"]) {
     addFile(basename(path), readFileSync(join(webFolder, path)));
@@ -98,6 +106,7 @@ async function addPages() {
   addFile("article.js", await bundle("page/article.js"));
   addHashed("page.css", await joinSheets([join(webFolder, "page/page.css")]));
 
+  // The `data-trunk` link is an instruction for Trunk, and means nothing to a browser.
   const index = takeInput("index.html").toString();
   addHtml("index.html", index.replace(/\s*<link data-trunk[^>]*>/, ""));
 }
@@ -144,6 +153,7 @@ function joinSheets(paths) {
   return compile({ stdin: { contents: paths.map((path) => readFileSync(path, "utf8")).join("\n"), loader: "css" } });
 }
 
+/** Adds the experiments: their WebAssembly program, the published data to compare with, scripts and still pictures. */
 async function addExperiments() {
   const program = takeInput("raft_experiments.wasm");
   const published = readPublished();
@@ -152,19 +162,25 @@ async function addExperiments() {
   addHashed("experiments-published.js", `${credit}\nexport default ${JSON.stringify(published)};\n`);
   addHashed("experiments-worker.js", await bundle("experiments/experiments-worker.js"));
 
+  // A page includes only the entry script, which imports the figure on demand.
   const entry = "experiments.js";
-  const named = ["experiments.wasm", "experiments-worker.js"];
-  const figure = await bundle("experiments/experiments-figure.js", { entry, imported: ["experiments.wasm"], named });
+  const referenced = ["experiments.wasm", "experiments-worker.js"];
+  const figure = await bundle("experiments/experiments-figure.js", {
+    entry,
+    imported: ["experiments.wasm"],
+    referenced,
+  });
   addHashed("experiments-figure.js", figure);
   const imported = ["experiments-figure.js", "experiments-published.js"];
-  addFile(entry, await bundle("experiments/experiments.js", { entry, imported, named, ...OLD_SYNTAX }));
+  addFile(entry, await bundle("experiments/experiments.js", { entry, imported, referenced, ...OLD_SYNTAX }));
 
-  for await (const [name, picture] of pictures(await WebAssembly.compile(program), published, readTopic)) {
+  for await (const [name, picture] of pictures(await WebAssembly.compile(program), published, readTranslations)) {
     addFile(name, picture);
   }
 }
 
-async function addFrame() {
+/** Adds `embed.html`, which other sites show in an iframe, and the scripts for that. */
+async function addIframePage() {
   addFile("frame.js", await bundle("element/frame.js"));
   addFile("embed.js", await bundle("page/embed.js", OLD_SYNTAX));
   addFile("embed.css", await joinSheets([join(webFolder, "page/embed.css")]));
@@ -195,16 +211,20 @@ function addServiceWorker() {
     .sort();
   const cache = hash(Buffer.concat(saved.map((name) => readFileSync(join(pageFolder, name)))));
 
+  // The worker splits its placeholder at the spaces, into the hash and the file names.
   const template = readFileSync(join(webFolder, "learn/worker/learn-worker.js"), "utf8");
   addFile("learn-worker.js", template.replace("<files>", [cache, ...saved].join(" ")));
 }
 
-/** Adds the command `raft-playground`. */
-async function addCommand() {
-  addFile(
-    "cli.mjs",
-    await bundle("cli/main.js", { named: Object.keys(fileNames).filter((name) => !ARTICLES.test(name)) }),
-  );
+function addPreviews() {
+  const folder = join(webFolder, "previews");
+  for (const name of readdirSync(folder)) addFile(name, readFileSync(join(folder, name)));
+}
+
+/** Adds the command-line tool `raft-playground`. */
+async function addCli() {
+  const filesToCopy = Object.keys(fileNames).filter((name) => !ARTICLE_FILES.test(name));
+  addFile("cli.mjs", await bundle("cli/main.js", { referenced: filesToCopy }));
   // Tells Node that the scripts that the command imports are modules.
   addFile("package.json", '{ "type": "module" }\n');
 }
@@ -227,12 +247,12 @@ function insertSigns(html) {
  * @param {string} source
  * @param {Partial<References> & import("esbuild").BuildOptions} options
  */
-function bundle(source, { entry = "", imported = [], named = [], ...options } = {}) {
+function bundle(source, { entry = "", imported = [], referenced = [], ...options } = {}) {
   return compile({
     entryPoints: [join(webFolder, source)],
     format: "esm",
     external: ["node:*"],
-    plugins: [builtPlugin(builtModule({ entry, imported, named })), stylesPlugin(), textsPlugin()],
+    plugins: [builtPlugin(builtModule({ entry, imported, referenced })), stylesPlugin(), textsPlugin()],
     ...options,
   });
 }
@@ -242,21 +262,22 @@ function bundle(source, { entry = "", imported = [], named = [], ...options } = 
  * @typedef {object} References
  * @property {string} entry The script that a page includes.
  * @property {string[]} imported The files that the bundle imports on demand.
- * @property {string[]} named The files that the bundle refers to but does not import.
+ * @property {string[]} referenced The files that the bundle refers to but does not import.
  */
 
 /**
- * The source of a bundle's `built.js`.
+ * Generates a bundle's `built.js`, which exports the build's constants, the hashed `NAMES` of other files, and
+ * `IMPORTS`, a function for each file that loads it.
  * @param {References} references
  */
-function builtModule({ entry, imported, named }) {
+function builtModule({ entry, imported, referenced }) {
   const files = ["folder.js", ...imported];
   const constants = {
     ...JSON.parse(readFileSync(join(assetsFolder, "constants"), "utf8")),
     VERSION: version,
     COMMIT: commit,
     ENTRY: entry,
-    NAMES: Object.fromEntries([...files, ...named].map((name) => [name, fileNames[name]])),
+    NAMES: Object.fromEntries([...files, ...referenced].map((name) => [name, fileNames[name]])),
   };
   const exports = Object.entries(constants).map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};`);
   const imports = files.map((name) => `${JSON.stringify(name)}: () => import(${JSON.stringify(importPath(name))})`);
@@ -266,7 +287,8 @@ function builtModule({ entry, imported, named }) {
 }
 
 /**
- * Bundlers only follow imports with literal names. For them, the package wraps each WebAssembly file in a script.
+ * The path from which `built.js` imports a file. Another site's bundler follows these imports, so a WebAssembly file
+ * is imported as `packed.NAME.js`, a script in which our npm package wraps it.
  * @param {string} name
  */
 function importPath(name) {
@@ -312,7 +334,7 @@ function textsPlugin() {
     setup({ onResolve, onLoad }) {
       onResolve({ filter: /^texts:/ }, ({ path }) => ({ path: path.replace("texts:", ""), namespace: "texts" }));
       onLoad({ filter: /./, namespace: "texts" }, ({ path }) => ({
-        contents: JSON.stringify(readTopic(path)),
+        contents: JSON.stringify(readTranslations(path)),
         loader: "json",
       }));
     },
@@ -320,14 +342,18 @@ function textsPlugin() {
 }
 
 /**
+ * Reads the texts of one topic, such as "editor".
  * @param {string} name
  * @returns {import("./element/words.js").Topic}
  */
-function readTopic(name) {
+function readTranslations(name) {
   return JSON.parse(readFileSync(join(assetsFolder, `texts-${name}`), "utf8"));
 }
 
-/** @param {import("esbuild").BuildOptions} options */
+/**
+ * Runs esbuild, and returns its minified output.
+ * @param {import("esbuild").BuildOptions} options
+ */
 async function compile(options) {
   const { outputFiles } = await build({
     target: TARGET,
@@ -376,7 +402,10 @@ function addHashed(name, content) {
   addFile(name, content, name.replace(/(_bg)?\.\w+$/, `-${hash(content)}$&`));
 }
 
-/** @type {(name: string, content: string | Uint8Array, file?: string) => void} */
+/**
+ * Writes `file` to the output folder, and records it under its unhashed `name`.
+ * @type {(name: string, content: string | Uint8Array, file?: string) => void}
+ */
 function addFile(name, content, file = name) {
   fileNames[name] = file;
   writeFileSync(join(pageFolder, file), content);

@@ -1,8 +1,8 @@
 // A figure's image on somebody's page: how it comes alive, what a reader can do with it, and how it is saved from
 // the Share menu and reopened.
 //
-// The image is an SVG file that carries its script. It "comes alive" when the playground's script finds it and puts a
-// running element in its place. A "strip" is an image of all steps, as numbered stills.
+// The image is an SVG file that carries its scenario script. It "comes alive" when `raft-playground.js` finds it and
+// puts a running element in its place. A "strip" is an image of all steps, as numbered stills.
 
 import { readFileSync } from "node:fs";
 
@@ -12,6 +12,7 @@ import { t } from "../texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 import { imageOf } from "./posters.mjs";
 
+// LEARNER is the manual's scenario about adding a learner. Its image shows step 2.
 const STRIP = LEARNER.replace("image: step 2", "image: strip");
 const SPLIT = `version: 2
 title: No side has a majority
@@ -48,13 +49,15 @@ async function openArticle(page, body, { script = LEARNER, html = "" } = {}) {
 }
 
 const caption = ({ host }) => host.locator(".caption > .now");
+const waitTwoFrames = (page) =>
+  page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 const topOf = (locator) => locator.evaluate((element) => element.getBoundingClientRect().top);
 
 // The figure is 680 x 394 pixels. It is scaled down to a column of 624, and has its own layout on a phone.
-for (const { name, width, heightAfterClick } of [
-  { name: "a laptop", width: 1280, heightAfterClick: 394 },
-  { name: "a narrower column @firefox", width: 640, heightAfterClick: (394 * 624) / 680 },
-  { name: "a phone", width: 390, heightAfterClick: 484 },
+for (const { name, width, heightAfterClick, enlargeButtons } of [
+  { name: "a laptop", width: 1280, heightAfterClick: 394, enlargeButtons: 0 },
+  { name: "a narrower column @firefox", width: 640, heightAfterClick: (394 * 624) / 680, enlargeButtons: 0 },
+  { name: "a phone", width: 390, heightAfterClick: 484, enlargeButtons: 1 },
 ]) {
   test(`text in view stays where it is when an image comes alive: ${name}`, async ({ page }) => {
     await page.setViewportSize({ width, height: 900 });
@@ -64,7 +67,7 @@ for (const { name, width, heightAfterClick } of [
     release();
     await expect(caption(figure)).toBeVisible();
     await expect(caption(figure)).toContainText("infra4 has the log");
-    await expect(page.getByRole("button", { name: t("loading.enlarge") })).toHaveCount(width === 390 ? 1 : 0);
+    await expect(page.getByRole("button", { name: t("loading.enlarge") })).toHaveCount(enlargeButtons);
     await expect(page.getByAltText("A learner")).toBeHidden();
     expect(await topOf(page.locator("#below"))).toBeCloseTo(before, WITHIN_A_PIXEL);
 
@@ -130,7 +133,9 @@ test("only images that carry a script come alive, once they are near", async ({ 
   const others = `<img src="icon.svg" width="300"><a href="#">${IMAGE}</a><img src="a.raft.svg" width="100">`;
   const inlined = (svg) => `<img src="data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}">`;
   await openArticle(page, (svg) => `${others}${GAP}<p id="far"><img src="a.raft-61d0.svg">${inlined(svg)}</p>`);
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+
+  // While the other two are far below the viewport, nothing but the entry script is loaded.
+  await waitTwoFrames(page);
   expect(watch.requests.filter((address) => /\.(js|wasm)$/.test(address))).toEqual([
     expect.stringMatching(/raft-playground\.js$/),
   ]);
@@ -140,9 +145,9 @@ test("only images that carry a script come alive, once they are near", async ({ 
   await expect(page.locator("raft-playground")).toHaveCount(2);
 });
 
-test("a figure waits for hydration, follows its image when the site changes it, and prints as the image", async ({
-  page,
-}) => {
+// A React site such as Docusaurus "hydrates" its static HTML, which must not change until that is done.
+test("a figure waits for hydration", async ({ page }) => {
+  // Once the image's content has been fetched, only the hydration holds the figure back.
   const fetched = page.waitForRequest((request) => request.resourceType() === "fetch");
   const figure = await openArticle(page, `<p>${IMAGE}</p>`, { html: 'data-has-hydrated="false"' });
   const response = await (await fetched).response();
@@ -154,13 +159,24 @@ test("a figure waits for hydration, follows its image when the site changes it, 
   });
   expect(hasWaited).toBe(true);
   await expect(caption(figure)).toBeVisible();
+});
+
+test("a figure prints as its image", async ({ page }) => {
+  const figure = await openArticle(page, `<p>${IMAGE}</p>`);
+  await expect(caption(figure)).toBeVisible();
 
   const image = page.getByAltText("A learner");
   await page.emulateMedia({ media: "print" });
   await expect(image).toBeVisible();
   await expect(figure.host).toBeHidden();
-  await page.emulateMedia({ media: "screen" });
+});
 
+test("a figure follows its image when the site changes or removes it", async ({ page }) => {
+  const figure = await openArticle(page, `<p>${IMAGE}</p>`);
+  await expect(caption(figure)).toBeVisible();
+
+  // The icon carries no scenario, so it stays an image.
+  const image = page.getByAltText("A learner");
   await image.evaluate((element) => (element.src = "icon.svg"));
   await expect(figure.host).toHaveCount(0);
   await expect(image).toBeVisible();
@@ -187,6 +203,7 @@ test("a reader can heal a figure by its button or its wall, and Full page keeps 
 }) => {
   const figure = await openArticle(page, IMAGE, { script: SPLIT });
   const cutCount = async () => (await figure.snapshot()).cut.length;
+  // Crash a server, so that the figure leaves its script. Its headline must not mention the hidden clients.
   await figure.shape(4).click();
   await expect(figure.host.locator(".headline")).toContainText("x=1");
   await expect(figure.host.locator(".headline")).not.toContainText("client");
@@ -197,6 +214,7 @@ test("a reader can heal a figure by its button or its wall, and Full page keeps 
   await figure.button(t("examples.start_over")).click();
   // The four links between the two pairs are cut in both directions.
   await expect.poll(cutCount).toBe(8);
+  // The wall is the line that is drawn along the partition. Click on the line itself, near its start.
   const wall = await figure.host.locator(".barrier path").evaluate((path) => {
     const { x, y } = path.getPointAtLength(4).matrixTransform(path.getScreenCTM());
     return { x, y };
@@ -211,10 +229,23 @@ test("a reader can heal a figure by its button or its wall, and Full page keeps 
   expect((await full.snapshot()).names).toEqual(["east", "west", "north", "south", "spare"]);
 });
 
-for (const address of ["index.html?seed=7&names=a,b,c,d,e", "index.html#example=split-vote&step=2"]) {
+/** Drops an SVG file with this content on the page. */
+function dropImage(page, svg) {
+  return page.evaluate((content) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([content], "a.raft.svg", { type: "image/svg+xml" }));
+    dispatchEvent(new DragEvent("drop", { dataTransfer }));
+  }, svg);
+}
+
+for (const { address, reopenedStep } of [
+  { address: "index.html?seed=7&names=a,b,c,d,e", reopenedStep: 1 },
+  { address: "index.html#example=split-vote&step=2", reopenedStep: 2 },
+]) {
   test(`Share saves the image that the command would draw, and dropping it opens the editor: ${address}`, async ({
     page,
   }) => {
+    // Save the image. The menu also offers the Markdown that embeds it.
     const source = await Playground.open(page, address);
     await source.button(t("share.share")).click();
     await source.host.getByRole("button", { name: t("share.element") }).click();
@@ -224,24 +255,20 @@ for (const address of ["index.html?seed=7&names=a,b,c,d,e", "index.html#example=
     await expect(source.host.getByLabel(t("clip.image_code"))).toHaveValue(
       new RegExp(`^!\\[.+\\]\\(${download.suggestedFilename()}\\)$`),
     );
+
+    // The command-line tool draws the same image from the script in its metadata.
     const svg = readFileSync(await download.path(), "utf8");
     const { script, step } = JSON.parse(/<metadata[^>]*>(.*)<\/metadata>/.exec(svg)[1]);
     expect(script).toContain("show: ring logs");
     expect(imageOf(script)).toBe(svg);
 
+    // A new page refuses an ordinary SVG file, but opens the saved one at its step.
     await page.goto("about:blank");
     const playground = await Playground.openPaused(page);
-    const drop = (content) =>
-      page.evaluate((content) => {
-        const dataTransfer = new DataTransfer();
-        dataTransfer.items.add(new File([content], "a.raft.svg", { type: "image/svg+xml" }));
-        dispatchEvent(new DragEvent("drop", { dataTransfer }));
-      }, content);
-
-    await drop('<svg xmlns="http://www.w3.org/2000/svg"/>');
+    await dropImage(page, '<svg xmlns="http://www.w3.org/2000/svg"/>');
     await expect(playground.host.getByRole("alert")).toContainText(t("loading.image_without_script"));
-    await drop(svg);
+    await dropImage(page, svg);
     await expect(playground.host.locator(".editor .cm-content")).toContainText(`image: step ${step}`);
-    await expect.poll(async () => (await playground.snapshot()).example?.step).toBe(address.includes("step=2") ? 2 : 1);
+    await expect.poll(async () => (await playground.snapshot()).example?.step).toBe(reopenedStep);
   });
 }

@@ -6,7 +6,9 @@
 //!
 //! [`EventTally::new`] must see every condition in advance: it registers what to count, and any other count stays zero.
 //! The caller divides the history into [`Epoch`]s. Each count remembers its value at the start of an epoch, so that a
-//! condition can ask about recent events only, and a wait that is rewound can take its events back.
+//! condition can ask about recent events only, and so that rewinding the simulation can rewind the counts too.
+//!
+//! This file holds the data and registers what to count. `counting` updates the counts, and `queries` reads them.
 
 mod counting;
 mod epoch;
@@ -30,6 +32,7 @@ pub(crate) use epoch::Epoch;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum CountKey {
     Server(ServerEvent),
+    /// A client was told that a key has this value, or no value.
     Told {
         client: ClientId,
         key: Arc<str>,
@@ -37,11 +40,13 @@ enum CountKey {
         /// Whether the answer was stale; `None` matches both.
         stale: Option<bool>,
     },
-    /// The flag says whether the answer was stale; `None` matches both.
+    /// A client was told any value. The flag says whether the answer was stale; `None` matches both.
     ToldAnyValue(ClientId, Option<bool>),
     /// A compare-and-set has failed.
     NotAsExpected(ClientId),
+    /// A server rejected a client's request.
     TurnedAway(ClientId),
+    /// A client retried its request.
     AskedAgain(ClientId),
 }
 
@@ -78,7 +83,8 @@ struct MessageCount {
     count: Count,
 }
 
-/// State that later events replace instead of adding to.
+/// What the tally remembers besides counts. It is not kept by epoch, so a caller that may rewind saves a copy for
+/// [`EventTally::forget_since`].
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LatestState {
     /// The latest call of each client.
@@ -107,7 +113,9 @@ type Put = (Arc<str>, Arc<str>);
 /// Counts the events that a script's conditions ask about.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct EventTally {
+    /// The epoch in which new events are counted.
     epoch: Epoch,
+    /// For each registered kind of event: how often it has happened, by the servers involved.
     counts: HashMap<CountKey, HashMap<EventServers, Count>>,
     messages: Vec<WatchedMessages>,
     latest: LatestState,
@@ -115,27 +123,30 @@ pub(crate) struct EventTally {
     write_positions: HashMap<Put, BTreeSet<(Index, Term)>>,
     /// The same writes, by their positions.
     writes_by_position: HashMap<(Index, Term), Put>,
+    /// Whether the two maps above include the writes that the servers started with, for which there are no events.
     has_read_initial_logs: bool,
     /// For two servers whose logs have been compared: the last index up to which they are known to be the same.
     logs_match_until: RefCell<HashMap<(NodeId, NodeId), Index>>,
+    /// See [`EventTally::work`]. This and the cache above are cells because queries update them through `&self`.
     work: Cell<u64>,
 }
 
 impl EventTally {
+    /// Creates an empty tally that counts what these conditions, and those nested in them, ask about.
     pub(crate) fn new<'a>(conditions: impl Iterator<Item = &'a Condition>) -> EventTally {
         let mut tally = EventTally::default();
-        let mut rest: Vec<&Condition> = conditions.collect();
-        while let Some(condition) = rest.pop() {
+        let mut unvisited: Vec<&Condition> = conditions.collect();
+        while let Some(condition) = unvisited.pop() {
             match condition {
-                Condition::Not(condition) => rest.push(condition),
-                Condition::Either(groups) => rest.extend(groups.iter().flatten()),
+                Condition::Not(condition) => unvisited.push(condition),
+                Condition::Either(groups) => unvisited.extend(groups.iter().flatten()),
                 Condition::Happened(_, event) | Condition::HappenedTimes(_, event, _) | Condition::Ever(event) => {
                     tally.register(event);
                 }
                 Condition::Client(client, state) | Condition::ClientTimes(client, state, _) => {
-                    tally
-                        .counts
-                        .extend(CountKey::of_client(*client, state).map(|count_key| (count_key, HashMap::new())));
+                    if let Some(count_key) = CountKey::of_client(*client, state) {
+                        tally.counts.insert(count_key, HashMap::new());
+                    }
                 }
                 Condition::Server(_, state) => {
                     if let ServerState::Logged(key, value) = state.positive() {
@@ -151,21 +162,24 @@ impl EventTally {
 
     /// Creates the empty counts for a filter. Only events that have a count are counted.
     fn register(&mut self, filter: &EventFilter) {
-        if let EventFilter::Event(ServerEvent::AppliedWrite(key, value), _) = filter {
-            self.write_positions.entry((key.clone(), value.clone())).or_default();
-        }
         match filter {
             EventFilter::Event(event, _) => {
+                // An applied write is recognized by its position in the log, so track that too.
+                if let ServerEvent::AppliedWrite(key, value) = event {
+                    self.write_positions.entry((key.clone(), value.clone())).or_default();
+                }
                 self.counts.entry(CountKey::Server(event.clone())).or_default();
             }
-            EventFilter::Message(fate, filter) if self.messages_of(*fate, filter).is_none() => {
+            EventFilter::Message(fate, filter) => {
+                if self.messages_of(*fate, filter).is_some() {
+                    return;
+                }
                 self.messages.push(WatchedMessages {
                     fate: *fate,
                     filter: filter.clone(),
                     counts: HashMap::new(),
                 });
             }
-            EventFilter::Message(..) => {}
         }
     }
 
@@ -188,10 +202,15 @@ impl EventTally {
         !self.messages.is_empty()
     }
 
-    /// The messages in flight that were sent after the first `seen`, oldest first.
-    pub(crate) fn sent_after(&self, seen: u64, world: &World) -> Vec<InFlight> {
-        let all = world.in_flight().inspect(|_| self.add_work(1));
-        let mut sent: Vec<InFlight> = all.filter(|in_flight| in_flight.id.0 > seen).cloned().collect();
+    /// The messages in flight whose IDs are above `last_seen_id`, oldest first. IDs increase in the order of sending.
+    pub(crate) fn sent_after(&self, last_seen_id: u64, world: &World) -> Vec<InFlight> {
+        let mut sent: Vec<InFlight> = Vec::new();
+        for in_flight in world.in_flight() {
+            self.add_work(1);
+            if in_flight.id.0 > last_seen_id {
+                sent.push(in_flight.clone());
+            }
+        }
         sent.sort_unstable_by_key(|in_flight| in_flight.id);
         sent
     }
@@ -207,13 +226,15 @@ impl EventTally {
 
     /// Forgets everything since the start of an epoch. `latest` is the state at that time.
     pub(crate) fn forget_since(&mut self, epoch: Epoch, latest: LatestState) {
-        let counts = self.counts.values_mut().flat_map(HashMap::values_mut);
-        let messages = self
-            .messages
-            .iter_mut()
-            .flat_map(|messages| messages.counts.values_mut());
-        let counts = counts.chain(messages.map(|messages| &mut messages.count));
-        counts.for_each(|count| count.forget_since(epoch));
+        for count in self.counts.values_mut().flat_map(HashMap::values_mut) {
+            count.forget_since(epoch);
+        }
+        for watched in &mut self.messages {
+            for messages in watched.counts.values_mut() {
+                messages.count.forget_since(epoch);
+            }
+        }
+        // The logs are rewound too, so earlier comparisons no longer hold.
         self.logs_match_until.get_mut().clear();
         self.latest = latest;
     }

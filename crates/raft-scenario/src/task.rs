@@ -1,10 +1,14 @@
-//! Tasks: the reader's goals, and the *tools* (kinds of actions, like crashing a server) allowed for reaching them.
+//! Parses a task: the goals that a puzzle sets for the reader, and the actions that the reader may use to reach them.
 //!
 //! ```text
 //! goal: S2 is down for 100 ms | S2 is switched off | S2 已关机
 //! goal: then a client was told a value
 //! may: write, crash once, change the members except S4
 //! ```
+//!
+//! A goal has conditions, an optional duration, and optional descriptions in English and Chinese. "then" divides the
+//! goals into *stages*, which must be completed in order. All goals in a stage must be met at the same moment. Above,
+//! S2 must first stay down for 100 ms, and only an answer after that counts for the second goal.
 
 use playground_text::{ServerNames, grammar, hints};
 
@@ -19,19 +23,20 @@ use crate::presentation::declared_names;
 /// Goals, and what the reader may do to reach them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Task {
-    /// A goal that [follows](Goal::follows) starts a new stage. All goals in a stage must be met at the same moment.
+    /// The goals of all stages, in order.
     pub goals: Vec<Goal>,
-    /// The allowed tools; `None` if there are no limits.
+    /// What the `may:` line allows; `None` if there are no limits.
     pub allowed: Option<Allowed>,
-    /// The task's lines without their descriptions, for [`Task::parse`].
+    /// The task as text, without the descriptions. An exercise stores only this, and restores the task with
+    /// [`Task::parse`] to judge an attempt.
     pub source: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Goal {
-    /// Whether the goal only counts strictly after the goals above it have been met.
+    /// Whether the goal begins with "then", and so starts a new stage strictly after the previous one is complete.
     pub follows: bool,
-    /// Events count since the task began, or since the goals that this one follows were met.
+    /// All of these must hold. A condition about events sees only those since the stage began.
     pub conditions: Vec<Condition>,
     /// How long the conditions must hold without a break, in microseconds.
     pub lasts_us: u64,
@@ -39,10 +44,11 @@ pub struct Goal {
     pub words: LocalizedText,
 }
 
-/// A possible answer to a question.
+/// A possible answer to a caption's multiple-choice question. Like a goal, it has conditions and a description.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
-    /// What is true at the next caption if this answer is right. Events count since the question.
+    /// What is true at the next caption if this answer is right. A condition about events sees only those since the
+    /// question was asked.
     pub conditions: Vec<Condition>,
     /// The description that the page shows.
     pub words: LocalizedText,
@@ -57,18 +63,20 @@ impl Task {
     pub fn parse(text: &str) -> Result<Task, ParseError> {
         let mut task = Task::default();
         let names = text.lines().next().and_then(declared_names);
-        let lines_read = usize::from(names.is_some());
-        for (position, written) in text.lines().enumerate().skip(lines_read) {
-            let source = SourceLine::new(position + 1, written).with_names(names.unwrap_or_default());
+        let header_lines = usize::from(names.is_some());
+        for (position, written) in text.lines().enumerate().skip(header_lines) {
+            let line_number = position + 1;
+            let source = SourceLine::new(line_number, written).with_names(names.unwrap_or_default());
             let mut line = source.line();
-            if !task.parse_line(&mut line)? {
+            let is_task_line = task.parse_line(&mut line)?;
+            if !is_task_line {
                 return Err(line.expected(one_of(&["goal", "may"])));
             }
         }
         Ok(task)
     }
 
-    /// Adds a line. Returns whether the line belongs to a task.
+    /// Adds a `goal:` or `may:` line to the task. Returns false, without consuming anything, for any other line.
     pub(crate) fn parse_line(&mut self, line: &mut Line<'_>) -> Result<bool, ParseError> {
         let start = *line;
         if line.accept_any(&["goal", "目标"]) {
@@ -88,6 +96,8 @@ impl Task {
         Ok(true)
     }
 
+    /// Appends a line to `source`. If the servers have names, `source` begins by declaring them, so that it can be
+    /// parsed without the rest of the scenario.
     fn add_to_source(&mut self, line: &str, names: ServerNames) {
         if self.source.is_empty() && !names.given().is_empty() {
             self.source = format!("names: {}\n", names.given().join(", "));
@@ -102,8 +112,12 @@ impl Task {
         if follows && self.goals.is_empty() {
             return Err(start.error(ParseErrorKind::Missing(grammar::goal_before_then())));
         }
-        let conditions = Condition::parse_all(line, true)?;
+
+        // A goal is waited for, so "twice" means "at least twice".
+        let is_awaited = true;
+        let conditions = Condition::parse_all(line, is_awaited)?;
         let lasts_us = if line.accept("for") { line.time_us()? } else { 0 };
+
         let written = line.written_since(&start);
         self.add_to_source(&format!("goal: {written}"), line.names());
         self.goals.push(Goal {
@@ -117,10 +131,12 @@ impl Task {
 }
 
 impl Choice {
-    /// Parses what follows the colon.
+    /// Parses a choice's conditions and description, such as `S2 leads | S2 wins the election`.
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<Choice, ParseError> {
         let start = *line;
-        let conditions = Condition::parse_all(line, false)?;
+        // A choice is checked at one moment, so "twice" means "exactly twice".
+        let is_awaited = false;
+        let conditions = Condition::parse_all(line, is_awaited)?;
         let words = parse_description(line, line.written_since(&start))?;
         Ok(Choice { conditions, words })
     }

@@ -6,8 +6,8 @@
 use raft_scenario::Scenario;
 use raft_scenario::included::all;
 
-/// What a caption says after the name of a server, and the condition that this claims. `_` is a placeholder,
-/// and "NOT" negates the condition.
+/// Each row has phrases that can follow a server's name in a caption, and the condition that they claim. The word that
+/// matches `_` is copied into the condition, and "NOT" negates it: "S1 lacks x=1" claims "not S1 logged x=1".
 const PHRASES: &[(&[&str], &str)] = &[
     (
         &["leads term _", "is the leader of term _", "wins term _"],
@@ -43,18 +43,25 @@ const PHRASES: &[(&[&str], &str)] = &[
     (&["is the leader and accepts a write"], "got request"),
 ];
 
+/// Words that are skipped, so that "S1 still leads" claims the same as "S1 leads".
+const FILLERS: [&str; 4] = ["both", "still", "just", "which"];
+
+/// Whether a word can match `_`: a server ("S2"), a number ("3") or a write ("x=1"), but not a client ("C1").
+fn is_value(word: &str) -> bool {
+    !word.starts_with('C') && word.ends_with(|last: char| last.is_ascii_digit())
+}
+
 fn is_server(word: &str) -> bool {
     matches!(word.as_bytes(), [b'S', b'1'..=b'9'])
 }
 
-/// The condition, if the words begin with the phrase. A `_` matches only a server, a number or a write.
+/// If `words` begin with `phrase`, returns `condition` with its `_` filled in.
 fn match_phrase(words: &[&str], phrase: &str, condition: &str) -> Option<String> {
     let mut words = words.iter();
     let mut placeholder = "";
     for wanted in phrase.split(' ') {
         let word = *words.next()?;
-        let is_value = !word.starts_with('C') && word.ends_with(|last: char| last.is_ascii_digit());
-        if wanted == "_" && is_value {
+        if wanted == "_" && is_value(word) {
             placeholder = word;
         } else if word != wanted {
             return None;
@@ -66,24 +73,36 @@ fn match_phrase(words: &[&str], phrase: &str, condition: &str) -> Option<String>
 /// The conditions that the statements of a caption claim. Questions claim nothing.
 fn claims_of(caption: &str) -> Vec<String> {
     let mut claims = Vec::new();
-    for sentence in caption
-        .split_inclusive(['.', ':', '!', '?'])
-        .filter(|sentence| !sentence.ends_with('?'))
-    {
-        let words = sentence.split([' ', ',', '.', ':', '!']);
-        let words: Vec<&str> = words
-            .filter(|word| !["", "both", "still", "just", "which"].contains(word))
+    for sentence in caption.split_inclusive(['.', ':', '!', '?']) {
+        if sentence.ends_with('?') {
+            continue;
+        }
+        let words: Vec<&str> = sentence
+            .split([' ', ',', '.', ':', '!'])
+            .filter(|word| !word.is_empty() && !FILLERS.contains(word))
             .collect();
-        for (index, server) in words.iter().enumerate().filter(|(_, word)| is_server(word)) {
-            let rest = without_second_subject(&words[index + 1..]);
-            for (phrases, condition) in PHRASES {
-                let found = phrases.iter().find_map(|phrase| match_phrase(rest, phrase, condition));
-                claims.extend(found.map(|claim| match claim.strip_prefix("NOT ") {
-                    Some(claim) => format!("not {server} {claim}"),
-                    None => format!("{server} {claim}"),
-                }));
+        for (index, word) in words.iter().enumerate() {
+            if is_server(word) {
+                let predicate = without_second_subject(&words[index + 1..]);
+                claims.extend(claims_about(word, predicate));
             }
         }
+    }
+    claims
+}
+
+/// The conditions claimed by the words after a server's name: at most one for each row of [`PHRASES`].
+fn claims_about(server: &str, predicate: &[&str]) -> Vec<String> {
+    let mut claims = Vec::new();
+    for (phrases, condition) in PHRASES {
+        let found = phrases
+            .iter()
+            .find_map(|phrase| match_phrase(predicate, phrase, condition));
+        let Some(claim) = found else { continue };
+        claims.push(match claim.strip_prefix("NOT ") {
+            Some(negated) => format!("not {server} {negated}"),
+            None => format!("{server} {claim}"),
+        });
     }
     claims
 }
@@ -96,29 +115,41 @@ fn without_second_subject<'a>(words: &'a [&'a str]) -> &'a [&'a str] {
     }
 }
 
-/// Plays a script with the claims of each caption right above it. Returns their number, and the failures.
-fn play_with_claims(source: &str) -> (usize, Vec<String>) {
+struct Outcome {
+    claim_count: usize,
+    /// The expectations that failed, and the captions that nothing checks.
+    failures: Vec<String>,
+}
+
+/// Plays a script with the claims of each caption inserted as expectations right above it.
+fn play_with_claims(source: &str) -> Outcome {
+    // A caption can span several lines, so take the full texts from a first run, which stops once at each caption.
     let mut stops = Scenario::parse(source).unwrap().play().stops.into_iter();
     let mut script = String::new();
-    let mut count = 0;
-    let mut is_checked = false;
+    let mut claim_count = 0;
+    let mut step_has_condition = false;
     let mut failures = Vec::new();
     for line in source.lines() {
         if line.starts_with("    say:") || line.starts_with("    ask:") {
             let claims = claims_of(&stops.next().unwrap().text.en);
-            count += claims.len();
-            if claims.is_empty() && !is_checked {
+            claim_count += claims.len();
+            if claims.is_empty() && !step_has_condition {
                 failures.push(format!("nothing is expected at {line}"));
             }
             script.extend(claims.iter().map(|claim| format!("    expect {claim}\n")));
         }
         // A `when` or an `expect` covers the captions below it, until the next unindented line.
-        is_checked = line.starts_with("when ") || line.contains("expect ") || is_checked && line.starts_with(' ');
+        if line.starts_with("when ") || line.contains("expect ") {
+            step_has_condition = true;
+        } else if !line.starts_with(' ') {
+            step_has_condition = false;
+        }
         script.extend([line, "\n"]);
     }
+
     let play = Scenario::parse(&script).expect(&script).play();
     failures.extend(play.failures.iter().map(ToString::to_string));
-    (count, failures)
+    Outcome { claim_count, failures }
 }
 
 #[test]
@@ -127,21 +158,22 @@ fn each_caption_is_true_at_its_moment() {
     let mut wrong = Vec::new();
     // In the tour the reader acts between the captions.
     for example in all().filter(|example| example.name != "tour") {
-        let (count, failures) = play_with_claims(example.source);
-        claims += count;
+        let Outcome { claim_count, failures } = play_with_claims(example.source);
+        claims += claim_count;
         wrong.extend(failures.iter().map(|failure| format!("{}: {failure}", example.name)));
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    // The test would also pass if reworded captions no longer matched any phrase.
     assert!(claims > 100, "only {claims} claims were understood");
 }
 
 #[test]
 fn a_premature_caption_is_detected() {
-    let early = "title: t\n\
-        at 50 ms:\n\
-        \x20   time out S1\n\
-        \x20   time out S2\n\
-        \x20   say: S1 and S2 both ask S3 for its vote.";
-    let (_, failures) = play_with_claims(early);
+    let early = "title: t
+at 50 ms:
+    time out S1
+    time out S2
+    say: S1 and S2 both ask S3 for its vote.";
+    let Outcome { failures, .. } = play_with_claims(early);
     assert_eq!(failures.len(), 2, "neither server is a candidate yet");
 }

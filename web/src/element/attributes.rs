@@ -1,7 +1,12 @@
-//! Applies an attribute that changes while the playground runs. `page/options.rs` reads the initial attributes.
+//! Applies an attribute of `<raft-playground>` that changes while the playground runs. `page/options.rs` reads the
+//! initial attributes.
 //!
-//! An attribute that affects the simulation is applied here, as an [`Action`]. One that affects the appearance travels
-//! to the app in an [`AttributeChange`]. The app is told about both kinds, so that it can show or clear error messages.
+//! The element's JavaScript calls [`Playground::change`] with the new value. That is "true" or "false" for a boolean
+//! attribute, and empty for any other attribute that has been removed.
+//!
+//! An attribute that affects the simulation is applied here, as an [`Action`]. One that affects the appearance is sent
+//! to the app, the root UI component, in an [`AttributeChange`]. The app is told about both kinds, so that it can show
+//! or clear error messages.
 
 use playground_text::{Lang, Text};
 use raft_playground::model::zones::parse_zones;
@@ -21,95 +26,121 @@ impl Playground {
         match name {
             // These two report their own errors.
             "state" => {
+                // The value is an encoded history. A long one is replayed in the background.
                 let may_take_time = true;
                 self.open_code(value, may_take_time).is_ok()
             }
             "step" => self.go_to_step(value),
-            _ => {
-                let Some(change) = self.apply_attribute(name, value) else {
-                    return false;
-                };
-                let is_valid = change.is_ok();
-                self.send(Msg::AttributeChanged(change.unwrap_or_else(AttributeChange::Problem)));
-                is_valid
-            }
+            _ => match self.apply_attribute(name, value) {
+                Ok(Some(change)) => {
+                    self.send(Msg::AttributeChanged(change));
+                    true
+                }
+                Ok(None) => false,
+                Err(problem) => {
+                    self.show_attribute_problem(problem);
+                    false
+                }
+            },
         }
     }
 
     /// Parses the value and performs its action, if it has one. Returns what to tell the app, or `None` for an unknown
-    /// attribute or language, which is ignored. A boolean attribute's value is "true" or "false".
-    fn apply_attribute(&self, name: &str, value: &str) -> Option<Result<AttributeChange, Text>> {
-        let apply = |action| {
+    /// attribute or language, which is ignored.
+    fn apply_attribute(&self, name: &str, value: &str) -> Result<Option<AttributeChange>, Text> {
+        if let Some(action) = parse_navigation(name, value)? {
             self.act(action);
-            AttributeChange::Applied
-        };
-        // Unlike `Applied`, `Moved` keeps the errors that were found at startup on the screen.
-        let go_to = |action| {
+            // Unlike `Applied`, `Moved` keeps the errors that were found at startup on the screen.
+            return Ok(Some(AttributeChange::Moved));
+        }
+        if let Some(action) = parse_setting(name, value)? {
             self.act(action);
-            AttributeChange::Moved
-        };
-        let change = match name {
-            // Navigation.
-            "at" => options::parse_time(value).map(|us| go_to(Action::SeekTo { us })),
-            "failure-table" if value == "true" => Ok(go_to(Action::Select(Selection::Failures))),
-            "failure-table" => Ok(go_to(Action::Select(Selection::Nothing))),
-
-            // The simulation's settings.
-            "seed" => {
-                let seed = parse_or(value, options::parse_seed, random_seed());
-                seed.map(|seed| apply(Action::Reset { seed }))
-            }
-            "speed" => {
-                let milli = parse_or(value, options::parse_speed, SLOWDOWN_MILLI_DEFAULT);
-                milli.map(|milli| apply(Action::SetSlowdown { milli }))
-            }
-            "nodes" => {
-                let servers = parse_or(value, options::parse_nodes, Config::default().servers);
-                servers.map(|servers| apply(Action::SetServers { servers }))
-            }
-            "writes-per-second" => {
-                let writes = parse_or(value, options::parse_writes, 0);
-                writes.map(|writes| apply(Action::SetWritesPerSecond { writes }))
-            }
-            "election-timeout" => {
-                let default_ms = Config::default().raft.election_timeout_us_min / 1_000;
-                let ms = parse_or(value, parse_election_timeout, default_ms);
-                ms.map(|ms| apply(Action::SetElectionTimeout { ms }))
-            }
-            "zones" => parse_zones(value).map(|zones| apply(Action::SetZones(zones))),
-
-            // Appearance.
-            "show" => options::parse_override(value, PartSet::parse).map(AttributeChange::Show),
-            "layers" => options::parse_override(value, Layers::parse).map(AttributeChange::Layers),
-            "names" => options::parse_names(value).map(|names| {
-                self.with_app(|app| app.names.set(names));
-                AttributeChange::Applied
-            }),
-            "highlight" => Highlight::parse(value).map(AttributeChange::Highlight),
-            "readonly" => Ok(AttributeChange::Readonly(value == "true")),
-            "theme" => options::parse_theme(value).map(AttributeChange::Theme),
-            "lang" if let Some(lang) = Lang::from_tag(value) => Ok(AttributeChange::Lang(lang)),
-            _ => return None,
-        };
-        Some(change)
+            return Ok(Some(AttributeChange::Applied));
+        }
+        if name == "names" {
+            let names = options::parse_names(value)?;
+            self.with_app(|app| app.names.set(names));
+            return Ok(Some(AttributeChange::Applied));
+        }
+        parse_appearance(name, value)
     }
 
     /// Goes to a step of the open example, and returns whether it exists. A *stop* is a step's zero-based index.
     fn go_to_step(&self, step: &str) -> bool {
         let open = self.with_app(|app| app.read(|_, scene, _| scene.example.clone()));
         let Some(open) = open.flatten() else { return false };
-        let stop = open.example.parse_step(step);
-        let is_valid = stop.is_ok();
-        match stop {
-            // Send no `AttributeChanged` here: it would clear the message about a scenario's failed expectation.
-            Ok(stop) => self.act(Action::GoToStop(stop)),
-            Err(problem) => self.send(Msg::AttributeChanged(AttributeChange::Problem(problem))),
+        match open.example.parse_step(step) {
+            Ok(stop) => {
+                // Send no `AttributeChanged` here: it would clear the message about a scenario's failed expectation.
+                self.act(Action::GoToStop(stop));
+                true
+            }
+            Err(problem) => {
+                self.show_attribute_problem(problem);
+                false
+            }
         }
-        is_valid
+    }
+
+    fn show_attribute_problem(&self, problem: Text) {
+        self.send(Msg::AttributeChanged(AttributeChange::Problem(problem)));
     }
 }
 
-/// Parses `value`, or returns `default` if it is empty, which is how the script reports a removed attribute.
+/// Parses an attribute that seeks or selects. Returns `None` for any other attribute.
+fn parse_navigation(name: &str, value: &str) -> Result<Option<Action>, Text> {
+    let action = match name {
+        "at" => Action::SeekTo {
+            us: options::parse_time(value)?,
+        },
+        "failure-table" if value == "true" => Action::Select(Selection::Failures),
+        "failure-table" => Action::Select(Selection::Nothing),
+        _ => return Ok(None),
+    };
+    Ok(Some(action))
+}
+
+/// Parses one of the simulation's settings. Returns `None` for any other attribute.
+fn parse_setting(name: &str, value: &str) -> Result<Option<Action>, Text> {
+    let action = match name {
+        "seed" => Action::Reset {
+            seed: parse_or(value, options::parse_seed, random_seed())?,
+        },
+        "speed" => Action::SetSlowdown {
+            milli: parse_or(value, options::parse_speed, SLOWDOWN_MILLI_DEFAULT)?,
+        },
+        "nodes" => Action::SetServers {
+            servers: parse_or(value, options::parse_nodes, Config::default().servers)?,
+        },
+        "writes-per-second" => Action::SetWritesPerSecond {
+            writes: parse_or(value, options::parse_writes, 0)?,
+        },
+        "election-timeout" => {
+            let default_ms = Config::default().raft.election_timeout_us_min / 1_000;
+            let ms = parse_or(value, parse_election_timeout, default_ms)?;
+            Action::SetElectionTimeout { ms }
+        }
+        "zones" => Action::SetZones(parse_zones(value)?),
+        _ => return Ok(None),
+    };
+    Ok(Some(action))
+}
+
+/// Parses an attribute that affects the appearance. Returns `None` for any other attribute, or an unknown language.
+fn parse_appearance(name: &str, value: &str) -> Result<Option<AttributeChange>, Text> {
+    let change = match name {
+        "show" => AttributeChange::Show(options::parse_override(value, PartSet::parse)?),
+        "layers" => AttributeChange::Layers(options::parse_override(value, Layers::parse)?),
+        "highlight" => AttributeChange::Highlight(Highlight::parse(value)?),
+        "readonly" => AttributeChange::Readonly(value == "true"),
+        "theme" => AttributeChange::Theme(options::parse_theme(value)?),
+        "lang" if let Some(lang) = Lang::from_tag(value) => AttributeChange::Lang(lang),
+        _ => return Ok(None),
+    };
+    Ok(Some(change))
+}
+
+/// Parses `value`, or returns `default` if it is empty because the attribute has been removed.
 fn parse_or<T>(value: &str, parse: fn(&str) -> Result<T, Text>, default: T) -> Result<T, Text> {
     if value.is_empty() { Ok(default) } else { parse(value) }
 }

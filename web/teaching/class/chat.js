@@ -1,16 +1,18 @@
-// Decides whose each link is in a list that is not a table. In a chat log or a series of emails, a link belongs to its
-// message's sender. In a plain list, which has no senders, it belongs to the name beside or above it.
+// Finds out which student handed in each link, in pasted text that is not a table. In a chat or in emails, that is the
+// message's sender. In a plain list, it is the name beside or above the link. A link that `hasMoves` holds a student's
+// solution; one without moves is only the assignment. In a line's text, `LINK_MARK` stands for each link.
 
 import { EMAIL, kindOfHeading } from "./columns.js";
 import { LINK_MARK, hasMoves, linksIn } from "./links.js";
 import { isTitle, mayBeName, trimSeparators } from "./names.js";
 
 /** @import { Line, Message } from "./messages.js" */
+// `isGuess`: the name was taken from nearby text. `isRemark`: the entry is not a student's, so it is not graded.
 /** @typedef {{ name: string, url?: string, isQuoted?: boolean, isGuess?: boolean, isRemark?: boolean }} Entry */
 
 /** What WhatsApp and QQ write as if it were somebody's message. */
 const SYSTEM_NOTICE = /end-to-end encrypted|^系统消息/;
-/** A label with a value of one word. A line can have several. */
+/** A label with a value of one word, such as "Student ID: 2023001". A line can have several. */
 const FIELD = /([\p{L} -]{2,20})[:：] ?([\w.@+-]*\w)/gu;
 /** A student number at the start of a line, or after "I am" in Chinese. */
 const LEADING_ID = /(?<=^|我是)[a-z]{0,3}\d{7,}\b/i;
@@ -22,10 +24,7 @@ const LIST_NUMBER = /^(?:\d{1,3}[.、)）]|[-*•] )\s*/;
 const ENDS_IN_SMALL_NUMBER = / \d\d?$/;
 const COLON_OUTSIDE_TIME = /[:：](?!\d\d)/;
 
-/**
- * @param {Message[]} messages
- * @returns {import("./list.js").Row[]} Rows whose two cells are a name and a URL.
- */
+/** @type {(messages: Message[]) => import("./list.js").Row[]} Each row has two cells: a name and a URL. */
 export function readChat([preamble, ...messages]) {
   // Above a chat, a line without a link is a date or the group's name.
   const hasSenders = messages.some(({ sender }) => sender);
@@ -43,7 +42,7 @@ export function readChat([preamble, ...messages]) {
 }
 
 /**
- * Drops each quotation or message without a link, unless it adds a name or a link.
+ * Keeps every link that was handed in. Keeps a quoted or linkless entry only if it has a name or a link not yet seen.
  * @param {Entry[]} entries
  */
 function dropRepeats(entries) {
@@ -70,7 +69,7 @@ function readMessage({ sender, lines, isQuoted }) {
   return urls.map((url) => ({ name: [sender, ...suffixes].join(" "), url }));
 }
 
-/** @param {string} text */
+/** @type {(text: string) => string[]} Finds the student IDs and labeled email addresses in a line. */
 function idsIn(text) {
   const fields = [...text.matchAll(FIELD)].filter(([, label]) => ["id", "email"].includes(kindOfHeading(label) ?? ""));
   return [...fields.map(([, , value]) => value), ...(text.match(LEADING_ID) ?? [])];
@@ -81,8 +80,8 @@ function idsIn(text) {
  * @type {(allLines: Line[]) => Entry[]}
  */
 function readPlainList(allLines) {
-  const isChain = allLines.some(({ text }) => SIGN_UP_CHAIN.test(text));
-  const lines = allLines.filter(({ text, urls }) => (isChain ? LIST_NUMBER.test(text) || urls.some(hasMoves) : text));
+  const isSignUp = allLines.some(({ text }) => SIGN_UP_CHAIN.test(text));
+  const lines = allLines.filter(({ text, urls }) => (isSignUp ? LIST_NUMBER.test(text) || urls.some(hasMoves) : text));
   // If bare links and names alternate, with a link first and a name last, each name is below its link.
   const alternates = lines.every(({ text, urls }, nth) => (nth % 2 === 0 ? text === LINK_MARK : urls.length === 0));
   if (alternates && lines.at(-1)?.urls.length === 0) return readPlainList(lines.toReversed()).toReversed();
@@ -90,41 +89,42 @@ function readPlainList(allLines) {
   /** @type {Entry[]} */
   const entries = [];
   /** @type {Entry[]} The names since the last link. */
-  let above = [];
+  let namesAbove = [];
   // After "Ann: …", the lines that name nobody are Ann's too.
   let speaker = "";
   for (const { text, urls } of lines) {
     const label = labelOf(text);
     if (urls.length === 0) {
       // In a chain, this line is the next student's, so the one above has handed in nothing.
-      if (isChain) entries.push(...above.splice(0));
-      if (mayBeName(label) && !isTitle(label)) above.push({ name: label });
+      if (isSignUp) entries.push(...namesAbove.splice(0));
+      if (mayBeName(label) && !isTitle(label)) namesAbove.push({ name: label });
       continue;
     }
 
     // The first line can also announce the assignment as "Dr. Wu: Here is the homework: …" or "Übung 3: …".
-    const isOpening = entries.length === 0 && (isTitle(text) || ENDS_IN_SMALL_NUMBER.test(label));
-    const isRemark = !urls.some(hasMoves) && (isTitle(label) || isOpening);
+    const isAnnouncement = entries.length === 0 && (isTitle(text) || ENDS_IN_SMALL_NUMBER.test(label));
+    const isRemark = !urls.some(hasMoves) && (isTitle(label) || isAnnouncement);
 
-    // Below several names, a link could be anybody's.
-    let name = above.length > 1 ? "" : (above[0]?.name ?? speaker);
-    if (isRemark || (mayBeName(label) && kindOfHeading(label) !== "link")) {
-      // This line has its own name, so the students above it have handed in nothing.
-      entries.push(...above);
+    // By default, the link belongs to the name above it or to the speaker. Below several names, it could be anybody's.
+    let name = namesAbove.length > 1 ? "" : (namesAbove[0]?.name ?? speaker);
+    const hasOwnName = mayBeName(label) && kindOfHeading(label) !== "link";
+    if (isRemark || hasOwnName) {
+      // The link is not from the students above, so they have handed in nothing.
+      entries.push(...namesAbove);
       const ids = (text.match(BARE_ID) ?? []).filter((id) => !label.includes(id));
       name = [label, ...ids].join(" ");
     }
     for (const url of new Set(urls)) entries.push({ name, url, isGuess: true, isRemark });
 
-    const isSpeaking = !isRemark && text.replace("：", ":").startsWith(`${name}:`);
-    if (name !== speaker) speaker = isSpeaking ? name : "";
-    above = [];
+    const beginsWithName = !isRemark && text.replace("：", ":").startsWith(`${name}:`);
+    if (name !== speaker) speaker = beginsWithName ? name : "";
+    namesAbove = [];
   }
-  return [...entries, ...above];
+  return [...entries, ...namesAbove];
 }
 
 /**
- * The first words before, between or after a line's links, up to a colon and without a list number.
+ * The part of a line that may name its student: "Ann" in both "3. Ann: done <link>" and "<link> Ann".
  * @param {string} text
  */
 function labelOf(text) {

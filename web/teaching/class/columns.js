@@ -1,16 +1,13 @@
-// Tells what a table's columns hold, and proposes which of them identify a student. The teacher sees the proposal and
-// can change it.
+// Classifies the columns of a table of students' submissions that a teacher has pasted, and proposes which of them
+// identify a student. The teacher sees the proposal and can change it.
 
 import { ADDRESS, hasLink } from "./links.js";
 import { mayBeName } from "./names.js";
 
-/**
- * `group` is a class or a team.
- * @typedef {"id" | "email" | "name" | "group" | "time" | "link" | "empty" | "other"} Kind
- */
+/** @typedef {"id" | "email" | "name" | "group" | "time" | "link" | "empty" | "other"} Kind */
 
 /**
- * The first match decides, so that "Assignment name" and "Team ID" are not taken for a student's.
+ * Patterns for lowercase headings, in several languages. The first match decides.
  * @type {[Kind, RegExp][]}
  */
 const HEADINGS = [
@@ -21,22 +18,26 @@ const HEADINGS = [
   ["other", /partner|collaborator|teammate|\bparent\b|guardian|教师|老师|导师|助教|队友|批[阅改]/],
   // A yes-or-no question can mention an ID.
   ["other", /^(did|do|have|are) you\b|是否/],
+  // Headings that are unmistakably about the student.
   ["email", /\be-?mail|邮箱|邮件/],
   ["id", /(student|user|login|net|campus|university|defined|reg\.?|registration) ?(id|no|nr|number)\b|学号|學號/],
   ["name", /(submitted|handed in) by|submitter|(your|full) name|姓名|提交[者人]|填写[者人]/],
+  // A class or a team, a time, or the coursework. These catch "Team ID" and "Assignment name" before the rules below.
   ["group", /\b(class|section|group|team|school|cohort|slot|birth)|班|小组|组[名号别]|学校|学院|院系|专业|上课|出生/],
   ["time", /\b(time|timestamp|date|datum|duration)\b|时间|時間|日期|时长/],
   ["other", /assignment|homework|exercise|task|course|module|\blab\b|quiz|project|puzzle|file/],
   ["other", /submission|respon[sd]|attempt|question|作业|课程|任务|题目|文件|序号|编号/],
+  // General words, such as "ID" and "name", which by now can only mean the student's.
   ["id", /^id( number)?$|\b(your|andrew) id\b|sis ?(id|no|nr|number)\b|student ?#|^identifier$/],
   ["id", /\b([su]id|roll)\b|user ?name|login|matri[ck]|工号|考号|账号/],
-  ["name", /\b((first|last|full|nick|student)?name|surname|vorname|nachname)\d?\b|名字|昵称|用户名|氏名|^(学生|姓|名)$/],
+  ["name", /\b((first|last|full|nick|student)?name|surname|vorname|nachname)\d?\b|名字|昵称|用户名|氏名/],
+  ["name", /^(学生|姓|名)$/],
   ["name", /^(student|learner|participant|author|who|nom|prénom|nombre|apellidos?|nome|naam|namn|navn)$/],
   ["link", /\b(link|url)\b|链接/],
 ];
 export const EMAIL = /[^\s<>(),;:@]{1,64}@[\w.-]*\w/;
 /** A number that is too long for a score or a duration, or that has leading zeros. */
-const ID = /^[a-z]{0,3}(\d{5,}|0\d\d+)$/i;
+const isStudentNumber = (/** @type {string} */ text) => /^[a-z]{0,3}(\d{5,}|0\d\d+)$/i.test(text);
 /** What people and programs write in place of a value. */
 const BLANK = /^(|[-–—/]+|0|n\/a|none|null|unknown|anonymous|无|匿名|[(（]空[)）])$/i;
 const CLOCK = /\d{1,2}:\d\d(:\d\d)?/g;
@@ -51,41 +52,41 @@ export function classifyColumns(rows, headings) {
   const columns = (headings ?? rows[0]).map((_, column) =>
     rows.map((cells) => cells[column].trim()).filter((text) => !isBlank(text)),
   );
-  const kinds = columns.map((texts, column) => classifyColumn(texts, headings?.[column] ?? ""));
+  const kinds = columns.map((values, column) => evidentKind(values, headings?.[column] ?? ""));
   // Microsoft Forms numbers its rows under the heading "ID", and puts their start times in the next column.
-  const isCounter = new Set(columns[0]).size === rows.length && !columns[0].some((text) => ID.test(text));
-  if (isCounter && /^id$/i.test(headings?.[0].trim() ?? "") && kinds[1] === "time") kinds[0] = "other";
+  const mayBeRowNumbers = new Set(columns[0]).size === rows.length && !columns[0].some(isStudentNumber);
+  if (mayBeRowNumbers && /^id$/i.test(headings?.[0].trim() ?? "") && kinds[1] === "time") kinds[0] = "other";
 
-  return columns.map((texts, column) => {
+  return columns.map((values, column) => {
     if (kinds[column]) return kinds[column];
     // Email addresses and IDs are guessed only if no heading announces them.
-    if (!kinds.includes("email") && texts.every((text) => EMAIL.exec(text)?.[0] === text)) return "email";
-    const isVaried = new Set(texts).size > texts.length / 2;
-    if (!kinds.includes("id") && isVaried && texts.every((text) => ID.test(text))) return "id";
-    const names = texts.filter((text) => mayBeName(text) && /^\p{L}/u.test(text));
+    if (!kinds.includes("email") && values.every((text) => EMAIL.exec(text)?.[0] === text)) return "email";
+    const isMostlyDistinct = new Set(values).size > values.length / 2;
+    if (!kinds.includes("id") && isMostlyDistinct && values.every(isStudentNumber)) return "id";
+    // Names are guessed only in a table without headings.
+    const names = values.filter((text) => mayBeName(text) && /^\p{L}/u.test(text));
     return !headings && names.length > rows.length / 2 ? "name" : "other";
   });
 }
 
 /**
- * A column's kind, or undefined if it has to be guessed. The heading counts only if the values fit it.
- * @param {string[]} texts
- * @param {string} heading
- * @returns {Kind | undefined}
+ * Checks a column's heading against its nonblank values. Returns undefined if the kind has to be guessed.
+ * @type {(values: string[], heading: string) => Kind | undefined}
  */
-function classifyColumn(texts, heading) {
-  if (texts.length === 0) return "empty";
+function evidentKind(values, heading) {
+  if (values.length === 0) return "empty";
   const kind = kindOfHeading(heading);
 
   // One student may have pasted a link in place of a name or an ID.
-  const strayLinksMax = kind && ["id", "email", "name", "group"].includes(kind) ? texts.length / 2 : 0;
-  if (texts.filter(hasLink).length > strayLinksMax) return "link";
-  if (texts.every(isTimestamp)) return "time";
-  if (kind === "link" || (kind === "email" && !texts.some((text) => EMAIL.test(text)))) return "other";
+  const strayLinksMax = kind && ["id", "email", "name", "group"].includes(kind) ? values.length / 2 : 0;
+  if (values.filter(hasLink).length > strayLinksMax) return "link";
+  if (values.every(isTimestamp)) return "time";
+  // The heading promises links or email addresses, but the column has none.
+  if (kind === "link" || (kind === "email" && !values.some((text) => EMAIL.test(text)))) return "other";
 
   // Zoom's "User Name" is a full name, which two students can share. A login has no spaces.
-  const fullNames = texts.filter((text) => /\p{L} \p{L}/u.test(text));
-  if (kind === "id" && /name/i.test(heading) && fullNames.length > texts.length / 2) return "name";
+  const fullNames = values.filter((text) => /\p{L} \p{L}/u.test(text));
+  if (kind === "id" && /name/i.test(heading) && fullNames.length > values.length / 2) return "name";
   return kind;
 }
 
@@ -101,8 +102,7 @@ export function proposedColumns(kinds) {
 
 /**
  * The indexes of the columns that have any of the wanted kinds.
- * @param {Kind[]} kinds
- * @param {Kind[]} wanted
+ * @type {(kinds: Kind[], ...wanted: Kind[]) => number[]}
  */
 export const columnsOf = (kinds, ...wanted) => [...kinds.keys()].filter((column) => wanted.includes(kinds[column]));
 
@@ -112,7 +112,7 @@ export function kindOfHeading(heading) {
   return HEADINGS.find(([, pattern]) => pattern.test(words))?.[0];
 }
 
-/** @param {string} text */
+/** @type {(text: string) => boolean} Whether a cell is a heading for IDs, email addresses, names or links. */
 export const isHeading = (text) =>
   !text.includes("@") && ["id", "email", "name", "link"].includes(kindOfHeading(text.replace(ADDRESS, "")) ?? "");
 

@@ -11,14 +11,14 @@ import { isTitle, mayBeName } from "./names.js";
 /**
  * @typedef {object} Line
  * @property {string} text The line without quote markers, and with `LINK_MARK` in place of each link.
- * @property {number} depth The line's quote level.
+ * @property {number} depth The quote level: how many ">" the line began with.
  * @property {boolean} isIndented
  * @property {string[]} urls The URL of each link.
  *
  * @typedef {object} Message
  * @property {string} sender
  * @property {Line[]} lines
- * @property {RegExp} [header] The pattern that its header matched.
+ * @property {RegExp} [format] The pattern that its header matched. A chat's headers usually share one format.
  * @property {boolean} [isQuoted] Whether it is quoted in somebody's reply.
  */
 
@@ -83,17 +83,18 @@ export function splitMessages(lines) {
     messageAtDepth.push(message);
   };
 
-  for (const [nth, line] of lines.entries()) {
-    const author = parseHeader(line.text, ATTRIBUTIONS);
-    const header = headerAt(lines, nth, messageAtDepth[0]);
-    if (author) {
-      // An email copied from a browser loses its quote markers, so the next line tells the level.
-      const depth = lines.slice(nth + 1).find(({ text }) => text)?.depth ?? 0;
-      beginMessage({ sender: author.name, header: author.pattern, lines: [], isQuoted: true }, depth);
+  for (const [index, line] of lines.entries()) {
+    const quoted = parseHeader(line.text, ATTRIBUTIONS);
+    const header = headerAt(lines, index, messageAtDepth[0]);
+    if (quoted) {
+      // "Ann wrote:" begins a quotation. Copying can lose the quote markers, so the next nonblank line tells its level.
+      const depth = lines.slice(index + 1).find(({ text }) => text)?.depth ?? 0;
+      beginMessage({ sender: quoted.name, format: quoted.pattern, lines: [], isQuoted: true }, depth);
     } else if (header) {
       const firstLines = header.message ? [{ ...line, text: header.message }] : [];
-      beginMessage({ sender: header.name, header: header.pattern, lines: firstLines }, 0);
+      beginMessage({ sender: header.name, format: header.pattern, lines: firstLines }, 0);
     } else if (!ONLY_TIME.test(line.text)) {
+      // An ordinary line joins the message at its quote level, or begins a quotation with an unknown sender.
       if (!messageAtDepth[line.depth]) beginMessage({ sender: "", lines: [], isQuoted: true }, line.depth);
       messageAtDepth[line.depth].lines.push(line);
     }
@@ -103,55 +104,54 @@ export function splitMessages(lines) {
 
 /**
  * The header on a line, unless the line continues the current message.
- * @type {(lines: Line[], nth: number, current: Message) => ReturnType<typeof parseHeader>}
+ * @type {(lines: Line[], index: number, current: Message) => ReturnType<typeof parseHeader>}
  */
-function headerAt(lines, nth, current) {
-  const { text, depth } = lines[nth];
-  const next = lines[nth + 1];
+function headerAt(lines, index, current) {
+  const { text, depth } = lines[index];
+  const next = lines[index + 1];
   // Telegram's "> Ann:" looks quoted, but the message below it does not. No other quoted line is a header.
   if (!text || ONLY_TIME.test(text) || (depth > 0 && next?.depth !== 0)) return undefined;
 
   // Inside a chat or an email, "Name: Ann" is part of the message.
-  const isFirst = !current.header;
-  const certain = parseHeader(text, isFirst || current.header === FORM ? [FORM, ...HEADERS] : HEADERS);
-  if (certain && depth === 0) return certain;
-  // A message has at least one line.
-  if (!isFirst && current.lines.length === 0) return undefined;
+  const isFirstHeader = !current.format;
+  const generated = parseHeader(text, isFirstHeader || current.format === FORM ? [FORM, ...HEADERS] : HEADERS);
+  if (generated && depth === 0) return generated;
+  // The remaining formats are ambiguous. Right below a header, such a line is the message's text.
+  if (!isFirstHeader && current.lines.length === 0) return undefined;
 
   // A header can have two lines: the sender's name, and the time below it.
-  const isAfterGap = !lines[nth - 1]?.text;
+  const isAfterGap = !lines[index - 1]?.text;
   if (next && ONLY_TIME.test(next.text) && !text.includes(LINK_MARK) && depth === 0) {
     const pattern = BARE_TIME.test(next.text) && !next.isIndented ? BARE_TIME : ONLY_TIME;
-    const isFollowUp = pattern === BARE_TIME && current.header !== BARE_TIME;
-    if (isFirst || isAfterGap || (mayBeName(text) && !isFollowUp)) return { name: text, message: "", pattern };
+    // Unless this chat's headers use bare times, a bare time only separates two messages from one sender.
+    const isSameSender = pattern === BARE_TIME && current.format !== BARE_TIME;
+    if (isFirstHeader || isAfterGap || (mayBeName(text) && !isSameSender)) return { name: text, message: "", pattern };
   }
 
-  const loose =
+  const ambiguous =
     depth > 0 ? parseHeader(`> ${text}`, COLON_HEADERS) : parseHeader(text, [...LOOSE_HEADERS, ...COLON_HEADERS]);
-  return loose && fitsChat(loose, lines, nth, current) ? loose : undefined;
+  return ambiguous && isPlausibleHeader(ambiguous, lines, index, current) ? ambiguous : undefined;
 }
 
 /**
  * Whether a line that a student could have typed is a header, judging by its name and by the previous header.
- * @param {{ name: string, pattern: RegExp }} header
- * @param {Line[]} lines
- * @param {number} nth
- * @param {Message} current
+ * @type {(header: { name: string, pattern: RegExp }, lines: Line[], index: number, current: Message) => boolean}
  */
-function fitsChat({ name, pattern }, lines, nth, current) {
-  const isAfterGap = !lines[nth - 1]?.text;
+function isPlausibleHeader({ name, pattern }, lines, index, current) {
+  const isAfterGap = !lines[index - 1]?.text;
   const hasTime = LOOSE_HEADERS.includes(pattern);
-  if (pattern === current.header && isAfterGap) return true;
+  // The same format as the previous header, after an empty line, is evidence enough.
+  if (pattern === current.format && isAfterGap) return true;
 
   if (!mayBeName(name) || isTitle(name)) return false;
-  if (!current.header) {
-    // Where more lines have text before a link than end in a colon, a line that ends in a colon is a title.
+  if (!current.format) {
+    // This would be the first header. If lines like "Ann <link>" outnumber those like "Ann:", it is a list's title.
     const labeledLinks = lines.filter(({ text }) => text.indexOf(LINK_MARK) > 0);
     return hasTime || labeledLinks.length <= lines.filter(({ text }) => parseHeader(text, COLON_HEADERS)).length;
   }
 
   // Without times, a chat has an empty line either before every header or before none.
-  if (pattern === current.header) return hasTime || lines.every((line) => line.text);
+  if (pattern === current.format) return hasTime || lines.every((line) => line.text);
   // A header in another style needs a time, or a ":" after Chinese, where a student would have typed "：".
-  return isAfterGap && (hasTime || /\p{sc=Han}:$/u.test(lines[nth].text));
+  return isAfterGap && (hasTime || /\p{sc=Han}:$/u.test(lines[index].text));
 }

@@ -1,8 +1,8 @@
-// Reads a list that comes from a spreadsheet, a CSV file or a Markdown table.
+// Reads the links that a class has handed in from a spreadsheet, a CSV file or a Markdown table.
 //
-// The submissions are the lines with a student's link. The separator is the character that splits them into columns,
-// and the header is the line above them with the most headings. Any other line is either a student who has handed in
-// nothing, or a remark, such as a title, a row of units or a total.
+// A link that `hasMoves` holds a student's solution, and a line with such a link is a submission. The separator is the
+// character that splits the submissions into columns, and the header is the line above them with the most headings. Any
+// other line is either a student who has handed in nothing, or a remark, such as a title, a row of units or a total.
 
 import Papa from "papaparse";
 
@@ -18,35 +18,33 @@ const MARKDOWN_FRAME = /^[ |:-]+$|^[ \t]*\||\|[ \t]*$/gm;
 /** What teachers write where a link is missing. */
 const MISSING = /^(na|missing|absent|sick|late|no (link|submission)|not submitted|[未没]提?交|缺交?|请假)$/i;
 
-/**
- * @param {string} text
- * @returns {import("./list.js").List | undefined} Undefined if the text is not a table.
- */
+/** @type {(text: string) => import("./list.js").List | undefined} Returns undefined if the text is not a table. */
 export function readTable(text) {
+  // Try every separator, and prefer one that gives the links a column of their own.
   const splits = SEPARATORS.flatMap((separator) => splitAt(text, separator) ?? []);
   const split = splits.find(({ hasLinkColumn }) => hasLinkColumn) ?? splits[0];
   if (!split) return undefined;
-  const { separator, lines, header } = split;
+  const { separator, lines, headerIndex } = split;
 
   const width = lines.reduce((widest, cells) => Math.max(widest, cells.length), 0);
   const padded = lines.map((cells) => Array.from({ length: width }, (_, column) => cells[column] ?? ""));
-  const headings = header >= 0 ? padded[header] : undefined;
+  const headings = headerIndex >= 0 ? padded[headerIndex] : undefined;
 
   // Without a header, the table begins at the first line with a separator. A student's work above it is kept too.
-  const top = headings ? header + 1 : lines.findIndex((cells) => cells.length > 1);
-  const body = padded.filter(
-    (cells, nth) => nth >= top || (nth !== header && cells.some(hasMoves) && !hasLabel(cells)),
-  );
+  const top = headings ? headerIndex + 1 : lines.findIndex((cells) => cells.length > 1);
+  const hasStudentWork = (/** @type {string[]} */ cells) => cells.some(hasMoves) && !beginsWithLabel(cells);
+  const body = padded.filter((cells, nth) => nth >= top || (nth !== headerIndex && hasStudentWork(cells)));
 
-  const submissions = submissionsIn(body);
+  const submissions = withSubmittedLinks(body);
   const identifying = columnsOf(classifyColumns(submissions, headings), "id", "email", "name");
 
   // A column without anybody's moves only repeats the assignment's link, as Blackboard's column of questions does.
   const columns = padded[0].map((_, column) => body.map((cells) => cells[column]));
-  const answerColumns = submissionsIn(columns);
+  const answerColumns = withSubmittedLinks(columns);
   const rows = body.map((cells, nth) => ({
     cells,
     links: [...new Set(answerColumns.flatMap((column) => linksIn(column[nth])))],
+    // The header can be repeated further down.
     isRemark: String(cells) === String(headings) || !isStudent(cells, submissions, identifying),
   }));
 
@@ -64,21 +62,23 @@ function splitAt(text, separator) {
   const parsed = parseCells(text, separator);
   const isCsv = separator === "," && parsed.some((cells) => cells.length > 1 && cells.some(isOnlyLink));
   const lines = isCsv ? parsed.map(splitChineseCommas) : parsed;
-  const submissions = submissionsIn(lines);
+  const submissions = withSubmittedLinks(lines);
   if (!holdsForMost(submissions, (cells) => cells.length > 1)) return undefined;
-  const header = findHeader(lines, submissions[0]);
-  const hasKnownHeader = header >= 0 && textsIn(lines[header]).some(isHeading);
+  const headerIndex = findHeader(lines, submissions[0]);
+  const hasKnownHeader = headerIndex >= 0 && valuesIn(lines[headerIndex]).some(isHeading);
 
-  // Titles can outnumber the students, so counting begins at a known header, or else at the first of several links.
+  // Most lines up to the last submission must have several cells too. Titles can outnumber the students, so counting
+  // begins at a known header, or else at the first of several submissions.
   const start = submissions.length > 1 ? lines.indexOf(submissions[0]) : 0;
-  const body = lines.slice(hasKnownHeader ? header : start, lines.indexOf(submissions[submissions.length - 1]) + 1);
+  const end = lines.indexOf(submissions[submissions.length - 1]) + 1;
+  const body = lines.slice(hasKnownHeader ? headerIndex : start, end);
   const rows = body.filter((cells) => cells.length > 1 || !isTitle(cells[0]));
   if (!holdsForMost(rows, (cells) => cells.length > 1)) return undefined;
 
   // Sentences have commas too. In a table, the links have a cell of their own, or there are tabs or known headings.
   const hasLinkColumn = holdsForMost(submissions, (cells) => cells.some(isOnlyLink));
   const isTable = hasLinkColumn || hasKnownHeader || separator === "\t";
-  return isTable ? { separator, lines, header, hasLinkColumn } : undefined;
+  return isTable ? { separator, lines, headerIndex, hasLinkColumn } : undefined;
 }
 
 /** @type {(text: string, delimiter: string) => string[][]} */
@@ -102,30 +102,29 @@ const splitChineseCommas = (cells) => (cells.length === 1 ? cells[0].split("，"
  * @type {(lines: string[][], first: string[]) => number}
  */
 function findHeader(lines, first) {
-  const counts = lines.slice(0, lines.indexOf(first)).map((cells) => countHeadings(cells, first.findIndex(hasLink)));
-  const highest = counts.reduce((one, other) => Math.max(one, other), 0);
-  if (highest > 0) return counts.indexOf(highest);
+  const scores = lines.slice(0, lines.indexOf(first)).map((cells) => headerScore(cells, first.findIndex(hasLink)));
+  const highest = scores.reduce((one, other) => Math.max(one, other), 0);
+  if (highest > 0) return scores.indexOf(highest);
 
   // The link in the title of an open-ended task looks like a student's, so the header can also follow the first link.
-  return lines.findIndex((cells) => !cells.some(hasLink) && textsIn(cells).filter(isHeading).length > 1);
+  return lines.findIndex((cells) => !cells.some(hasLink) && valuesIn(cells).filter(isHeading).length > 1);
 }
 
 /**
- * Counts a line's known headings. Any text above the links counts as one more, so a header can be in any language.
- * @param {string[]} cells
- * @param {number} linkColumn
+ * Scores a point for each known heading, and one for any text above the links, so a header can be in any language.
+ * @type {(cells: string[], linkColumn: number) => number}
  */
-function countHeadings(cells, linkColumn) {
-  const texts = textsIn(cells);
-  const known = texts.filter(isHeading).length;
+function headerScore(cells, linkColumn) {
+  const texts = valuesIn(cells);
+  const knownCount = texts.filter(isHeading).length;
 
   // With few known headings, the line may be a student's row or a title instead.
   const hasStudentData = texts.some((text) => ID_OR_EMAIL.test(text) || isTimestamp(text));
-  if (texts.length < 2 || (known < 2 && hasStudentData)) return 0;
-  if (known === 0 && (hasLabel(cells) || cells.some(hasLink) || YEAR.test(cells[linkColumn]))) return 0;
+  if (texts.length < 2 || (knownCount < 2 && hasStudentData)) return 0;
+  if (knownCount === 0 && (beginsWithLabel(cells) || cells.some(hasLink) || YEAR.test(cells[linkColumn]))) return 0;
 
   const hasTextAboveLinks = texts.includes(cells[linkColumn]?.trim());
-  return hasTextAboveLinks ? known + 1 : known;
+  return hasTextAboveLinks ? knownCount + 1 : knownCount;
 }
 
 /**
@@ -137,10 +136,10 @@ function countHeadings(cells, linkColumn) {
 function isStudent(cells, submissions, identifying) {
   if (submissions.includes(cells)) return true;
 
-  const texts = textsIn(cells);
+  const texts = valuesIn(cells);
   const isSentence = texts.length === 1 && texts[0].split(" ").length > 2 && !mayBeName(texts[0]);
   if (isSentence || texts.filter(isHeading).length > 1) return false;
-  if (hasLabel(cells) && !submissions.some(hasLabel)) return false;
+  if (beginsWithLabel(cells) && !submissions.some(beginsWithLabel)) return false;
   if (identifying.length === 0) return texts.length > 0;
 
   // Some identifying cell must resemble the submissions' cells. For example, "Average" does not count in a column where
@@ -155,7 +154,7 @@ function isStudent(cells, submissions, identifying) {
  * The lines (or columns) that have a link with moves, or, if none has, those that have any link.
  * @param {string[][]} lines
  */
-function submissionsIn(lines) {
+function withSubmittedLinks(lines) {
   const withWork = lines.filter((cells) => cells.some(hasMoves));
   return withWork.length > 0 ? withWork : lines.filter((cells) => cells.some(hasLink));
 }
@@ -164,15 +163,15 @@ function submissionsIn(lines) {
  * Whether a line begins with a title, or with a label such as "Teacher: Dr. Wu".
  * @param {string[]} cells
  */
-function hasLabel(cells) {
-  const [first = ""] = textsIn(cells);
+function beginsWithLabel(cells) {
+  const [first = ""] = valuesIn(cells);
   return isTitle(first) || /\D[:：]/.test(first.replace(ADDRESS, ""));
 }
 
 /** @param {string[]} cells */
-const textsIn = (cells) => cells.map((cell) => cell.trim()).filter((text) => !isBlank(text) && !MISSING.test(text));
+const valuesIn = (cells) => cells.map((cell) => cell.trim()).filter((text) => !isBlank(text) && !MISSING.test(text));
 
-/** @param {string} cell */
+/** @type {(cell: string) => boolean} Whether a cell has a link, but no words, digits or separators beside it. */
 const isOnlyLink = (cell) => hasLink(cell) && !/[\p{L}\d,;\t|]/u.test(cell.trim().replace(ADDRESS, ""));
 
 /** @type {(lines: string[][], test: (cells: string[]) => boolean) => boolean} */

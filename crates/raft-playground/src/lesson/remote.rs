@@ -14,8 +14,8 @@
 //! The class has *left* an example or a lesson if it has changed the cluster or opened something else, usually to
 //! explore a question. The keys then lead back to where it left.
 //!
-//! Links number the captions from 1 (*steps*), and actions from 0 (*stops*). The caption on screen is step
-//! `open.reached` and stop `open.reached - 1`.
+//! Links number the captions from 1 (*steps*), and actions from 0 (*stops*). This module counts in steps, as
+//! `OpenExample::reached` does, and converts to stops only when it creates a [`Navigation`].
 
 use std::rc::Rc;
 
@@ -28,6 +28,7 @@ use crate::session::Session;
 /// The context of a key press.
 pub struct Remote<'a> {
     pub session: &'a Session,
+    /// The example on screen, if any.
     pub open: Option<&'a OpenExample>,
     pub library: Option<&'a Library>,
     /// Whether a class is watching. If not, the keys never interrupt the reader's experiment or reveal a puzzle's
@@ -43,20 +44,29 @@ pub enum Navigation {
 }
 
 impl Navigation {
-    /// Navigates to a target. An example that is already open keeps its branches.
+    /// Navigates to a target. If its example is already open, seeks within it, because reopening the example would
+    /// discard the alternative histories that the class has tried.
     pub fn to(target: LinkTarget, open: Option<&OpenExample>) -> Navigation {
-        let stop = open.and_then(|open| target.stop_in(open));
-        stop.map_or(Navigation::Open(target), |stop| Navigation::Act(Action::GoToStop(stop)))
+        match open.and_then(|open| target.stop_in(open)) {
+            Some(stop) => Navigation::Act(Action::GoToStop(stop)),
+            None => Navigation::Open(target),
+        }
     }
 
-    fn open(example: Rc<Example>, stop: usize) -> Navigation {
-        Navigation::Act(Action::OpenExample { example, stop })
+    /// Navigates to a step of the open example. Step 0, before any caption has been reached, counts as step 1.
+    fn seek_step(step: usize) -> Navigation {
+        Navigation::Act(Action::GoToStop(step.saturating_sub(1)))
+    }
+
+    /// Navigates to an example's first caption.
+    fn start_of(example: Rc<Example>) -> Navigation {
+        Navigation::Act(Action::OpenExample { example, stop: 0 })
     }
 
     /// Navigates to an example's last caption.
     fn end_of(example: Rc<Example>) -> Navigation {
         let last = example.stops.len().saturating_sub(1);
-        Navigation::open(example, last)
+        Navigation::Act(Action::OpenExample { example, stop: last })
     }
 }
 
@@ -94,22 +104,29 @@ impl Remote<'_> {
             .or(Some(Navigation::Act(Action::Backward)))
     }
 
+    /// Goes forward by the smallest step available: back into the lesson if the class has left it, within the current
+    /// moment, or else to the next moment.
     fn forward_in_lesson(&self, progress: &mut LessonProgress) -> Option<Navigation> {
         if progress.has_left() {
             // If the class opened another example to answer a question, finish that example first.
-            let navigation = self.next_caption().map(|caption| caption.navigation);
-            return navigation.or_else(|| Some(self.navigate_to(progress.go_back())));
+            return Some(match self.next_caption() {
+                Some(caption) => caption.navigation,
+                None => self.navigate_to(progress.go_back()),
+            });
         }
         if progress.is_at_start_of_recording(self.session) && !self.session.is_playing() {
             return Some(Navigation::Act(Action::Play));
         }
 
-        self.forward_in_moment(progress)
-            .or_else(|| progress.advance().map(|target| self.navigate_to(target)))
+        if let Some(navigation) = self.forward_in_moment(progress) {
+            return Some(navigation);
+        }
+        let next_moment = progress.advance()?;
+        Some(self.navigate_to(next_moment))
     }
 
     /// Steps through the current moment's example. Returns `None` if that example is not open, has ended, or already
-    /// shows the next moment's caption.
+    /// shows the next moment's caption. Advances `progress` if the step arrives at the next moment.
     fn forward_in_moment(&self, progress: &mut LessonProgress) -> Option<Navigation> {
         let open = self.open.filter(|open| progress.includes(open))?;
         let next_moment = progress.lesson().moments.get(progress.nth() + 1);
@@ -146,8 +163,10 @@ impl Remote<'_> {
         if is_in_example && let Some(navigation) = self.previous_caption(current.example()) {
             return Some(navigation);
         }
-        let previous = progress.go_to(progress.nth().checked_sub(1)?)?;
-        let end_of_previous = self.last_caption(&previous, &current).unwrap_or(previous);
+
+        let previous_index = progress.nth().checked_sub(1)?;
+        let previous = progress.go_to(previous_index)?;
+        let end_of_previous = self.end_of_moment(&previous, &current).unwrap_or(previous);
         Some(self.navigate_to(end_of_previous))
     }
 
@@ -166,8 +185,8 @@ impl Remote<'_> {
     fn next_caption(&self) -> Option<NextCaption> {
         let OpenExample { example, reached, .. } = self.steppable_example()?;
         // A puzzle's later captions are its solution, if it has one.
-        let has_captions = example.puzzle().is_none_or(|puzzle| puzzle.has_solution);
-        if has_captions && *reached < example.stops.len() {
+        let may_continue = example.puzzle().is_none_or(|puzzle| puzzle.has_solution);
+        if may_continue && *reached < example.stops.len() {
             return Some(NextCaption {
                 target: LinkTarget::step(&example.id, reached + 1),
                 navigation: Navigation::Act(Action::NextStop),
@@ -176,7 +195,7 @@ impl Remote<'_> {
         let with_rule = example.with_rule.clone()?;
         Some(NextCaption {
             target: LinkTarget::step(&with_rule.id, 1),
-            navigation: Navigation::open(with_rule, 0),
+            navigation: Navigation::start_of(with_rule),
         })
     }
 
@@ -184,19 +203,21 @@ impl Remote<'_> {
     /// begins, and the key never goes back beyond it.
     fn previous_caption(&self, moment_start: Option<(&Rc<str>, usize)>) -> Option<Navigation> {
         let open = self.steppable_example()?;
-        let first_step = moment_start
-            .filter(|(id, _)| **id == open.example.id)
-            .map(|(_, step)| step);
+        let (first_step, moment_begins_here) = match moment_start {
+            Some((id, step)) if *id == open.example.id => (step, true),
+            _ => (1, false),
+        };
+
         // On the way to the next caption, going back returns to the caption that was just left.
         let step = if open.is_running {
             open.reached
         } else {
             open.reached.saturating_sub(1)
         };
-        if step >= first_step.unwrap_or(1) {
-            return Some(Navigation::Act(Action::GoToStop(step - 1)));
+        if step >= first_step {
+            return Some(Navigation::seek_step(step));
         }
-        if first_step.is_some() {
+        if moment_begins_here {
             return None;
         }
         // A variant with the rule on is preceded by the last caption of the example with the rule off.
@@ -206,7 +227,7 @@ impl Remote<'_> {
     /// Returns to the last caption that the class saw before it left the example.
     fn back_to_example(&self) -> Option<Navigation> {
         let open = self.open.filter(|open| open.has_left && self.has_audience)?;
-        Some(Navigation::Act(Action::GoToStop(open.reached.saturating_sub(1))))
+        Some(Navigation::seek_step(open.reached))
     }
 
     /// Opens the library's next example, or the tour at the end of a course.
@@ -217,7 +238,7 @@ impl Remote<'_> {
             Some(_) => library.find(TOUR),
             None => library.after(id),
         };
-        Some(Navigation::open(next?, 0))
+        Some(Navigation::start_of(next?))
     }
 
     /// Opens the last caption of the previous example or its variant, unless that example sets goals for the user.
@@ -233,7 +254,7 @@ impl Remote<'_> {
     /// The last caption of the moment that begins at `target`, given that the next moment begins at `next`. If they
     /// begin at steps 2 and 5 of one example, that is step 4. Returns `None` if the moment has no caption after its
     /// first, or is not in one of the library's examples.
-    fn last_caption(&self, target: &LinkTarget, next: &LinkTarget) -> Option<LinkTarget> {
+    fn end_of_moment(&self, target: &LinkTarget, next: &LinkTarget) -> Option<LinkTarget> {
         let (id, first_step) = target.example()?;
         let example = self.library?.find(id)?;
 
@@ -246,7 +267,8 @@ impl Remote<'_> {
             return None;
         }
 
-        // If the next moment lies between two captions, the earlier caption still belongs to this moment.
+        // Walk up to the caption at which the next moment begins. If that moment's link also has a time (`us`), it
+        // begins after the caption, which then still belongs to this moment.
         let is_next_between_captions = matches!(next, LinkTarget::Example { us: Some(_), .. });
         let mut last = None;
         for (id, step) in captions {

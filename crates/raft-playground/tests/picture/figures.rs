@@ -2,7 +2,8 @@
 //!
 //! A figure is a scenario with captions. A poster is a still picture of one of its captions, and a strip is one image
 //! with several such stills. An author can give the servers names, which must never change the history.
-//! Histories are compared by their `code`, which is the encoded recording. A `stop` is a caption's index, from 0.
+//! Histories are compared by their `code`, which is the encoded recording. A `stop` is a caption's index, from 0, and
+//! a *step* is its number, from 1. A [`Clip`] draws a session's posters and strips.
 
 use raft_playground::clip::{Clip, Look};
 use raft_playground::model::example::Example;
@@ -45,7 +46,7 @@ fn example(script: &str) -> Result<Example, String> {
 }
 
 /// [`SCRIPT`] with these comma-separated names in place of S1, S2 and so on.
-fn named(names: &str) -> String {
+fn script_with_names(names: &str) -> String {
     let mut script = SCRIPT.to_owned();
     for (id, name) in (1..).zip(names.split(", ")) {
         script = script.replace(&format!("S{id}"), name);
@@ -54,7 +55,7 @@ fn named(names: &str) -> String {
     script.replace("at 0 ms", &format!("names: {names}\nat 0 ms"))
 }
 
-fn session_of(example: impl Into<Rc<Example>>, stop: usize) -> Session {
+fn session_at_stop(example: impl Into<Rc<Example>>, stop: usize) -> Session {
     let mut session = Session::new(0);
     session.update(Action::OpenExample {
         example: example.into(),
@@ -64,10 +65,11 @@ fn session_of(example: impl Into<Rc<Example>>, stop: usize) -> Session {
 }
 
 fn clip_of(script: &str) -> Clip {
-    let mut session = session_of(example(script).unwrap(), 0);
+    let mut session = session_at_stop(example(script).unwrap(), 0);
     Clip::of_session(&mut session, Lang::En)
 }
 
+/// The strings that a picture displays.
 fn texts(svg: &Element) -> Vec<String> {
     words(svg).into_iter().map(|word| word.text).collect()
 }
@@ -86,7 +88,7 @@ fn instructions_accept_names_and_the_history_stays_the_same() {
         "北京, 上海, Москва, Zürich",
     ] {
         assert_eq!(
-            example(&named(names)).map(|example| example.code),
+            example(&script_with_names(names)).map(|example| example.code),
             Ok(code.clone()),
             "{names}"
         );
@@ -101,8 +103,10 @@ fn a_role_or_a_number_as_a_name_is_only_displayed() {
     assert!(code("").is_ok());
     // In the script, "the leader" still means S3, and "1" still means a term.
     assert_eq!(code("names: Leader, 1, 0"), code(""));
+}
 
-    // An instruction cannot use such a name, and the error says what to write instead.
+#[test]
+fn using_a_role_as_a_name_in_an_instruction_suggests_the_number() {
     let error = example("title: t\nnames: a, Leader\nat 0 ms: crash Leader").unwrap_err();
     assert!(error.contains("write S2"), "{error}");
 }
@@ -123,6 +127,10 @@ fn a_name_that_could_be_mistaken_is_refused() {
             "{error}"
         );
     }
+}
+
+#[test]
+fn a_server_can_keep_its_own_number_as_its_name() {
     assert!(parse_names("S1, spare").is_ok());
 }
 
@@ -136,9 +144,9 @@ fn an_unknown_layer_or_part_is_reported_with_its_line() {
 
 #[test]
 fn a_minus_hides_only_the_named_layers() {
-    let calm = Layers::parse("-heartbeats -copies").unwrap();
-    assert!(!calm.has(Layers::HEARTBEATS) && !calm.has(Layers::COPIES));
-    assert!(calm.has(Layers::ROLES) && calm.has(Layers::COMMITS));
+    let layers = Layers::parse("-heartbeats -copies").unwrap();
+    assert!(!layers.has(Layers::HEARTBEATS) && !layers.has(Layers::COPIES));
+    assert!(layers.has(Layers::ROLES) && layers.has(Layers::COMMITS));
 }
 
 #[test]
@@ -152,11 +160,19 @@ fn a_note_or_highlight_without_a_server_is_reported_with_its_own_line() {
     }
 }
 
+/// Opens [`SCRIPT`] with long names at its second caption, which has a note, and draws that session's poster.
+fn named_session_and_poster() -> (Session, Element) {
+    let script = script_with_names("rabbit@host-1, rabbit@host-2, rabbit@host-3, rabbit@host-4");
+    let mut session = session_at_stop(example(&script).unwrap(), 1);
+    let poster = Clip::of_session(&mut session, Lang::En).poster(None, &Look::default());
+    (session, poster)
+}
+
 #[test]
 fn names_and_notes_reach_the_picture_and_the_story() {
-    let script = named("rabbit@host-1, rabbit@host-2, rabbit@host-3, rabbit@host-4");
-    let mut session = session_of(example(&script).unwrap(), 1);
-    let poster = Clip::of_session(&mut session, Lang::En).poster(None, &Look::default());
+    let (mut session, poster) = named_session_and_poster();
+
+    // The story is the list of sentences that describe the events so far.
     let scene = session.scene();
     let story: Vec<String> = scene
         .story
@@ -179,18 +195,22 @@ fn names_and_notes_reach_the_picture_and_the_story() {
         assert_eq!(texts.iter().chain(&story).find(has_number), None);
     }
 
-    // The caption's `member add` is set as code, in a span of its own.
-    assert!(poster.to_string().contains(">member add</tspan><tspan> raises"));
-
     // A note disappears as soon as the cluster moves on.
     session.update(Action::StepForward);
     assert!(session.scene().notes().is_empty());
 }
 
 #[test]
+fn backticks_in_a_caption_mark_code() {
+    let (_, poster) = named_session_and_poster();
+    // The caption's `member add` is set as code, in a span of its own.
+    assert!(poster.to_string().contains(">member add</tspan><tspan> raises"));
+}
+
+#[test]
 fn a_puzzle_can_state_its_goal_with_names() {
     let script = "title: t\nnames: east, west\ngoal: west is down\nmay: crash\nat 0 ms: say: Crash it.";
-    let mut session = session_of(example(script).unwrap(), 0);
+    let mut session = session_at_stop(example(script).unwrap(), 0);
     session.update(Action::Toggle { server: 2 });
     assert!(session.take_solution().is_some());
 }
@@ -207,7 +227,7 @@ fn every_step_has_a_poster_of_the_same_size() {
 #[test]
 fn a_strip_is_legible_in_a_column_and_describes_every_panel() {
     let example = library(Lang::En).find("commit-own-term-only").unwrap();
-    let mut clip = Clip::of_session(&mut session_of(example.clone(), 0), Lang::En);
+    let mut clip = Clip::of_session(&mut session_at_stop(example.clone(), 0), Lang::En);
     for arrangement in [Arrangement::RingOnly, Arrangement::LogsOnly] {
         let look = Look {
             arrangement,
@@ -248,20 +268,26 @@ fn the_lines_of_a_caption_start_at_one_edge_whatever_the_font() {
     assert_eq!(starts, [(Some("start"), Some("15")); 3]);
 }
 
+/// A standalone image of the second caption of [`SCRIPT`].
+fn image_in(theme: Theme) -> Element {
+    let mut clip = Clip::of_moment(&mut session_at_stop(example(SCRIPT).unwrap(), 1), Lang::En);
+    let look = Look {
+        theme,
+        ..Look::default()
+    };
+    clip.poster(Some(1), &look)
+}
+
 #[test]
-fn an_image_turns_every_color_dark_and_counts_no_steps() {
-    let mut clip = Clip::of_moment(&mut session_of(example(SCRIPT).unwrap(), 1), Lang::En);
-    let [light, dark] = [Theme::Light, Theme::Dark].map(|theme| {
-        clip.poster(
-            Some(1),
-            &Look {
-                theme,
-                ..Look::default()
-            },
-        )
-    });
-    // The image has no counter such as "2 of 2".
-    assert!(!texts(&light).iter().any(|text| text.ends_with(" of 2")));
+fn an_image_has_no_step_counter() {
+    let image = image_in(Theme::Light);
+    assert!(!texts(&image).iter().any(|text| text.ends_with(" of 2")));
+}
+
+#[test]
+fn an_image_turns_every_color_dark() {
+    let light = image_in(Theme::Light);
+    let dark = image_in(Theme::Dark);
 
     // An image that follows the reader's theme is the light one plus a style sheet, which must give the dark one.
     let light_svg = light.to_string();
@@ -284,53 +310,75 @@ fn apply_dark_colors(svg: &str, style_sheet: &str) -> String {
     switched.replace("=\"dark#", "=\"#")
 }
 
+/// [`SCRIPT`] with `image: step 2`. The new heading goes on line 3, after a comment and the version.
+fn script_with_image_heading() -> String {
+    with_heading(&format!("# A comment.\r\nversion: 2\r\n{SCRIPT}"), "image", "step 2")
+}
+
 #[test]
 fn the_header_says_what_the_image_shows() {
-    // The line number of the `image:` heading, and the step that it asks for. A strip has no step.
-    let image_setting = |script: &str| {
+    let image_heading = |script: &str| {
         let played = ScenarioRun::new(script).and_then(|run| run.finish(Lang::En));
-        played
-            .map(|played| played.image.map(|image| (image.line, image.step)))
-            .map_err(|why| why.text(Lang::En))
+        played.map_err(|why| why.text(Lang::En)).unwrap().image
     };
-    assert_eq!(image_setting(SCRIPT), Ok(None));
+    assert!(image_heading(SCRIPT).is_none());
 
-    // A new heading goes on line 3, after the comment and the version. Setting it again replaces it.
-    let stepped = with_heading(&format!("# A comment.\r\nversion: 2\r\n{SCRIPT}"), "image", "step 2");
-    assert_eq!(image_setting(&stepped), Ok(Some((3, Some(2)))));
-    assert_eq!(
-        image_setting(&with_heading(&stepped, "image", "Strip")),
-        Ok(Some((3, None)))
-    );
+    let script = script_with_image_heading();
+    let poster = image_heading(&script).unwrap();
+    assert_eq!(poster.line, 3);
+    assert_eq!(poster.step, Some(2));
 
-    // The heading does not change the history.
-    assert_eq!(
-        example(&stepped).unwrap().code,
-        example(&format!("version: 2\n{SCRIPT}")).unwrap().code
-    );
+    // Setting the heading again replaces it.
+    let strip = image_heading(&with_heading(&script, "image", "Strip")).unwrap();
+    assert_eq!(strip.line, 3);
+    assert_eq!(strip.step, None);
+}
 
+#[test]
+fn the_image_heading_does_not_change_the_history() {
+    let with_image = example(&script_with_image_heading()).unwrap();
+    let without_image = example(&format!("version: 2\n{SCRIPT}")).unwrap();
+    assert_eq!(with_image.code, without_image.code);
+}
+
+#[test]
+fn an_invalid_image_heading_is_reported_with_its_line() {
     for wrong in ["2", "step", "step two", "strip 3"] {
-        let problem = image_setting(&with_heading(SCRIPT, "image", wrong)).unwrap_err();
+        let problem = example(&with_heading(SCRIPT, "image", wrong)).unwrap_err();
         assert!(problem.contains("line 1"), "{wrong}: {problem}");
     }
 }
 
-#[test]
-fn a_table_shows_roles_beside_notes_and_has_room_for_entries_on_a_phone() {
-    let script = "title: t\nservers: 3\nnames: rabbit@host-1, rabbit@host-2, rabbit@host-3
+/// Long names and a long entry compete for room in the table of logs. The second caption adds a note.
+const CROWDED_TABLE: &str = "title: t
+servers: 3
+names: rabbit@host-1, rabbit@host-2, rabbit@host-3
 at 0 ms: time out S1
 when S1 leads: write leader=rabbit-1234567 by c1 to S1
-+100 ms: say: Written.\n+1 ms:\n  say: Noted.\n  note on S1: knows no better";
-    let look = Look {
++100 ms: say: Written.
++1 ms:
+  say: Noted.
+  note on S1: knows no better";
+
+fn logs_only() -> Look {
+    Look {
         arrangement: Arrangement::LogsOnly,
         ..Look::default()
-    };
-    let mut clip = clip_of(script);
-    let noted = texts(&clip.poster(Some(1), &look));
+    }
+}
+
+#[test]
+fn a_table_shows_roles_beside_notes() {
+    let noted = texts(&clip_of(CROWDED_TABLE).poster(Some(1), &logs_only()));
     for wanted in ["leader", "knows no better", "leader=rabbit-1234567"] {
         assert!(noted.iter().any(|text| text == wanted), "{wanted}: {noted:?}");
     }
+}
 
+#[test]
+fn a_table_has_room_for_entries_on_a_phone() {
+    let mut clip = clip_of(CROWDED_TABLE);
+    let look = logs_only();
     // A responsive poster ends with its layout for phones.
     let responsive = clip.choose_poster(Some(0), &look).draw_responsive();
     let on_phone = texts(responsive.children.last().unwrap());

@@ -3,6 +3,15 @@
 //! A line can have several instructions and expectations. A caption takes the rest of its line, and the lines below it
 //! can add a translation, highlights, notes or choices. `is_sequence` says whether the scenario shows a sequence
 //! diagram, in which a note needs no caption.
+//!
+//! ```text
+//! crash S1; expect S1 is down     an instruction and an expectation
+//! say: The leader has crashed.    a caption
+//! note on S1: lost its memory     an addition to that caption
+//! ```
+//!
+//! A [`Line`] is a cursor that parsing advances. A copy, usually called `start`, remembers an earlier position for
+//! error messages. A step stores each action as (line number, source text, action).
 
 use playground_text::{grammar, hints, mistakes};
 
@@ -24,7 +33,8 @@ pub(super) struct OpenCaption {
     pub(super) is_chinese: bool,
 }
 
-/// Parses one or more actions and expectations, or a line of a caption, and adds them to the step.
+/// Parses one or more actions and expectations, or a line of a caption, and adds them to the step. Returns an
+/// [`OpenCaption`] if the line ends in a caption's text.
 pub(super) fn add_actions(
     line: &mut Line<'_>,
     step: &mut ScriptStep,
@@ -39,10 +49,13 @@ pub(super) fn add_actions(
         let action = parse_action(line)?;
         step.actions
             .push((line.number(), line.written_since(&start).to_string(), action));
-        let goes_on = line.accept_sign(";") || line.accept_sign(",") || line.accept("and");
-        if !goes_on {
+
+        // Another action can follow a separator. The line can also end with a separator or a period.
+        let has_separator = line.accept_sign(";") || line.accept_sign(",") || line.accept("and");
+        if !has_separator {
             line.accept_sign(".");
-            return line.expect_end().map(|()| None);
+            line.expect_end()?;
+            return Ok(None);
         }
         if line.is_at_end() {
             return Ok(None);
@@ -50,7 +63,7 @@ pub(super) fn add_actions(
     }
 }
 
-/// Refuses a caption or a note whose text has swallowed an action.
+/// Refuses a caption or a note whose text contains an action, which would be displayed instead of being run.
 fn check_caption_text(caption_line: &CaptionLine, text: Line<'_>) -> Result<(), ParseError> {
     match caption_line {
         CaptionLine::Words { .. } => check_no_action(text, ActionLikeness::Instruction),
@@ -62,8 +75,10 @@ fn check_caption_text(caption_line: &CaptionLine, text: Line<'_>) -> Result<(), 
     }
 }
 
-/// Adds a line to the step's last caption. Begins a new caption instead if there is none, if an action has followed it,
-/// or if it already has text in this language.
+/// Adds a caption's line to the step. `start` is at the line's keyword, and `line` is after what has been parsed.
+///
+/// Text can begin a new caption, and a sequence diagram's notes can stand alone. Anything else needs a caption as the
+/// step's last action.
 fn add_to_caption(
     caption_line: CaptionLine,
     mut line: Line<'_>,
@@ -71,7 +86,7 @@ fn add_to_caption(
     step: &mut ScriptStep,
     is_sequence: bool,
 ) -> Result<Option<OpenCaption>, ParseError> {
-    let text = start.rest_as_written().to_string();
+    let source = start.rest_as_written().to_string();
     let last_caption = match step.actions.last_mut() {
         Some((_, _, ScriptAction::Say(caption))) => Some(caption),
         _ => None,
@@ -84,24 +99,29 @@ fn add_to_caption(
     match caption_line {
         CaptionLine::Annotation(Annotation::Note(who, note)) if is_sequence && last_caption.is_none() => {
             let note = ScriptAction::Note(NoteOwner::Servers(who), note);
-            step.actions.push((line.number(), text, note));
+            step.actions.push((line.number(), source, note));
         }
         CaptionLine::Note(lifelines, note) => {
             // The caption stays last, so that the next lines can add to it.
             let has_caption = last_caption.is_some();
             let index = step.actions.len() - usize::from(has_caption);
             let note = ScriptAction::Note(NoteOwner::Lifelines(lifelines), note);
-            step.actions.insert(index, (line.number(), text, note));
+            step.actions.insert(index, (line.number(), source, note));
         }
         CaptionLine::Annotation(annotation) => {
             let caption = last_caption.ok_or_else(no_caption)?;
-            caption.annotations.push((line.number(), text, annotation));
+            caption.annotations.push((line.number(), source, annotation));
         }
         CaptionLine::DisplaySetting => {
-            let mut whole = start;
-            last_caption.ok_or_else(no_caption)?.look.parse_line(&mut whole)?;
+            let caption = last_caption.ok_or_else(no_caption)?;
+            // The keyword says which setting this is, so parse the line from its start.
+            let mut whole_line = start;
+            caption.look.parse_line(&mut whole_line)?;
         }
-        CaptionLine::Goal => last_caption.ok_or_else(no_caption)?.task.parse_goal(&mut line)?,
+        CaptionLine::Goal => {
+            let caption = last_caption.ok_or_else(no_caption)?;
+            caption.task.parse_goal(&mut line)?;
+        }
         CaptionLine::Choice => {
             let Some(question) = last_caption.filter(|caption| caption.is_question) else {
                 let error = start.expected(grammar::question_before());
@@ -113,6 +133,7 @@ fn add_to_caption(
             is_chinese,
             is_question,
         } => {
+            // The text translates the last caption if that lacks this language. Otherwise it begins a new caption.
             let words = line.rest_as_written().to_string();
             match last_caption.map(|caption| caption.words_mut(is_chinese)) {
                 Some(translation) if translation.is_empty() => *translation = words,
@@ -122,7 +143,7 @@ fn add_to_caption(
                         ..Caption::default()
                     };
                     *caption.words_mut(is_chinese) = words;
-                    step.actions.push((start.number(), text, ScriptAction::Say(caption)));
+                    step.actions.push((start.number(), source, ScriptAction::Say(caption)));
                 }
             }
             return Ok(Some(OpenCaption { is_chinese }));
@@ -131,6 +152,7 @@ fn add_to_caption(
     Ok(None)
 }
 
+/// Parses one action other than a caption: an expectation, "begin the diagram" or an instruction.
 pub(super) fn parse_action(line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
     let start = *line;
     if line.accept_any(&["expect", "assert", "check", "verify"]) {
@@ -150,7 +172,8 @@ fn parse_expectation(start: &Line<'_>, line: &mut Line<'_>) -> Result<ScriptActi
     if !line.accept_sign(":") {
         line.accept("that");
     }
-    let conditions = Condition::parse_all(line, false)?;
+    let is_awaited = false;
+    let conditions = Condition::parse_all(line, is_awaited)?;
     let without_deadline = line.written_since(start);
     let Some(us) = parse_within_us(line)? else {
         return Ok(ScriptAction::Expect(conditions));
@@ -163,11 +186,13 @@ fn parse_expectation(start: &Line<'_>, line: &mut Line<'_>) -> Result<ScriptActi
     Ok(ScriptAction::ExpectWithin(conditions, us))
 }
 
+/// Parses an optional deadline, such as "within 2 s".
 pub(super) fn parse_within_us(line: &mut Line<'_>) -> Result<Option<u64>, ParseError> {
     line.after_keyword(&["within"], Line::time_us)
 }
 
-/// The error for a header line that comes after the first step, if this is one.
+/// Gives a better error for a line that is not an instruction but belongs in the header, such as "servers: 3" after the
+/// first step. Returns `None` for any other line.
 fn late_header_error(start: Line<'_>) -> Option<ParseError> {
     let start = start.quiet_copy();
     let error = || start.error(ParseErrorKind::AfterFirstStep).with_hint(hints::move_up());
@@ -181,6 +206,7 @@ fn late_header_error(start: Line<'_>) -> Option<ParseError> {
     let instruction = if servers.is_some() || setting.is_node_setting() {
         format!("set {written}")
     } else if Instruction::of_setting(&setting).is_some() {
+        // The instruction is the header line without its colon.
         written.replacen([':', '：'], " ", 1).replace("  ", " ")
     } else {
         return Some(error());

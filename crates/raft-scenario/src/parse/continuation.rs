@@ -1,4 +1,11 @@
 //! Parses an indented line. Depending on the line above, it continues a header's text, a caption or a step.
+//!
+//! ```text
+//! at 50 ms:
+//!     say: The leader is      continues the step, and begins a caption
+//!         about to crash.     continues the caption, because it is indented more deeply
+//!     crash S1                continues the step
+//! ```
 
 use playground_text::hints;
 
@@ -13,55 +20,78 @@ use crate::indentation::Indentation;
 use crate::line::Line;
 
 impl Parser {
-    pub(super) fn parse_continuation(
-        &mut self,
-        mut line: Line<'_>,
-        indentation: Indentation,
-    ) -> Result<(), ParseError> {
-        let is_sequence = self.head.presentation.shows_sequence();
+    /// Adds an indented line to whatever the lines above have left open, which `self.continuation` records.
+    pub(super) fn parse_continuation(&mut self, line: Line<'_>, indentation: Indentation) -> Result<(), ParseError> {
         match self.continuation {
             Continuation::Text(field) if !is_certainly_script(line) => {
                 if let Some(text) = field.get_mut(&mut self.head) {
                     continue_text(text, line.rest_as_written());
                 }
+                Ok(())
             }
-            // A more deeply indented line continues the caption's text. With mixed tabs and spaces, the depth can
-            // depend on the tab width. Such a line continues the caption unless it reads like an action.
             Continuation::Caption {
                 indentation: caption_indentation,
                 is_chinese,
-            } if indentation.is_deeper_than(caption_indentation)
-                || indentation.looks_deeper_than(caption_indentation) && ActionLikeness::of(line).is_none() =>
-            {
-                let step = self.script.last_mut().expect("there is a step");
-                if let Some((_, _, ScriptAction::Say(caption))) = step.actions.last_mut() {
-                    let text = caption.words_mut(is_chinese);
-                    check_continuation(text, line, indentation.is_deeper_than(caption_indentation))?;
-                    check_no_action(line, ActionLikeness::Instruction)?;
-                    continue_text(text, line.rest_as_written());
+            } => {
+                // With mixed tabs and spaces, a line may be deeper only at some tab widths. If it is deeper at the
+                // usual width, it continues the caption unless it reads like an action.
+                let is_clearly_deeper = indentation.is_deeper_than(caption_indentation);
+                let looks_deeper = indentation.looks_deeper_than(caption_indentation);
+                if is_clearly_deeper || (looks_deeper && ActionLikeness::of(line).is_none()) {
+                    self.continue_caption(line, is_chinese, is_clearly_deeper)
+                } else {
+                    self.continue_step(line, indentation)
                 }
             }
-            Continuation::Step | Continuation::Caption { .. } => {
-                let step = self.script.last_mut().expect("there is a step");
-                self.continuation = match add_actions(&mut line, step, is_sequence)? {
-                    Some(OpenCaption { is_chinese }) => Continuation::Caption {
-                        indentation,
-                        is_chinese,
-                    },
-                    None => Continuation::Step,
-                };
-            }
-            // The line above had an error. If this line is an action, assume that the line above began a step.
-            Continuation::Mistake => {
-                let mut ahead = line;
-                if parse_action(&mut ahead).is_ok() || CaptionLine::parse(&mut line, is_sequence)?.is_some() {
-                    self.begin_step(line);
-                }
-            }
+            Continuation::Step => self.continue_step(line, indentation),
+            Continuation::Mistake => self.recover_from_mistake(line),
+            // A header line or a step is indented by accident, or there is nothing to continue.
             Continuation::Text(_) | Continuation::Nothing => {
                 let error = line.error(ParseErrorKind::Indented);
-                return Err(error.with_hint(hints::unindent()));
+                Err(error.with_hint(hints::unindent()))
             }
+        }
+    }
+
+    /// Appends the line to the last caption's English or Chinese text. Fails if the line was meant as an action.
+    fn continue_caption(
+        &mut self,
+        line: Line<'_>,
+        is_chinese: bool,
+        is_clearly_deeper: bool,
+    ) -> Result<(), ParseError> {
+        let step = self.script.last_mut().expect("there is a step");
+        if let Some((_, _, ScriptAction::Say(caption))) = step.actions.last_mut() {
+            let text = caption.words_mut(is_chinese);
+            check_continuation(text, line, is_clearly_deeper)?;
+            check_no_action(line, ActionLikeness::Instruction)?;
+            continue_text(text, line.rest_as_written());
+        }
+        Ok(())
+    }
+
+    /// Adds the line's actions to the last step, and records whether the next line can continue a caption.
+    fn continue_step(&mut self, mut line: Line<'_>, indentation: Indentation) -> Result<(), ParseError> {
+        let is_sequence = self.head.presentation.shows_sequence();
+        let step = self.script.last_mut().expect("there is a step");
+        self.continuation = match add_actions(&mut line, step, is_sequence)? {
+            Some(OpenCaption { is_chinese }) => Continuation::Caption {
+                indentation,
+                is_chinese,
+            },
+            None => Continuation::Step,
+        };
+        Ok(())
+    }
+
+    /// Handles a line below one that had an error. If this line is an action or a caption, the faulty line was probably
+    /// meant to begin a step. Beginning one here lets the parser check the rest of that step.
+    fn recover_from_mistake(&mut self, mut line: Line<'_>) -> Result<(), ParseError> {
+        let is_sequence = self.head.presentation.shows_sequence();
+        let mut lookahead = line;
+        let is_action = parse_action(&mut lookahead).is_ok();
+        if is_action || CaptionLine::parse(&mut line, is_sequence)?.is_some() {
+            self.begin_step(line);
         }
         Ok(())
     }

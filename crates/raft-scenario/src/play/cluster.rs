@@ -1,18 +1,25 @@
 //! Drives the cluster: turns instructions into recorded commands, and advances the simulation.
 //!
-//! The script schedules two kinds of commands for later: the end of a timed fault, as in "crash S1 for 1 s", and the
-//! end of a shortened election delay. They are issued between the simulator's own steps, in the order of their times.
+//! An *instruction* is what a script says, such as "crash the followers". A *command* is one input to the simulator,
+//! such as crashing S2. Commands are recorded, so that the run can be replayed without the script.
+//!
+//! Two kinds of commands are scheduled for later, and issued between the simulator's own steps:
+//!
+//! - `endings` undo timed faults, as in "crash S1 for 1 s".
+//! - `election_delays` make a waiting server ask for votes; see `shorten_election_delay`.
 
 use raft_core::{ElectionStyle, Instant, NodeId};
+use raft_sim::{Command, World};
 
 use super::messages::FaultRule;
 use super::runner::ScriptRunner;
 use crate::failure::FailureKind;
 use crate::instruction::{Instruction, MessageScope, ServerAction};
 use crate::refusal::refusal_failure;
-use raft_sim::{Command, World};
 
 impl ScriptRunner {
+    /// Runs an instruction. Most become commands at once. One about future messages, such as "drop the next vote",
+    /// becomes a fault rule, which `process_events` applies as the messages are sent.
     pub(super) fn run_instruction(&mut self, instruction: &Instruction) -> Result<(), FailureKind> {
         match instruction {
             Instruction::LeaveMessages => self.fault_rules.clear(),
@@ -35,33 +42,41 @@ impl ScriptRunner {
             Instruction::For(_, us) => Some(*us),
             _ => None,
         };
-        let mut refused = None;
         let commands = match instruction.commands(&self.world) {
-            Err(kind @ FailureKind::NotAMember(_)) if self.is_expected(instruction, &kind) => return Ok(()),
+            // A request about a server that is not a member can fail before there is any command to issue.
+            Err(kind @ FailureKind::NotAMember(_)) if self.expects_refusal(instruction, &kind) => return Ok(()),
             commands => commands?,
         };
 
+        let is_timeout = matches!(instruction, Instruction::To(ServerAction::TimeOut, _));
+        let mut first_refusal = None;
         for command in commands {
+            // Schedule what follows from the command. This depends on the state before the command.
             self.endings.update(&command, lasts_us, &self.world);
-            if let (Instruction::To(ServerAction::TimeOut, _), &Command::TimeOut { server }) = (instruction, &command) {
+            if is_timeout && let Command::TimeOut { server } = command {
                 self.shorten_election_delay(server);
             }
+
+            // Look for a refusal among the command's own events, before the fault rules add theirs.
             let first_event = self.events.len();
             self.issue_unprocessed(command);
-            refused = refused.or_else(|| refusal_failure(&self.events[first_event..], &self.world));
+            if first_refusal.is_none() {
+                first_refusal = refusal_failure(&self.events[first_event..], &self.world);
+            }
             self.process_events(first_event);
         }
 
-        if let Some(refused) = refused
-            && !self.is_expected(instruction, &refused)
+        if let Some(refused) = first_refusal
+            && !self.expects_refusal(instruction, &refused)
         {
             return Err(refused);
         }
         Ok(())
     }
 
-    /// Whether the script expects that a server refuses an instruction.
-    fn is_expected(&self, instruction: &Instruction, refused: &FailureKind) -> bool {
+    /// Whether the script expects this refusal: either the instruction allows for it, or one of the script's conditions
+    /// is about a refusal by that server.
+    fn expects_refusal(&self, instruction: &Instruction, refused: &FailureKind) -> bool {
         let is_named = |by| {
             self.expected_refusers
                 .iter()
@@ -101,31 +116,42 @@ impl ScriptRunner {
     /// Runs whatever is due first: a simulator step, the end of a timed fault or the end of a shortened election delay.
     pub(super) fn step_cluster(&mut self) {
         self.steps += 1;
-        // Simulator steps go before anything that the script has scheduled for the same time.
-        let next = self.next_step_at();
-        let is_due = |at: Instant| next == Some(at) && self.world.next_step_at() != next;
-        match (self.endings.next_at(), self.next_delay_end()) {
-            (Some(at), _) if is_due(at) => {
-                self.world.idle_until(at);
-                while let Some(command) = self.endings.pop_due(at) {
-                    self.issue(command);
-                }
-            }
-            (_, Some((at, server))) if is_due(at) => {
-                self.election_delays.retain(|delay_end| *delay_end != (at, server));
-                self.world.idle_until(at);
-                if self.world.waits_to_campaign(server) {
-                    self.issue(Command::TimeOut { server });
-                }
-            }
-            _ => {
-                let first_event = self.events.len();
-                self.world.step(&mut self.events);
-                self.process_events(first_event);
-            }
+        // In a tie, the simulator goes first, then timed faults, then election delays.
+        let earliest = self.next_step_at();
+        let is_due = |at: Instant| earliest == Some(at) && self.world.next_step_at() != earliest;
+        if let Some(at) = self.endings.next_at()
+            && is_due(at)
+        {
+            self.end_timed_faults(at);
+        } else if let Some((at, server)) = self.next_delay_end()
+            && is_due(at)
+        {
+            self.end_election_delay(at, server);
+        } else {
+            let first_event = self.events.len();
+            self.world.step(&mut self.events);
+            self.process_events(first_event);
         }
     }
 
+    /// Advances the clock to `at`, and undoes every fault that ends then.
+    fn end_timed_faults(&mut self, at: Instant) {
+        self.world.idle_until(at);
+        while let Some(command) = self.endings.pop_due(at) {
+            self.issue(command);
+        }
+    }
+
+    /// Advances the clock to `at`. If the server is still waiting, a second timeout makes it ask for votes.
+    fn end_election_delay(&mut self, at: Instant, server: NodeId) {
+        self.election_delays.retain(|delay_end| *delay_end != (at, server));
+        self.world.idle_until(at);
+        if self.world.waits_to_campaign(server) {
+            self.issue(Command::TimeOut { server });
+        }
+    }
+
+    /// When `step_cluster` next has something to run, if ever.
     pub(super) fn next_step_at(&self) -> Option<Instant> {
         let delay_end = self.next_delay_end().map(|(at, _)| at);
         self.world

@@ -1,4 +1,4 @@
-//! Infers the logs from the messages when no line lists a log's entries.
+//! Infers the logs from the messages when no line of the trace lists a log's entries.
 //!
 //! Suppose that S1 sends S2 an AppendEntries request with entries 4 and 5:
 //!
@@ -9,6 +9,8 @@
 //!    (`infer_from_state`).
 //! 4. If the entries overwrite others, they count as *unsaved* until S2's acknowledgement arrives. A restart before
 //!    then could bring the old entries back (`infer_from_start`).
+//!
+//! To *settle* a pending request is to decide whether the follower accepted it, and to update its log if so.
 //!
 //! Whenever the trace is ambiguous, the `forget_` methods mark the entries as unknown, because a wrong guess would
 //! blame a correct server.
@@ -32,7 +34,7 @@ use crate::statement::{Claim, ReportedMessage, ReportedState, Statements};
 /// How many unanswered requests are remembered per server.
 const PENDING_MAX: usize = 256;
 
-/// A count for `accept_fitting` that covers every pending request.
+/// A count for `settle_oldest` that covers every pending request.
 const ALL_PENDING: usize = usize::MAX;
 
 /// What kinds of evidence the run has, and the requests and writes whose outcome is still open.
@@ -49,6 +51,7 @@ pub(super) struct Inference {
     /// Each request's range in `payload_entries`, by message key. A request can arrive more than once.
     payloads: HashMap<u64, Range<usize>>,
     payload_entries: Vec<EntryId>,
+    /// One for each server, whatever its role, indexed by `ServerId`.
     followers: Vec<Follower>,
 }
 
@@ -67,17 +70,18 @@ struct PendingRequest {
     key: u64,
 }
 
-/// An event that replaced a server's entries after the index `after`.
+/// An event that replaced a server's entries after the index `last_kept`.
 #[derive(Clone, Copy, Debug)]
 struct Overwrite {
     event: u32,
-    after: u64,
+    last_kept: u64,
     /// The server's term and snapshot index before the overwrite.
     term: Option<u64>,
     snapshot: u64,
 }
 
 impl Inference {
+    /// Scans the run to find out what kinds of evidence it has.
     pub(super) fn new(statements: &Statements, order: &Order, servers: usize) -> Inference {
         let facts = || {
             order
@@ -91,14 +95,18 @@ impl Inference {
             })
         };
         let is_reply = |id: u32| statements.messages[id as usize].message.kind == MessageKind::AppendEntriesReply;
+        let is_request_with_index =
+            |message: &Message| message.kind == MessageKind::AppendEntries && message.index.is_some();
+        let is_reply_with_result =
+            |message: &Message| message.kind == MessageKind::AppendEntriesReply && message.accepts.is_some();
+
         Inference {
             has_replies: facts().any(|fact| matches!(*fact, Claim::Sent(id) if is_reply(id))),
             has_commits: facts().any(|fact| matches!(fact, Claim::Commit(_))),
             has_lengths: facts().any(|fact| matches!(fact, Claim::LastIndex(_))),
             has_replication: facts().any(|fact| matches!(fact, Claim::Received(_)))
-                && messages().any(|message| message.kind == MessageKind::AppendEntries && message.index.is_some())
-                && messages()
-                    .any(|message| message.kind == MessageKind::AppendEntriesReply && message.accepts.is_some()),
+                && messages().any(is_request_with_index)
+                && messages().any(is_reply_with_result),
             followers: vec![Follower::default(); servers],
             ..Inference::default()
         }
@@ -158,12 +166,12 @@ impl Builder {
 
     /// Settles the pending requests of a server that restarts, and marks as unknown what it may not have saved.
     pub(super) fn infer_from_start(&mut self, server: ServerId, reported: &ReportedState) {
-        self.accept_fitting(server, ALL_PENDING);
+        self.settle_oldest(server, ALL_PENDING);
 
         let mut unsaved = std::mem::take(&mut self.follower_mut(server).unsaved);
         // Writes are saved in order, so restarting with a later term or commit index proves that an overwrite was
         // saved.
-        unsaved.retain(|write| reported.term <= write.term && reported.commit <= Some(write.after));
+        unsaved.retain(|write| reported.term <= write.term && reported.commit <= Some(write.last_kept));
 
         // The other overwrites may be lost: go back to the snapshot before them, and mark their entries as unknown.
         if let Some(first) = unsaved.first()
@@ -171,8 +179,8 @@ impl Builder {
         {
             self.apply_change(server, Change::Snapshot(first.snapshot));
         }
-        if let Some(after) = unsaved.iter().map(|write| write.after).min() {
-            self.forget_after(server, after);
+        if let Some(last_kept) = unsaved.iter().map(|write| write.last_kept).min() {
+            self.forget_after(server, last_kept);
         }
     }
 
@@ -181,8 +189,8 @@ impl Builder {
     pub(super) fn infer_from_state(&mut self, server: ServerId, reported: &ReportedState) {
         let current = self.state.server(server);
         let advances_commit = reported.commit > current.commit;
-        let last = current.log.last_index();
-        let new_last = reported.last_index.unwrap_or(last);
+        let last_index = current.log.last_index();
+        let new_last = reported.last_index.unwrap_or(last_index);
         let snapshot = self.pending_snapshot(server, reported.commit);
 
         // If the trace hides replication, a leader may have replaced any uncommitted entry.
@@ -190,9 +198,9 @@ impl Builder {
             self.forget_uncommitted(server);
         }
 
-        // In etcd's traces, this line also has the reply, which settles the request.
+        // In etcd's traces, the line that reports the state also has the reply, which settles the request.
         if !self.history.sends_are_queued && (advances_commit || reported.last_index.is_some()) {
-            self.settle_pending(server, new_last);
+            self.settle_by_log_length(server, new_last);
         }
 
         // Committing exactly up to a pending snapshot means that the server has installed it. But if the log extends
@@ -214,7 +222,7 @@ impl Builder {
     }
 
     /// Accepts the pending requests that fit a log which ends at `new_last`. The others keep waiting for their replies.
-    fn settle_pending(&mut self, server: ServerId, new_last: u64) {
+    fn settle_by_log_length(&mut self, server: ServerId, new_last: u64) {
         for PendingRequest { request, key } in std::mem::take(&mut self.follower_mut(server).pending) {
             // A request from an earlier term that does not fit was rejected. In a trace without replies, it must be
             // dropped here, or it could later be taken to explain another term's entries.
@@ -240,7 +248,7 @@ impl Builder {
             // at or before the acknowledged index.
             (MessageKind::AppendEntriesReply, Some(sender)) if message.accepts == Some(true) => {
                 let is_saved =
-                    |write: &Overwrite| Some(write.event) <= flight.sent && Some(write.after) < message.index;
+                    |write: &Overwrite| Some(write.event) <= flight.sent && Some(write.last_kept) < message.index;
                 self.follower_mut(sender).unsaved.retain(|write| !is_saved(write));
             }
             _ => (),
@@ -249,7 +257,7 @@ impl Builder {
 
     /// Remembers a request until the trace shows whether the follower accepted it.
     fn add_pending(&mut self, server: ServerId, request: Message, key: u64, reported: &ReportedState) {
-        // This line can be the first to show a term that the server has adopted earlier.
+        // The line that reports the arrival can be the first to show a term that the server has adopted earlier.
         let term = self.state.server(server).term.max(reported.term);
         let is_old = request.term.is_some() && request.term < term;
 
@@ -258,7 +266,7 @@ impl Builder {
             self.follower_mut(server).pending.clear();
         } else if self.follower_mut(server).pending.len() == PENDING_MAX {
             // Make room by settling the oldest request.
-            self.accept_fitting(server, 1);
+            self.settle_oldest(server, 1);
         }
 
         // A request from an earlier term is taken as rejected, except in etcd's traces, where the reply decides.
@@ -271,8 +279,10 @@ impl Builder {
     pub(super) fn infer_from_send(&mut self, server: ServerId, id: MessageId, key: u64) {
         let message = self.history.messages[id.0 as usize].message;
         match (message.kind, message.index) {
-            (MessageKind::AppendEntries, Some(after)) => self.infer_from_request(server, &message, after, key),
-            (MessageKind::RequestVote, Some(last)) => self.infer_from_vote_request(server, &message, last),
+            (MessageKind::AppendEntries, Some(prev_index)) => {
+                self.infer_from_request(server, &message, prev_index, key);
+            }
+            (MessageKind::RequestVote, Some(last_index)) => self.infer_from_vote_request(server, &message, last_index),
             (MessageKind::AppendEntriesReply, _) => self.infer_from_reply(server, &message),
             // If the trace has commit indexes, they show when a snapshot is installed.
             (MessageKind::InstallSnapshotReply, _) if !self.inference.has_commits => {
@@ -283,37 +293,39 @@ impl Builder {
     }
 
     /// Updates a candidate's log from its vote request, which names the index and term of its last entry.
-    fn infer_from_vote_request(&mut self, server: ServerId, message: &Message, last: u64) {
+    fn infer_from_vote_request(&mut self, server: ServerId, message: &Message, last_index: u64) {
+        // If no line reports lengths, the request is the best evidence of where the log ends.
         if !self.inference.has_lengths {
-            self.accept_fitting(server, ALL_PENDING);
-            self.set_last_index(server, last, None);
+            self.settle_oldest(server, ALL_PENDING);
+            self.set_last_index(server, last_index, None);
         }
+        // A different term at that index means that entries were replaced without the trace showing it.
         if self.conflicts_with_log(server, message) {
             self.forget_uncommitted(server);
         }
-        self.learn_term(server, last, message.index_term);
+        self.learn_term(server, last_index, message.index_term);
     }
 
     /// Updates a leader's log from a request that it sends: the leader must have the request's entries.
-    fn infer_from_request(&mut self, server: ServerId, request: &Message, after: u64, key: u64) {
-        let end = after + u64::from(request.entries);
+    fn infer_from_request(&mut self, server: ServerId, request: &Message, prev_index: u64, key: u64) {
+        let end = prev_index + u64::from(request.entries);
         let current = self.state.server(server);
         // If a leader's log was known and is now longer, the leader has appended the new entries in its own term.
         let is_known_leader = current.role == Role::Leader && self.has_log[usize::from(server.0)];
         let own_term = if is_known_leader { current.term } else { None };
-        self.pad_log(server, after, own_term);
-        self.learn_term(server, after, request.index_term);
+        self.pad_log(server, prev_index, own_term);
+        self.learn_term(server, prev_index, request.index_term);
 
         // If the request's entries are known, copy them into the log. Otherwise take them from the log, so that the
         // follower can get them when the request arrives.
         if let Some(entries) = self.inference.payload(key)
             && !self.history.sends_are_queued
         {
-            self.append(server, after, &entries);
-        } else if end > after {
+            self.append(server, prev_index, &entries);
+        } else if end > prev_index {
             self.pad_log(server, end, own_term);
             let log = &self.state.server(server).log;
-            let entries: Option<Vec<_>> = (after + 1..=end).map(|index| log.get(index)).collect();
+            let entries: Option<Vec<_>> = (prev_index + 1..=end).map(|index| log.get(index)).collect();
             if let Some(entries) = entries {
                 self.inference.store_payload(key, &entries);
             }
@@ -326,23 +338,25 @@ impl Builder {
         let answers_at_once = self.history.sends_are_queued;
         let is_answered = |pending: &PendingRequest| can_answer(reply, &pending.request, answers_at_once);
         let pending = &mut self.follower_mut(server).pending;
-        let Some(slot) = pending.iter().rposition(is_answered) else {
+        let Some(position) = pending.iter().rposition(is_answered) else {
             return;
         };
-        let PendingRequest { request, key } = pending.remove(slot);
-        if !rejects {
-            let earlier_requests = slot;
-            self.accept_fitting(server, earlier_requests);
-            if request.kind == MessageKind::AppendEntries {
-                self.accept_entries(server, &request, key);
-            } else if !self.inference.has_lengths {
-                self.install_snapshot(server, &request);
-            }
+        let PendingRequest { request, key } = pending.remove(position);
+        if rejects {
+            return;
+        }
+
+        // The follower handled the earlier requests first, so their entries go into the log first.
+        self.settle_oldest(server, position);
+        if request.kind == MessageKind::AppendEntries {
+            self.accept_entries(server, &request, key);
+        } else if !self.inference.has_lengths {
+            self.install_snapshot(server, &request);
         }
     }
 
     /// Removes the oldest `count` pending requests, and applies those that fit the server's log.
-    fn accept_fitting(&mut self, server: ServerId, count: usize) {
+    fn settle_oldest(&mut self, server: ServerId, count: usize) {
         let pending = &mut self.follower_mut(server).pending;
         let requests: Vec<_> = pending.drain(..count.min(pending.len())).collect();
         for PendingRequest { request, key } in requests {
@@ -351,11 +365,11 @@ impl Builder {
     }
 
     /// Applies a request to the follower's log if it fits, and returns whether it did. If the outcome is unclear, marks
-    /// the affected entries as unknown. `last` is the log's length afterwards, if the trace reports lengths.
-    fn accept_if_it_fits(&mut self, server: ServerId, request: &Message, key: u64, last: u64) -> bool {
+    /// the affected entries as unknown. `last_index` is where the log then ends, if the trace reports lengths.
+    fn accept_if_it_fits(&mut self, server: ServerId, request: &Message, key: u64, last_index: u64) -> bool {
         let current = self.state.server(server);
         let has_lengths = self.inference.has_lengths;
-        if self.history.sends_are_queued || !self.request_fits(server, request, last) {
+        if self.history.sends_are_queued || !self.request_fits(server, request, last_index) {
             return false;
         }
 
@@ -371,40 +385,41 @@ impl Builder {
 
         // If the entry before the new ones is uncommitted and its term is unknown, the consistency check could have
         // gone either way. An unchanged log length does not show which.
-        let has_same_length = has_lengths && last == current.log.last_index();
-        if let Some(after) = request.index
-            && Some(after) > current.commit
-            && self.term_at(server, after).is_none()
+        let has_same_length = has_lengths && last_index == current.log.last_index();
+        if let Some(prev_index) = request.index
+            && Some(prev_index) > current.commit
+            && self.term_at(server, prev_index).is_none()
             && has_same_length
         {
-            self.forget_after(server, after);
+            self.forget_after(server, prev_index);
             return false;
         }
         self.accept_entries(server, request, key);
         true
     }
 
-    /// Whether this is an AppendEntries request that a correct follower, whose log then ends at `last`, would accept.
-    fn request_fits(&self, server: ServerId, request: &Message, last: u64) -> bool {
+    /// Whether this is an AppendEntries request that a correct follower, whose log then ends at `last_index`, would
+    /// accept.
+    fn request_fits(&self, server: ServerId, request: &Message, last_index: u64) -> bool {
         let log = &self.state.server(server).log;
-        let has_previous = request.index.is_some_and(|after| after <= log.last_index());
+        let has_previous = request.index.is_some_and(|prev_index| prev_index <= log.last_index());
         let matches_previous = has_previous && !self.conflicts_with_log(server, request);
-        let is_too_long = self.inference.has_lengths && last_index_of(request) > Some(last);
+        let is_too_long = self.inference.has_lengths && last_index_of(request) > Some(last_index);
         request.kind == MessageKind::AppendEntries && matches_previous && !is_too_long
     }
 
     /// Applies an AppendEntries request to the follower's log. Entries that the trace only counts are added as unknown.
     fn accept_entries(&mut self, server: ServerId, request: &Message, key: u64) {
-        let Some(after) = request.index else { return };
-        self.learn_term(server, after, request.index_term);
+        let Some(prev_index) = request.index else { return };
+        self.learn_term(server, prev_index, request.index_term);
         let entries = self.inference.payload(key).unwrap_or_else(|| {
             let count = u64::from(request.entries).min(UNKNOWN_MAX);
             (0..count).map(|_| self.unknown_entry(None)).collect()
         });
-        if let Some(last_kept) = self.append(server, after, &entries) {
+        if let Some(last_kept) = self.append(server, prev_index, &entries) {
             self.note_overwrite(server, last_kept);
         }
-        self.pad_log(server, after + u64::from(request.entries), None);
+        self.pad_log(server, prev_index + u64::from(request.entries), None);
     }
 
     /// Applies an InstallSnapshot request, unless the follower has already committed that far.
@@ -414,24 +429,25 @@ impl Builder {
             return;
         };
         self.note_overwrite(server, committed);
+        // The entries after the snapshot survive only if the log agrees with the snapshot's last entry (section 7).
         if self.conflicts_with_log(server, snapshot) {
             self.write_log(server, index, &[]);
         }
         self.apply_change(server, Change::Snapshot(index));
     }
 
-    /// Whether the server's entry conflicts with the one that the message names.
+    /// Whether the server's entry at the message's `index` is known to have a term other than `index_term`.
     fn conflicts_with_log(&self, server: ServerId, message: &Message) -> bool {
         let mine = message.index.and_then(|index| self.term_at(server, index));
         known_to_differ(mine, message.index_term)
     }
 
-    /// Remembers that this event replaces the entries after `after`, which a restart can still undo.
-    fn note_overwrite(&mut self, server: ServerId, after: u64) {
+    /// Remembers that this event replaces the entries after `last_kept`, which a restart can still undo.
+    fn note_overwrite(&mut self, server: ServerId, last_kept: u64) {
         let current = self.state.server(server);
         let write = Overwrite {
             event: self.history.events.len() as u32,
-            after,
+            last_kept,
             term: current.term,
             snapshot: current.snapshot,
         };

@@ -7,6 +7,9 @@
 //! [`Canvas::draw_change`] is the entry point. It chooses the badge's text and colors, breaks the text into lines, and
 //! puts the box at the highest free place. Badges on neighboring lifelines share a row if they fit side by side and
 //! happened at about the same time. Their widths therefore depend on the *pitch*, the distance between two lifelines.
+//!
+//! The result is a [`Part`], the canvas's unit of layout. A part's `points` say on which lifelines and at what times
+//! its events happened.
 
 use std::borrow::Cow;
 
@@ -21,13 +24,17 @@ use crate::palette::{BAD, INK, PANEL, STAGE, Shade, WIRE};
 use crate::picture::shape::{self, Pen, Shape};
 
 pub(super) const FONT: Font = Font::regular(12.0);
+/// The space between the text and the box's left or right edge.
 pub(super) const PADDING: f64 = 6.0;
 const LINES_MAX: usize = 4;
 const CORNER_RADIUS: f64 = 6.0;
 /// A badge grows to keep a long word on one line, but only up to this width.
-const NAME_WIDTH_MAX: f64 = 200.0;
-/// The total space above and below a badge's text, inside the box and outside it.
+const WORD_WIDTH_MAX: f64 = 200.0;
+/// Extra width for such a word, so that it is not broken because of a rounding error.
+const WORD_SLACK: f64 = 1.0;
+/// The space inside the box, above and below the text together.
 const PADDING_Y: f64 = 4.0;
+/// The space outside the box, above and below it together.
 const MARGIN_Y: f64 = 6.0;
 /// The space that is kept free on each side of the box.
 const MARGIN_X: f64 = 1.0;
@@ -42,7 +49,8 @@ pub(super) struct Style {
     pub(super) outline: Pen,
     /// The text's color.
     pub(super) ink: Shade,
-    /// Whether the badge reports an event rather than a role. Neighbors often have the same event at once.
+    /// Whether the badge reports a *fact*: an event such as a commit or a crash, rather than a role. Followers often
+    /// report the same fact at once, so their badges are kept narrow enough to share a row.
     pub(super) is_fact: bool,
 }
 
@@ -57,6 +65,7 @@ impl Style {
         }
     }
 
+    /// A fact's style: an outlined box in the background's color.
     pub(super) fn of_fact(outline: Shade, ink: Shade) -> Style {
         Style {
             is_fact: true,
@@ -74,11 +83,15 @@ impl Canvas<'_> {
         };
         let actor = change.actor;
         let standing = change.standing.or(self.standing(actor)).unwrap_or(UNKNOWN);
+
+        // A new phase would begin at the badge or, without one, at the lifeline's latest event.
         let y = match &change.badge {
             Some(badge) => {
                 self.keep_apart_from_earlier(change);
                 let Some((text, style)) = self.badge_text_and_style(badge, standing) else {
-                    return self.draw_note(&[change]);
+                    // Notes have their own layout and never start a phase.
+                    self.draw_note(&[change]);
+                    return;
                 };
                 self.draw_badge(actor, &text, style, Some(change.at))
             }
@@ -151,17 +164,20 @@ impl Canvas<'_> {
     /// Adds a badge and returns the y of its middle. `at` is `None` for a state from before the diagram began.
     pub(super) fn draw_badge(&mut self, actor: Actor, text: &Text, style: Style, at: Option<Stamp>) -> f64 {
         let lines = self.badge_lines(actor, text, style.is_fact);
-        let part = self.badge_part(&[actor], text, &lines, style);
+        let mut part = self.badge_part(&[actor], text, &lines, style);
+        if let Some(at) = at {
+            part.points = vec![(actor, at)];
+            // A click selects the badge's event. An ID of 0 means that there is none to select.
+            if at.event > 0 {
+                part.target = Some(Target::Event(at.event));
+            }
+        }
         let y = part.y;
-        self.add(Part {
-            target: at.filter(|at| at.event > 0).map(|at| Target::Event(at.event)),
-            points: Vec::from_iter(at.map(|at| (actor, at))),
-            ..part
-        });
+        self.add(part);
         y
     }
 
-    /// Breaks a badge's text into lines. `is_fact` tells whether the neighbors are likely to have the same badge.
+    /// Breaks a badge's text into lines. For `is_fact`, see [`Style::is_fact`].
     pub(super) fn badge_lines(&self, actor: Actor, text: &Text, is_fact: bool) -> Vec<String> {
         let localized = self.subject.localize(text);
         let width_max = self.badge_text_width_max(actor, &localized);
@@ -191,20 +207,25 @@ impl Canvas<'_> {
         // Exceed that room rather than break an identifier such as `nextIndex[S5]`.
         let mut width_max = room;
         for word in text.split(' ').filter(|word| word.is_ascii()) {
-            width_max = width_max.max(FONT.width(word).min(NAME_WIDTH_MAX) + 1.0);
+            width_max = width_max.max(FONT.width(word).min(WORD_WIDTH_MAX) + WORD_SLACK);
         }
         width_max
     }
 
     /// Lays out a badge without adding it to the canvas. It spans `actors`, which are adjacent, from left to right.
     pub(super) fn badge_part(&self, actors: &[Actor], text: &Text, lines: &[String], style: Style) -> Part {
-        let (first, last) = (self.lifeline_x(actors[0]), self.lifeline_x(actors[actors.len() - 1]));
-        let width = block_width(lines, FONT).max(last - first + 2.0 * PADDING) + 2.0 * PADDING;
+        // Make the box large enough to hold the text and to overhang the outer lifelines.
+        let first_x = self.lifeline_x(actors[0]);
+        let last_x = self.lifeline_x(actors[actors.len() - 1]);
+        let inner_width_min = last_x - first_x + 2.0 * PADDING;
+        let width = block_width(lines, FONT).max(inner_width_min) + 2.0 * PADDING;
         let height = lines.len() as f64 * line_height(FONT) + PADDING_Y;
+
+        // Center the box on its lifelines as far as possible, and find the highest free place there.
         let center = if actors.len() == 1 {
-            self.clear_of_lanes(first, width)
+            self.center_avoiding_lanes(first_x, width)
         } else {
-            first.midpoint(last)
+            first_x.midpoint(last_x)
         };
         let x = self.clamp_center(center, width);
         let area = self.find_place(
@@ -213,13 +234,13 @@ impl Canvas<'_> {
             height + MARGIN_Y,
         );
 
-        let plate = Rect::around(area.center(), width, height);
+        let frame = Rect::around(area.center(), width, height);
         let mut shapes = vec![Shape::path(
-            shape::rounded(plate, CORNER_RADIUS),
+            shape::rounded(frame, CORNER_RADIUS),
             Some(style.fill),
             Some(style.outline),
         )];
-        shapes.extend(text_block(lines, plate.center(), FONT, style.ink));
+        shapes.extend(text_block(lines, frame.center(), FONT, style.ink));
 
         Part {
             target: None,
@@ -228,7 +249,7 @@ impl Canvas<'_> {
             shapes,
             text: self.subject.localize(&self.spoken_badge(actors, text)),
             points: Vec::new(),
-            y: plate.center().y,
+            y: frame.center().y,
         }
     }
 
@@ -244,13 +265,15 @@ impl Canvas<'_> {
     /// The x of a badge's center. A delayed message runs down a *lane* beside the lifeline and would seem to come out
     /// of a badge that covers it. So the badge moves aside, unless it would leave the diagram or reach the next
     /// lifeline.
-    fn clear_of_lanes(&self, lifeline: f64, width: f64) -> f64 {
+    fn center_avoiding_lanes(&self, lifeline: f64, width: f64) -> f64 {
         let mut lanes = self.lanes.iter().map(|lane| lane.corner.x);
         let Some(lane) = lanes.find(|lane| (lane - lifeline).abs() < width / 2.0) else {
             return lifeline;
         };
-        let center = lane + (lifeline - lane).signum() * (width / 2.0 + PADDING);
-        if width < self.pitch && self.clamp_center(center, width) == center {
+        let away_from_lane = (lifeline - lane).signum();
+        let center = lane + away_from_lane * (width / 2.0 + PADDING);
+        let is_inside_diagram = self.clamp_center(center, width) == center;
+        if width < self.pitch && is_inside_diagram {
             center
         } else {
             lifeline
@@ -275,13 +298,15 @@ impl Canvas<'_> {
     }
 }
 
-/// Whether a text fits in two lines without a break inside an ASCII word.
+/// Whether a text fits in two lines without a break inside an ASCII word. Chinese has no spaces between words, so
+/// other text may be broken.
 fn fits_in_two_lines(text: &str, width: f64) -> bool {
     let is_unbroken = |word: &str| !word.is_ascii() || FONT.width(word) <= width;
     FONT.wrapped(text, width).len() <= 2 && text.split(' ').all(is_unbroken)
 }
 
-/// Breaks a text that is too wide before its remark in parentheses, if both lines then fit.
+/// Breaks "statement (remark)" into two lines before the parenthesis. Returns `None` if the text fits on one line, has
+/// no remark, or would still be too wide.
 fn break_before_remark(text: &str, width: f64) -> Option<Vec<String>> {
     if FONT.width(text) <= width {
         return None;
