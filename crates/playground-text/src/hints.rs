@@ -37,7 +37,7 @@ crate::texts! {
 
     // The file and its layout.
     save_as_text = "save it as UTF-8 plain text", "请另存为 UTF-8 编码的纯文本";
-    keywords_are_english = "only titles and prose can be in Chinese", "只有标题和说明文字可以用中文";
+    keywords_are_english = "keywords here must be in English", "这里的关键字要用英文";
     comment_mark = "a comment begins with \"#\"", "注释以“#”开头";
     unindent = "remove the leading spaces", "请删去行首的空格";
     indent = "indent continuation lines", "文字的续行要缩进";

@@ -44,7 +44,7 @@ crate::texts! {
     reversed_indexes = "the lower index must come first", "较小的索引要写在前面";
     after_first_step = "this must come before the first step", "这一行要写在第一个步骤之前";
     indented = "this line is indented, so it belongs to the line above", "这一行有缩进，会被当作上一行的延续";
-    one_at_a_time = "a leader can only add or remove one server at a time", "Leader 一次只能增删一个节点";
+    one_at_a_time = "this instruction takes one server", "这条指令只能指定一个节点";
     never_of_state = "\"never\" only works with past events", "“never”只能用于已发生的事件";
     negated_group = "a negation after a group of servers is ambiguous", "否定词跟在一组节点后面会有歧义";
     same_for_all = "this setting applies to all servers", "这项设置对所有节点都相同";
@@ -58,6 +58,8 @@ crate::texts! {
     manual_timeouts = "manual timeouts are set before the first step, with \"timeouts: manual\" or \"timeouts of S2, S3: manual\"",
         "手动超时要在第一个步骤之前设置，写成“timeouts: manual”或“timeouts of S2, S3: manual”";
     only_one_server = "this must be a single server", "这里只能写一个节点";
+    plural_for_one = "this instruction uses only one server, even if several match",
+        "即使有多个节点符合，这条指令也只会选用其中一个";
     in_two_groups(server) = "{server:name} is in two groups; to cut only some links, write \"cut S1 <-> S3\"",
         "{server:name} 同时出现在两组中；只想切断部分链路，请写“cut S1 <-> S3”";
     impossible_message = "no message of this kind can have that sender, receiver or content",

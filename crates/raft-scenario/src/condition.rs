@@ -161,6 +161,25 @@ impl ServerState {
         ServerState::Not(Box::new(self))
     }
 
+    /// The other servers that the state mentions, like the S2 of "follows S2".
+    pub(crate) fn peers(&self) -> Option<&ServerSelector> {
+        match self.positive() {
+            Self::Follows(who)
+            | Self::FollowsInTerm(who, _)
+            | Self::VotedFor(who)
+            | Self::Believes(Belief::Leader(who)) => who.as_ref(),
+            Self::Reaches(who, _)
+            | Self::SameLog(who)
+            | Self::Believes(
+                Belief::Member(who, _)
+                | Belief::HasEntry(who, _)
+                | Belief::NextIndex(who, _)
+                | Belief::MatchIndex(who, _),
+            ) => Some(who),
+            _ => None,
+        }
+    }
+
     /// The state without its negations.
     pub(crate) fn positive(&self) -> &ServerState {
         match self {

@@ -13,7 +13,7 @@ use crate::message_filter::MessageFilter;
 use crate::server_selector::{ServerSelector, current_configuration};
 use crate::tally::{Epoch, EventTally};
 use crate::times::Times;
-use crate::truth::{self, Truth};
+use crate::truth::{self, Truth, Unknown};
 use peers::Polarity;
 use raft_sim::{Client, ClientId, Property, PropertyKind, World};
 use server::term_of;
@@ -68,12 +68,26 @@ impl Condition {
         }
     }
 
+    /// Fails if any part names an unknown zone, so that a true alternative cannot hide the mistake.
+    fn check_zones(&self, world: &World) -> Result<(), Unknown> {
+        let named = match self {
+            Condition::Not(condition) => return condition.check_zones(world),
+            Condition::Either(groups) => return groups.iter().flatten().try_for_each(|part| part.check_zones(world)),
+            Condition::Server(who, state) => [Some(who), state.peers()],
+            Condition::Happened(who, _) | Condition::HappenedTimes(who, ..) | Condition::Member(who, _) => {
+                [Some(who), None]
+            }
+            Condition::Client(_, ClientState::Believes(leader)) => [leader.as_ref(), None],
+            _ => [None, None],
+        };
+        let mut selectors = named.into_iter().chain(self.other_servers()).flatten();
+        selectors.try_for_each(|who| who.check_zone(world))
+    }
+
     fn evaluate(&self, polarity: Polarity, context: Context<'_>) -> Truth {
         let Context { world, tally, since } = context;
         tally.add_work(1);
-        for who in self.other_servers().into_iter().flatten() {
-            who.check_zone(world)?;
-        }
+        self.check_zones(world)?;
         Ok(match self {
             Condition::Not(condition) => !condition.evaluate(Polarity::Negated, context)?,
             Condition::Either(groups) => {

@@ -22,12 +22,12 @@ mod topics;
 use std::cmp::Reverse;
 use std::collections::HashSet;
 
-use playground_text::hints;
+use playground_text::{grammar::zone_name, hints, mistakes};
 use raft_core::NodeId;
 use raft_sim::Zones;
 
 use crate::completion::PROBE;
-use crate::error::{NearestLines, ParseError};
+use crate::error::{NearestLines, ParseError, ParseErrorKind};
 use crate::line::{Offer, QUOTED_CHARS_MAX, SourceLine};
 use clause::Clause;
 use draft::{Draft, Words};
@@ -70,6 +70,16 @@ pub(crate) fn with_nearest(mut error: ParseError, written: &str, grammar: &Gramm
     if !error.is_about_wording() || is_too_long() {
         return error;
     }
+    // The parser takes any word for a zone's name, so it would let a suggestion invent one.
+    let own_zones = zones_in(written);
+    let grammar = &Grammar {
+        parse: &|source| {
+            (grammar.parse)(source)?;
+            grammar.check_zones(source.written(), &own_zones)
+        },
+        ..*grammar
+    };
+
     let clause = Clause::at(written, error.column, grammar.is_header);
     let mut steps = timing::as_steps(&clause).into_iter();
     let mut other_notations = notation::other_notations(written).into_iter();
@@ -92,7 +102,32 @@ pub(crate) fn with_nearest(mut error: ParseError, written: &str, grammar: &Gramm
     error
 }
 
+/// The names that follow "zone" in a line.
+fn zones_in(written: &str) -> Vec<String> {
+    let source = SourceLine::new(1, written);
+    let mut line = source.line();
+    let mut names = Vec::new();
+    while let Some(token) = line.token() {
+        if token.eq_ignore_ascii_case("zone") && !line.accept("of") {
+            names.extend(line.optional(|line| line.word(zone_name())).map(str::to_owned));
+        }
+    }
+    names
+}
+
 impl Grammar<'_> {
+    /// Fails if a line names a zone that is neither declared nor among the author's `own_zones`.
+    fn check_zones(&self, line: &str, own_zones: &[String]) -> Result<(), ParseError> {
+        for name in zones_in(line) {
+            let is_declared = self.zones.is_some_and(|zones| zones.named(&name).is_some());
+            if !is_declared && !own_zones.contains(&name) {
+                let kind = ParseErrorKind::Invalid(mistakes::unknown_zone(&name));
+                return Err(ParseError::in_line(1, kind));
+            }
+        }
+        Ok(())
+    }
+
     /// Turns "a new leader is elected" into "S2 or S3 leads". Just dropping "new" would match the old leader too.
     fn with_named_successors(&self, clause: &Clause) -> Option<String> {
         let rest = idioms::after_new_leader(&clause.text)?;

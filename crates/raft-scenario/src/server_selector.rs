@@ -34,19 +34,43 @@ pub enum ServerSelector {
     List(Vec<NodeId>),
     /// "zone east": all of its servers.
     Zone(String),
-    /// At least one of a zone's servers, as in "zone east leads".
+    /// At least one of a zone's servers, as in "somebody in zone east" or "zone east leads".
     AnyInZone(String),
+    /// "the leaders", "the candidates" or "the crashed servers": all servers with this status.
+    AllWith(Status),
+    /// At least one server with this status. "The candidates did not crash" denies that any of them did.
+    AnyWith(Status),
+}
+
+/// What the servers of a plural like "the candidates" have in common.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Status {
+    /// The server believes that it leads, even if another server has a higher term.
+    Leader,
+    Candidate,
+    Crashed,
 }
 
 impl ServerSelector {
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<ServerSelector, ParseError> {
         line.refuse_displayed_name()?;
+        let start = *line;
+        // Keywords also match their plurals, which here mean more servers.
+        let one_or_all = |end: &Line<'_>, one, status| {
+            let mut words = end.written_since(&start).split_whitespace();
+            let is_plural = words.any(|word| word.ends_with(['s', 'S']));
+            if is_plural {
+                ServerSelector::AllWith(status)
+            } else {
+                one
+            }
+        };
         if line.accept_any(&["the leader", "leader"]) {
-            Ok(ServerSelector::Leader)
+            Ok(one_or_all(line, ServerSelector::Leader, Status::Leader))
         } else if line.accept_any(&["a candidate", "the candidate"]) {
-            Ok(ServerSelector::Candidate)
+            Ok(one_or_all(line, ServerSelector::Candidate, Status::Candidate))
         } else if line.accept_any(&["the crashed server", "the server that crashed"]) {
-            Ok(ServerSelector::Crashed)
+            Ok(one_or_all(line, ServerSelector::Crashed, Status::Crashed))
         } else if line.accept("a follower") {
             Ok(ServerSelector::Follower)
         } else if line.accept_any(&["every follower", "all followers", "each follower"]) {
@@ -54,7 +78,7 @@ impl ServerSelector {
         } else if line.accept_any(&["everybody", "everyone", "every server", "all servers", "all"]) {
             Ok(ServerSelector::Everybody)
         } else if line.accept_any(&["somebody", "someone", "anybody", "anyone", "any server", "a server"]) {
-            Ok(ServerSelector::Anybody)
+            ServerSelector::parse_after_somebody(line)
         } else if line.accept_any(&["a majority", "the majority"]) {
             line.accept_synonyms(&["of the servers"]);
             Ok(ServerSelector::Majority)
@@ -62,6 +86,15 @@ impl ServerSelector {
             Ok(ServerSelector::Zone(line.word(grammar::zone_name())?.to_string()))
         } else {
             ServerSelector::parse_list(line)
+        }
+    }
+
+    /// Parses the optional "in zone east" after "somebody" or "nobody".
+    pub(crate) fn parse_after_somebody(line: &mut Line<'_>) -> Result<ServerSelector, ParseError> {
+        if line.accept_synonyms(&["in zone"]) {
+            Ok(ServerSelector::AnyInZone(line.word(grammar::zone_name())?.to_string()))
+        } else {
+            Ok(ServerSelector::Anybody)
         }
     }
 
@@ -105,12 +138,26 @@ impl ServerSelector {
         if who.is_group() || matches!(who, ServerSelector::List(_)) {
             return Err(start.error(ParseErrorKind::Unmeant(mistakes::only_one_server())));
         }
-        Ok(who)
+        let ServerSelector::AllWith(status) = who else {
+            return Ok(who);
+        };
+        // This is not an error, because the plural may match just one server.
+        line.warn(mistakes::plural_for_one());
+        Ok(match status {
+            Status::Leader => ServerSelector::Leader,
+            Status::Candidate => ServerSelector::Candidate,
+            Status::Crashed => ServerSelector::Crashed,
+        })
     }
 
     /// Whether this means several servers without naming them.
     pub(crate) fn is_group(&self) -> bool {
         matches!(self, Self::Everybody | Self::Followers | Self::Majority)
+    }
+
+    /// Whether any one of the servers will do.
+    pub(crate) fn is_any(&self) -> bool {
+        matches!(self, Self::Anybody | Self::AnyInZone(_) | Self::AnyWith(_))
     }
 
     /// The servers that are named by number, rather than by role or zone.
@@ -134,10 +181,10 @@ impl ServerSelector {
     pub(crate) fn holds_for(&self, world: &World, holds: impl Fn(NodeId) -> Truth) -> Truth {
         let truths = self.ids(world).into_iter().map(holds);
         match (self, truths.len()) {
-            (ServerSelector::Leader, 0) => Err(Unknown::NoLeader),
+            (Self::Leader | Self::AllWith(Status::Leader) | Self::AnyWith(Status::Leader), 0) => Err(Unknown::NoLeader),
             (ServerSelector::Zone(_) | ServerSelector::AnyInZone(_), 0) => Err(Unknown::NoZone),
             (_, 0) => Ok(false),
-            (ServerSelector::Anybody | ServerSelector::AnyInZone(_), _) => truth::any(truths),
+            _ if self.is_any() => truth::any(truths),
             (ServerSelector::Majority, voters) => truth::at_least(voters / 2 + 1, truths),
             _ => truth::all(truths),
         }
@@ -146,13 +193,7 @@ impl ServerSelector {
     /// Like [`ServerSelector::holds_for`], for how `subject` relates to these servers. The subject counts toward a
     /// majority, but "somebody" means somebody else.
     pub(crate) fn holds_for_peers(&self, subject: NodeId, world: &World, holds: impl Fn(NodeId) -> Truth) -> Truth {
-        self.holds_for(world, |id| {
-            if id == subject {
-                Ok(*self != ServerSelector::Anybody)
-            } else {
-                holds(id)
-            }
-        })
+        self.holds_for(world, |id| if id == subject { Ok(!self.is_any()) } else { holds(id) })
     }
 
     /// Fails if the selector names an unknown zone. Unlike a missing leader or server, a zone can never appear later.
@@ -182,6 +223,11 @@ impl ServerSelector {
             ServerSelector::Everybody | ServerSelector::Anybody => world.servers().iter().map(Server::id).collect(),
             ServerSelector::Majority => current_configuration(world).voters().to_vec(),
             ServerSelector::List(ids) => ids.clone(),
+            ServerSelector::AllWith(status) | ServerSelector::AnyWith(status) => match status {
+                Status::Leader => ids_where(is_leader).collect(),
+                Status::Candidate => ids_where(is_candidate).collect(),
+                Status::Crashed => ids_where(is_down).collect(),
+            },
             ServerSelector::Zone(name) | ServerSelector::AnyInZone(name) => {
                 let zones = &world.config().zones;
                 zones
@@ -204,7 +250,13 @@ impl fmt::Display for ServerSelector {
             ServerSelector::Everybody => f.write_str("everybody"),
             ServerSelector::Anybody => f.write_str("somebody"),
             ServerSelector::Majority => f.write_str("a majority"),
-            ServerSelector::Zone(name) | ServerSelector::AnyInZone(name) => write!(f, "zone {name}"),
+            ServerSelector::Zone(name) => write!(f, "zone {name}"),
+            ServerSelector::AnyInZone(name) => write!(f, "somebody in zone {name}"),
+            ServerSelector::AllWith(status) | ServerSelector::AnyWith(status) => f.write_str(match status {
+                Status::Leader => "the leaders",
+                Status::Candidate => "the candidates",
+                Status::Crashed => "the crashed servers",
+            }),
             ServerSelector::List(ids) => {
                 let names: Vec<String> = ids.iter().map(|id| format!("S{id}")).collect();
                 f.write_str(&names.join(", "))
@@ -222,6 +274,10 @@ pub(crate) fn current_configuration(world: &World) -> Configuration {
     };
     let server = leader.or_else(|| world.servers().iter().max_by_key(last_term_and_index));
     server.map(Server::configuration).unwrap_or_default()
+}
+
+fn is_leader(server: &Server) -> bool {
+    server.node().is_some_and(|node| node.leader_state().is_some())
 }
 
 fn is_follower(server: &Server) -> bool {

@@ -33,6 +33,33 @@ fn assert_all_reported(cases: &[(&str, &str)]) {
 }
 
 #[test]
+fn a_plural_means_all_matching_servers() {
+    assert_all_pass(&[
+        "then: crash everybody\n+1 ms: restart the crashed servers; expect everybody is up",
+        "then: crash S2, S3\n+1 ms: restart the crashed server; expect S3 is down",
+        "then: crash S3\n+1 ms: expect the crashed servers do not lead; remove the crashed servers",
+        "then: isolate S1; isolate S2\n+1 s: crash the candidates; expect S2, S3 are down",
+        "then: isolate S1\nwhen two servers lead: crash the leaders; expect nobody leads",
+    ]);
+}
+
+#[test]
+fn somebody_in_a_zone_is_one_of_its_servers() {
+    let text = "version: 2\ntitle: t\nzones: east: 1 + west: 2\nleader: S1\n\
+        then: expect a server in zone east leads and nobody in zone west leads\n\
+        then: crash somebody in zone west; expect somebody in zone west is down and S3 is up";
+    assert!(Scenario::parse(text).unwrap().play().failures.is_empty());
+}
+
+#[test]
+fn an_alternative_does_not_hide_an_unknown_zone() {
+    assert_all_reported(&[
+        ("when a server leads or zone S5 leads", "zone"),
+        ("then: expect S1 leads or S2 follows zone mars", "cannot tell"),
+    ]);
+}
+
+#[test]
 fn declared_server_names_are_recognized() {
     assert_all_pass(&[
         "names: a1, a2, a3, a4\nthen: say: Look.\n  look at S4",

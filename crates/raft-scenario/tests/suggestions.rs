@@ -33,6 +33,9 @@ fn the_first_suggestion_is_what_was_meant() {
         (step, "甲 crashes", "crash 甲"),
         (step, "c2 writes y=5", "write y=5 by c2"),
         (step, "cut S1 and S3", "cut between S1 and S3"),
+        (step, "crash S3 to S5", "crash S3, S4, S5"),
+        (step, "expect S3 to S5 are down", "expect S3, S4, S5 are down"),
+        (step, "when S1 becomes a follower", "when S1 is a follower"),
         (step, "heal this split", "heal"),
         (
             step,
@@ -54,6 +57,15 @@ fn the_first_suggestion_is_what_was_meant() {
             Some(meant),
             "{line}"
         );
+    }
+}
+
+#[test]
+fn suggestions_invent_no_zones() {
+    for line in ["crash zone", "when a machine of zone east leads or S5 leads"] {
+        for suggestion in checked_suggestions("zones: east: 3 + west: 2\nthen", line) {
+            assert!(!suggestion.replace("zone east", "").contains("zone"), "{suggestion}");
+        }
     }
 }
 

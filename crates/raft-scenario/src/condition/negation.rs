@@ -76,7 +76,8 @@ impl Negation {
                 Condition::Either(each.collect())
             }
             (ServerSelector::Zone(name), _) => condition(ServerSelector::AnyInZone(name)),
-            (who, _) if who.is_group() || who == ServerSelector::Anybody => {
+            (ServerSelector::AllWith(status), _) => condition(ServerSelector::AnyWith(status)),
+            (who, _) if who.is_group() || who.is_any() => {
                 let hint = hints::negate_group();
                 return Err(start.error(ParseErrorKind::NegatedGroup).with_hint(hint));
             }

@@ -12,6 +12,7 @@ use super::{Condition, MemberList, ServerState};
 use crate::error::ParseError;
 use crate::instruction::{Instruction, parse_drift_ppm};
 use crate::line::Line;
+use crate::server_selector::ServerSelector;
 
 impl Condition {
     /// Parses conditions that are joined by "and" or commas, and such groups joined by "or". `is_awaited` says whether
@@ -34,6 +35,7 @@ impl Condition {
         loop {
             let before = *line;
             if line.accept("and") {
+                let after_and = *line;
                 let mut ahead = *line;
                 match Condition::parse(line, is_awaited) {
                     Ok(condition) => conditions.push(condition),
@@ -42,7 +44,11 @@ impl Condition {
                         *line = before;
                         return Ok(conditions);
                     }
-                    Err(error) => return Err(error),
+                    Err(error) => {
+                        *line = after_and;
+                        let repeated = conditions.last().and_then(|last| last.parse_further_value(line));
+                        conditions.push(repeated.ok_or(error)?);
+                    }
                 }
                 continue;
             }
@@ -56,6 +62,24 @@ impl Condition {
                 None => return Ok(conditions),
             }
         }
+    }
+
+    /// Parses the "b=2" of "S3 has a=1 and b=2", and repeats this condition for that value.
+    fn parse_further_value(&self, line: &mut Line<'_>) -> Option<Condition> {
+        let Condition::Server(who, state) = self else {
+            return None;
+        };
+        // "somebody has a=1 and b=2" is about one server, but two conditions could each hold for a different one.
+        if who.is_any() || *who == ServerSelector::Majority {
+            return None;
+        }
+        let (key, value) = line.optional(Line::key_value)?;
+        let state = match state {
+            ServerState::Value(_, Some(_)) => ServerState::Value(key, Some(value)),
+            ServerState::Logged(..) => ServerState::Logged(key, value),
+            _ => return None,
+        };
+        Some(Condition::Server(who.clone(), state))
     }
 
     /// Collapses repeated "not"s into at most one, so that a long text cannot produce a deeply nested condition.

@@ -22,9 +22,10 @@ impl Condition {
     /// "a client …".
     pub(super) fn parse_with_subject(line: &mut Line<'_>, is_awaited: bool) -> Result<Condition, ParseError> {
         if line.accept_any(&["nobody", "no server", "no one"]) {
-            let of_anybody = Condition::parse_server_predicate(line, vec![ServerSelector::Anybody], is_awaited)?;
+            let who = ServerSelector::parse_after_somebody(line)?;
+            let of_anybody = Condition::parse_server_predicate(line, vec![who], is_awaited)?;
             return Ok(match of_anybody {
-                Condition::Server(_, ServerState::Leads(None)) => Condition::NobodyLeads,
+                Condition::Server(ServerSelector::Anybody, ServerState::Leads(None)) => Condition::NobodyLeads,
                 condition => Condition::Not(Box::new(condition)),
             });
         }
@@ -237,7 +238,12 @@ fn parse_in_any_tense<'a, T>(
 
 /// Parses "have the same log" after several servers, which are compared with each other.
 fn parse_same_log(line: &mut Line<'_>, who: &ServerSelector) -> Result<Condition, ParseError> {
-    if !who.is_group() && !matches!(who, ServerSelector::List(_) | ServerSelector::Zone(_)) {
+    if !who.is_group()
+        && !matches!(
+            who,
+            ServerSelector::List(_) | ServerSelector::Zone(_) | ServerSelector::AllWith(_)
+        )
+    {
         return Err(line.expected(grammar::list_of_servers()));
     }
     let is_negated = line.accept_adverb("not");

@@ -150,7 +150,7 @@ impl AdminRequest {
     }
 }
 
-/// Parses a single server, because a leader adds or removes only one at a time.
+/// Parses a single server, because only "replace members" changes several at once.
 fn parse_single_server(line: &mut Line<'_>) -> Result<ServerSelector, ParseError> {
     let start = *line;
     match ServerSelector::parse_joined(line)? {

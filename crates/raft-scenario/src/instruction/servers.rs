@@ -27,7 +27,7 @@ impl ServerSelector {
     /// If no server matches.
     pub(crate) fn resolve_allowing_future(&self, world: &World) -> Result<Vec<NodeId>, FailureKind> {
         let mut ids = self.ids(world);
-        if *self == ServerSelector::Anybody {
+        if self.is_any() {
             ids.retain(|&id| world.server(id).is_some_and(|server| server.node().is_some()));
             ids.truncate(1);
         }
@@ -37,6 +37,7 @@ impl ServerSelector {
         match self {
             _ if !ids.is_empty() => Ok(ids),
             ServerSelector::Zone(_) => Err(FailureKind::NoZone),
+            _ if self.check_zone(world).is_err() => Err(FailureKind::NoZone),
             _ => Err(FailureKind::NoMatch),
         }
     }

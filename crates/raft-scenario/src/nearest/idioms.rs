@@ -2,6 +2,7 @@
 //!
 //! The general search for similar lines compares single words, so it would lose the meaning of these idioms.
 
+use super::notation::server_number;
 use crate::spelling::in_ascii;
 
 /// Translates a clause into the script's language. Returns `None` if it has no known idiom.
@@ -11,6 +12,9 @@ use crate::spelling::in_ascii;
 pub(super) fn reword(clause: &str) -> Option<String> {
     let clause = in_ascii(clause);
     let words: Vec<&str> = clause.split_whitespace().collect();
+    if let Some(wording) = with_range_as_list(&words) {
+        return Some(wording);
+    }
     Some(match &words[..] {
         ["neither", one, "nor", other, predicate @ ..] => {
             let predicate = predicate.join(" ");
@@ -41,6 +45,12 @@ pub(super) fn reword(clause: &str) -> Option<String> {
         [who @ .., "stops" | "stopped", "leading"] | [who @ .., "loses" | "lost", "leadership"] => {
             format!("{} no longer leads", who.join(" "))
         }
+        [
+            who @ ..,
+            "becomes" | "became",
+            "a",
+            role @ ("follower" | "learner" | "voter" | "member"),
+        ] if !who.contains(&"never") => format!("{} is a {role}", who.join(" ")),
         [entry @ .., "is", "uncommitted"] => format!("{} is not committed", entry.join(" ")),
         ["most", "servers" | "nodes", predicate @ ..] => format!("a majority {}", predicate.join(" ")),
         _ if words.contains(&"eventually") => format!(
@@ -95,6 +105,18 @@ pub(super) fn has_exception(clause: &str) -> bool {
     [" but ", " except ", " unless ", " without "]
         .iter()
         .any(|word| clause.contains(word))
+}
+
+/// Turns "crash S3 to S5" into "crash S3, S4, S5", and likewise for the subject of a condition. After other verbs,
+/// "S3 to S5" could mean a link or a message's direction.
+fn with_range_as_list(words: &[&str]) -> Option<String> {
+    let has_verb = ["crash", "restart", "pause", "resume", "isolate"].contains(words.first()?);
+    let (verb, [first, "to" | "through", last, rest @ ..]) = words.split_at(usize::from(has_verb)) else {
+        return None;
+    };
+    let ids = server_number(first)?..=server_number(last)?;
+    let list = ids.map(|id| format!("S{id}")).collect::<Vec<_>>().join(", ");
+    (!list.is_empty()).then(|| [verb, &[list.as_str()], rest].concat().join(" "))
 }
 
 /// Turns the words after "write" in "write x=1,y=2 by c2" into one write for each key.

@@ -59,7 +59,7 @@ fn expand_server_range(word: &str) -> Option<String> {
     (servers.len() > 2).then(|| servers.join(", "))
 }
 
-fn server_number(word: &str) -> Option<u8> {
+pub(super) fn server_number(word: &str) -> Option<u8> {
     word.strip_prefix(['S', 's'])?.parse().ok()
 }
 

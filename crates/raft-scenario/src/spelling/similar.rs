@@ -72,12 +72,14 @@ pub(crate) fn nearest<'a>(text: &str, keywords: impl Iterator<Item = &'a str>) -
     first_match.map(str::to_string)
 }
 
-/// The one of `keywords` that has `word` as a synonym.
+/// The one of `keywords` that has `word` as a synonym. `None` if several do, because choosing one would be a guess.
 fn keyword_for_synonym(word: &str, keywords: &[&str]) -> Option<&'static str> {
-    SYNONYMS.iter().find_map(|&(keyword, synonyms)| {
+    let mut matches = SYNONYMS.iter().filter_map(|&(keyword, synonyms)| {
         let is_synonym = synonyms.iter().any(|synonym| synonym.eq_ignore_ascii_case(word));
         (is_synonym && keywords.contains(&keyword)).then_some(keyword)
-    })
+    });
+    let first = matches.next()?;
+    matches.next().is_none().then_some(first)
 }
 
 /// The "50" of "at50", where the space after the keyword is missing.
