@@ -56,7 +56,10 @@ export default defineConfig([
       // One test covers several widths or servers, and what it expects depends on them.
       "playwright/no-conditional-expect": "off",
       "playwright/no-conditional-in-test": "off",
-      "playwright/expect-expect": ["error", { assertFunctionNames: ["stop", "walk", "expectPixels", "expectTicks"] }],
+      "playwright/expect-expect": [
+        "error",
+        { assertFunctionNames: ["stop", "walk"], assertFunctionPatterns: ["^expect"] },
+      ],
       "no-restricted-syntax": [
         "error",
         {

@@ -113,12 +113,12 @@ export async function layoutProblems(element) {
     const labels = root.querySelectorAll(".words .label");
     const parts = [];
     for (const [index, server] of findVisible(".ring .server").entries()) {
-      const describe = (part) => `${part.getAttribute("class") ?? "title"} of S${index + 1}`;
+      const nameOfPart = (part) => `${part.getAttribute("class") ?? "title"} of S${index + 1}`;
       for (const text of labels[index].querySelectorAll("text")) {
-        parts.push({ name: describe(text), box: letterBounds(text) });
+        parts.push({ name: nameOfPart(text), box: letterBounds(text) });
       }
       const outline = server.querySelector(".outline");
-      parts.push({ name: describe(outline), box: outline.getBoundingClientRect() });
+      parts.push({ name: nameOfPart(outline), box: outline.getBoundingClientRect() });
     }
     return parts;
   }

@@ -161,7 +161,7 @@ pub use puzzle::Puzzle;
 pub use script_of::script_of;
 #[cfg(not(target_family = "wasm"))]
 pub use search::{Findings, Solution};
-pub use server_selector::ServerSelector;
+pub use server_selector::{ServerSelector, Status};
 pub use setting::Setting;
 pub use size::SizeLimit;
 pub use task::{Choice, Goal, Task};

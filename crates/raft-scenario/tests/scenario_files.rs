@@ -307,7 +307,7 @@ fn misspelt_keywords_get_a_suggestion() {
 fn chinese_is_for_titles_and_texts() {
     let error = Scenario::parse("标题: 题\n任期 2: crash S1").unwrap_err().to_string();
     assert!(
-        error.contains("found \"任期\"; only titles and prose can be in Chinese"),
+        error.contains("found \"任期\"; keywords here must be in English"),
         "{error}"
     );
 }

@@ -109,10 +109,7 @@ fn a_single_member_can_be_changed() {
 
 #[test]
 fn removing_two_servers_at_once_is_an_error() {
-    assert!(
-        parse_error("at 0 ms: remove S2, S3")
-            .contains("a leader can only add or remove one server at a time; to change")
-    );
+    assert!(parse_error("at 0 ms: remove S2, S3").contains("this instruction takes one server; to change"));
 }
 
 #[test]

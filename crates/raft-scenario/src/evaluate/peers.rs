@@ -30,7 +30,7 @@ impl Polarity {
     /// Whether these peers must be checked one by one. Otherwise, any of them will do, as for "somebody" or a zone.
     pub(super) fn checks_each(self, peers: &ServerSelector) -> bool {
         match peers {
-            ServerSelector::List(_) => self == Polarity::Positive,
+            ServerSelector::List(_) | ServerSelector::AllWith(_) => self == Polarity::Positive,
             _ => peers.is_group(),
         }
     }
