@@ -56,7 +56,7 @@ crate::texts! {
         "{leader:name} 联系不上部分节点，但仍然过半：{voters} 个中有 {reached} 个。";
     disks_stalled(leader) = "{leader:name} cannot commit new writes while a disk that it needs is stalled.",
         "磁盘卡住，新的写入无法过半落盘，{leader:name} 也就无法提交。";
-    cannot_save_votes(servers: Vec<crate::Text>) = "{servers} cannot save a vote: {servers|its disk is|their disks are} stalled.",
+    cannot_save_votes(servers: Vec<crate::Text>) = "{servers} cannot save a new vote: {servers|its disk is|their disks are} stalled.",
         "{servers} 的磁盘卡住了，选票无法落盘。";
     all_down = "Every server is down.", "所有节点都宕机了。";
     disks_remain = "Only their disks are left. Restart a majority of the voters.", "只剩下磁盘上的数据，请重启过半的投票成员。";
@@ -89,8 +89,8 @@ crate::texts! {
         "{write} 卡在 {copies} 份日志里：{leader:name} 收不到过半确认。";
     unconfirmed(write: &str, copies) = "{write} is in {copies} {copies|log|logs}, but no live server has committed it.", "{copies} 份日志里有 {write}，但存活的节点都没有提交它。";
     copying_again(leader, write: &str) = "The client retries {write}, and {leader:name} must copy it to the others.", "客户端重试 {write}，{leader:name} 要把它复制给其他节点。";
-    doubled(write: &str, server) = "{write} is unconfirmed, so its client retried. {server:name} has logged it more than once.",
-        "{write} 迟迟没有确认，客户端已重试。{server:name} 记了不止一遍。";
+    doubled(write: &str, server) = "{write} is unconfirmed, and its client has resent it. {server:name} has logged it more than once.",
+        "{write} 尚未确认，客户端重发过它。{server:name} 记了不止一遍。";
     applied_once(write: &str, server) =
         "A repeated request put {write} in {server:name}’s log again, but it takes effect only once.",
         "重复的请求让 {write} 在 {server:name} 的日志里再次出现，但它只生效一次。";

@@ -50,10 +50,10 @@ crate::texts! {
         "{entry}：已确认 {copies} 份，需要 {needed} 份";
     known_copies_and_needed(copies, needed) = "knows of {copies} {copies|copy|copies}, needs {needed}", "已确认 {copies} 份，需要 {needed} 份";
     known_copies(copies) = "knows of {copies} {copies|copy|copies}", "已确认 {copies} 份";
-    saving_entry(entry: &str) = "saving {entry} to disk", "{entry}正在落盘";
+    saving_entry(entry: &str) = "{entry} not yet on disk", "{entry}尚未落盘";
     own_copy_does_not_count = "its own copy does not count", "自己的副本不计入";
     no_longer_a_voter = "no longer a voter", "已不是投票成员";
-    saving = "saving to disk", "正在落盘";
+    saving = "not yet on disk", "尚未落盘";
     /// A trace does not say what the leader knows, so these two count the copies that exist.
     copies_of_in_short(entry: &str, copies, needed) = "{entry}: {copies} {copies|copy|copies}, needs {needed}",
         "{entry}：已有 {copies} 份，需 {needed} 份";

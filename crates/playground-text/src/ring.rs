@@ -24,7 +24,7 @@ crate::texts! {
     /// Two-stage election: the random wait after the heartbeat timeout.
     election_in(ms) = "election in {ms} ms", "随机等待 {ms} ms";
     votes(votes, needed) = "{votes} {votes|vote|votes}, {needed} needed", "已得 {votes} 票，需要 {needed} 票";
-    writing_own_vote = "saving vote", "选票正在落盘";
+    writing_own_vote = "vote unsaved", "选票尚未落盘";
     /// The entries left on a crashed server's disk.
     kept(kept, had) = "kept {kept} of {had} {had|entry|entries}", "磁盘保留 {kept}/{had} 条";
     kept_in_short(kept, had) = "kept {kept} of {had}", "保留 {kept}/{had}";

@@ -53,7 +53,7 @@ crate::texts! {
     replaced_these(server, old: Vec<Text>, entries: Arg) = "{server:name} replaced {old} with {entries}", "{server:name} 删除{old}，换成{entries}";
     rejected_entries(server, from) = "{server:name} rejected AppendEntries from {from:name}", "{server:name} 拒绝 {from:name} 的复制请求";
     went_back(server, to, next_index) = "{server:name} set nextIndex for {to:name} to {next_index}",
-        "{server:name} 回退到条目 {next_index}，重新向 {to:name} 复制";
+        "{server:name} 从条目 {next_index} 起重新向 {to:name} 复制";
     reset_match_index(server, follower) = "{server:name} reset matchIndex for {follower:name} and resent its log",
         "{server:name} 将 {follower:name} 的 matchIndex 清零，重新复制日志";
     committed(server, entries: Arg) = "{server:name} committed {entries}", "{server:name} 提交{entries}";

@@ -262,7 +262,7 @@ fn disks_stalled(oracle: &Oracle, claim: &Claim) -> Conditions {
     vec![reaches_majority, too_few_disks_work]
 }
 
-/// "{servers} cannot save a vote: their disks are stalled."
+/// "{servers} cannot save a new vote: their disks are stalled."
 fn cannot_save_votes(oracle: &Oracle, claim: &Claim) -> Conditions {
     let all_are_stalled = claim.ids("servers").into_iter().all(|id| oracle.now.is_stalled(id));
     vec![all_are_stalled]
@@ -477,7 +477,7 @@ fn unconfirmed(oracle: &Oracle, claim: &Claim) -> Conditions {
     vec![is_unconfirmed, copy_count_matches]
 }
 
-/// "{write} is unconfirmed, so its client retried. {server} has logged it more than once."
+/// "{write} is unconfirmed, and its client has resent it. {server} has logged it more than once."
 fn doubled(oracle: &Oracle, claim: &Claim) -> Conditions {
     let write = claim.write();
     let is_unconfirmed_retry = oracle.now.is_pending(write) && oracle.servers_asked(write).len() > 1;

@@ -124,7 +124,7 @@ fn copies_of(oracle: &Oracle, claim: &Claim) -> Conditions {
     vec![tally_matches]
 }
 
-/// "saving x=1 to disk": no uncommitted entry is durable on this server yet.
+/// "x=1 not yet on disk": no uncommitted entry is durable on this server yet.
 fn saving_entry(oracle: &Oracle, claim: &Claim) -> Conditions {
     let node = oracle.now.node(claim.server());
     let no_uncommitted_entry_is_durable = node.is_some_and(|node| node.durable_index() <= node.commit_index());

@@ -22,7 +22,7 @@ fn a_write_can_be_followed_from_the_client_and_back() {
     );
 
     for text in [
-        "saving z=9 to disk",
+        "z=9 not yet on disk",
         "z=9: knows of 1 copy, needs 3",
         "has z=9",
         "z=9: knows of 2 copies, needs 3",
