@@ -246,7 +246,7 @@ crate::texts! {
     successor_catches_up(to) =
         "First, {to:name} receives any entries it is missing. Meanwhile, the leader rejects writes.",
         "先让 {to:name} 补齐日志；在此期间 Leader 拒绝写入。";
-    successor_has_all(to) = "{to:name} has acknowledged the whole log, so there is nothing left to send it first.", "{to:name} 已确认全部日志，无需再补齐。";
+    successor_has_all(to) = "{to:name} has acknowledged the whole log, so the leader considers it up to date.", "{to:name} 已确认全部日志，Leader 认为无需再补齐。";
     successor_silent(to) = "{to:name} did not take over within an election timeout, so the leader stops waiting.", "{to:name} 没有在一个选举超时内接任：Leader 不再等待。";
 
     /// Explains a snapshot.
@@ -387,7 +387,7 @@ crate::texts! {
     /// Explains a disk that stalls.
     disk_holds_replies = "Only what is on disk counts, so its votes and acknowledgments have to wait.", "落盘之后才算数，因此它的投票和确认都要等待。";
     /// Explains a rule that was switched off.
-    broken_on_purpose = "This bug is deliberate: see which of Raft’s guarantees it breaks.", "这是故意制造的缺陷：看看 Raft 的哪项保证会因此失效。";
+    broken_on_purpose = "This bug is deliberate: see what it does to Raft’s guarantees.", "这是故意制造的缺陷：看看 Raft 的各项保证是否还成立。";
 
     // Reasons for messages and counted votes, which have no line in the story.
 

@@ -86,7 +86,7 @@ impl Picture {
             return Some(Note::new(MUTED, [status.clone()]));
         }
         if is_uncounted_learner(scene, server) {
-            return Some(Note::new(MUTED, [words::does_not_vote()]));
+            return Some(Note::new(MUTED, [words::not_a_voter()]));
         }
         let countdown = self.shown_countdown(scene, server, clock);
         countdown.map(|text| Note::new(MUTED, [text])).or(final_count)

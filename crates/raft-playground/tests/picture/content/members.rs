@@ -13,7 +13,7 @@ fn a_newcomer_has_its_seat_from_the_start_and_its_entries_say_what_they_do() {
     assert_says(&mut before, &["S4", "not added yet", "3 voters · a majority is 2"]);
     assert_says(
         &mut as_learner,
-        &["add", "learner", "does not vote", "3 voters · a majority is 2"],
+        &["add", "learner", "not a voter", "3 voters · a majority is 2"],
     );
     assert_says(&mut as_voter, &["promote", "4 voters · a majority is 3"]);
     assert_eq!(picture(&mut before).ring.seats, picture(&mut as_voter).ring.seats);

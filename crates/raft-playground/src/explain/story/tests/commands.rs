@@ -194,7 +194,7 @@ fn switching_a_rule_is_in_the_story() {
         test.run(set(false)),
         [
             "The rule “A server votes only for a candidate whose log is at least as up-to-date \
-             as its own.” was switched off / This bug is deliberate: see which of Raft’s guarantees it breaks."
+             as its own.” was switched off / This bug is deliberate: see what it does to Raft’s guarantees."
         ]
     );
     assert_eq!(

@@ -14,8 +14,8 @@ fn a_transfer_is_in_the_story() {
     );
     assert_line(
         TimeoutNowSent { to: OTHER },
-        "S1 told S2 to start an election now / S2 has acknowledged the whole log, so there is nothing left \
-         to send it first. / \
+        "S1 told S2 to start an election now / S2 has acknowledged the whole log, so the leader considers \
+         it up to date. / \
          dissertation §3.10",
     );
     assert_line(

@@ -140,7 +140,7 @@ fn clocks_differ(oracle: &Oracle, _: &Claim) -> Conditions {
     vec![drift_was_set]
 }
 
-/// "This bug is deliberate: see which of Raft’s guarantees it breaks."
+/// "This bug is deliberate: see what it does to Raft’s guarantees."
 fn broken_on_purpose(oracle: &Oracle, _: &Claim) -> Conditions {
     let rule_was_switched_off =
         matches!(oracle.command(), Some(&Command::SetRule { rule, .. }) if !oracle.now.has_rule(rule));

@@ -117,7 +117,7 @@ fn successor_catches_up(oracle: &Oracle, claim: &Claim) -> Conditions {
     vec![successor_matches]
 }
 
-/// "{to} has acknowledged the whole log, so there is nothing left to send it first."
+/// "{to} has acknowledged the whole log, so the leader considers it up to date."
 fn successor_has_all(oracle: &Oracle, claim: &Claim) -> Conditions {
     let server = claim.server();
     let last = oracle.now.last_position(server);
