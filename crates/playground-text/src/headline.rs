@@ -40,7 +40,7 @@ crate::texts! {
     sending_snapshot(leader, to) = "{leader:name} sends {to:name} a snapshot in place of compacted entries.",
         "条目已被压缩，{leader:name} 改向 {to:name} 发送快照。";
     has_snapshot(server, index) = "{server:name} has a snapshot of its state up to entry {index}.",
-        "{server:name} 已把截至条目 {index} 的状态存成快照。";
+        "{server:name} 已有截至条目 {index} 的状态快照。";
     keeps_entries(server) = "{server:name} keeps the latest of those entries for servers that fall behind.",
         "最近的条目还留在 {server:name} 的日志里，供落后的节点补齐。";
     reading(key: &str) = "A read of {key} is waiting for its answer.", "对 {key} 的读请求正在等待响应。";
@@ -53,11 +53,11 @@ crate::texts! {
         "{servers} {servers|is|are} down, but {leader:name} has a majority: {reached} of {voters}.",
         "{servers} 已宕机，但 {leader:name} 一方仍然过半：{voters} 个中有 {reached} 个。";
     majority_left(leader, reached, voters) = "{leader:name} is not in touch with all voters, but has a majority: {reached} of {voters}.",
-        "{leader:name} 联系不上部分节点，但仍然过半：{voters} 个中有 {reached} 个。";
+        "{leader:name} 与部分节点不互通，但仍然过半：{voters} 个中有 {reached} 个。";
     disks_stalled(leader) = "{leader:name} cannot commit new writes while a disk that it needs is stalled.",
-        "磁盘卡住，新的写入无法过半落盘，{leader:name} 也就无法提交。";
+        "所需的磁盘卡住期间，{leader:name} 无法提交新的写入。";
     cannot_save_votes(servers: Vec<crate::Text>) = "{servers} cannot save a new vote: {servers|its disk is|their disks are} stalled.",
-        "{servers} 的磁盘卡住了，选票无法落盘。";
+        "{servers} 的磁盘卡住，新选票无法落盘。";
     all_down = "Every server is down.", "所有节点都宕机了。";
     disks_remain = "Only their disks are left. Restart a majority of the voters.", "只剩下磁盘上的数据，请重启过半的投票成员。";
     too_few = "Too few voters are running to form a majority.", "运行的投票成员不过半，凑不齐多数派。";
@@ -70,8 +70,8 @@ crate::texts! {
     cut_off(leader, reached, voters) = "{leader:name}’s side is cut off: {reached} of {voters} voters.",
         "{leader:name} 一侧被隔离：{voters} 个投票成员中只有 {reached} 个。";
     cut_off_in_joint(leader) = "{leader:name} needs two majorities, old and new, but too few voters can reply.",
-        "{leader:name} 无法在新旧配置中都联系上过半成员。";
-    cannot_commit(leader) = "{leader:name} accepts writes but cannot commit them.", "{leader:name} 仍接受写入，但不过半，无法提交。";
+        "{leader:name} 需新旧配置都过半，能响应的却不够。";
+    cannot_commit(leader) = "{leader:name} accepts writes but cannot commit them.", "{leader:name} 仍接受写入，但无法提交。";
     deaf(leader) = "{leader:name} leads, but too few replies can reach it.", "{leader:name} 是 Leader，却收不到足够的响应。";
     still_heard = "Its heartbeats still arrive, so its followers don’t time out.", "它的心跳仍能送达，所以 Follower 不会超时。";
     paused(leader) = "{leader:name} was paused as leader and sends no heartbeats.", "{leader:name} 在担任 Leader 时被暂停，不再发心跳。";
@@ -100,7 +100,7 @@ crate::texts! {
     copies(leader, write: &str) = "{leader:name} replicates {write} to the others.", "{leader:name} 把 {write} 复制给其他节点。";
     on_its_way(write: &str, server) = "{write} is on its way to {server:name}.", "{write} 正在发往 {server:name}。";
     not_logged(write: &str) = "No log has {write}.", "哪份日志里都没有 {write}。";
-    logged_again(write: &str, server) = "{write} is unconfirmed, and {server:name} has logged it again.", "{write} 迟迟没有确认，{server:name} 又记了一遍。";
+    logged_again(write: &str, server) = "{write} is unconfirmed, and {server:name} has logged it again.", "{write} 尚未确认，{server:name} 又记了一遍。";
     committed_elsewhere(server, write: &str) = "Writing {write} at {server:name} failed, but a retry succeeded.", "向 {server:name} 写入 {write} 未果，重试后才成功。";
 
     // With a rule switched off, only the facts are certain.

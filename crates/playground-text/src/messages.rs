@@ -28,7 +28,7 @@ crate::texts! {
         "{from:name} 从日志开头起向 {to:name} 复制{entries}";
     acknowledges(from, to) = "{from:name} acknowledges {to:name}’s heartbeat", "{from:name} 向 {to:name} 确认心跳";
     acknowledges_entries(from, to, match_index) = "{from:name} acknowledges {to:name}’s entries up to index {match_index}",
-        "{from:name} 向 {to:name} 确认：条目 {match_index} 及之前的都已落盘";
+        "{from:name} 向 {to:name} 确认：已收到条目 {match_index} 及之前的条目";
     rejects_entries(from, to, previous_index) =
         "{from:name} rejects {to:name}’s AppendEntries that starts after index {previous_index}",
         "{from:name} 拒绝 {to:name} 接在索引 {previous_index} 之后的复制请求";

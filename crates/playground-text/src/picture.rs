@@ -66,7 +66,7 @@ crate::texts! {
     old_term(entry: &str) = "{entry} waits: it is from an old term", "{entry}来自旧任期，暂不提交";
     old_term_in_short = "old term: must wait", "旧任期，暂不提交";
     stranded(entry: &str) = "{entry} is stuck: no majority", "{entry}无法提交：凑不齐多数派";
-    stranded_idle = "no majority can reply", "联系不上多数派";
+    stranded_idle = "no majority can reply", "收不到过半响应";
     stranded_in_short = "no majority", "凑不齐多数派";
     no_majority(connected, voters, needed) = "No majority: {connected} of {voters} {voters|voter|voters} connected, {needed} needed",
         "凑不齐多数派：{voters} 个投票成员中 {connected} 个可用，需要 {needed} 个";
@@ -122,7 +122,7 @@ crate::texts! {
     not_written(write: &str) = "{write} not written", "{write} 未写入";
     value(key: &str, value: &str) = "{key} was {value}", "读到 {key}={value}";
     no_value_in_short(key: &str) = "no {key}", "无 {key}";
-    no_value(key: &str) = "{key} was unset", "没读到 {key}";
+    no_value(key: &str) = "{key} was unset", "{key} 不存在";
 
     // The key.
     empty_log = "empty log", "日志为空";

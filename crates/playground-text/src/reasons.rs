@@ -83,7 +83,7 @@ crate::texts! {
     /// Explains a pre-vote.
     no_leader_heard(to) =
         "It knows of no working leader either, and {to:name}’s log is at least as up-to-date as its own.",
-        "它同样认为眼下没有 Leader，而且 {to:name} 的日志至少和它自己的一样新。";
+        "它也不知道有正常工作的 Leader，而且 {to:name} 的日志至少和它自己的一样新。";
     /// Explains a denied vote.
     has_leader = "It believes that there is a leader, so it sees no need for an election.", "它认为 Leader 仍在工作，不需要选举。";
     /// Explains a denied vote.
@@ -105,7 +105,7 @@ crate::texts! {
         "{from:name} 把领导权移交给它，不必等待超时。";
     /// Explains a leader that steps down.
     quorum_lost = "It has not heard from a majority for a full election timeout, so the others may have elected a new leader.",
-        "它在整个选举超时内都联系不到过半节点：其他节点可能已选出新的 Leader。";
+        "它在整个选举超时内都没有收到过半节点的响应：其他节点可能已选出新的 Leader。";
     /// Explains a leader that steps down.
     removed(index) = "The configuration in entry {index} is committed, and this server is not a voter in it.",
         "条目 {index} 中的配置已提交，它不再是投票成员。";
@@ -170,7 +170,7 @@ crate::texts! {
     counts_missing_copy(index, servers: Vec<Text>) = "It counts {servers}, but entry {index} is not on disk there.",
         "它把{servers}也算在内，可那里的磁盘上并没有条目 {index}。";
     /// Explains a commit if the size of the cluster is unknown.
-    replicas(count, needed) = "It counts {count} {count|replica|replicas} and needs {needed}.", "已有 {count} 份副本，需要 {needed} 份。";
+    replicas(count, needed) = "It counts {count} {count|replica|replicas} and needs {needed}.", "它计入了 {count} 份副本，需要 {needed} 份。";
     /// Explains a commit that has to wait.
     of_earlier_term(entry_term, current_term) = "The entry is stored on a majority but is from term {entry_term}, so this leader can only commit it along with an entry from its current term, {current_term}.",
         "它已在过半节点上落盘，但属于任期 {entry_term}：要等本任期（{current_term}）的条目过半，才能随之提交。";
@@ -313,7 +313,7 @@ crate::texts! {
     /// Explains a redirected client.
     leader_named(from, leader) = "{from:name} named {leader:name} as the leader.", "{from:name} 说 Leader 是 {leader:name}。";
     /// Explains a client that waits.
-    no_leader_named(from) = "{from:name} could not complete the request and did not name another leader.", "{from:name} 无法完成请求，也没有告知谁是 Leader。";
+    no_leader_named(from) = "{from:name} could not complete the request and did not name another leader.", "{from:name} 无法完成请求，也没有指出别的 Leader。";
     successor_named(from, to) = "{from:name} said that it is transferring leadership to {to:name}.",
         "{from:name} 答复说，它正在把领导权移交给 {to:name}。";
     /// Explains why a former leader does not say that a write has failed.

@@ -80,7 +80,7 @@ crate::texts! {
     enters_term(term) = "enters term {term}", "进入任期 {term}";
     down = "down", "已宕机";
     term_from(server) = "learned from {server:name}", "从 {server:name} 得知";
-    no_majority = "hears no majority", "联系不上多数派";
+    no_majority = "hears no majority", "未收到过半响应";
     no_voter = "no longer a voter", "不再是投票成员";
     times_out = "times out", "超时";
     crashes = "crashes", "宕机";

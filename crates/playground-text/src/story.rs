@@ -15,7 +15,7 @@ crate::texts! {
         "{server:name} 成为 Candidate，在任期 {term} 投票给自己";
     /// The server had already voted for another candidate in this term.
     started_election_without_own_vote(server, term) = "{server:name} became a candidate in term {term} without its own vote",
-        "{server:name} 成为 Candidate，但它在任期 {term} 的一票已经投出";
+        "{server:name} 成为 Candidate，但在任期 {term} 没有自己的一票";
     started_election_as_non_voter(server, term) =
         "{server:name} became a candidate in term {term}, but its own vote does not count",
         "{server:name} 成为任期 {term} 的 Candidate，但自己的一票不计入";
