@@ -4,7 +4,7 @@
 //! The other saved images, posters and strips, share the helpers that place a still and draw a log table's *key*,
 //! which is its legend.
 //!
-//! Lengths are in layout units. A unit is one pixel, unless the clip is wider than [`WIDTH_MAX`].
+//! Lengths are in layout units. A unit is one pixel, unless the clip is wider than `WIDTH_MAX`.
 
 use std::rc::Rc;
 

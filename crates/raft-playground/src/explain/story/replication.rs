@@ -132,9 +132,17 @@ impl StepContext<'_> {
 
     /// The line about a leader that has advanced its commit index to `index`.
     pub(super) fn committed_line(&self, id: NodeId, index: Index, line: Story) -> Option<Story> {
-        let EntryRange { first, last } = self.applied_range(id)?;
-        let is_no_op = matches!(self.payload(id, first, last), Some(Payload::NoOp));
-        let what = story::committed(id.0, self.entries_name(id, first, last));
+        // A leader can commit twice in one step. The second line then begins where the first one ended.
+        let mut first = self.applied_range(id)?.first;
+        for reason in self.reasons(id) {
+            if let Reason::MajorityMatched { index: earlier, .. } = *reason
+                && earlier < index
+            {
+                first = earlier.next();
+            }
+        }
+        let is_no_op = matches!(self.payload(id, first, index), Some(Payload::NoOp));
+        let what = story::committed(id.0, self.entries_name(id, first, index));
         let kind = if is_no_op { Consequence } else { Committed };
         Some(self.with_commit_reason(id, index, Story { what, kind, ..line }))
     }
@@ -235,11 +243,15 @@ impl StepContext<'_> {
         let is_connected = |id| !network.is_cut(leader.id(), id) && !network.is_cut(id, leader.id());
         // A server that does not exist yet counts as running: it is being added, and starts after this step.
         let is_running = |id| world.server(id).is_none_or(|server| server.node().is_some());
-        let can_answer = |id| is_running(id) && is_connected(id);
+        // A server that has stored the entry may have acknowledged it before it became unreachable.
+        let term = leader.log().term_at(index).unwrap_or_default();
+        let may_acknowledge = |id| (is_running(id) && is_connected(id)) || world.has_on_disk(id, index, term);
         leader.commit_index() < index
             && world
                 .configuration(server)
                 .is_some_and(|known| *known == *leader.configuration())
-            && !leader.configuration().is_quorum(leader.settings().rules, can_answer)
+            && !leader
+                .configuration()
+                .is_quorum(leader.settings().rules, may_acknowledge)
     }
 }
