@@ -73,7 +73,7 @@ crate::texts! {
         "{leader:name} 需新旧配置都过半，能响应的却不够。";
     cannot_commit(leader) = "{leader:name} accepts writes but cannot commit them.", "{leader:name} 仍接受写入，但无法提交。";
     deaf(leader) = "{leader:name} leads, but too few replies can reach it.", "{leader:name} 是 Leader，却收不到足够的响应。";
-    still_heard = "Its heartbeats still arrive, so its followers don’t time out.", "它的心跳仍能送达，所以 Follower 不会超时。";
+    still_heard = "Its heartbeats still arrive and reset its followers’ timers.", "它的心跳仍能送达，Follower 随之重新计时。";
     paused(leader) = "{leader:name} was paused as leader and sends no heartbeats.", "{leader:name} 在担任 Leader 时被暂停，不再发心跳。";
     outdated(leader) = "{leader:name} still acts as leader, but a newer term has begun.", "{leader:name} 还以 Leader 自居，但新的任期已经开始。";
     split(new, old) = "{new:name} leads, but {old:name} is cut off and unaware.", "{new:name} 是新的 Leader，被隔离的 {old:name} 还不知道。";

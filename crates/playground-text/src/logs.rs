@@ -101,8 +101,8 @@ crate::texts! {
     of_earlier_term(term) =
         "Stored on a majority but not committed: it is from an earlier term, so it can only be committed along with an entry from term {term} (§5.4.2).",
         "虽已在过半节点上落盘，仍未提交：它属于更早的任期，要等任期 {term} 的条目提交，才随之提交（§5.4.2）。";
-    not_acknowledged = "Stored on a majority, but the leader has not received enough acknowledgments yet.",
-        "已在过半节点上落盘，但 Leader 还没有收到足够的确认。";
+    not_acknowledged = "Stored on a majority, but the leader has not received enough acknowledgments.",
+        "已在过半节点上落盘，但 Leader 没有收到足够的确认。";
     no_leader = "Not committed, and there is no leader: it survives if the next leader has it and commits it.", "未提交，目前也没有 Leader：下一任 Leader 若有这个条目并提交它，它就能保留下来。";
     leader_lacks(leader) = "Not committed, and the leader, {leader:name}, does not have it.",
         "尚未提交，而且 Leader {leader:name} 的日志里没有它。";

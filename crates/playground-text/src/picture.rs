@@ -68,7 +68,7 @@ crate::texts! {
     stranded(entry: &str) = "{entry} is stuck: no majority", "{entry}无法提交：凑不齐多数派";
     stranded_idle = "no majority can reply", "收不到过半响应";
     stranded_in_short = "no majority", "凑不齐多数派";
-    no_majority(connected, voters, needed) = "No majority: {connected} of {voters} {voters|voter|voters} connected, {needed} needed",
+    no_majority(connected, voters, needed) = "No majority: {connected} of {voters} {voters|voter|voters} available, {needed} needed",
         "凑不齐多数派：{voters} 个投票成员中 {connected} 个可用，需要 {needed} 个";
 
     // Effects.
@@ -153,5 +153,5 @@ crate::texts! {
     key_altered_link = "link with its own delay or loss", "单独设置的链路";
     key_altered_link_in_short = "altered link", "特殊链路";
     majority_lost = "No majority", "无法过半";
-    connected(connected, needed) = "{connected} connected, needs {needed}", "{connected} 个连通，需 {needed} 个";
+    connected(connected, needed) = "{connected} available, needs {needed}", "{connected} 个可用，需 {needed} 个";
 }

@@ -87,7 +87,7 @@ crate::texts! {
     /// Explains a denied vote.
     has_leader = "It believes that there is a leader, so it sees no need for an election.", "它认为 Leader 仍在工作，不需要选举。";
     /// Explains a denied vote.
-    heard_leader(ms) = "It heard from a leader {ms} ms ago, so no election is needed.", "它在 {ms} ms 前收到过 Leader 的消息，不需要选举。";
+    heard_leader(ms) = "It heard from a leader {ms} ms ago, so it sees no need for an election.", "它在 {ms} ms 前收到过 Leader 的消息，因此认为不需要选举。";
     may_owe_lease = "It has just started, so it waits until any lease that it may have supported has expired.",
         "它刚刚启动，要等此前可能承认过的租约到期，才肯投票。";
     /// Explains the first stage of a two-stage election.

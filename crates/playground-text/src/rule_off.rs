@@ -71,8 +71,8 @@ crate::texts! {
     deduplicate_retries = "Without the rule on deduplicating retries, a retried write can take effect twice.",
         "由于关闭了重试只应用一次的规则，重发的写入可能生效两次。";
     randomized_timeouts =
-        "Without the rule that randomizes timeouts, servers with the same settings use the same timeout.",
-        "由于关闭了超时时间必须随机的规则，设置相同的节点，超时时间也都一样。";
+        "Without the rule that randomizes timeouts, servers with the same settings now pick the same timeout.",
+        "由于关闭了超时时间必须随机的规则，设置相同的节点，新选的超时时间都一样。";
     equal_logs_may_win = "Without the rule that lets an equal log win, it refuses even though the candidate’s log is as up-to-date as its own.",
         "由于关闭了日志一样新也能得票的规则，对方的日志和它的一样新，它却拒绝了。";
     keep_timer_on_denied_vote = "Without the rule that denials leave the timer alone, it resets its election timer anyway.",

@@ -21,12 +21,12 @@ crate::texts! {
     back_to_table = "Back to the table", "返回故障表";
 
     // Above the list of events.
-    has_majority(connected, voters) = "Majority: {connected} of {voters} {voters|voter|voters} connected", "多数派还在：{voters} 个投票成员，{connected} 个可用";
-    lacks_old_majority(connected, voters) = "No majority: {connected} of {voters} old {voters|voter|voters} connected",
+    has_majority(connected, voters) = "Majority: {connected} of {voters} {voters|voter|voters} available", "多数派还在：{voters} 个投票成员，{connected} 个可用";
+    lacks_old_majority(connected, voters) = "No majority: {connected} of {voters} old {voters|voter|voters} available",
         "凑不齐多数派：旧配置 {voters} 个成员中 {connected} 个可用";
-    lacks_new_majority(connected, voters) = "No majority: {connected} of {voters} new {voters|voter|voters} connected",
+    lacks_new_majority(connected, voters) = "No majority: {connected} of {voters} new {voters|voter|voters} available",
         "凑不齐多数派：新配置 {voters} 个成员中 {connected} 个可用";
-    lacks_majority(connected, voters) = "No majority: {connected} of {voters} {voters|voter|voters} connected", "凑不齐多数派：{voters} 个投票成员，{connected} 个可用";
+    lacks_majority(connected, voters) = "No majority: {connected} of {voters} {voters|voter|voters} available", "凑不齐多数派：{voters} 个投票成员，{connected} 个可用";
     needed(needed) = "Elections and writes need {needed}.", "选主和写入都需要 {needed} 个。";
     needed_with_learners(needed) = "Elections, writes and promoting a learner all need {needed}.", "选主、写入和提升 Learner 都需要 {needed} 个。";
     votes_come_late = "But elections can fail: the timeout is too short for the round trips.", "但选举可能失败：相对于往返时间，选举超时太短。";

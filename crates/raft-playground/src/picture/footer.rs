@@ -71,7 +71,7 @@ impl Picture {
         }
     }
 
-    /// Draws a red box that says "No majority", with a count such as "3 connected, needs 4" on a second line.
+    /// Draws a red box that says "No majority", with a count such as "3 available, needs 4" on a second line.
     fn draw_warning_plate(&self, place: Rect, quorum: Quorum, marks: &mut Vec<Mark>) {
         const RADIUS: f64 = 8.0;
         const HALF_LINE_EMS: f64 = 0.55;

@@ -54,7 +54,7 @@ fn flaw(world: &World, last: &LastAnswer) -> Option<Flaw> {
             // The answer is not linearizable.
             Fact::Returned { .. } => return Some(Flaw::Wrong),
             // The client was told that its write had succeeded, but a later leader lacks it.
-            Fact::Told { .. } => return Some(Flaw::Lost),
+            Fact::Told { .. } if !is_applied_by_leader(world, last) => return Some(Flaw::Lost),
             _ => {}
         }
     }
@@ -211,4 +211,11 @@ pub(super) fn operation(timeline: &Timeline, client: ClientId, serial: Serial) -
         } if *caller == client && *called == serial => Some(operation),
         _ => None,
     })
+}
+
+/// Whether the leader has applied the client's latest write. A retry can survive the loss of the acknowledged entry.
+fn is_applied_by_leader(world: &World, last: &LastAnswer) -> bool {
+    let state = world.leader().and_then(|leader| world.server(leader)?.state());
+    let mut sessions = state.iter().flat_map(|state| state.sessions().iter());
+    sessions.any(|(client, serial, _)| client == last.client && serial == last.serial)
 }

@@ -9,7 +9,7 @@
 
 use playground_text::{Text, reasons, story};
 use raft_core::aliases::{InvalidMessage, ReadIndexStarted, SnapshotChunkReceived, StaleMessage, TimeoutNowReceived};
-use raft_core::{EntriesRejection, IgnoreReason, Index, NodeId, Reason, VoteDenial};
+use raft_core::{EntriesRejection, IgnoreReason, Index, NodeId, Reason, Term, VoteDenial};
 use raft_sim::{Event, EventKind, Server};
 
 use super::replication::EntryRange;
@@ -83,6 +83,8 @@ impl StepContext<'_> {
 
             // Terms, votes and the outcome of an election.
             Reason::HigherTerm { theirs, .. } => self.new_term_line(server, theirs, line)?,
+            // A server that stays in a lower term can vote twice in this one, so the usual reason does not apply.
+            Reason::VoteGranted { term, .. } if self.is_behind_term(server, term) => Story { why: None, ..line },
             Reason::VoteGranted { to, .. } => self.granted_vote_line(server, to, line)?,
             // A server that may not campaign sends a pre-vote request only to learn whether it has been removed (see
             // the core's `removal.rs`), so the reply is not part of an election.
@@ -139,6 +141,11 @@ impl StepContext<'_> {
             why = reasons::vote_restarts_timer(why);
         }
         Some(line.because(why).of_kind(Consequence))
+    }
+
+    fn is_behind_term(&self, server: NodeId, term: Term) -> bool {
+        let node = self.world().node_of(server);
+        node.is_some_and(|node| node.current_term() < term)
     }
 
     /// Whether `server` is no longer in `leader`'s configuration, and has stopped campaigning.

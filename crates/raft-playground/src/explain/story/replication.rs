@@ -119,9 +119,13 @@ impl StepContext<'_> {
         let mut names: Vec<Text> = Vec::new();
         // The deletion has not reached the disk yet, so the old entries can still be read there.
         for index in first.0..first.0 + count {
-            let name = story::entry(label::entry_name(self.world().entry_on_disk(server, Index(index))?));
+            let entry = self.world().entry_on_disk(server, Index(index))?;
+            let name = story::entry(label::entry_name(entry));
             if !names.contains(&name) {
                 names.push(name);
+            } else if !matches!(entry.payload, Payload::Command(_)) {
+                // Two no-ops are different entries, so one name would miscount them.
+                return None;
             }
             if names.len() > NAMED_MAX {
                 return None;

@@ -332,7 +332,7 @@ fn deaf(oracle: &Oracle, claim: &Claim) -> Conditions {
     vec![leads_without_majority, majority_hears_it]
 }
 
-/// "Its heartbeats still arrive, so its followers don’t time out."
+/// "Its heartbeats still arrive and reset its followers’ timers."
 fn still_heard(oracle: &Oracle, _: &Claim) -> Conditions {
     vec![oracle.now.is_heard(oracle.now.leader())]
 }

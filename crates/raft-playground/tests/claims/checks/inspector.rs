@@ -274,7 +274,7 @@ fn of_earlier_term(oracle: &Oracle, claim: &Claim) -> Conditions {
     vec![is_uncommitted, is_on_quorum, is_from_earlier_term, leader_term_matches]
 }
 
-/// "Stored on a majority, but the leader has not received enough acknowledgments yet."
+/// "Stored on a majority, but the leader has not received enough acknowledgments."
 fn not_acknowledged(oracle: &Oracle, claim: &Claim) -> Conditions {
     let is_uncommitted = !oracle.now.is_entry_committed(claim.subject.entry);
     let is_on_quorum = is_stored_on_quorum(oracle, claim);

@@ -177,7 +177,7 @@ fn stranded_idle(oracle: &Oracle, claim: &Claim) -> Conditions {
     vec![oracle.now.is_stranded(claim.server())]
 }
 
-/// "2 connected, needs 3": no server can gather a majority, and at least one has this many supporters.
+/// "2 available, needs 3": no server can gather a majority, and at least one has this many supporters.
 fn connected(oracle: &Oracle, claim: &Claim) -> Conditions {
     let claimed = claim.count("connected", "needed");
     let supporters = |id| oracle.now.tally(id, |voter| oracle.now.supports(voter, id));
@@ -186,7 +186,7 @@ fn connected(oracle: &Oracle, claim: &Claim) -> Conditions {
     vec![no_majority_is_possible, some_tally_matches]
 }
 
-/// "No majority: 2 of 5 voters connected, 3 needed"
+/// "No majority: 2 of 5 voters available, 3 needed"
 fn no_majority(oracle: &Oracle, claim: &Claim) -> Conditions {
     let has_claimed_counts = |id| {
         oracle.now.tally(id, |voter| oracle.now.supports(voter, id)) == [claim.count("connected", "needed")]
@@ -227,12 +227,12 @@ fn joint_voters(oracle: &Oracle, claim: &Claim) -> Conditions {
     vec![counts_match]
 }
 
-/// "No majority: 1 of 3 old voters connected"
+/// "No majority: 1 of 3 old voters available"
 fn lacks_old_majority(oracle: &Oracle, claim: &Claim) -> Conditions {
     vec![group_lacks_majority(oracle, claim, Configuration::outgoing)]
 }
 
-/// "No majority: 2 of 5 new voters connected"
+/// "No majority: 2 of 5 new voters available"
 fn lacks_new_majority(oracle: &Oracle, claim: &Claim) -> Conditions {
     vec![group_lacks_majority(oracle, claim, Configuration::voters)]
 }

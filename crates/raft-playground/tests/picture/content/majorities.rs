@@ -54,7 +54,7 @@ fn a_question_about_a_majority_gets_no_verdict_before_its_answer() {
 
 #[test]
 fn a_cluster_without_a_majority_says_so() {
-    let warning = "3 connected, needs 4";
+    let warning = "3 available, needs 4";
     let scenario = format!("servers: 6\n{START}at 300 ms: crash S4, S5, S6\nat 400 ms: restart S4");
     assert_says(
         &mut session_at(&scenario, 310),
@@ -65,7 +65,7 @@ fn a_cluster_without_a_majority_says_so() {
     assert!(!mentions_majority(&mut session_at(&scenario, 410)));
 
     // It is also shown if no server is running at all.
-    let all_down = "0 connected, needs 3";
+    let all_down = "0 available, needs 3";
     assert_says(
         &mut after_start("at 300 ms: crash S1, S2, S3, S4, S5", 310),
         &[all_down],
@@ -82,7 +82,7 @@ at 600 ms: crash S2, S4
 at 610 ms: restart S1, S3";
     assert_says(
         &mut after_start(removed, 620),
-        &["No majority: 1 of 3 voters connected, 2 needed"],
+        &["No majority: 1 of 3 voters available, 2 needed"],
     );
 
     // The three voters can each reach the learner, but not one another.
@@ -91,7 +91,7 @@ at 610 ms: restart S1, S3";
         &format!("servers: 3\n{START}at 210 ms: add learner S4\n{}", cuts.concat()),
         410,
     );
-    assert_says(&mut star, &["No majority: 1 of 3 voters connected, 2 needed"]);
+    assert_says(&mut star, &["No majority: 1 of 3 voters available, 2 needed"]);
 }
 
 #[test]

@@ -232,7 +232,7 @@ fn has_leader(oracle: &Oracle, claim: &Claim) -> Conditions {
     vec![knows_of_leader]
 }
 
-/// "It heard from a leader {ms} ms ago, so no election is needed."
+/// "It heard from a leader {ms} ms ago, so it sees no need for an election."
 fn heard_leader(oracle: &Oracle, claim: &Claim) -> Conditions {
     let has_heard_leader = oracle.leader_heard_at.contains_key(&claim.server());
     vec![has_heard_leader]
