@@ -86,6 +86,10 @@ export const MESSAGES = {
     lines: ["Ann 8:15 PM", "finished at 7:30", "{link}", "Bo", " 8:20 PM", "ok", "8:21", "{link}"],
     names: ["Ann", "Bo"],
   },
+  "Google Chat": {
+    lines: ["Ann, Mon 4:02 PM", "{link}", "Bo, Yesterday 2:10 PM, Edited", "sorry! {link}", "Cy, 12 min", "{link}"],
+    names: ["Ann", "Bo", "Cy"],
+  },
   Gmail: {
     lines: ["Ann Lee <ann@x.edu>", "Thu, Dec 24, 8:15 PM (2 days ago)", "to me", "", "{link}"],
     names: ["Ann Lee <ann@x.edu>"],

@@ -57,6 +57,8 @@ export const HEADERS = [MAIL, GMAIL, ...ZOOM, MOODLE, IRC, WHATSAPP, TELEGRAM, D
 export const HEADERS_WITH_SEPARATORS = [WHATSAPP, TELEGRAM, IRC, ...ZOOM];
 /** Lines that a student could also have typed, such as "done 7:30". */
 export const LOOSE_HEADERS = [
+  // Google Chat: "Ann, 12 min, Edited"
+  wholeLine(raw`${NAME}, (?:${TIME}|\d+ min)(?:, Edited)?`),
   wholeLine(raw`${NAME}[ ,:：(-]+${TIME}\)? *(?:${MESSAGE})?`),
   wholeLine(raw`[[(]?${TIME}(?:[\])] ?| )(?:- )?${NAME}${MESSAGE}`),
   wholeLine(raw`\[${TIME}\] ${NAME}`),
