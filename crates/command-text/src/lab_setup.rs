@@ -26,14 +26,17 @@ playground_text::texts! {
         "The course's tester cannot call this Make{at}. Make must take peers, me, persister and applyCh, and return only the Raft.",
         "课程的测试程序无法调用这个 Make{at}。Make 的参数必须是 peers、me、persister 和 applyCh，并且只返回 Raft 实例。";
     stand_in_advice =
-        "\nIf `go build` accepts your code, this is a limit of raft-trace, which replaces the types and functions in tester1, labrpc and labgob with its own. On these lines, use the course's code only by calling its exported functions with their original signatures. Move fields that you have added into your Raft struct, and give a function that you have changed a new name.",
-        "\n如果 `go build` 能通过，那就是 raft-trace 的局限：它会把 tester1、labrpc 和 labgob 里原有的类型和函数换成自己的实现。上面几行用到课程代码时，请只按原有签名直接调用导出的函数。新增的字段请移到 Raft 结构体里，改过的函数请换个名字。";
+        "\nIf `go build` accepts your code, this is a limit of raft-trace, which replaces the types and functions in tester1, labrpc and labgob with its own. On these lines, use the course's code only by calling its exported functions with their original signatures.\n  If you have changed a function, restore it, and put your change in a new function that calls it.\n  If you have added a field, move it into your Raft struct. To survive a crash, it must be in the state that you persist.\n  If you have added a name that raft-trace uses too, rename yours.",
+        "\n如果 `go build` 能通过，那就是 raft-trace 的局限：它会把 tester1、labrpc 和 labgob 里原有的类型和函数换成自己的实现。上面几行用到课程代码时，请只按原有签名直接调用导出的函数。\n  改过的函数：请恢复原样，另写一个函数来调用它，把改动放在新函数里。\n  新增的字段：请移到 Raft 结构体里；崩溃后仍需保留的，要写入持久化状态。\n  新增的名字：如果与 raft-trace 的重名，请改名。";
     needs_tester(line, message) =
         "The solution panics at {line} with \"{message}\". That line depends on code in your copy of the course's packages. raft-trace does not run the course's tester or `go test`, so whatever they set up is missing, and your Raft may not be at fault. Move the helper or variable into your Raft package, and initialize what it needs there.",
         "代码在 {line} 处 panic（{message}）。这一行依赖你那份课程包里的代码。raft-trace 不运行课程的测试程序，也不经过 `go test`，它们负责的初始化都没有执行，所以未必是你的 Raft 有错。请把这个辅助函数或变量移到 Raft 包中，并在那里完成初始化。";
     replaced_packages(packages, example) =
         "This run used raft-trace's own packages in place of yours: {packages}. If you have changed one of the course's functions there, such as {example}, your version did not run.",
         "本次运行用 raft-trace 自己的实现替换了你的这些包：{packages}。如果你改过其中课程原有的函数（例如 {example}），这些修改没有生效。";
+    added_variables(names) =
+        "The course's tester did not run. If your Raft relies on it to set one of these variables, set that variable in Make instead: {names}.",
+        "课程的测试程序没有运行。如果你的 Raft 要靠它给这些变量赋值，请改在 Make 中赋值：{names}。";
     rewriting_failed(ours, problems) =
         "The solution is valid Go, but our rewritten copy does not build. {ours}{problems}",
         "你的代码本身能通过类型检查，但改写后的副本无法编译。{ours}{problems}";

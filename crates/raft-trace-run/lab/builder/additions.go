@@ -26,6 +26,10 @@ import (
 // addedFilePrefix keeps the student's labrpc.go from overwriting ours.
 const addedFilePrefix = "added_"
 
+// labgobStandIn is the one package whose added init function is always kept, because it can register types. In the
+// other packages, init may need the course's tester.
+const labgobStandIn = "standins/labgob"
+
 // missingPattern finds the name in the type checker's errors about something undeclared.
 var missingPattern = regexp.MustCompile(
 	`(?:undefined: (?:[\pL\w]+\.)?|has no field or method |missing method )([\pL\w]+)`)
@@ -115,6 +119,18 @@ func (s *solution) linesUsingAdditions() (lines []string) {
 	return slices.Compact(lines)
 }
 
+// addedVariables returns the package-level variables that were kept from replaced packages, such as tester.Servers.
+func (s *solution) addedVariables() (names []string) {
+	for _, object := range s.info.Uses {
+		_, isVariable := object.(*types.Var)
+		if isVariable && s.isAddedValue(object) && object.Parent() == object.Pkg().Scope() {
+			names = append(names, object.Pkg().Name()+"."+object.Name())
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
 // isAddedValue reports whether the object yields a value and is declared in the student's copy of a replaced package.
 func (s *solution) isAddedValue(object types.Object) bool {
 	return yieldsValue(object) && slices.Contains(s.replacedFolders, path.Dir(s.lineOf(object.Pos())))
@@ -131,8 +147,8 @@ func yieldsValue(object types.Object) bool {
 	}
 }
 
-// replace notes that a stand-in takes the place of a folder, if the project has that folder. If any names are
-// missing, it also loads the student's additions from the folder, once.
+// replace notes that a stand-in takes the place of a folder, if the project has that folder. If the student's
+// additions to it may be needed, it also loads them, once.
 func (s *solution) replace(folder, standIn string) error {
 	if !isFolder(folder) {
 		return nil
@@ -140,7 +156,8 @@ func (s *solution) replace(folder, standIn string) error {
 	if name := filepath.Base(folder); !slices.Contains(s.replacedFolders, name) {
 		s.replacedFolders = append(s.replacedFolders, name)
 	}
-	if len(s.missing) == 0 || s.byFolder[folder] != nil {
+	mayBeNeeded := len(s.missing) > 0 || standIn == labgobStandIn
+	if !mayBeNeeded || s.byFolder[folder] != nil {
 		return nil
 	}
 	return s.loadAdditions(folder, standIn)
@@ -161,7 +178,9 @@ func (s *solution) loadAdditions(folder, standIn string) error {
 			return err
 		}
 	}
-	if !s.declaresMissing(p) {
+	hasInit := func(f *file) bool { return membersOf(f.syntax)["init"] != nil }
+	mayRegisterTypes := standIn == labgobStandIn && slices.ContainsFunc(p.files, hasInit)
+	if !s.declaresMissing(p) && !mayRegisterTypes {
 		return nil
 	}
 	return s.add(p)

@@ -24,6 +24,7 @@ type outline struct {
 	// These tell a report where our stand-ins can have made a difference; see additions.go.
 	ReplacedFolders     []string `json:"replaced_folders,omitempty"`
 	LinesUsingAdditions []string `json:"lines_using_additions,omitempty"`
+	AddedVariables      []string `json:"added_variables,omitempty"`
 }
 
 // declaration is a top-level declaration. Function is empty unless it declares a function or a method.
@@ -48,6 +49,7 @@ func (s *solution) outline() outline {
 	result := outline{
 		Paths: map[string]string{}, Fields: map[string]string{},
 		ReplacedFolders: s.replacedFolders, LinesUsingAdditions: s.linesUsingAdditions(),
+		AddedVariables: s.addedVariables(),
 	}
 	for _, p := range s.packages {
 		for _, f := range p.files {

@@ -31,6 +31,8 @@ pub(crate) struct Outline {
     /// The student's packages that `lab/standins` replaces, such as `labrpc`. Only additions to them are run.
     pub(crate) replaced_folders: Vec<String>,
     lines_using_additions: Vec<String>,
+    /// The variables that the student has added to those packages, and may expect the tester to set.
+    pub(crate) added_variables: Vec<String>,
 }
 
 #[derive(Deserialize)]

@@ -36,6 +36,30 @@ fn added_helpers_are_kept_in_a_lab() {
 
 #[test]
 #[ignore = "needs Go 1.21"]
+fn types_registered_in_labgob_are_kept_in_a_lab() {
+    let statement = "if err := labgob.NewEncoder(new(bytes.Buffer)).Encode([]any{map[int]int{}}); err != nil {
+        panic(err)
+    }
+    tester.MakePersister()";
+    let project = campaigning_with("registered", statement);
+    project.expect("--seeds 1", exit::FINDING, "not registered");
+
+    project.write(
+        "../labgob/types.go",
+        "package labgob\nfunc init() { Register(map[int]int{}) }",
+    );
+    project.expect("--seeds 1", exit::SUCCESS, "Nothing found");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
+fn a_failure_names_the_variables_that_no_tester_has_set_in_a_lab() {
+    let project = campaigning_with("unset", "if tester.Elections == nil { return }");
+    project.expect("--seeds 1", exit::FINDING, "in Make instead: tester.Elections");
+}
+
+#[test]
+#[ignore = "needs Go 1.21"]
 fn a_failure_says_that_our_save_was_used_in_a_lab() {
     let project = campaigning_with("changed-body", "tester.Note(1)");
     project.edit("raft.go", SAVE, "rf.persister.Save(saved.Bytes(), nil)");
@@ -70,7 +94,7 @@ fn a_changed_signature_is_refused_with_advice_in_a_lab() {
     let project = campaigning_with("changed-save", "tester.Note(1)");
     project.edit(PERSISTER, ") Save(", ") Save(me int, ");
     project.edit("raft.go", ".Save(", ".Save(rf.me, ");
-    project.expect("", exit::ERROR, "give a function that you have changed a new name");
+    project.expect("", exit::ERROR, "put your change in a new function that calls it");
 }
 
 #[test]
