@@ -82,10 +82,10 @@ function parseRules(list) {
  */
 async function seekToLeader(element) {
   const { nowUs } = element.snapshot();
-  for (let passedUs = LEADER_CHECK_US; passedUs <= ELECTION_US_MAX; passedUs += LEADER_CHECK_US) {
+  for (let passedUs = 0; passedUs <= ELECTION_US_MAX; passedUs += LEADER_CHECK_US) {
+    if (passedUs > 0) element.seek(nowUs + passedUs);
     const { leader } = element.snapshot();
     if (leader) return waitForEvents().then(() => leader);
-    element.seek(nowUs + passedUs);
   }
   element.seek(nowUs);
   throw new NoLeader("There is no leader.");
