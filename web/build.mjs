@@ -100,9 +100,11 @@ function addDataScripts() {
 
 /** Adds the main page and the sample pages that embed the playground. */
 async function addPages() {
-  for (const path of ["page/icon.svg", "page/example.css", "article.html", "example.html"]) {
+  for (const path of ["page/icon.svg", "article.html", "example.html"]) {
     addFile(basename(path), readFileSync(join(webFolder, path)));
   }
+  const articleSheets = [join(assetsFolder, "placeholder.css"), join(webFolder, "page/example.css")];
+  addFile("example.css", await joinSheets(articleSheets));
   addFile("article.js", await bundle("page/article.js"));
   addHashed("page.css", await joinSheets([join(webFolder, "page/page.css")]));
 

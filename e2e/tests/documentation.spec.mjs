@@ -301,8 +301,7 @@ test("an icon in the fallback is no poster", async ({ page }) => {
     '<raft-playground seed="7"><p><img src="icon.svg" width="24" alt=""> Needs JavaScript</p></raft-playground>',
   );
   await figure.ready();
-  // The height of a figure of five servers without a poster.
-  expect((await figure.host.boundingBox()).height).toBe(490);
+  await expect(figure.host.locator(".sized-box")).not.toHaveClass(/with-poster/);
 });
 
 test("a wrong attribute is reported, and the figure still opens at its step", async ({ page }) => {

@@ -49,10 +49,19 @@ for (const width of [360, 680]) {
     );
     expect(after).toEqual(before);
   });
+}
 
+// A figure changes its layout between these two widths.
+for (const width of [519, 520]) {
   test(`the manual's rule reserves the default height, at ${width} pixels`, async ({ page }) => {
     const [rule] = snippetsOf("Prevent layout shift", 1);
     const body = `<style>${rule}</style>${elementHtml()}`;
+    const { before, after } = await heightsBeforeAndAfterLoad(page, "**/raft-playground.js", width, body);
+    expect(after).toEqual(before);
+  });
+
+  test(`the sample articles reserve the default height, at ${width} pixels`, async ({ page }) => {
+    const body = `<link rel="stylesheet" href="example.css">${elementHtml()}`;
     const { before, after } = await heightsBeforeAndAfterLoad(page, "**/raft-playground.js", width, body);
     expect(after).toEqual(before);
   });

@@ -266,6 +266,7 @@ export interface RaftPlaygroundEvents {
 }
 
 export interface Snapshot {
+  /** The simulated time in microseconds. */
   nowUs: number;
   playing: boolean;
   /** Whether playback is on but suspended because the element is off screen. */
@@ -277,7 +278,7 @@ export interface Snapshot {
   traceHash: string;
   /** The server that the reader has selected. */
   selected: number | null;
-  /** The server that would receive a write. */
+  /** The leader with the highest term. */
   leader: number | null;
   servers: Server[];
   /** The names that the author has given, including those of servers that have not been added. */

@@ -43,6 +43,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         )?;
     }
     fs::write(folder.join("constants"), constants().to_string())?;
+    fs::write(folder.join("placeholder.css"), sizes::placeholder_rule())?;
     fs::write(folder.join("palette.css"), palette())?;
     fs::write(folder.join("learn-palette.css"), signs::palette())?;
     fs::write(folder.join("learn-signs"), serde_json::to_string(&signs::drawings())?)?;

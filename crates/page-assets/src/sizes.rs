@@ -5,15 +5,25 @@
 //! drawing of the servers. All lengths are in pixels.
 
 use raft_playground::layout::SERVERS_MAX;
-use raft_playground::picture::poster::{CAPTION_HEIGHT, INSET, ROW_HEIGHT, RingHeights};
+use raft_playground::picture::poster::{BORDER_WIDTH, CAPTION_HEIGHT, INSET, ROW_HEIGHT, RingHeights};
 use raft_playground::picture::{CELL_HEIGHT, LARGE_CELL_HEIGHT, SPAN_HEIGHT, table_height};
 use raft_playground::session::Config;
+
+/// A narrower figure has the phone's layout. The style sheets repeat this width, because a container query cannot use a
+/// custom property.
+const WIDE_WIDTH_MIN: f64 = 520.0;
+/// On a phone, the caption needs another line, and the invitation to click a server goes above the buttons.
+const CAPTION_LINE: f64 = 21.0;
+const INVITATION_HEIGHT: f64 = 30.0;
 
 /// The height of the ring and the side panel in a wide column. Puzzles use this layout.
 const STAGE_HEIGHT_MAX: f64 = 490.0;
 const HEADLINE_HEIGHT: f64 = 50.0;
+/// The height of every button.
+const CONTROL_HEIGHT: f64 = 32.0;
+const BAR_PADDING: f64 = 8.0;
 /// One row of the controls: either the actions or the playback buttons.
-const BAR_HEIGHT: f64 = 50.0;
+const BAR_HEIGHT: f64 = CONTROL_HEIGHT + 2.0 * BAR_PADDING;
 
 const FAILURE_TABLE_HEIGHT: f64 = 700.0;
 
@@ -22,8 +32,11 @@ const IFRAME_SLACK: f64 = 10.0;
 
 pub(crate) fn style_sheet() -> String {
     let fixed = in_pixels(&[
+        ("frame-border", BORDER_WIDTH),
         ("picture-inset", INSET),
         ("wide-caption-height", CAPTION_HEIGHT),
+        ("caption-line", CAPTION_LINE),
+        ("invitation-height", INVITATION_HEIGHT),
         ("buttons-height", ROW_HEIGHT),
         ("empty-table-height", table_height(0)),
         ("table-row-height", table_height(1) - table_height(0)),
@@ -34,6 +47,8 @@ pub(crate) fn style_sheet() -> String {
     let layouts = in_pixels(&[
         ("stage-height-max", STAGE_HEIGHT_MAX),
         ("headline-height", HEADLINE_HEIGHT),
+        ("control-height", CONTROL_HEIGHT),
+        ("bar-padding", BAR_PADDING),
         ("bar-height", BAR_HEIGHT),
         ("failure-table-height", FAILURE_TABLE_HEIGHT),
     ]);
@@ -53,12 +68,32 @@ pub(crate) fn style_sheet() -> String {
     rules.concat()
 }
 
+/// The rule with which the sample articles reserve a default figure's space until the element's script has loaded.
+pub(crate) fn placeholder_rule() -> String {
+    let ring = RingHeights::of(Config::default().servers as usize);
+    let wide = figure_height(ring.wide);
+    let narrow = figure_height(ring.narrow) + CAPTION_LINE + INVITATION_HEIGHT;
+    // A percentage in padding refers to the container's width, and the large factor turns `clamp` into a switch.
+    format!(
+        "raft-playground:not(:defined) {{
+           display: block; margin-block: 1em; height: 0;
+           padding-bottom: clamp({wide}px, ({WIDE_WIDTH_MIN}px - 100%) * 9999, {narrow}px);
+         }}"
+    )
+}
+
+/// The height of a figure with a ring, a caption and a row of buttons.
+fn figure_height(ring_height: f64) -> f64 {
+    ring_height + 2.0 * INSET + CAPTION_HEIGHT + ROW_HEIGHT
+}
+
 /// A copied iframe has a fixed height, which suits its layout in an article's column.
 fn iframe_heights(servers: usize) -> String {
-    let figure = RingHeights::of(servers).wide + 2.0 * INSET + CAPTION_HEIGHT + ROW_HEIGHT;
+    let figure = figure_height(RingHeights::of(servers).wide);
+    let puzzle = 2.0 * BORDER_WIDTH + STAGE_HEIGHT_MAX + HEADLINE_HEIGHT + BAR_HEIGHT;
     in_pixels(&[
         ("example-iframe-height", figure + IFRAME_SLACK),
-        ("puzzle-iframe-height", STAGE_HEIGHT_MAX + HEADLINE_HEIGHT + BAR_HEIGHT),
+        ("puzzle-iframe-height", puzzle),
         ("failure-table-iframe-height", FAILURE_TABLE_HEIGHT),
     ])
 }

@@ -45,7 +45,7 @@ pub const ROW_HEIGHT: f64 = 46.0;
 const CHOICE_HEIGHT: f64 = 32.0;
 /// The space above and below a caption's text.
 const CAPTION_PADDING: f64 = 3.0;
-const BORDER_WIDTH: f64 = 1.0;
+pub const BORDER_WIDTH: f64 = 1.0;
 const CORNER_RADIUS: f64 = 12.0;
 
 /// The height of a figure's ring in pixels. The build passes these to `web/element/height.css`.
