@@ -43,9 +43,9 @@ export class Project {
     if (skeleton) cpSync(skeleton, this.folder, { recursive: true });
     cpSync(tarball, this.path(basename(tarball)));
 
-    // Run the manual's install command, with the current tarball in place of the version that it names.
+    // Run the manual's install command, with the version filled in.
     const [install] = snippetsOf(INSTALLATION, 1);
-    this.shell(install.replace(/raft-playground-[\d.]+tgz/, basename(tarball)));
+    this.shell(install.replace("raft-playground-VERSION.tgz", basename(tarball)));
     assert.ok(existsSync(this.path("node_modules/raft-playground")));
   }
 
