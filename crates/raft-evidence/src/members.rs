@@ -152,9 +152,12 @@ mod tests {
         let mut change = Some(Change::AddVoter(NodeId(4)));
         while world.now() < Instant(2_000_000) {
             let mut events = Vec::new();
-            match change.take_if(|_| world.now() > Instant(1_000_000)) {
-                Some(change) => world.command(&Command::ChangeMembers { change }, &mut events),
-                None => assert!(world.step(&mut events)),
+            if world.now() > Instant(1_000_000)
+                && let Some(change) = change.take()
+            {
+                world.command(&Command::ChangeMembers { change }, &mut events);
+            } else {
+                assert!(world.step(&mut events));
             }
             events.iter().for_each(|event| checker.record(event));
             checker.check(&world)?;

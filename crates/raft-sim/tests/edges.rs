@@ -311,6 +311,9 @@ fn only_a_leader_changes_the_members() {
 fn clock_set_back_delays_the_election() {
     let mut watched = Watched::new(three_servers(), 1);
     let leader = watched.leader();
+    watched.command(&Command::Crash { server: leader });
+    // A heartbeat that is still on its way would set a new timer.
+    watched.wait(SECOND / 20);
     for server in [1, 2, 3].map(NodeId) {
         watched.command(&Command::SetClock {
             server,
@@ -318,16 +321,17 @@ fn clock_set_back_delays_the_election() {
         });
     }
 
-    watched.command(&Command::Crash { server: leader });
-    // The restarted server sets a new timer. The followers' old timers are still 20 seconds away.
-    watched.command(&Command::Restart { server: leader });
-    watched.wait(19 * SECOND);
+    let highest_term = |watched: &Watched| {
+        let nodes = watched.world.servers().iter().filter_map(|server| server.node());
+        nodes.map(raft_core::Node::current_term).max()
+    };
+    let old_term = highest_term(&watched);
 
-    let followers = watched.world.servers().iter().filter(|server| server.id() != leader);
-    let terms: BTreeSet<u64> = followers
-        .map(|server| server.node().unwrap().current_term().0)
-        .collect();
-    assert!(terms.len() == 1, "only the restarted server has a new timer");
+    watched.wait(19 * SECOND);
+    assert_eq!(highest_term(&watched), old_term, "the timers are 20 seconds away");
+
+    watched.wait(2 * SECOND);
+    assert!(highest_term(&watched) > old_term);
     assert_eq!(watched.world.properties().unwrap().violations().count(), 0);
 }
 

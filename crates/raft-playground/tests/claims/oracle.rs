@@ -80,6 +80,7 @@ struct Request {
     client: ClientId,
     operation: Operation,
     attempts: Vec<Attempt>,
+    answer: Option<kv::Answer>,
 }
 
 /// One sending of a request to a server.
@@ -153,7 +154,9 @@ impl Oracle {
                 client,
                 operation,
                 attempts: Vec::new(),
+                answer: None,
             }),
+            EventKind::Returned { client, answer, .. } => self.request_mut(client).answer = Some(answer),
             EventKind::Asked { client, to, .. } => self.request_mut(client).attempts.push(Attempt {
                 server: to,
                 refusal: None,

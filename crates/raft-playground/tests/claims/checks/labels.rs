@@ -46,10 +46,10 @@ fn refused_by(oracle: &Oracle, claim: &Claim) -> Conditions {
 
 /// "{key} was {value}"
 fn value(oracle: &Oracle, claim: &Claim) -> Conditions {
-    vec![oracle.has_read(claim.client())]
+    vec![oracle.has_read(claim.client(), claim.word("key"), Some(claim.word("value")))]
 }
 
 /// "{key} was unset"
 fn no_value(oracle: &Oracle, claim: &Claim) -> Conditions {
-    vec![oracle.has_read(claim.client())]
+    vec![oracle.has_read(claim.client(), claim.word("key"), None)]
 }

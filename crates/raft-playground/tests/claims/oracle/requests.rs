@@ -4,7 +4,7 @@
 //! the request that a client is waiting for.
 
 use raft_core::{NodeId, Reason};
-use raft_sim::{ClientId, EventKind, Operation, RetryReason};
+use raft_sim::{ClientId, EventKind, Operation, RetryReason, kv};
 
 use super::{Attempt, Oracle};
 use crate::claims::cluster::is_write_of;
@@ -49,11 +49,11 @@ impl Oracle {
         later_copies.any(|entry| self.has_won(server, entry.term))
     }
 
-    /// Whether a client's latest call is a read that has returned.
-    pub(crate) fn has_read(&self, client: ClientId) -> bool {
-        self.now.world.client(client).is_some_and(|client| {
-            client.call().is_none() && matches!(client.returned(), Some((_, Operation::Read { .. })))
-        })
+    /// Whether a client's latest call is a read of `key` that has returned `value`.
+    pub(crate) fn has_read(&self, client: ClientId, key: &str, value: Option<&str>) -> bool {
+        let answer = kv::Answer::Value(value.map(Into::into));
+        let request = self.requests.iter().rfind(|request| request.client == client);
+        request.is_some_and(|request| is_read_of(&request.operation, key) && request.answer == Some(answer))
     }
 
     /// Whether some client is waiting for a read of `key`, or has queued requests, which may include one.
