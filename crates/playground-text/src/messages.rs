@@ -34,7 +34,7 @@ crate::texts! {
         "{from:name} 拒绝 {to:name} 接在索引 {previous_index} 之后的复制请求";
     requests_pre_vote(from, to, term, log: Text) =
         "{from:name} asks whether {to:name} would vote for it in term {term}; {from:name}’s log {log}",
-        "{from:name} 向 {to:name} 请求预投票，准备在任期 {term} 竞选；{from:name} 的日志{log}";
+        "{from:name} 向 {to:name} 请求任期 {term} 的预投票；{from:name} 的日志{log}";
     grants_pre_vote(from, to, term) = "{from:name} would vote for {to:name} in term {term}", "{from:name} 预投票同意 {to:name} 在任期 {term} 竞选";
     denies_pre_vote(from, to) = "{from:name} would not vote for {to:name}", "{from:name} 预投票拒绝 {to:name} 竞选";
     sends_snapshot(from, to, last_index, bytes) =

@@ -120,7 +120,7 @@ pub struct InstallSnapshot {
     /// Whether this is the last chunk.
     pub done: bool,
     /// The latest heartbeat round, which the reply echoes; zero in a
-    /// [configuration report](InstallSnapshot::reports_removal).
+    /// [configuration report](InstallSnapshot::is_configuration_report).
     pub round: Round,
 }
 
@@ -140,8 +140,15 @@ impl InstallSnapshot {
     /// Whether this is a configuration report, which carries no snapshot and only names the committed members. Any
     /// server can send one, usually to a removed server; see `node/removal.rs`.
     #[must_use]
-    pub fn reports_removal(&self) -> bool {
+    pub fn is_configuration_report(&self) -> bool {
         self.round == Round::NONE
+    }
+
+    /// An older name for [`is_configuration_report`](Self::is_configuration_report).
+    #[deprecated(note = "use `is_configuration_report`")]
+    #[must_use]
+    pub fn reports_removal(&self) -> bool {
+        self.is_configuration_report()
     }
 }
 

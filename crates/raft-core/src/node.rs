@@ -288,7 +288,7 @@ impl<C: Command> Node<C> {
                     self.handle_append_rejected(now, from, previous_index, hint, round, effects);
                 }
             }
-            Body::InstallSnapshot(ref report) if report.reports_removal() => {
+            Body::InstallSnapshot(ref report) if report.is_configuration_report() => {
                 self.handle_configuration_report(now, from, term, report, effects);
             }
             Body::InstallSnapshot(ref chunk) => self.handle_install_snapshot(now, from, term, chunk, effects),

@@ -349,7 +349,9 @@ fn send_field(world: &World, id: MessageId) -> Option<String> {
         }
         // A removed server that asks for votes learns of its removal through an `InstallSnapshot`. The sender need not
         // be the leader, so the trace shows a denied vote instead.
-        Body::InstallSnapshot(report) if report.reports_removal() => ("RequestVoteReply", r#","ok":false"#.to_owned()),
+        Body::InstallSnapshot(report) if report.is_configuration_report() => {
+            ("RequestVoteReply", r#","ok":false"#.to_owned())
+        }
         Body::InstallSnapshot(snapshot) => ("InstallSnapshot", position(&snapshot.last)),
         Body::InstallSnapshotReply { last_index, .. } => ("InstallSnapshotReply", format!(r#","index":{last_index}"#)),
         Body::TimeoutNow => ("TimeoutNow", String::new()),

@@ -75,7 +75,7 @@ impl Account {
                 self.entries.add(&request.entries);
             }
             // This message carries no snapshot. It only tells a removed server who the members are.
-            Body::InstallSnapshot(chunk) if chunk.reports_removal() => (),
+            Body::InstallSnapshot(chunk) if chunk.is_configuration_report() => (),
             Body::InstallSnapshot(chunk) => {
                 let key = (message.term, chunk.last.index);
                 let chunks = self.snapshots.entry(key).or_insert_with(|| Chunks {

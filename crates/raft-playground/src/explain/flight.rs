@@ -100,7 +100,7 @@ pub(crate) fn short_text(message: &raft_core::Message<kv::Command>) -> Text {
         Body::RequestPreVote { .. } => messages::pre_vote_request(from, to),
         Body::RequestPreVoteReply { granted: true, .. } => messages::pre_vote(from, to),
         Body::RequestPreVoteReply { granted: false, .. } => messages::denies_pre_vote(from, to),
-        Body::InstallSnapshot(chunk) if chunk.reports_removal() => messages::reports_removal(from, to),
+        Body::InstallSnapshot(chunk) if chunk.is_configuration_report() => messages::reports_removal(from, to),
         Body::InstallSnapshot(_) => messages::snapshot_piece(from, to),
         Body::InstallSnapshotReply { .. } => messages::snapshot_acknowledgement(from, to),
         Body::TimeoutNow => messages::timeout_now(from, to),
@@ -142,7 +142,7 @@ pub(crate) fn text<C>(message: &raft_core::Message<C>, name: impl Fn(&Entry<C>) 
             granted: true,
         } => messages::grants_pre_vote(from, to, next_term.0),
         Body::RequestPreVoteReply { granted: false, .. } => messages::denies_pre_vote(from, to),
-        Body::InstallSnapshot(chunk) if chunk.reports_removal() => messages::reports_removal(from, to),
+        Body::InstallSnapshot(chunk) if chunk.is_configuration_report() => messages::reports_removal(from, to),
         Body::InstallSnapshot(chunk) => {
             let last_index = chunk.last.index.0;
             let bytes = chunk.offset + chunk.data.len() as u64;

@@ -41,7 +41,7 @@ fn raft_cargo(world: &World, message: &Message<kv::Command>) -> Option<Cargo> {
             Some(Cargo::Entry(index.0, entry_view(world, index, entry, state)))
         }
         Body::AppendEntriesReply { match_index, .. } => acknowledgment_cargo(world, message, *match_index),
-        Body::InstallSnapshot(piece) if piece.reports_removal() => Some(Cargo::Removal),
+        Body::InstallSnapshot(piece) if piece.is_configuration_report() => Some(Cargo::Removal),
         _ => None,
     }
 }

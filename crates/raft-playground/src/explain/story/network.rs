@@ -119,7 +119,7 @@ pub(super) fn notable_message(in_flight: &InFlight) -> Option<Text> {
         Body::RequestPreVoteReply { .. } => Some(story::pre_vote_reply()),
         Body::AppendEntries(request) => (!request.entries.is_empty()).then(story::log_entries),
         // InstallSnapshot also serves to tell a server about its removal, and then carries no snapshot.
-        Body::InstallSnapshot(piece) => (!piece.reports_removal()).then(story::snapshot_piece),
+        Body::InstallSnapshot(piece) => (!piece.is_configuration_report()).then(story::snapshot_piece),
         Body::TimeoutNow => Some(story::timeout_now()),
         Body::AppendEntriesReply { .. } | Body::AppendEntriesRejected { .. } | Body::InstallSnapshotReply { .. } => {
             None

@@ -168,7 +168,7 @@ impl MessageFields {
             }
             Body::InstallSnapshot(chunk) => {
                 // Any server can use this RPC to tell another of its removal, so that sender need not be the leader.
-                if !chunk.reports_removal() {
+                if !chunk.is_configuration_report() {
                     self.add_number("leaderId", from);
                 }
                 self.add_position(["lastIncludedIndex", "lastIncludedTerm"], chunk.last);

@@ -61,7 +61,7 @@ pub(super) fn content(world: &World, message: &Message<kv::Command>, refusal: Op
             ..base
         },
         // This message also serves to tell a server that it has been removed from the cluster.
-        Body::InstallSnapshot(chunk) if chunk.reports_removal() => Content {
+        Body::InstallSnapshot(chunk) if chunk.is_configuration_report() => Content {
             subject: Some(words::removed()),
             ..base
         },

@@ -103,7 +103,7 @@ fn stale_message(oracle: &Oracle, claim: &Claim) -> Conditions {
 /// requests are either answered or ignored for a more specific reason.
 fn can_be_outdated(body: &Body<kv::Command>) -> bool {
     match body {
-        Body::InstallSnapshot(chunk) => chunk.reports_removal(),
+        Body::InstallSnapshot(chunk) => chunk.is_configuration_report(),
         Body::TimeoutNow => true,
         _ => !body.is_request(),
     }
