@@ -217,6 +217,22 @@ isolated("the teacher sees and changes the columns that identify a student", asy
   expect(lines[3]).toMatch(startingWith(`031;"x;'=2+2";`));
 });
 
+isolated("the export keeps the columns that are not shown, and marks the row that counts", async ({ page }) => {
+  const { host } = await Playground.open(page, "index.html#class");
+  const dialog = host.getByRole("dialog");
+  await dialog.getByLabel(t("class.list")).fill(`Name,Duration,Link\nAnn,9 mins,${UNSOLVED}\nAnn,2 mins,${ONE_MOVE}`);
+  await expect(dialog.locator("th").nth(1)).toHaveText("Link");
+
+  const downloaded = page.waitForEvent("download");
+  await dialog.getByRole("button", { name: t("class.save") }).click();
+  const lines = (await readFile(await (await downloaded).path(), "utf8")).split("\r\n");
+  expect(lines[1]).toMatch(/^Ann,9 mins,.*,0$/);
+  expect(lines[2]).toMatch(/^Ann,2 mins,.*,1$/);
+
+  await dialog.getByRole("checkbox", { name: "Duration" }).check();
+  await expect(dialog.locator("tbody tr")).toContainText(["9 mins", "2 mins"]);
+});
+
 isolated("different names under one ID are pointed out, and another column separates them", async ({ page }) => {
   const { host } = await Playground.open(page, "index.html#class");
   const dialog = host.getByRole("dialog");

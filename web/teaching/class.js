@@ -9,7 +9,7 @@ import classTexts from "texts:class";
 import { wordsOf } from "../element/words.js";
 import { html } from "../experiments/dom.js";
 import css from "./class.css";
-import { proposedColumns } from "./class/columns.js";
+import { incidentalColumns, proposedColumns } from "./class/columns.js";
 import { linksIn } from "./class/links.js";
 import { readList } from "./class/list.js";
 import { buildReport, summarize } from "./class/report.js";
@@ -204,7 +204,8 @@ export class ClassDialog {
       const results = resultsOf(list, columns, grades, hasHomework);
       const table = buildReport(list, results, words);
       this.#status.textContent = summarize(list, results, hasHomework, words);
-      this.#results.replaceChildren(createExportBar(table, separator, words), ...createTable(table, results, words));
+      const shown = createTable(table, incidentalColumns(list.kinds, columns), results, words);
+      this.#results.replaceChildren(createExportBar(table, separator, words), ...shown);
     };
 
     const firstRow = JSON.stringify([list.headings ?? list.rows[0].cells, list.kinds]);

@@ -4,8 +4,8 @@ crate::texts! {
     class;
 
     title = "Check a class’s solutions", "批改作业";
-    intro = "Paste your students’ links from a spreadsheet, a CSV file, a chat or an email. They are checked in your browser; nothing is uploaded.",
-        "把表格、CSV 文件、群聊或邮件里的学生链接粘贴进来。检查在本浏览器里完成，不会上传任何内容。";
+    intro = "Paste your students’ links from a spreadsheet, a chat or an email, or drop a CSV file here. They are checked in your browser; nothing is uploaded.",
+        "把表格、群聊或邮件里的学生链接粘贴进来，或者拖入 CSV 文件。检查在本浏览器里完成，不会上传任何内容。";
     homework = "Homework", "布置的作业";
     homework_link = "Paste the link that you gave the class", "粘贴发给学生的链接";
     pick = "Or pick a puzzle", "或选择一道谜题";
@@ -62,6 +62,7 @@ crate::texts! {
     name_in_link = "Name in link", "署名";
     answer = "Written answer", "文字作答";
     note = "Note", "备注";
+    counted = "Counted", "计入";
     // The verdicts.
     solved = "Solved", "已解开";
     unconfirmed = "Solves its own puzzle", "解开了自带的题";

@@ -101,6 +101,15 @@ export function proposedColumns(kinds) {
 }
 
 /**
+ * The columns that are exported but not shown, so that the results fit on the screen.
+ * @type {(kinds: Kind[], checked: number[]) => number[]}
+ */
+export function incidentalColumns(kinds, checked) {
+  if (checked.length === 0) return [];
+  return columnsOf(kinds, "time", "empty", "other").filter((column) => !checked.includes(column));
+}
+
+/**
  * The indexes of the columns that have any of the wanted kinds.
  * @type {(kinds: Kind[], ...wanted: Kind[]) => number[]}
  */

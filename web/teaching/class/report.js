@@ -72,6 +72,7 @@ export function buildReport(list, results, words) {
     ["name_in_link", ({ grade }) => grade?.name],
     ["answer", ({ grade }) => grade?.answer],
     ["puzzle", ({ grade }) => grade?.puzzle],
+    ["counted", ({ status }) => (status === "counted" ? "1" : "0")],
   ];
   const added = columns.filter(([name, cell]) => name === "moves" || results.some(cell));
   return {

@@ -102,30 +102,35 @@ export function separatorMenu(separator, words) {
 
 /**
  * Returns the table, and the button that shows its next batch of rows.
- * @type {(table: Table, results: Result[], words: Words) => HTMLElement[]}
+ * @type {(table: Table, hiddenColumns: number[], results: Result[], words: Words) => HTMLElement[]}
  */
-export function createTable({ headings, rows }, results, words) {
+export function createTable({ headings, rows }, hiddenColumns, results, words) {
+  /** @type {(cells: HTMLElement[], status?: string) => HTMLElement} */
+  const createRow = (cells, status = "") =>
+    html("tr", { class: status }, ...cells.filter((_, column) => !hiddenColumns.includes(column)));
   const body = html("tbody");
   const showMore = () => {
     const end = Math.min(rows.length, body.children.length + ROWS_PER_BATCH);
-    for (let nth = body.children.length; nth < end; nth++) body.append(createRow(rows[nth], results[nth], words));
+    for (let nth = body.children.length; nth < end; nth++) {
+      body.append(createRow(createCells(rows[nth], results[nth], words), results[nth].status));
+    }
     moreButton.textContent = words("more", rows.length - end);
     moreButton.hidden = end === rows.length;
   };
   const moreButton = button("", "", showMore);
   showMore();
 
-  const head = html("thead", {}, html("tr", {}, ...headings.map((heading) => html("th", { scope: "col" }, heading))));
+  const head = html("thead", {}, createRow(headings.map((heading) => html("th", { scope: "col" }, heading))));
   const scrollerAttributes = { class: "scroller", tabindex: "0", role: "group", "aria-label": words("results") };
   return [html("div", scrollerAttributes, html("table", {}, head, body)), moreButton];
 }
 
 /**
  * A row has the pasted columns, then the verdict, and then the other results.
- * @type {(texts: string[], result: Result, words: Words) => HTMLElement}
+ * @type {(texts: string[], result: Result, words: Words) => HTMLElement[]}
  */
-function createRow(texts, { row, grade, link, status }, words) {
-  const cells = texts.map((text, column) => {
+function createCells(texts, { row, grade, link }, words) {
+  return texts.map((text, column) => {
     // A pasted URL becomes a short link, which opens on this page whichever site the URL names.
     const isUrl = column < row.cells.length && text.search(ADDRESS) >= 0 && /#|%23/.test(text);
     const fragment = isUrl && (link ?? linksIn(text)[0]);
@@ -138,7 +143,6 @@ function createRow(texts, { row, grade, link, status }, words) {
     }
     return html("td", {}, html("div", { class: text.length > SHORT_CELL_LENGTH_MAX ? "long" : "" }, text));
   });
-  return html("tr", { class: status }, ...cells);
 }
 
 /** @type {(table: Table, separator: HTMLSelectElement, words: Words) => HTMLElement} */
