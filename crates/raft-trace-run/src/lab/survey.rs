@@ -112,9 +112,11 @@ fn measure_election_timeout_us(cluster: &mut RunningCluster<'_>) -> Result<u64, 
     let played = reject_untestable(play(&silence, cluster))?;
 
     // A solution that sends nothing is still an empty skeleton, unless it has crashed or hangs. Those are bugs to find.
-    let is_blocked = played.lab.is_some_and(|run| !run.summary.waits.is_empty());
+    let is_blocked = played.lab.as_ref().is_some_and(|run| !run.summary.waits.is_empty());
     if played.counts.messages == 0 && played.halt.is_none() && !is_blocked {
-        return Err(Error(texts::nothing_to_test().to_owned()));
+        let mut lines = vec![texts::nothing_to_test().to_owned()];
+        lines.extend(played.lab.and_then(|run| run.outline.variables_remark()));
+        return Err(Error(lines.join("\n")));
     }
 
     let calls = cluster.calls.take().unwrap_or_default();

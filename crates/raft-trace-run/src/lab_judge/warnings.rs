@@ -52,8 +52,8 @@ pub(super) fn all(inquiry: Inquiry<'_>, played: &PlayedRun, broken: &[Violation]
 pub(super) fn asides(inquiry: Inquiry<'_>, failure: &Explanation) -> String {
     let run = inquiry.run;
     let mut text = replacement_remark(&run.outline.replaced_folders);
-    if !run.outline.added_variables.is_empty() {
-        text += &lab_setup::added_variables(run.outline.added_variables.join(", "));
+    if let Some(remark) = run.outline.variables_remark() {
+        text += &remark;
         text.push('\n');
     }
     if run.withholds_hints || !run.has_journal {

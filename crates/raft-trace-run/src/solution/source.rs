@@ -8,6 +8,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use command_text::lab_code as texts;
+use command_text::lab_setup;
 use raft_trace_check::describe::plain;
 use serde::Deserialize;
 
@@ -32,7 +33,7 @@ pub(crate) struct Outline {
     pub(crate) replaced_folders: Vec<String>,
     lines_using_additions: Vec<String>,
     /// The variables that the student has added to those packages, and may expect the tester to set.
-    pub(crate) added_variables: Vec<String>,
+    added_variables: Vec<String>,
 }
 
 #[derive(Deserialize)]
@@ -61,6 +62,12 @@ pub(crate) struct Frame<'a> {
 }
 
 impl Outline {
+    /// A reminder that no tester has set the student's added variables, if there are any.
+    pub(crate) fn variables_remark(&self) -> Option<String> {
+        let names = self.added_variables.join(", ");
+        (!names.is_empty()).then(|| lab_setup::added_variables(names))
+    }
+
     /// Whether the line is in a student's addition to a replaced package, or takes a value from one.
     pub(crate) fn depends_on_addition(&self, position: &str) -> bool {
         let (folder, _) = position.split_once('/').unwrap_or_default();

@@ -55,7 +55,17 @@ fn types_registered_in_labgob_are_kept_in_a_lab() {
 #[ignore = "needs Go 1.21"]
 fn a_failure_names_the_variables_that_no_tester_has_set_in_a_lab() {
     let project = campaigning_with("unset", "if tester.Elections == nil { return }");
-    project.expect("--seeds 1", exit::FINDING, "in Make instead: tester.Elections");
+    let advice = "in Make instead: tester.Elections";
+    project.expect("--seeds 1", exit::ERROR, advice);
+
+    // Now the servers campaign, but never count enough votes.
+    project.edit("raft.go", "if tester.Elections == nil { return }", "");
+    project.edit(
+        "raft.go",
+        "votes == len(rf.peers)/2+1",
+        "votes == len(tester.Elections)/2+1",
+    );
+    project.expect("--seeds 1", exit::FINDING, advice);
 }
 
 #[test]
