@@ -19,7 +19,7 @@ const INVITATION_HEIGHT: f64 = 30.0;
 /// The height of the ring and the side panel in a wide column. Puzzles use this layout.
 const STAGE_HEIGHT_MAX: f64 = 490.0;
 const HEADLINE_HEIGHT: f64 = 50.0;
-/// The height of every button.
+/// The default height of a button.
 const CONTROL_HEIGHT: f64 = 32.0;
 const BAR_PADDING: f64 = 8.0;
 /// One row of the controls: either the actions or the playback buttons.

@@ -22,7 +22,7 @@
 //! | configuration report | InstallSnapshot with no data, in round zero | No other request names the members. |
 //! | membership query | RequestPreVote, even if PreVote is off | It triggers step 2, but no election. |
 //!
-//! Nothing in a membership query tells it from a pre-vote request, so its receiver and the page treat it as one.
+//! A membership query looks exactly like a pre-vote request, so its receiver and the page treat it as one.
 //!
 //! A report is kept only in memory, so a server that restarts before step 4 begins again at step 1. A learner never
 //! takes step 1; see [`removed_learners`](super::removed_learners). Configuration reports have a second use in
