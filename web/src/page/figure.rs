@@ -9,7 +9,7 @@
 //!
 //! A [`Part`] is a view function together with its properties. The default one renders nothing.
 
-use raft_playground::model::example::{ExampleKind, OpenExample};
+use raft_playground::model::example::OpenExample;
 use raft_playground::model::sequence_options::StopPicture;
 use raft_playground::model::{Layers, PartSet};
 use raft_playground::picture::sequence::is_numbered_live;
@@ -21,17 +21,6 @@ use crate::guide::caption;
 use crate::guide::figure_row::{self, Controls, Prompt};
 use crate::logs::table_key;
 use crate::ui::Part;
-
-/// Whether this layout is enough for the embed. Tasks, lessons, traces, the rules and the list of events all need a
-/// panel beside the ring, which only the article layout has.
-pub(super) fn is_sufficient_for(page: &Page) -> bool {
-    let show = page.appearance.show;
-    let needs_panel = match &page.scene.example {
-        Some(open) => open.kind != ExampleKind::Plain,
-        None => show.has(PartSet::GUIDE) || page.scene.trace.is_some(),
-    };
-    !needs_panel && !show.has(PartSet::RULES) && page.panels.current_lesson().is_none()
-}
 
 /// The CSS classes that tell the style sheets which parts the figure has.
 pub(super) fn classes(page: &Page) -> Classes {

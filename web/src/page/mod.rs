@@ -86,8 +86,19 @@ impl Page<'_> {
         self.appearance.layers.for_scene(self.scene)
     }
 
+    /// Whether the figure layout is enough for the embed. Tasks, lessons, traces, the rules and the list of events all need a
+    /// panel beside the ring, which only the article layout has.
+    fn fits_figure(&self) -> bool {
+        let show = self.appearance.show;
+        let needs_panel = match &self.scene.example {
+            Some(open) => open.kind != ExampleKind::Plain,
+            None => show.has(PartSet::GUIDE) || self.scene.trace.is_some(),
+        };
+        !needs_panel && !show.has(PartSet::RULES) && self.panels.current_lesson().is_none()
+    }
+
     fn is_captioned_figure(&self) -> bool {
-        self.appearance.show != PartSet::ALL && figure::is_sufficient_for(self) && figure::has_steps(self)
+        self.appearance.show != PartSet::ALL && self.fits_figure() && figure::has_steps(self)
     }
 
     fn is_editing(&self) -> bool {
@@ -98,7 +109,7 @@ impl Page<'_> {
     pub(crate) fn view(&self, notes: Html) -> Html {
         let show = self.appearance.show;
         let is_full_page = self.appearance.is_full_page;
-        let is_figure = figure::is_sufficient_for(self);
+        let is_figure = self.fits_figure();
         // The key forces a new body when the parts or the layout change: Yew 0.23 panics if some children are added and
         // others removed at once.
         let key = format!("{}{is_figure}", article::shown_parts(self).0);

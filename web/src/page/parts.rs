@@ -121,7 +121,7 @@ fn needs_spare_column(page: &Page, layers: Layers) -> bool {
 
 /// The log table's style: `Pointers`, unless a figure shows the table without the ring.
 fn table_style(page: &Page) -> TableStyle {
-    if page.appearance.show.has(PartSet::RING) || !super::figure::is_sufficient_for(page) {
+    if page.appearance.show.has(PartSet::RING) || !page.fits_figure() {
         return TableStyle::Pointers;
     }
     TableStyle::of_lone_table(page.table_layers(), page.appearance.omissions, page.scene.logs.len())

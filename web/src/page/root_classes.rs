@@ -23,7 +23,7 @@ impl Page<'_> {
                 (frame.is_wide && !frame.has_logs).then_some("short"),
                 self.second_picture_classes(),
             )
-        } else if figure::is_sufficient_for(self) {
+        } else if self.fits_figure() {
             figure::classes(self)
         } else {
             article::classes(article::shown_parts(self))

@@ -1,7 +1,7 @@
 //! The ring's fallback layout, for when there are too many servers or too little room to give each server a full
 //! *card*: the rows beside it that show its log and role.
 
-use super::seating::{ring_without_seats, seat_directions, seating_area};
+use super::empty_ring::{ring_without_seats, seat_directions, seating_area};
 use super::{Card, Detail, Point, Rect, Ring, RingSpec, Seat};
 
 /// A ring for any number of servers, labeled only with their names. A name that would overlap another is omitted.

@@ -6,6 +6,7 @@ mod barriers;
 mod crowded;
 mod detail;
 mod ellipse;
+mod empty_ring;
 mod font;
 mod frame;
 mod geometry;

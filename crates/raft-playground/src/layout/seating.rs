@@ -8,13 +8,14 @@
 //! pixels per unit: at a smaller scale, servers and cards keep their size in units while the frame grows. The first
 //! size at which anything fits wins. If none does, or there are too many servers, [`crowded_ring`] is the fallback.
 //!
-//! A server's *reach* is the radius that encloses its shape and its timer. The *key* is the legend in the footer.
+//! A server's *reach* is the radius that encloses its shape and its timer.
 
 use super::crowded::crowded_ring;
 use super::ellipse::seat_on_ellipse;
+use super::empty_ring::{ring_without_seats, seat_directions, seating_area};
 use super::placement::{CARD_GAP, Placement, Placements, lay_out_card};
-use super::ring::{MARGIN, neighbors};
-use super::{Card, Detail, FOOTER_ROW, Point, Rect, Ring, RingSpec, SERVERS_MAX, Seat};
+use super::ring::neighbors;
+use super::{Card, Detail, Rect, Ring, RingSpec, SERVERS_MAX, Seat};
 
 /// The levels of detail, each with its largest and smallest scale. A smaller level is enlarged only until the next
 /// level fits, and only the smallest level is drawn much smaller than designed.
@@ -51,10 +52,6 @@ const TRIANGLE_ASPECTS: [f64; 3] = [ASPECT_MAX, 1.4, 1.0];
 const WIDER_CARDS: [f64; 4] = [1.5, 1.3, 1.13, 1.06];
 /// Wider cards must leave at least this share of the distance between neighbors.
 const SPACING_KEPT_MIN: f64 = 0.9;
-/// The space between the footer and the bottom of the frame.
-const FOOTER_GAP: f64 = 2.0;
-/// The most footer rows for the key, the picture's legend.
-const KEY_ROWS_MAX: f64 = 2.0;
 /// An area counts as flat if its width is more than this many times its height.
 const FLAT_ASPECT: f64 = 1.35;
 
@@ -113,65 +110,6 @@ fn with_wider_cards(ring: Ring) -> Ring {
         }
     }
     ring
-}
-
-/// Lays out the frame and the footer at one size. The seats and everything around them are still to be placed.
-pub(super) fn ring_without_seats(spec: RingSpec, detail: Detail, scale: f64) -> Ring {
-    let frame = Rect::new(0.0, 0.0, spec.width.max(1.0) / scale, spec.height.max(1.0) / scale);
-    let width = frame.width - 2.0 * MARGIN;
-    let key_rows = count_key_rows(&spec, detail, width);
-    // The status line takes one more row. If the spec asks for a footer, it gets at least one row.
-    let rows = (key_rows + f64::from(spec.has_status)).max(f64::from(spec.has_footer));
-    let footer = Rect::new(
-        MARGIN,
-        frame.height - FOOTER_GAP - rows * FOOTER_ROW,
-        width,
-        rows * FOOTER_ROW,
-    );
-    Ring {
-        footer: (rows > 0.0).then_some(footer),
-        spec,
-        scale,
-        frame,
-        detail,
-        radius: detail.metrics().radius,
-        reach: detail.metrics().reach,
-        card_width: detail.metrics().card_width,
-        seats: Vec::new(),
-        warning: None,
-        zone_names: Vec::new(),
-        clients: Vec::new(),
-        routes: Default::default(),
-    }
-}
-
-/// The number of rows that the key takes in a footer of this width.
-fn count_key_rows(spec: &RingSpec, detail: Detail, width: f64) -> f64 {
-    // The smallest cards have no notes, so the footer shows the tallies instead.
-    if detail == Detail::Mini {
-        return 1.0;
-    }
-    // Messages with text labels explain themselves, so the key can leave out their symbols.
-    let [with_symbols, without_symbols] = spec.key_widths;
-    let key_width = if spec.has_words(detail) {
-        without_symbols
-    } else {
-        with_symbols
-    };
-    (key_width / width).ceil().min(KEY_ROWS_MAX)
-}
-
-/// The direction of each server from the hub. If `is_turned` is set, the first two servers straddle the top.
-pub(super) fn seat_directions(servers: usize, is_turned: bool) -> Vec<Point> {
-    let first = if is_turned { -0.5 } else { 0.0 };
-    let direction = |nth: usize| Point::at_turn((first + nth as f64) / servers as f64);
-    (0..servers).map(direction).collect()
-}
-
-/// The part of the frame that the servers and their cards can use.
-pub(super) fn seating_area(ring: &Ring) -> Rect {
-    let bottom = ring.footer.map_or(ring.frame.height, |footer| footer.top);
-    Rect::new(0.0, 0.0, ring.frame.width, bottom).grown(-MARGIN)
 }
 
 /// Gives a ring its seats, or returns `None` if the servers don't fit. Tries each combination of rotation, card

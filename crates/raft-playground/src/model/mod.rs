@@ -22,6 +22,7 @@ pub mod lag;
 mod lane;
 mod layers;
 pub mod library;
+mod lifeline_names;
 mod link;
 mod log;
 pub(crate) mod members;

@@ -13,8 +13,9 @@
 use playground_text::Text;
 use raft_core::Rule;
 
+pub use super::states::Standing;
 use super::states::States;
-use super::{Actor, Layers, MessageKind, Role};
+use super::{Actor, Layers, MessageKind};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sequence {
@@ -127,14 +128,6 @@ pub struct Start {
     pub standing: Option<Standing>,
     /// The terms of its entries, if they are known.
     pub log: Option<Text>,
-}
-
-/// A server's role and term, which decide how its lifeline looks.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Standing {
-    pub role: Role,
-    /// 0 if it is unknown.
-    pub term: u64,
 }
 
 /// When something happened. Stamps sort chronologically.

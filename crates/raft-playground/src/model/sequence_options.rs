@@ -18,6 +18,7 @@ use std::rc::Rc;
 use playground_text::{Text, problems};
 use serde::{Deserialize, Serialize};
 
+use super::lifeline_names::{client_or_operator, parse_lifeline};
 use super::table::Omissions;
 use super::{Actor, Layers, MessageKind};
 
@@ -96,7 +97,6 @@ const KINDS: [&str; 17] = [
 ];
 const QUOTES: [char; 3] = ['"', '“', '”'];
 const LABEL_LETTERS_MAX: usize = 80;
-const CLIENT_NUMBER_MAX: u64 = 16;
 
 impl SequenceOptions {
     /// Parses a list such as `c1 = application, AppendEntries = MsgApp`.
@@ -171,16 +171,6 @@ impl SequenceOptions {
     }
 }
 
-/// The server, client or operator that one item of a list of lifelines names.
-fn parse_lifeline(given: &str, names: &[impl AsRef<str>], servers_max: u64) -> Option<Actor> {
-    let word = given.to_lowercase();
-    let named = names.iter().position(|name| name.as_ref().to_lowercase() == word);
-    let numbered = word.strip_prefix('s').and_then(|number| number.parse().ok());
-    let server = named.map(|nth| nth as u64 + 1).or(numbered);
-    let server = server.filter(|server| (1..=servers_max).contains(server));
-    server.map(Actor::Server).or(client_or_operator(&word))
-}
-
 /// Parses one pair such as `c1 = application`.
 fn parse_label(pair: &str) -> Result<Label, Text> {
     let unknown = || problems::bad_label(pair.trim(), &KINDS.join(", "));
@@ -194,17 +184,6 @@ fn parse_label(pair: &str) -> Result<Label, Text> {
     }
     check_fields(&renamed, label)?;
     Ok((renamed.into(), label.into()))
-}
-
-/// Parses `operator`, or a client such as `c1`. The word must be in lower case.
-fn client_or_operator(word: &str) -> Option<Actor> {
-    if word == "operator" {
-        return Some(Actor::Operator);
-    }
-    let number = word.strip_prefix('c')?.parse().ok()?;
-    (1..=CLIENT_NUMBER_MAX)
-        .contains(&number)
-        .then_some(Actor::Client(number))
 }
 
 /// Whether the arrow shows only this label, without the usual details. True if the label is quoted or has fields.

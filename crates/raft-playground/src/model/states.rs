@@ -4,8 +4,7 @@ use std::rc::Rc;
 
 use playground_text::Text;
 
-use super::sequence::Standing;
-use super::{LogTail, Tally};
+use super::{LogTail, Role, Tally};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct States {
@@ -47,4 +46,12 @@ pub struct ServerState {
     pub values: Vec<Rc<str>>,
     /// The time left of its lease, by its own clock.
     pub lease_us: Option<u64>,
+}
+
+/// A server's role and term, which decide how its lifeline looks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Standing {
+    pub role: Role,
+    /// 0 if it is unknown.
+    pub term: u64,
 }

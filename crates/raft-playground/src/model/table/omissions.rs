@@ -8,8 +8,8 @@ use raft_sim::Config;
 use serde::{Deserialize, Serialize};
 
 use super::PointerKind;
-use crate::model::sequence_options::SequenceOptions;
-use crate::model::{Actor, LogRow};
+use crate::model::LogRow;
+use crate::model::lifeline_names::parse_lifeline;
 
 /// The list that an error message suggests.
 const VALID_EXAMPLE: &str = "S4, no-ops, nextIndex, matchIndex, retries, S1 <-> S2";
@@ -32,11 +32,7 @@ impl Omissions {
     /// Parses a list such as `S4, no-ops, retries, S1 <-> S2`.
     pub fn parse(text: &str, names: ServerNames, servers_max: u64) -> Result<Omissions, Text> {
         let mut omissions = Omissions::default();
-        let parse_server =
-            |word: &str| match SequenceOptions::parse_lifelines(word, names.given(), servers_max).as_deref() {
-                Ok(&[Actor::Server(server)]) => Some(server),
-                _ => None,
-            };
+        let parse_server = |word: &str| parse_lifeline(word.trim(), names.given(), servers_max)?.server();
         for item in text.split_terminator([',', '，', '、']).map(str::trim) {
             match item.to_lowercase().as_str() {
                 "no-op" | "no-ops" => omissions.no_ops = true,

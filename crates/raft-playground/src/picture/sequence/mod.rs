@@ -19,6 +19,7 @@ mod badges;
 mod band_labels;
 mod bands;
 mod canvas;
+mod closing;
 mod footer;
 mod hiding;
 pub mod image;

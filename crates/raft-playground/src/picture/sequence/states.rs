@@ -32,8 +32,6 @@ const COLUMN_GAP_MIN: f64 = 6.0;
 /// The space between a heading and its row, and the least space between the heading and the frame.
 const HEADING_GAP: f64 = 4.0;
 const HEADING_INSET: f64 = 2.0;
-/// The room for the rows' headings, left of the first server's cells.
-pub(super) const HEADINGS_WIDTH: f64 = 48.0;
 /// The size of a sample entry in the key.
 const SAMPLE_WIDTH: f64 = 15.0;
 const SAMPLE_HEIGHT: f64 = 11.0;

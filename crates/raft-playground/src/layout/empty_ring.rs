@@ -1,0 +1,69 @@
+//! A ring before its servers are seated: the frame, the footer and the room that is left.
+
+use super::ring::MARGIN;
+use super::{Detail, FOOTER_ROW, Point, Rect, Ring, RingSpec};
+
+/// The space between the footer and the bottom of the frame.
+const FOOTER_GAP: f64 = 2.0;
+
+/// The most footer rows for the key, the picture's legend.
+const KEY_ROWS_MAX: f64 = 2.0;
+
+/// Lays out the frame and the footer at one size. The seats and everything around them are still to be placed.
+pub(super) fn ring_without_seats(spec: RingSpec, detail: Detail, scale: f64) -> Ring {
+    let frame = Rect::new(0.0, 0.0, spec.width.max(1.0) / scale, spec.height.max(1.0) / scale);
+    let width = frame.width - 2.0 * MARGIN;
+    let key_rows = count_key_rows(&spec, detail, width);
+    // The status line takes one more row. If the spec asks for a footer, it gets at least one row.
+    let rows = (key_rows + f64::from(spec.has_status)).max(f64::from(spec.has_footer));
+    let footer = Rect::new(
+        MARGIN,
+        frame.height - FOOTER_GAP - rows * FOOTER_ROW,
+        width,
+        rows * FOOTER_ROW,
+    );
+    Ring {
+        footer: (rows > 0.0).then_some(footer),
+        spec,
+        scale,
+        frame,
+        detail,
+        radius: detail.metrics().radius,
+        reach: detail.metrics().reach,
+        card_width: detail.metrics().card_width,
+        seats: Vec::new(),
+        warning: None,
+        zone_names: Vec::new(),
+        clients: Vec::new(),
+        routes: Default::default(),
+    }
+}
+
+/// The number of rows that the key takes in a footer of this width.
+fn count_key_rows(spec: &RingSpec, detail: Detail, width: f64) -> f64 {
+    // The smallest cards have no notes, so the footer shows the tallies instead.
+    if detail == Detail::Mini {
+        return 1.0;
+    }
+    // Messages with text labels explain themselves, so the key can leave out their symbols.
+    let [with_symbols, without_symbols] = spec.key_widths;
+    let key_width = if spec.has_words(detail) {
+        without_symbols
+    } else {
+        with_symbols
+    };
+    (key_width / width).ceil().min(KEY_ROWS_MAX)
+}
+
+/// The direction of each server from the hub. If `is_turned` is set, the first two servers straddle the top.
+pub(super) fn seat_directions(servers: usize, is_turned: bool) -> Vec<Point> {
+    let first = if is_turned { -0.5 } else { 0.0 };
+    let direction = |nth: usize| Point::at_turn((first + nth as f64) / servers as f64);
+    (0..servers).map(direction).collect()
+}
+
+/// The part of the frame that the servers and their cards can use.
+pub(super) fn seating_area(ring: &Ring) -> Rect {
+    let bottom = ring.footer.map_or(ring.frame.height, |footer| footer.top);
+    Rect::new(0.0, 0.0, ring.frame.width, bottom).grown(-MARGIN)
+}
