@@ -1,11 +1,10 @@
 //! Draws the still that the full page shows until the program runs: the cluster at the end of the opening.
 
 use playground_text::Lang;
-use raft_playground::model::Highlight;
+use raft_playground::model::{Highlight, Layers};
 use raft_playground::picture::svg::{Colors, Element};
 use raft_playground::picture::{Arrangement, Still};
 use raft_playground::session::Session;
-use raft_playground::view::Layers;
 
 /// Each file, with the ring's size on a laptop and on a phone.
 pub(crate) const FILES: [(&str, (f64, f64)); 2] =

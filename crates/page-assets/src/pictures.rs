@@ -12,11 +12,11 @@ mod markup;
 use std::rc::Rc;
 
 use playground_text::Lang;
-use raft_playground::model::{Highlight, PartSet};
+use raft_playground::model::{Highlight, Layers, PartSet};
 use raft_playground::picture::svg::Colors;
 use raft_playground::picture::{Arrangement, Still, rules_still};
 use raft_playground::session::{Action, Session, Wait};
-use raft_playground::view::{Layers, ScenarioRun};
+use raft_playground::view::ScenarioRun;
 
 use markup::Figure;
 

@@ -16,13 +16,13 @@ use std::rc::Rc;
 use clap::{Arg, Command, value_parser};
 use playground_text::Lang;
 use raft_playground::clip::{Clip, Look};
-use raft_playground::model::Highlight;
 use raft_playground::model::example::Example;
+use raft_playground::model::{Highlight, Layers};
 use raft_playground::palette::Theme;
 use raft_playground::picture::svg::{Colors, Element};
 use raft_playground::picture::{Arrangement, Still};
 use raft_playground::session::{Action, Session};
-use raft_playground::view::{Layers, ScenarioRun, library};
+use raft_playground::view::{ScenarioRun, library};
 
 /// Each page's name, and its pictures' width and height in pixels.
 const SIZES: [(&str, (f64, f64)); 3] = [

@@ -3,8 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::{Lang, Text};
-use raft_playground::model::{Highlight, PartSet};
-use raft_playground::view::Layers;
+use raft_playground::model::{Highlight, Layers, PartSet};
 use yew::prelude::*;
 
 use super::App;

@@ -10,9 +10,8 @@
 
 use playground_text::{Lang, Text};
 use raft_playground::model::zones::parse_zones;
-use raft_playground::model::{Highlight, PartSet, Selection};
+use raft_playground::model::{Highlight, Layers, PartSet, Selection};
 use raft_playground::session::{Action, Config, SLOWDOWN_MILLI_DEFAULT, parse_election_timeout};
-use raft_playground::view::Layers;
 use wasm_bindgen::prelude::*;
 
 use super::Playground;

@@ -7,9 +7,9 @@
 use js_sys::Reflect;
 use playground_text::{Lang, Text, share};
 use raft_playground::clip::{self, Film, Look, Range};
+use raft_playground::model::Layers;
 use raft_playground::palette::Theme;
 use raft_playground::picture::Arrangement;
-use raft_playground::view::Layers;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 

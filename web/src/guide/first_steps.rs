@@ -3,12 +3,12 @@
 //! ticked off however it was done, and clicking a step performs it. The tour and the puzzles follow.
 
 use playground_text::{Text, first_steps as words, practice};
-use raft_playground::model::Scene;
 use raft_playground::model::example::{NEXT_PUZZLE, TOUR};
 use raft_playground::model::exercise::Hint;
 use raft_playground::model::first_steps::{FirstStep, Intervention, Stage};
+use raft_playground::model::{Layers, Scene};
 use raft_playground::session::Action;
-use raft_playground::view::{Headline, Layers, headline};
+use raft_playground::view::{Headline, headline};
 use yew::prelude::*;
 
 use super::goals;

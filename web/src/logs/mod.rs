@@ -19,8 +19,7 @@ use std::rc::Rc;
 
 use playground_text::{controls, logs};
 use raft_playground::model::table::{Omissions, StepBack, TableStyle, committed_columns};
-use raft_playground::model::{Highlight, LogRow, Selection, ServerView, Target};
-use raft_playground::view::Layers;
+use raft_playground::model::{Highlight, Layers, LogRow, Selection, ServerView, Target};
 use yew::prelude::*;
 
 use crate::logs::columns::Columns;

@@ -3,8 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::{Locale, picture};
-use raft_playground::model::LogRow;
-use raft_playground::view::Layers;
+use raft_playground::model::{Layers, LogRow};
 use yew::prelude::*;
 
 pub(crate) fn view((rows, layers, locale): &(Rc<[LogRow]>, Layers, Locale)) -> Html {

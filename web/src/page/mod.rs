@@ -29,10 +29,9 @@ use std::rc::Rc;
 use playground_text::{Text, cluster, controls, examples as words, practice, trace as trace_words};
 use raft_playground::model::example::ExampleKind;
 use raft_playground::model::library::Library;
-use raft_playground::model::{LinkView, PartSet, Scene, ServerView, Target};
+use raft_playground::model::{Layers, LinkView, PartSet, Scene, ServerView, Target};
 use raft_playground::picture::Picture;
 use raft_playground::session::{SPEED_STEPS, TRACE_SPEED_STEPS};
-use raft_playground::view::Layers;
 use yew::prelude::*;
 
 use crate::guide::{first_steps, tabs, trace};

@@ -6,9 +6,9 @@ use std::rc::Rc;
 
 use js_sys::Reflect;
 use playground_text::{Lang, ServerNames, Text, problems};
-use raft_playground::model::{Highlight, PartSet, Presentation};
+use raft_playground::model::{Highlight, Layers, PartSet, Presentation};
 use raft_playground::session::{Config, OPTIONS, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, read_options};
-use raft_playground::view::{self, Layers};
+use raft_playground::view::{self};
 use wasm_bindgen::JsValue;
 
 pub(crate) use raft_playground::session::{parse_nodes, parse_seed, parse_writes};

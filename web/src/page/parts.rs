@@ -12,8 +12,8 @@ use std::rc::Rc;
 
 use raft_playground::model::example::{ExampleKind, OpenExample};
 use raft_playground::model::table::{PointerKind, TableStyle};
-use raft_playground::model::{LogRow, PartSet};
-use raft_playground::view::{self, Layers};
+use raft_playground::model::{Layers, LogRow, PartSet};
+use raft_playground::view::{self};
 
 use super::Page;
 use crate::guide::headline;

@@ -3,9 +3,8 @@
 //! The style sheets cannot see the scene, so these classes tell them the layout, the current modes, which button to
 //! highlight and which marks to hide. The layout must be the one that [`Page::view`] renders.
 
-use raft_playground::model::PartSet;
 use raft_playground::model::sequence_options::StopPicture;
-use raft_playground::view::Layers;
+use raft_playground::model::{Layers, PartSet};
 use yew::prelude::*;
 
 use super::{Page, article, figure, state};

@@ -15,9 +15,8 @@ use raft_playground::layout::Frame;
 use raft_playground::model::example::OpenExample;
 use raft_playground::model::sequence_options::{StopLook, StopPicture};
 use raft_playground::model::table::Omissions;
-use raft_playground::model::{PartSet, Presentation, Scene};
+use raft_playground::model::{Layers, PartSet, Presentation, Scene};
 use raft_playground::picture::Still;
-use raft_playground::view::Layers;
 use web_sys::Element;
 
 use super::frame;

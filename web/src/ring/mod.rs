@@ -21,10 +21,9 @@ use std::rc::Rc;
 
 use raft_playground::layout::{Point, Rect, Ring};
 use raft_playground::model::zones::{ZoneFault, ZoneView};
-use raft_playground::model::{Highlight, LinkView, Selection, ServerView};
+use raft_playground::model::{Highlight, Layers, LinkView, Selection, ServerView};
 use raft_playground::picture::Picture;
 use raft_playground::session::Action;
-use raft_playground::view::Layers;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -5,10 +5,9 @@
 
 use playground_text::{Locale, Text, picture, ring as words};
 use raft_playground::layout::tenths;
-use raft_playground::model::{Membership, Role, Selection, ServerView, VoteState, prose};
+use raft_playground::model::{Layers, Membership, Role, Selection, ServerView, VoteState, prose};
 use raft_playground::picture::{Picture, svg};
 use raft_playground::session::Action;
-use raft_playground::view::Layers;
 use yew::prelude::*;
 
 use crate::ring::shapes;

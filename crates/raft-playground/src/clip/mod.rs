@@ -27,12 +27,11 @@ pub use film::{Film, SECONDS_MAX};
 
 use crate::lesson::LinkTarget;
 use crate::model::example::{Example, OpenExample};
-use crate::model::{Highlight, Scene, prose};
+use crate::model::{Highlight, Layers, Scene, prose};
 use crate::palette::Theme;
 use crate::picture::svg::{Colors, Element};
 use crate::picture::{Arrangement, Caption, Still, sheet};
 use crate::session::{Player, Position, Session};
-use crate::view::Layers;
 use defaults::Script;
 use film::FrameContent;
 use motion::Motion;

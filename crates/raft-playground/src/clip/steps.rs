@@ -15,10 +15,9 @@ use super::{Clip, Range};
 use crate::model::example::Stop;
 use crate::model::prose::{self, Span};
 use crate::model::trace::TraceViolation;
-use crate::model::{Scene, Story, StoryKind};
+use crate::model::{Layers, Scene, Story, StoryKind};
 use crate::picture::{Picture, Still};
 use crate::session::Position;
-use crate::view::Layers;
 
 /// Lines this close together share a caption, which holds at most `LINES_MAX` of them.
 const SAME_MOMENT_US: u64 = 500;

@@ -17,8 +17,8 @@ use raft_core::aliases::{
 use raft_core::{Command, Node, NodeId, Reason, Rule};
 
 use super::refusals::ignored;
-use super::rule_off::{missing_joint_rule, why_without};
 use crate::model::Section;
+use crate::model::rule_off::{missing_joint_rule, why_without};
 
 /// What a server decided, why, and where to read about it.
 pub struct Decision {

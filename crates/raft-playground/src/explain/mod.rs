@@ -7,6 +7,5 @@ pub(crate) mod flight;
 pub(crate) mod link;
 pub(crate) mod reason;
 mod refusals;
-pub(crate) mod rule_off;
 pub(crate) mod situation;
 pub(crate) mod story;

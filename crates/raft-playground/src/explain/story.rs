@@ -9,7 +9,6 @@
 //! The *cursor* is the moment on screen. A *step* of the simulation can produce several events. Events are numbered
 //! from 1, so the number of events so far, `World::events`, is also the ID of the latest one.
 
-mod builder;
 mod clients;
 mod commands;
 mod crashes;

@@ -1,7 +1,7 @@
 //! The settings of the cluster as a whole, and their texts.
 
 use playground_text::{Text, cluster, rules};
-use raft_core::Rule;
+use raft_core::{ElectionStyle, Rule, Settings};
 use raft_sim::Zones;
 
 /// The choices for the number of writes per second.
@@ -10,6 +10,8 @@ pub const WRITES: [u64; 6] = [0, 1, 5, 10, 50, 100];
 pub const SNAPSHOTS: [u64; 5] = [0, 5, 10, 50, 100];
 /// The choices for the shortest election timeout, in milliseconds.
 pub const ELECTION_TIMEOUTS_MS: [u64; 6] = [150, 500, 1_000, 2_000, 5_000, 10_000];
+/// The clock drift that leases allow for, in parts per million.
+const LEASE_DRIFT_PPM_MAX: u64 = 100_000;
 
 /// An option that can be switched on and off while the cluster runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,6 +65,30 @@ impl Switch {
             Switch::CheckQuorum => Some(cluster::without_check_quorum()),
             Switch::TwoStage | Switch::LeaseReads | Switch::AnnounceCommit => None,
         }
+    }
+
+    pub(crate) fn is_on(self, settings: &Settings) -> bool {
+        match self {
+            Switch::TwoStage => settings.election_style != ElectionStyle::Standard,
+            Switch::PreVote => settings.pre_vote,
+            Switch::CheckQuorum => settings.check_quorum,
+            Switch::LeaseReads => settings.lease_drift_ppm_max.is_some(),
+            Switch::AnnounceCommit => settings.announce_commit,
+        }
+    }
+
+    pub(crate) fn toggled(self, settings: &Settings) -> Settings {
+        let on = !self.is_on(settings);
+        let mut toggled = settings.clone();
+        match self {
+            Switch::TwoStage if on => toggled.election_style = ElectionStyle::TWO_STAGE,
+            Switch::TwoStage => toggled.election_style = ElectionStyle::Standard,
+            Switch::PreVote => toggled.pre_vote = on,
+            Switch::CheckQuorum => toggled.check_quorum = on,
+            Switch::LeaseReads => toggled.lease_drift_ppm_max = on.then_some(LEASE_DRIFT_PPM_MAX),
+            Switch::AnnounceCommit => toggled.announce_commit = on,
+        }
+        toggled
     }
 }
 

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use playground_text::Text;
 
+use super::Layers;
 use super::{Actor, AnswerView, EntryView};
 
 /// A message in flight, between servers or between a client and a server.
@@ -108,6 +109,33 @@ pub enum MessageKind {
 }
 
 impl MessageKind {
+    pub(crate) fn layer(self) -> Layers {
+        use MessageKind as M;
+        match self {
+            M::Heartbeat => Layers::HEARTBEATS,
+            M::Entries(_) | M::Snapshot => Layers::ENTRIES,
+            M::Accepted | M::Rejected | M::SnapshotReceived => Layers::REPLIES,
+            M::VoteRequest | M::VoteGranted | M::VoteDenied | M::TimeoutNow => Layers::ELECTIONS,
+            M::PreVoteRequest | M::PreVoteGranted | M::PreVoteDenied => Layers::ELECTIONS,
+            M::Request | M::Answer | M::RequestRejected => Layers::REQUESTS,
+        }
+    }
+
+    pub(crate) fn is_reply(self) -> bool {
+        use MessageKind as M;
+        match self {
+            M::VoteRequest
+            | M::PreVoteRequest
+            | M::Heartbeat
+            | M::Entries(_)
+            | M::Snapshot
+            | M::TimeoutNow
+            | M::Request => false,
+            M::VoteGranted | M::VoteDenied | M::PreVoteGranted | M::PreVoteDenied => true,
+            M::Accepted | M::Rejected | M::SnapshotReceived | M::Answer | M::RequestRejected => true,
+        }
+    }
+
     pub fn is_refusal(self) -> bool {
         use MessageKind as M;
         matches!(

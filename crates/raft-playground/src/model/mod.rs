@@ -34,6 +34,7 @@ pub mod practice;
 mod presentation;
 pub mod property;
 pub mod prose;
+pub(crate) mod rule_off;
 pub mod rules;
 mod scene;
 mod selection;
@@ -48,6 +49,7 @@ mod story;
 pub mod table;
 mod tally;
 pub mod trace;
+mod visible;
 pub mod zones;
 
 pub use action::Action;

@@ -1,5 +1,7 @@
 //! The *story* is the list of events that the page shows, with one line for what happened in each and why.
 
+mod builder;
+
 use playground_text::{Text, reasons, story};
 use serde::{Deserialize, Serialize};
 

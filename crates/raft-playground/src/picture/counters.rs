@@ -16,9 +16,8 @@ use super::note::Note;
 use super::{Clock, Picture};
 use crate::layout::Detail;
 use crate::model::situation::{Fate, Write};
-use crate::model::{Copies, EffectKind, Outlook, Role, Scene, ServerView, Tally, TallyGroup, VoteState};
+use crate::model::{Copies, EffectKind, Layers, Outlook, Role, Scene, ServerView, Tally, TallyGroup, VoteState};
 use crate::palette::{BAD, GOOD, INK, MUTED, Shade};
-use crate::view::Layers;
 
 pub(super) struct Counter {
     pub(super) tally: Tally,

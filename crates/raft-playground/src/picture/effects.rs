@@ -11,9 +11,8 @@ use super::message_glyphs::lost_message;
 use super::shape::Pen;
 use super::{Clock, Mark, Picture, has_heavy_workload};
 use crate::layout::{Card, Point, Rect};
-use crate::model::{Effect, EffectKind, EntryState, EntryView, MessageView, Role, Scene};
+use crate::model::{Effect, EffectKind, EntryState, EntryView, Layers, MessageView, Role, Scene};
 use crate::palette::{BAD, GOOD, Shade};
-use crate::view::Layers;
 
 /// With reduced motion, an effect is frozen at this progress.
 const FROZEN_PROGRESS: f64 = 0.3;

@@ -12,9 +12,8 @@ use playground_text::{Lang, controls, picture as words, ring};
 use super::Picture;
 use super::shape::{self, Dash, Pen, Shape};
 use crate::layout::{Detail, Font, Point, Rect, Tenths, tenths};
-use crate::model::{EntryState, EntryView, MemberChange, NO_OP_LABEL};
+use crate::model::{EntryState, EntryView, Layers, MemberChange, NO_OP_LABEL};
 use crate::palette::{BAD, INK, MUTED, NO_TERM, PANEL, Shade, TERMS};
-use crate::view::Layers;
 
 /// The total padding on the two sides of a label.
 const PADDING: f64 = 5.6;

@@ -18,9 +18,8 @@ use super::pips::Pips;
 use super::{Clock, Mark, Picture};
 use crate::layout::{Detail, FOOTER_ROW, Point, Rect, Ring};
 use crate::model::zones::Quorum;
-use crate::model::{Membership, Role, Scene, ServerView, TallyGroup};
+use crate::model::{Layers, Membership, Role, Scene, ServerView, TallyGroup};
 use crate::palette::{BAD, INK, PANEL};
-use crate::view::Layers;
 
 /// The space between the name, the pips and the note of a tally in the footer.
 const GAP: f64 = 6.0;

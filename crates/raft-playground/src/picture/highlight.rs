@@ -4,9 +4,8 @@
 use super::shape::{self, Pen, Shape};
 use super::{Mark, Picture};
 use crate::layout::Rect;
-use crate::model::{Highlight, Scene, Target};
+use crate::model::{Highlight, Layers, Scene, Target};
 use crate::palette::{SPOT, SPOT_EDGE};
-use crate::view::Layers;
 
 const EDGE: Pen = Pen::new(SPOT_EDGE, 1.6);
 /// How far a highlight extends beyond an entry or a client.

@@ -7,14 +7,15 @@
 use playground_text::{Lang, Text, logs, picture as words};
 
 use super::entry::Chip;
+use super::footer::key_area;
 use super::glyph::{Glyph, Plate};
+use super::key_font;
 use super::message_glyphs::{kind_glyph, lost_message, routine_reply};
 use super::shape::Pen;
 use super::{Mark, Picture};
 use crate::layout::{FOOTER_ROW, Font, Point, Rect, SERVERS_MAX, tenths};
-use crate::model::{EntryState, LogRow, MessageKind, Scene, Symbol, VoteState};
+use crate::model::{EntryState, Layers, LogRow, MessageKind, Scene, Symbol, VoteState};
 use crate::palette::{INK, MUTED, NO_TERM, WIRE};
-use crate::view::{Layers, layer_of};
 
 /// The space after each sign of an item, and between items.
 const GAP: f64 = 4.0;
@@ -265,7 +266,7 @@ fn can_appear(symbol: Symbol, scene: &Scene, layers: Layers) -> bool {
         Symbol::SlowLink | Symbol::AlteredLink => layers.has(Layers::LINKS),
         Symbol::Tally => layers.has(Layers::COPIES) || layers.has(Layers::PAST_VOTES),
         Symbol::Timer => layers.has(Layers::TIMERS) && !is_trace,
-        _ => message_kinds(symbol).iter().all(|&kind| layers.has(layer_of(kind))),
+        _ => message_kinds(symbol).iter().all(|&kind| layers.has(kind.layer())),
     }
 }
 
@@ -347,43 +348,10 @@ fn row_width(row: &[Item]) -> f64 {
     row.iter().map(|item| item.width() + BETWEEN_ITEMS).sum::<f64>() - BETWEEN_ITEMS
 }
 
-#[cfg(test)]
-mod tests {
-    use super::super::footer::key_area;
-    use super::super::key_font;
-    use super::*;
-    use crate::session::{Action, Session};
-    use crate::view::library;
-
-    #[test]
-    fn every_example_with_up_to_five_servers_has_room_for_its_whole_key() {
-        const LAPTOP: (f64, f64) = (838.0, 453.0);
-        const ARTICLE: (f64, f64) = (670.0, 344.0);
-        const PHONE: (f64, f64) = (382.0, 316.0);
-
-        let mut problems = Vec::new();
-        for lang in [Lang::En, Lang::Zh] {
-            for example in library(lang).chapters.into_iter().flat_map(|chapter| chapter.examples) {
-                let id = example.id.clone();
-                let layers = example.presentation.layers.unwrap_or(Layers::DEFAULT);
-                let mut session = Session::new(1);
-                session.update(Action::OpenExample { example, stop: 0 });
-                for size in [LAPTOP, ARTICLE, PHONE] {
-                    let picture = Picture::new(&session.scene(), size, layers, lang);
-                    let (mut wanted, meanings) = draw_whole_key(&picture);
-                    // A tally has its own words, so a phone's key can do without it.
-                    wanted.retain(|&symbol| symbol != Symbol::Tally || size.0 > PHONE.0);
-                    if picture.ring.seats.len() <= 5 && meanings < wanted.len() {
-                        problems.push(format!("{id} in {lang:?} at {size:?}: {wanted:?}"));
-                    }
-                }
-            }
-        }
-        assert!(problems.is_empty(), "{problems:#?}");
-    }
-
-    /// Draws a picture's key as if no symbol were absent. Returns its symbols and the number of meanings drawn.
-    fn draw_whole_key(Picture { ring, key, .. }: &Picture) -> (Vec<Symbol>, usize) {
+impl Picture {
+    /// Lays out the key as if no symbol were absent. Returns its symbols and the number of meanings that fit.
+    pub fn measure_whole_key(&self) -> (Vec<Symbol>, usize) {
+        let Picture { ring, key, .. } = self;
         let mut whole = if ring.has_words() {
             key.source.without_message_signs()
         } else {

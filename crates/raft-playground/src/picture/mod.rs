@@ -69,9 +69,8 @@ pub use table::{CELL_HEIGHT, LARGE_CELL_HEIGHT, SPAN_HEIGHT, height as table_hei
 
 use crate::layout::{Font, NAME_FONT_MIN, Ring, RingSpec, ZoneSpec};
 use crate::model::zones::ZoneView;
-use crate::model::{Highlight, Scene};
+use crate::model::{Highlight, Layers, Scene};
 use crate::palette::{TermColor, term_color};
-use crate::view::Layers;
 use key::Key;
 
 const KEY_FONT: Font = Font::regular(12.0);

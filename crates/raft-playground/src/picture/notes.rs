@@ -15,9 +15,8 @@ use super::counters::Counter;
 use super::glyph::Glyph;
 use super::note::Note;
 use super::{Clock, Picture};
-use crate::model::{EffectKind, Membership, Role, Scene, ServerView, TimerKind, VoteMark, VoteState};
+use crate::model::{EffectKind, Layers, Membership, Role, Scene, ServerView, TimerKind, VoteMark, VoteState};
 use crate::palette::{BAD, INK, MUTED};
-use crate::view::Layers;
 
 /// While time runs, countdowns are rounded to this many milliseconds, so that they can be read.
 const COUNTDOWN_STEP_MS: u64 = 10;

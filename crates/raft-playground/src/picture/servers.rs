@@ -11,9 +11,8 @@ use super::icon::Icon;
 use super::shape::{self, Dash, Pen, Shape};
 use super::{Clock, Mark, Picture};
 use crate::layout::{Detail, Font, Point, Rect, regular_polygon, timer_left};
-use crate::model::{DiskState, Membership, Role, Scene, ServerView, TimerKind};
+use crate::model::{DiskState, Layers, Membership, Role, Scene, ServerView, TimerKind};
 use crate::palette::{BAD, INK, LINK, MUTED, PANEL, STAGE, Shade, TermColor};
-use crate::view::Layers;
 
 /// The smallest font size to which text is shrunk to make it fit.
 pub(super) const FONT_SIZE_MIN: f64 = 12.0;

@@ -14,10 +14,9 @@ use super::still::{background, mark_element, svg_root};
 use super::svg::{Colors, Element};
 use super::{Arrangement, Picture, Still, table};
 use crate::layout::{Font, Point, Rect, tenths};
-use crate::model::Scene;
 use crate::model::prose::Span;
+use crate::model::{Layers, Scene};
 use crate::palette::{EDGE, INK, MUTED, PANEL};
-use crate::view::Layers;
 
 const FONT: Font = Font::regular(17.0);
 const CLOCK_FONT: Font = Font::regular(13.0);

@@ -13,9 +13,8 @@ use super::shape::Shape;
 use super::svg::{self, Colors, Element};
 use super::{Clock, Mark, Picture, table};
 use crate::layout::{Point, Rect, tenths};
-use crate::model::{Highlight, PartSet, Role, Scene, ServerView};
+use crate::model::{Highlight, Layers, PartSet, Role, Scene, ServerView};
 use crate::palette::{PANEL, STAGE, Shade, Theme, custom_properties};
-use crate::view::Layers;
 
 /// What a still shows, and where.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -30,9 +30,8 @@ use super::{Mark, Picture};
 use crate::layout::{Detail, Font, Point, Rect, tenths};
 use crate::model::lag::Lag;
 use crate::model::table::{Pointer, TableStyle};
-use crate::model::{EntryState, EntryView, LogRow, Role, Scene, ServerView};
+use crate::model::{EntryState, EntryView, Layers, LogRow, Role, Scene, ServerView};
 use crate::palette::{MUTED, Shade};
-use crate::view::Layers;
 
 /// The line above the rows, which has the indexes.
 const HEAD_HEIGHT: f64 = 26.0;

@@ -25,7 +25,8 @@ use super::{Feedback, Session, config, faults, speed};
 use crate::model::exercise::ExerciseInput;
 use crate::model::situation::Situation;
 use crate::model::{Action, Selection};
-use crate::view::menu;
+use crate::view::situation::situation_at;
+use crate::view::{cluster, menu};
 
 impl Session {
     /// Carries out an action. An action that is impossible at the moment is ignored.
@@ -118,9 +119,13 @@ impl Session {
             Action::ToggleZone { zone, fault } => {
                 self.try_record_all(faults::toggle_zone(self.timeline(), zone, fault));
             }
-            Action::SetDial { dial, on, stop } => self.try_record_all(dial.set(self.world(), on, stop)),
+            Action::SetDial { dial, on, stop } => {
+                self.try_record_all(faults::dial_commands(dial, self.world(), on, stop))
+            }
             Action::SetDisk { server, disk } => self.try_record_all(menu::set_disk(self.world(), NodeId(server), disk)),
-            Action::ToggleSwitch(switch) => self.try_record_all(switch.toggle(self.world()).into_iter().collect()),
+            Action::ToggleSwitch(switch) => {
+                self.try_record_all(cluster::toggle(switch, self.world()).into_iter().collect())
+            }
             Action::SwitchAllRulesOn => self.try_record_all(faults::switch_all_rules_on(self.world())),
             Action::TakeFirstStep(step) => self.take_first_step(step),
 
@@ -229,7 +234,7 @@ impl Session {
     /// Handles a click on the checklist's item at index `step`. What the click does depends on how far that item has
     /// got (its `stage`). An item that has to wait for a leader is *deferred*.
     fn take_first_step(&mut self, step: usize) {
-        let situation = Situation::of(self.timeline());
+        let situation = situation_at(self.timeline());
         let stage = self.bench.first_steps.stage(step, &situation, self.timeline());
         self.play();
         let Plan { actions, is_deferred } = Plan::new(step, stage, &situation, self.timeline());

@@ -10,6 +10,7 @@
 use playground_text::{Text, controls};
 use raft_sim::{EventKind, Timeline, World};
 
+use crate::explain::event::event_details;
 use crate::explain::story::{Narrator, StoryLine};
 use crate::model::details::EventDetails;
 use crate::model::{Actor, Layers, MarkKind, Story, StoryKind};
@@ -145,7 +146,7 @@ impl LastAction {
                 }
                 // The narrator has no sentence for a routine step, so describe the step's first event instead.
                 let first = timeline.events().iter().find(|event| event.step == step)?;
-                let details = EventDetails::of(timeline, narrator, first.id.0)?;
+                let details = event_details(timeline, narrator, first.id.0)?;
                 Some(details.what)
             }
             LastAction::Command(step) => match story_of(step).filter(|story| layers.shows_actor(story.who)) {

@@ -197,36 +197,34 @@ fn servers_cut_off_by_user(timeline: &Timeline) -> Vec<NodeId> {
     cut_off_by_user
 }
 
-impl Dial {
-    /// The commands that move this slider to its nth `position`. They apply to both directions of the `link` between
-    /// two servers, or to all links and disks if `link` is `None`.
-    pub(crate) fn set(self, world: &World, link: Option<(u64, u64)>, position: usize) -> Vec<Command> {
-        let value = self.value(position);
-        let network = world.network();
-        let Some((a, b)) = link else {
-            return vec![self.command_for(value, Links::All, network.all(), world)];
-        };
-        let directions = [(NodeId(a), NodeId(b)), (NodeId(b), NodeId(a))];
-        let command = |(from, to)| self.command_for(value, Links::One { from, to }, network.link(from, to), world);
-        directions.map(command).into()
-    }
+/// The commands that move a slider to its nth `position`. They apply to both directions of the `link` between
+/// two servers, or to all links and disks if `link` is `None`.
+pub(crate) fn dial_commands(dial: Dial, world: &World, link: Option<(u64, u64)>, position: usize) -> Vec<Command> {
+    let value = dial.value(position);
+    let network = world.network();
+    let Some((a, b)) = link else {
+        return vec![command_for(dial, value, Links::All, network.all(), world)];
+    };
+    let directions = [(NodeId(a), NodeId(b)), (NodeId(b), NodeId(a))];
+    let command = |(from, to)| command_for(dial, value, Links::One { from, to }, network.link(from, to), world);
+    directions.map(command).into()
+}
 
-    /// The command that gives this slider a value on links whose settings are `current`.
-    fn command_for(self, value: u64, on: Links, current: &NetworkConfig, world: &World) -> Command {
-        // Change a copy first, because moving one end of a range can move the other end too.
-        let mut link = current.clone();
-        let mut disk = slowest_disk(world);
-        self.change(value, &mut link, &mut disk);
-        match self {
-            Dial::LatencyMin | Dial::LatencyMax => Command::SetLatency {
-                on,
-                us_min: link.latency_us_min,
-                us_max: link.latency_us_max,
-            },
-            Dial::Loss => Command::SetLoss { on, ppm: value },
-            Dial::Duplication => Command::SetDuplication { on, ppm: value },
-            Dial::Reordering => Command::SetReordering { on, ppm: value },
-            Dial::Disk => Command::SetDisk { server: None, disk },
-        }
+/// The command that gives a slider a value on links whose settings are `current`.
+fn command_for(dial: Dial, value: u64, on: Links, current: &NetworkConfig, world: &World) -> Command {
+    // Change a copy first, because moving one end of a range can move the other end too.
+    let mut link = current.clone();
+    let mut disk = slowest_disk(world);
+    dial.change(value, &mut link, &mut disk);
+    match dial {
+        Dial::LatencyMin | Dial::LatencyMax => Command::SetLatency {
+            on,
+            us_min: link.latency_us_min,
+            us_max: link.latency_us_max,
+        },
+        Dial::Loss => Command::SetLoss { on, ppm: value },
+        Dial::Duplication => Command::SetDuplication { on, ppm: value },
+        Dial::Reordering => Command::SetReordering { on, ppm: value },
+        Dial::Disk => Command::SetDisk { server: None, disk },
     }
 }

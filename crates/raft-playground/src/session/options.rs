@@ -14,6 +14,8 @@ use super::config::{WRITES_PER_SECOND_MAX, set_election_timeout, workload};
 use crate::model::cluster::{ClusterSettings, Switch};
 use crate::model::network::{Dial, Setting};
 use crate::model::zones::{FailureTable, parse_zones};
+use crate::view::cluster::cluster_settings;
+use crate::view::failure_table::table_config;
 use crate::view::{links, switch_refusal};
 
 /// In log entries.
@@ -73,7 +75,7 @@ fn dial_name(dial: Dial) -> &'static str {
 /// The cluster's current options, in the order of [`OPTIONS`]. An option at its default has an empty value.
 pub(crate) fn write_options(world: &World) -> Vec<(&'static str, String)> {
     let default = Config::default();
-    let current = ClusterSettings::of(world);
+    let current = cluster_settings(world);
 
     // Zones already determine the number of servers.
     let servers = if current.zones.is_empty() {
@@ -127,7 +129,7 @@ fn unless_default(value: u64, default: u64) -> String {
 
 /// The options of the failure table's cluster as a query string. `None` if options cannot express that cluster.
 pub(crate) fn table_query(world: &World) -> Option<String> {
-    let config = FailureTable::config_of(world)?;
+    let config = table_config(world)?;
     let mut options = write_options(Timeline::new(config.clone(), 0).world());
     options.retain(|(_, value)| !value.is_empty());
     // The options express the cluster only if reading them back gives the same settings.

@@ -14,6 +14,7 @@ use crate::model::practice::Practice;
 use crate::model::sequence::Sequence;
 use crate::model::situation::Situation;
 use crate::view::SessionView;
+use crate::view::situation::situation_at;
 
 impl Session {
     /// The complete scene. Returns the same `Rc` until something changes.
@@ -86,7 +87,7 @@ impl Session {
         let bench = &self.bench;
         SessionView {
             ring_only: true,
-            situation: Rc::new(Situation::of(bench.timeline())),
+            situation: Rc::new(situation_at(bench.timeline())),
             dragged: match self.feedback {
                 Feedback::DraggedMessage { message, by_us } => Some((message, by_us)),
                 _ => None,

@@ -19,6 +19,7 @@ use super::{Action, Home, LinkReplay, ReplacedCluster, Replay, Session};
 use crate::model::example::Example;
 use crate::model::zones::{FailureTable, Outage};
 use crate::view::failure_table::recording_of;
+use crate::view::failure_table::table_config;
 
 impl Session {
     /// Creates a session by replaying a code up to its moment, where it is paused. The [`Replay`] says whether the
@@ -155,7 +156,7 @@ impl Session {
     /// Simulates an outage and pauses at its outcome. `None` is the table's row in which nothing fails. An outage of
     /// an unknown zone is ignored. Undo brings the old cluster back.
     pub(super) fn open_outage(&mut self, outage: Option<Outage>) {
-        let Some(config) = FailureTable::config_of(self.world()) else {
+        let Some(config) = table_config(self.world()) else {
             return;
         };
         if let Some(Outage::Zone { zone, .. }) = outage

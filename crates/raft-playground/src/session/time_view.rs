@@ -5,6 +5,8 @@ use std::rc::Rc;
 use super::playhead::Playhead;
 use crate::model::TimePanel;
 use crate::model::branches::{Branches, Comparison};
+use crate::view::branches::branches_of;
+use crate::view::branches::compare_with_branch;
 
 #[derive(Debug)]
 pub(crate) struct TimeView {
@@ -58,9 +60,9 @@ impl TimeView {
         };
         if !self.comparison.as_ref().is_some_and(is_current) {
             self.comparison = index
-                .and_then(|index| Comparison::of(playhead.timeline(), index))
+                .and_then(|index| compare_with_branch(playhead.timeline(), index))
                 .map(Rc::new);
         }
-        is_open.then(|| Branches::of(playhead.timeline(), self.comparison.clone()))
+        is_open.then(|| branches_of(playhead.timeline(), self.comparison.clone()))
     }
 }

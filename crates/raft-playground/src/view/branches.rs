@@ -19,22 +19,20 @@ use crate::model::branches::{Branch, Branches, Comparison, ServerRows, Values};
 use crate::model::label;
 use crate::view::queries::leader_node;
 
-impl Branches {
-    /// Lists the current branch and all others, most recent first.
-    pub(crate) fn of(timeline: &Timeline, comparison: Option<Rc<Comparison>>) -> Branches {
-        let world = timeline.world();
-        let leader = leader_node(world);
-        let mut others: Vec<Branch> = (0..timeline.branches().len())
-            .map(|index| describe_branch(timeline, index))
-            .collect();
-        others.reverse();
-        Branches {
-            number: timeline.branch_number(),
-            end_us: timeline.end().at.0,
-            leader: leader.map(|node| (node.id().0, node.current_term().0)),
-            others: others.into(),
-            comparison,
-        }
+/// Lists the current branch and all others, most recent first.
+pub(crate) fn branches_of(timeline: &Timeline, comparison: Option<Rc<Comparison>>) -> Branches {
+    let world = timeline.world();
+    let leader = leader_node(world);
+    let mut others: Vec<Branch> = (0..timeline.branches().len())
+        .map(|index| describe_branch(timeline, index))
+        .collect();
+    others.reverse();
+    Branches {
+        number: timeline.branch_number(),
+        end_us: timeline.end().at.0,
+        leader: leader.map(|node| (node.id().0, node.current_term().0)),
+        others: others.into(),
+        comparison,
     }
 }
 
@@ -102,28 +100,26 @@ fn time_and_description(event: &Event) -> (u64, Text) {
     (event.at.0, description)
 }
 
-impl Comparison {
-    /// Compares the current branch with another one at the cursor's time. Returns `None` if there is no such branch.
-    pub(crate) fn of(timeline: &Timeline, index: usize) -> Option<Comparison> {
-        let Difference {
-            first,
-            at,
-            servers,
-            clients,
-        } = timeline.difference(index)?;
-        let other = &timeline.branches()[index];
-        let other_end_us = other.end.at.0;
-        Some(Comparison {
-            index,
-            numbers: [timeline.branch_number(), other.number],
-            at_us: at.0,
-            // If the user left the other branch before this time, the comparison has simulated it further.
-            left_us: (other_end_us < at.0).then_some(other_end_us),
-            first: first.map(|event| event.as_ref().map(time_and_description)),
-            servers: servers.iter().map(server_rows).collect(),
-            clients: clients.iter().map(client_row).collect(),
-        })
-    }
+/// Compares the current branch with another one at the cursor's time. Returns `None` if there is no such branch.
+pub(crate) fn compare_with_branch(timeline: &Timeline, index: usize) -> Option<Comparison> {
+    let Difference {
+        first,
+        at,
+        servers,
+        clients,
+    } = timeline.difference(index)?;
+    let other = &timeline.branches()[index];
+    let other_end_us = other.end.at.0;
+    Some(Comparison {
+        index,
+        numbers: [timeline.branch_number(), other.number],
+        at_us: at.0,
+        // If the user left the other branch before this time, the comparison has simulated it further.
+        left_us: (other_end_us < at.0).then_some(other_end_us),
+        first: first.map(|event| event.as_ref().map(time_and_description)),
+        servers: servers.iter().map(server_rows).collect(),
+        clients: clients.iter().map(client_row).collect(),
+    })
 }
 
 /// A client's id and its pending request in each branch.

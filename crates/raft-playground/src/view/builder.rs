@@ -32,6 +32,10 @@ use crate::model::details::Details;
 use crate::model::menu::ServerMenu;
 use crate::model::zones::FailureTable;
 use crate::model::{Activity, Scene, Selection};
+use crate::view::cluster::cluster_settings;
+use crate::view::details::selection_details;
+use crate::view::failure_table::failure_table;
+use crate::view::menu::server_menu;
 
 /// Builds scenes and remembers the last one.
 #[derive(Debug, Default)]
@@ -119,7 +123,7 @@ impl SceneBuilder {
         let last = self.last.clone();
         let same_history = !self.history_changed;
         let lanes = lanes(timeline);
-        let mut menu = view.marked.and_then(|marked| ServerMenu::of(world, marked));
+        let mut menu = view.marked.and_then(|marked| server_menu(world, marked));
         if let Some((menu, practice)) = menu.as_mut().zip(view.practice.as_ref()) {
             menu.limit(practice);
         }
@@ -165,7 +169,7 @@ impl SceneBuilder {
 }
 
 fn cluster(world: &World, last: &Rc<ClusterSettings>) -> Rc<ClusterSettings> {
-    let cluster = ClusterSettings::of(world);
+    let cluster = cluster_settings(world);
     if cluster == **last {
         last.clone()
     } else {
@@ -196,12 +200,12 @@ fn details(
             Details::Failures(table) => Some(&**table),
             _ => None,
         });
-        let table = FailureTable::of(timeline.world(), last_table)?;
+        let table = failure_table(timeline.world(), last_table)?;
         return shared_rc(last, Some(Details::Failures(Box::new(table))));
     }
 
     let reusable = if same_history { last.map(Rc::as_ref) } else { None };
-    let mut details = Details::of(timeline, narrator, view, reusable)?;
+    let mut details = selection_details(timeline, narrator, view, reusable)?;
     // An entry keeps its label even after it has disappeared from every log.
     if let (Details::Entry(entry), Some(Details::Entry(last))) = (&mut details, last.map(|last| &**last))
         && entry.label.is_empty()

@@ -18,6 +18,7 @@ use crate::explain::flight;
 use crate::model::example::Stop;
 use crate::model::situation::Situation;
 use crate::model::{Cargo, Cast, EffectKind, EntryState, EntryView, MessageView, NO_OP_LABEL, Role, Symbol};
+use crate::view::situation::situation_at;
 
 /// A longer history would take too long to replay, so it gets the usual symbols.
 pub(super) const STEPS_MAX: u64 = 20_000;
@@ -49,7 +50,7 @@ pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
         previous_step = Some(stop.step);
 
         timeline.seek(stop.moment());
-        cast.loses_majority |= Situation::of(&timeline).shortage.is_some();
+        cast.loses_majority |= situation_at(&timeline).shortage.is_some();
         cast.has_values |= has_values(timeline.world());
 
         let mut symbols = BTreeSet::from([Symbol::Timer]);

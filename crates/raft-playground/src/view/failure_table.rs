@@ -17,52 +17,50 @@ use run::{Run, Victims};
 /// §5.6: a broadcast should take an order of magnitude less time than the election timeout.
 const ROUND_TRIPS_PER_TIMEOUT: u64 = 10;
 
-impl FailureTable {
-    /// The cluster that the table describes. It has this world's zones, options and disks, with all rules on and no
-    /// other faults. Returns `None` if there are no zones.
-    pub(crate) fn config_of(world: &World) -> Option<Config> {
-        let zones = &world.config().zones;
-        if zones.is_empty() {
-            return None;
-        }
-        let longest_us = zones.round_trips_us.iter().copied().max().unwrap_or(0);
-        let mut config = Config {
-            raft: Settings {
-                rules: Rules::ALL,
-                ..world.settings().clone()
-            },
-            disk: world.disk_config().clone(),
-            ..Config::default()
-        };
-        // A client that timed out on a healthy leader would retry, and its write would be appended twice.
-        config.client_timeout_us = config.client_timeout_us.max(2 * longest_us);
-        config.set_zones(zones.clone());
-        Some(config)
+/// The cluster that the table describes. It has this world's zones, options and disks, with all rules on and no
+/// other faults. Returns `None` if there are no zones.
+pub(crate) fn table_config(world: &World) -> Option<Config> {
+    let zones = &world.config().zones;
+    if zones.is_empty() {
+        return None;
     }
+    let longest_us = zones.round_trips_us.iter().copied().max().unwrap_or(0);
+    let mut config = Config {
+        raft: Settings {
+            rules: Rules::ALL,
+            ..world.settings().clone()
+        },
+        disk: world.disk_config().clone(),
+        ..Config::default()
+    };
+    // A client that timed out on a healthy leader would retry, and its write would be appended twice.
+    config.client_timeout_us = config.client_timeout_us.max(2 * longest_us);
+    config.set_zones(zones.clone());
+    Some(config)
+}
 
-    /// The table for a cluster. `last` is reused if its configuration matches, because a table takes up to a hundred
-    /// runs.
-    pub(crate) fn of(world: &World, last: Option<&FailureTable>) -> Option<FailureTable> {
-        let config = FailureTable::config_of(world)?;
-        let last = last.filter(|last| last.config == config).cloned();
-        Some(FailureTable {
-            has_other_members: has_other_members(world),
-            ..last.unwrap_or_else(|| FailureTable::simulate(config))
-        })
+/// The table for a cluster. `last` is reused if its configuration matches, because a table takes up to a hundred
+/// runs.
+pub(crate) fn failure_table(world: &World, last: Option<&FailureTable>) -> Option<FailureTable> {
+    let config = table_config(world)?;
+    let last = last.filter(|last| last.config == config).cloned();
+    Some(FailureTable {
+        has_other_members: has_other_members(world),
+        ..last.unwrap_or_else(|| simulate_table(config))
+    })
+}
+
+fn simulate_table(config: Config) -> FailureTable {
+    // The first row is the healthy cluster.
+    let mut rows = vec![simulate_row(&config, None)];
+    for outage in outages(&config.zones) {
+        rows.push(simulate_row(&config, Some(outage)));
     }
-
-    fn simulate(config: Config) -> FailureTable {
-        // The first row is the healthy cluster.
-        let mut rows = vec![simulate_row(&config, None)];
-        for outage in outages(&config.zones) {
-            rows.push(simulate_row(&config, Some(outage)));
-        }
-        FailureTable {
-            rows,
-            short_timeout: short_timeout(&config),
-            has_other_members: false,
-            config,
-        }
+    FailureTable {
+        rows,
+        short_timeout: short_timeout(&config),
+        has_other_members: false,
+        config,
     }
 }
 

@@ -9,6 +9,7 @@ use raft_core::{Change, Configuration, Node, NodeId, ReadMode};
 use raft_sim::{Command, Config, DiskConfig, World};
 
 use crate::model::Action;
+use crate::model::menu::Obstacle;
 use crate::model::menu::{MenuItem, MenuRow, ServerMenu};
 use crate::model::practice::Practice;
 use crate::view::queries::{is_isolated, leader_node, other_servers};
@@ -20,52 +21,10 @@ const FAST_PPM: i64 = 1_000_000;
 /// A slow disk's write time, which is longer than the leader normally waits for a majority.
 const SLOW_DISK_US: u64 = 50_000;
 
-/// Whether an obstacle applies, and the text that explains it.
-type Obstacle = (bool, fn() -> Text);
-
-impl MenuItem {
-    pub fn new(name: Text, action: Action) -> MenuItem {
-        MenuItem {
-            name,
-            hint: None,
-            chosen: None,
-            action,
-            why_not: None,
-        }
-    }
-
-    fn of(name: Text, command: Command) -> MenuItem {
-        MenuItem::new(name, Action::Do(command))
-    }
-
-    /// Disables the item with the first reason that applies, if any.
-    fn unless<const N: usize>(mut self, reasons: [Obstacle; N]) -> MenuItem {
-        self.why_not = reasons.into_iter().find_map(|(holds, why)| holds.then(why));
-        self
-    }
-}
-
-impl ServerMenu {
-    /// `None` if there is no such server.
-    pub(crate) fn of(world: &World, server: u64) -> Option<ServerMenu> {
-        let rows = rows(world, world.server(NodeId(server))?);
-        Some(ServerMenu { server, rows })
-    }
-
-    /// Removes the items that a puzzle forbids.
-    pub(super) fn limit(&mut self, practice: &Practice) {
-        // A removed row passes its separator on to the next one.
-        let mut inherits_separator = false;
-        self.rows.retain_mut(|row| {
-            row.items.retain(|item| practice.why_not(&item.action).is_none());
-            row.begins_group |= inherits_separator;
-            inherits_separator = row.begins_group && row.items.is_empty();
-            !row.items.is_empty()
-        });
-        if let Some(first) = self.rows.first_mut() {
-            first.begins_group = false;
-        }
-    }
+/// `None` if there is no such server.
+pub(crate) fn server_menu(world: &World, server: u64) -> Option<ServerMenu> {
+    let rows = rows(world, world.server(NodeId(server))?);
+    Some(ServerMenu { server, rows })
 }
 
 fn rows(world: &World, server: &raft_sim::Server) -> Vec<MenuRow> {

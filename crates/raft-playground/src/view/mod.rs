@@ -3,13 +3,13 @@
 //! A timeline is a simulated history with a cursor, and a scene is what the page shows at that cursor, as plain data.
 //! Start at `builder.rs`, which assembles the parts and reuses those that have not changed since the previous scene.
 
-mod branches;
+pub(crate) mod branches;
 mod builder;
 mod cargo;
 mod cast;
 mod changes;
 mod clients;
-mod cluster;
+pub(crate) mod cluster;
 mod copies;
 mod details;
 mod differences;
@@ -20,7 +20,6 @@ pub(crate) mod failure_table;
 mod file;
 mod in_flight;
 pub(crate) mod lanes;
-pub(crate) mod layers;
 mod library;
 mod lights;
 pub(crate) mod links;
@@ -42,7 +41,7 @@ pub(crate) mod sequence;
 mod servers;
 mod session_view;
 pub(crate) mod shared;
-mod situation;
+pub(crate) mod situation;
 mod steps_back;
 mod tails;
 #[cfg(not(target_family = "wasm"))]
@@ -52,7 +51,6 @@ pub(crate) mod zones;
 
 pub use crate::explain::flight::role;
 pub use crate::explain::situation::{Headline, headline};
-pub use crate::model::Layers;
 pub(crate) use builder::SceneBuilder;
 pub use changes::{SceneChange, changes};
 pub(crate) use cluster::refusal as switch_refusal;
@@ -61,7 +59,6 @@ pub use draw_scheduler::{DrawReason, DrawScheduler};
 pub use editing::{Remark, ScriptLines};
 pub use file::OpenedFile;
 pub(crate) use in_flight::{in_flight, latest_kinds};
-pub(crate) use layers::layer_of;
 #[cfg(not(target_family = "wasm"))]
 pub use library::library;
 pub use lights::lights;

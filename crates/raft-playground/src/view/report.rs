@@ -7,11 +7,12 @@ use raft_sim::{EventKind, Moment, Recording, Timeline};
 
 use super::properties::properties;
 pub use crate::explain::decision::Decision;
-pub use crate::explain::rule_off::rule_is_off;
+use crate::explain::event::event_details;
 use crate::explain::story::Narrator;
 use crate::explain::{event, flight};
 use crate::model::StoryKind::{Crashed, Elected, Restarted};
 use crate::model::details::{EventDetails, EventLine};
+pub use crate::model::rule_off::rule_is_off;
 
 /// The most events in each of a report's two groups: the latest events, and the notable ones before them.
 const EVENTS_PER_GROUP: usize = 40;
@@ -65,7 +66,7 @@ fn violation_lines(timeline: &Timeline, narrator: &Narrator) -> Vec<String> {
         lines.extend(violation.answers.iter().map(format_line));
 
         lines.push("What led to it, latest first:".to_owned());
-        if let Some(details) = EventDetails::of(timeline, narrator, violation.event) {
+        if let Some(details) = event_details(timeline, narrator, violation.event) {
             lines.extend(details.causes.iter().map(format_line));
         }
     }

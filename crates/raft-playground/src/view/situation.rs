@@ -22,30 +22,28 @@ use super::quorum::quorum;
 use crate::model::label;
 use crate::model::situation::{Campaign, Errand, Leader, Shortage, Situation};
 
-impl Situation {
-    pub(crate) fn of(timeline: &Timeline) -> Situation {
-        let world = timeline.world();
-        let mut leaders: Vec<Leader> = running_nodes(world)
-            .filter_map(|node| describe_leader(timeline, node))
-            .collect();
-        leaders.sort_by_key(|leader| Reverse(leader.term));
+pub(crate) fn situation_at(timeline: &Timeline) -> Situation {
+    let world = timeline.world();
+    let mut leaders: Vec<Leader> = running_nodes(world)
+        .filter_map(|node| describe_leader(timeline, node))
+        .collect();
+    leaders.sort_by_key(|leader| Reverse(leader.term));
 
-        // `running_nodes` includes paused servers, which cannot campaign.
-        let active = running_nodes(world).filter(|node| is_running(world, node.id()));
-        let quorum = quorum(world, &leaders);
-        let lacks_majority = quorum.is_some_and(|quorum| !quorum.is_met());
-        Situation {
-            quorum,
-            shortage: lacks_majority.then(|| shortage(world)),
-            candidates: active.filter_map(|node| Some((node.id().0, campaign(node)?))).collect(),
-            down: down_servers(world).map(|server| server.0).collect(),
-            stalled: stalled_voters(world),
-            has_begun: running_nodes(world).any(|node| node.current_term() > Term(0)),
-            is_raft: world.rules() == Rules::ALL && !has_violation(world),
-            writes: writes(timeline, &leaders),
-            errand: latest_errand(timeline),
-            leaders,
-        }
+    // `running_nodes` includes paused servers, which cannot campaign.
+    let active = running_nodes(world).filter(|node| is_running(world, node.id()));
+    let quorum = quorum(world, &leaders);
+    let lacks_majority = quorum.is_some_and(|quorum| !quorum.is_met());
+    Situation {
+        quorum,
+        shortage: lacks_majority.then(|| shortage(world)),
+        candidates: active.filter_map(|node| Some((node.id().0, campaign(node)?))).collect(),
+        down: down_servers(world).map(|server| server.0).collect(),
+        stalled: stalled_voters(world),
+        has_begun: running_nodes(world).any(|node| node.current_term() > Term(0)),
+        is_raft: world.rules() == Rules::ALL && !has_violation(world),
+        writes: writes(timeline, &leaders),
+        errand: latest_errand(timeline),
+        leaders,
     }
 }
 

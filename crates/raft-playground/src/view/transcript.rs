@@ -7,9 +7,9 @@ use raft_sim::{Event, EventKind, MessageId, Moment, Recording, Timeline, World};
 
 use crate::explain::event::generic_text;
 use crate::explain::flight;
-use crate::explain::rule_off::rule_is_off;
 use crate::explain::story::Narrator;
 use crate::model::label;
+use crate::model::rule_off::rule_is_off;
 
 /// Replays a recording up to `end`, and calls `report` with each event, what happened and, if known, why.
 pub fn transcribe(recording: &Recording, end: Moment, mut report: impl FnMut(&Event, Text, Option<Text>)) {

@@ -4,11 +4,11 @@
 //! which it ran. It also has a *stop* for each caption, where playback pauses, and *remarks*, the editor's diagnostics.
 
 use playground_text::Lang;
-use raft_playground::model::Role;
 use raft_playground::model::zones::ZoneFault;
+use raft_playground::model::{Layers, Role};
 use raft_playground::picture::{Picture, Shape};
 use raft_playground::session::Action;
-use raft_playground::view::{Layers, ScenarioRun};
+use raft_playground::view::ScenarioRun;
 
 use super::{next_in_line, open, played};
 

@@ -7,9 +7,9 @@ use playground_text::{Text, picture as words, server, story};
 use raft_core::{Index, Position, Term};
 use raft_playground::model::details::{Details, EntryDetails, Field, FieldName, MessageDetails, ServerDetails};
 use raft_playground::model::lag::Lag;
-use raft_playground::model::{AnswerView, Cargo, Scene};
+use raft_playground::model::{AnswerView, Cargo, Layers, Scene};
 use raft_playground::picture::{Clock, Picture};
-use raft_playground::view::{Layers, headline};
+use raft_playground::view::headline;
 use raft_sim::{Command, Event, EventKind};
 
 use super::claim::{Claim, Subject};

@@ -3,11 +3,10 @@
 
 use playground_text::{Lang, Text};
 use raft_core::{NodeId, Random, Rule};
-use raft_playground::model::Scene;
 use raft_playground::model::first_steps::Stage;
+use raft_playground::model::{Layers, Scene};
 use raft_playground::picture::{Picture, Still};
 use raft_playground::session::{Action, Session};
-use raft_playground::view::Layers;
 use raft_sim::Event;
 
 use super::claim::{Claim, Subject};

@@ -7,11 +7,11 @@
 
 use playground_text::Lang;
 use raft_playground::layout::{Detail, Point, Ring, RingSpec, SERVERS_MAX};
-use raft_playground::model::{Actor, Scene};
+use raft_playground::model::{Actor, Layers, Scene};
 use raft_playground::picture::svg::Element;
 use raft_playground::picture::{Arrangement, Clock, Glyph, Mark, Picture, Shape, Still};
 use raft_playground::session::{Action, Session};
-use raft_playground::view::{Layers, library};
+use raft_playground::view::library;
 
 use super::{Word, draw, frame, session_at, still, words};
 use crate::controls::Controls;

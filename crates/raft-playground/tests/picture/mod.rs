@@ -2,6 +2,7 @@
 
 mod content;
 mod figures;
+mod key;
 mod layout;
 mod table;
 
@@ -9,12 +10,12 @@ use std::rc::Rc;
 
 use playground_text::Lang;
 use raft_playground::layout::{Font, Point, Rect};
-use raft_playground::model::Highlight;
+use raft_playground::model::{Highlight, Layers};
 use raft_playground::palette::Theme;
 use raft_playground::picture::svg::{Colors, Element};
 use raft_playground::picture::{Arrangement, Still};
 use raft_playground::session::{Action, Session};
-use raft_playground::view::{Layers, ScenarioRun};
+use raft_playground::view::ScenarioRun;
 
 /// How far a text's center is above its baseline, as a fraction of the font size.
 const CENTER_ABOVE_BASELINE: f64 = 0.35;

@@ -1,9 +1,11 @@
 //! Tests what the ring of servers shows, and what can be done to its links. This file has the shared helpers.
 
+mod layers;
 mod links;
 mod partitions;
 mod reads;
 mod servers;
+mod signs;
 
 use raft_playground::session::Session;
 

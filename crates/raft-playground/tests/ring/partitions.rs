@@ -4,10 +4,9 @@ use playground_text::Lang;
 use raft_core::NodeId;
 use raft_playground::layout::Point;
 use raft_playground::model::network::{Preset, partition_of_sides};
-use raft_playground::model::{LinkView, Scene};
+use raft_playground::model::{Layers, LinkView, Scene};
 use raft_playground::picture::{Picture, Still};
 use raft_playground::session::{Action, Session};
-use raft_playground::view::Layers;
 use raft_sim::{Command, Config};
 
 use super::{leader_of, session_with_leader};

@@ -269,3 +269,22 @@ fn nonsense_has_no_results() {
         assert_eq!(library.search(query), [], "{query}");
     }
 }
+
+#[test]
+fn valid_words_are_left_alone() {
+    let library = library(Lang::En);
+    for word in [
+        "stuck", "larger", "loader", "packer", "string", "logger", "contract", "memo", "form", "app",
+    ] {
+        assert!(library.reads_as(word, word), "{word}");
+    }
+
+    // Typos are corrected, and an unfinished last word is completed.
+    for (typed, meant) in [
+        ("quourm", "quorum"),
+        ("followwers lag", "followers lag"),
+        ("lost heartb", "lost heartbeat"),
+    ] {
+        assert!(library.reads_as(typed, meant), "{typed}");
+    }
+}

@@ -7,9 +7,9 @@ use playground_text::{Lang, Text, logs};
 use raft_core::Index;
 use raft_sim::{Command, Config, InitialDisk, NodeId, Term};
 
-use crate::model::Selection;
-use crate::model::details::{Details, EntryDetails, WriteOutcome};
-use crate::session::{Action, Session};
+use raft_playground::model::Selection;
+use raft_playground::model::details::{Details, EntryDetails, WriteOutcome};
+use raft_playground::session::{Action, Session};
 
 /// Figure 7, right after the leader-to-be has timed out.
 fn figure_7() -> Session {

@@ -4,6 +4,7 @@
 mod causes;
 mod client_timeouts;
 mod elections;
+mod initial_disks;
 mod reasons;
 mod terms;
 mod violations;

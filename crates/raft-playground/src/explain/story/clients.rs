@@ -17,9 +17,9 @@ use raft_sim::{Client, ClientId, Command, Event, EventKind, Operation, RetryReas
 
 use super::step::StepContext;
 use crate::explain::refusals::refusal;
-use crate::explain::rule_off::rule_is_off;
 use crate::model::Section::{self, Dissertation, Paper};
 use crate::model::StoryKind::Notable;
+use crate::model::rule_off::rule_is_off;
 use crate::model::{Actor, AnswerView, Role, Story, label};
 
 impl StepContext<'_> {

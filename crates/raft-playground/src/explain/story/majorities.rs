@@ -8,9 +8,9 @@ use raft_core::{Configuration, Index, Node, NodeId, Reason, Rule};
 use raft_sim::{EventKind, kv};
 
 use super::step::StepContext;
-use crate::explain::rule_off::missing_joint_rule;
 use crate::model::Section::{Dissertation, Paper};
 use crate::model::Story;
+use crate::model::rule_off::missing_joint_rule;
 
 /// A candidate's count of its votes.
 #[derive(Debug)]

@@ -13,9 +13,9 @@ use raft_core::{Index, NodeId, Payload, Reason, Rule};
 use raft_sim::EventKind;
 
 use super::step::StepContext;
-use crate::explain::rule_off::missing_joint_rule;
 use crate::model::Section::Paper;
 use crate::model::StoryKind::{Appended, Committed, Consequence, Notable};
+use crate::model::rule_off::missing_joint_rule;
 use crate::model::{Story, label};
 
 /// Consecutive log entries, including both ends.

@@ -50,6 +50,12 @@ impl Library {
         }
     }
 
+    /// Whether the search completes and corrects the words `typed` to the words `meant`.
+    pub fn reads_as(&self, typed: &str, meant: &str) -> bool {
+        let index = self.index.0.get_or_init(|| Index::new(self));
+        index.speller.stems(typed) == lexicon::stems(meant)
+    }
+
     /// The examples that match a query. Those whose title contains the whole query come first, and the others
     /// follow by score.
     pub fn search(&self, query: &str) -> Vec<SearchHit> {

@@ -6,11 +6,11 @@ use playground_text::{Text, reasons};
 use raft_core::Rule;
 use raft_sim::Event;
 
-use crate::explain::rule_off::why_without;
+use crate::model::rule_off::why_without;
 use crate::model::{Actor, Section, Story, StoryKind};
 
 impl Story {
-    pub(super) fn new(event: &Event, who: Actor, what: Text) -> Story {
+    pub(crate) fn new(event: &Event, who: Actor, what: Text) -> Story {
         Story {
             event: event.id.0,
             at_us: event.at.0,
@@ -23,17 +23,17 @@ impl Story {
         }
     }
 
-    pub(super) fn of_kind(self, kind: StoryKind) -> Story {
+    pub(crate) fn of_kind(self, kind: StoryKind) -> Story {
         Story { kind, ..self }
     }
 
-    pub(super) fn because(self, why: Text) -> Story {
+    pub(crate) fn because(self, why: Text) -> Story {
         let why = Some(why);
         Story { why, ..self }
     }
 
     /// Adds a sentence to the reason.
-    pub(super) fn and(mut self, more: Text) -> Story {
+    pub(crate) fn and(mut self, more: Text) -> Story {
         match self.why.take() {
             Some(why) => self.because(reasons::both(why, more)),
             None => self.because(more),
@@ -42,7 +42,7 @@ impl Story {
 
     /// Records that the event happened without `rule`, which the user has switched off, and says so in the reason.
     /// `None` changes nothing.
-    pub(super) fn without(mut self, rule: Option<Rule>) -> Story {
+    pub(crate) fn without(mut self, rule: Option<Rule>) -> Story {
         if let Some(rule) = rule {
             self.why = Some(why_without(rule, self.why));
             self.missing_rule = Some(rule);
@@ -55,7 +55,7 @@ impl Story {
     }
 
     /// Sets the section for further reading.
-    pub(super) fn see(self, section: Section) -> Story {
+    pub(crate) fn see(self, section: Section) -> Story {
         let section = Some(section);
         Story { section, ..self }
     }

@@ -17,7 +17,6 @@ use playground_text::{Text, sequence as words};
 use super::Subject;
 use crate::model::sequence::{Badge, Change, Fate, Item, Message};
 use crate::model::{Actor, Layers, MessageKind};
-use crate::view::layers::layer_of;
 
 /// The kinds of messages that have been hidden so far, which the diagram's footer lists.
 #[derive(Default)]
@@ -38,7 +37,7 @@ impl Hidden {
         let layer = if answers_hidden_heartbeat(message, subject) {
             Layers::HEARTBEATS
         } else {
-            layer_of(content.kind)
+            content.kind.layer()
         };
         let hidden_link = link_of(message).filter(|&(from, to)| omissions.hides_link(from, to));
         let is_no_op = omissions.no_ops && content.is_no_op;
@@ -77,7 +76,7 @@ impl Hidden {
         let mut names = Vec::new();
         for (layer, text) in kinds.into_iter().filter(|(layer, _)| self.layers.contains(layer)) {
             names.push(footer_name(shown, text, &|message| {
-                layer_of(message.content.kind) == layer
+                message.content.kind.layer() == layer
             }));
         }
         if self.has_no_ops {

@@ -15,6 +15,7 @@ use crate::model::practice::{Practice, RowButton};
 use crate::model::{Action, Selection};
 use crate::session::requests::Requests;
 use crate::session::selection::Selected;
+use crate::view::menu::server_menu;
 use crate::view::{menu, objections};
 
 pub(crate) struct Limits<'a> {
@@ -123,7 +124,7 @@ impl<'a> Limits<'a> {
     }
 
     fn menu_items(&self, server: u64) -> impl Iterator<Item = MenuItem> {
-        let menu = ServerMenu::of(self.timeline.world(), server);
+        let menu = server_menu(self.timeline.world(), server);
         menu.into_iter().flat_map(|menu| menu.rows).flat_map(|row| row.items)
     }
 }

@@ -14,6 +14,7 @@ use crate::model::situation::Situation;
 use crate::session::playhead::Playhead;
 use crate::session::requests::commands_before_cursor;
 use crate::view::queries::{down_servers, has_cuts};
+use crate::view::situation::situation_at;
 
 /// How long after the user's last command the tour waits for a client's answer. A client that has lost its server
 /// retries only after 20 s, so the tour suggests a new write instead.
@@ -138,7 +139,7 @@ impl TourState<'_> {
             world,
             leader: world.leader(),
             down: down_servers(world).collect(),
-            has_cut_off_leader: Situation::of(timeline).cut_off_leader().is_some(),
+            has_cut_off_leader: situation_at(timeline).cut_off_leader().is_some(),
             has_just_crashed: matches!(commands_before_cursor(timeline).last(), Some(Command::Crash { .. })),
             since_command_us: last.map_or(0, |(moment, _)| world.now().0.saturating_sub(moment.at.0)),
         }

@@ -24,6 +24,7 @@ use crate::model::first_steps::{FirstStep, Intervention, Stage};
 use crate::model::situation::{Fate, Leader, Shortage, Situation, Write};
 use crate::view::majorities::has_majority_without;
 use crate::view::queries::{down_servers, has_cuts, is_down, leader_node};
+use crate::view::situation::situation_at;
 pub(crate) use plan::Plan;
 
 // A step is identified by its position in the list on the page.
@@ -61,8 +62,8 @@ impl FirstSteps {
         let has_committed =
             |leader: &Node<_>| leader.log().term_at(leader.commit_index()) == Some(leader.current_term());
         let step = self.deferred?;
-        let is_ready = leader_node(timeline.world()).is_some_and(has_committed)
-            && Situation::of(timeline).sound_leader().is_some();
+        let is_ready =
+            leader_node(timeline.world()).is_some_and(has_committed) && situation_at(timeline).sound_leader().is_some();
         if !is_ready {
             return None;
         }

@@ -10,22 +10,20 @@ use crate::view::clients::{answer_to, clients, operation};
 
 const LINES_MAX: usize = 40;
 
-impl ClientDetails {
-    pub(super) fn of(timeline: &Timeline, id: u64) -> Option<ClientDetails> {
-        let mut world_clients = timeline.world().clients().iter();
-        let known_leader = world_clients.find(|client| client.id().0 == id)?.known_leader();
-        let client = clients(timeline).into_iter().find(|client| client.id == id)?;
-        let lines = timeline
-            .events()
-            .iter()
-            .rev()
-            .filter_map(|event| line(timeline, id, event));
-        Some(ClientDetails {
-            client,
-            known_leader: known_leader.map(|server| server.0),
-            history: lines.take(LINES_MAX).collect(),
-        })
-    }
+pub(super) fn client_details(timeline: &Timeline, id: u64) -> Option<ClientDetails> {
+    let mut world_clients = timeline.world().clients().iter();
+    let known_leader = world_clients.find(|client| client.id().0 == id)?.known_leader();
+    let client = clients(timeline).into_iter().find(|client| client.id == id)?;
+    let lines = timeline
+        .events()
+        .iter()
+        .rev()
+        .filter_map(|event| line(timeline, id, event));
+    Some(ClientDetails {
+        client,
+        known_leader: known_leader.map(|server| server.0),
+        history: lines.take(LINES_MAX).collect(),
+    })
 }
 
 /// The line for an event in which a client received an answer.

@@ -19,44 +19,42 @@ use crate::model::{Selection, Tally, label};
 use crate::view::majorities::{current_members, electorate};
 use crate::view::queries::{leader_node, running_nodes};
 
-impl EntryDetails {
-    /// The details of the entry that the user selected in `server`'s log. Returns `None` if there is no such server.
-    pub(super) fn of<'a>(timeline: &'a Timeline, server: u64, at: Index, term: Term) -> Option<EntryDetails> {
-        let world = timeline.world();
-        let selected = world.server(NodeId(server))?;
-        let in_log_of = |server: &'a Server| server.log().get(at).filter(|entry| entry.term == term);
-        // If this server has lost the entry, another one may still have it.
-        let entry = in_log_of(selected).or_else(|| world.servers().iter().find_map(in_log_of));
-        let is_there = in_log_of(selected).is_some();
+/// The details of the entry that the user selected in `server`'s log. Returns `None` if there is no such server.
+pub(super) fn entry_details<'a>(timeline: &'a Timeline, server: u64, at: Index, term: Term) -> Option<EntryDetails> {
+    let world = timeline.world();
+    let selected = world.server(NodeId(server))?;
+    let in_log_of = |server: &'a Server| server.log().get(at).filter(|entry| entry.term == term);
+    // If this server has lost the entry, another one may still have it.
+    let entry = in_log_of(selected).or_else(|| world.servers().iter().find_map(in_log_of));
+    let is_there = in_log_of(selected).is_some();
 
-        let replicas = world.servers().iter();
-        let replicas = replicas.map(|server| (server.id().0, replica(world, server, at, term).text()));
-        let neighbour = |index: Index| {
-            let Term(term) = selected.log().get(index)?.term;
-            let Index(index) = index;
-            Some(Selection::Entry { server, index, term })
-        };
-        let payload = entry.map(|entry| &entry.payload);
-        let verdict = if is_there {
-            describe_present_entry(world, selected, at, term)
-        } else {
-            why_missing(timeline, selected, at, term)
-        };
+    let replicas = world.servers().iter();
+    let replicas = replicas.map(|server| (server.id().0, replica(world, server, at, term).text()));
+    let neighbour = |index: Index| {
+        let Term(term) = selected.log().get(index)?.term;
+        let Index(index) = index;
+        Some(Selection::Entry { server, index, term })
+    };
+    let payload = entry.map(|entry| &entry.payload);
+    let verdict = if is_there {
+        describe_present_entry(world, selected, at, term)
+    } else {
+        why_missing(timeline, selected, at, term)
+    };
 
-        Some(EntryDetails {
-            server,
-            index: at.0,
-            term: term.0,
-            label: entry.map(label::entry).unwrap_or_default(),
-            purpose: payload.and_then(purpose),
-            replicas: replicas.collect(),
-            verdict,
-            is_there,
-            write: payload.and_then(client_and_serial),
-            origin: append_line(timeline, at, term).or_else(|| commit_line(timeline, at, term)),
-            neighbours: [at.previous(), at.next()].map(neighbour),
-        })
-    }
+    Some(EntryDetails {
+        server,
+        index: at.0,
+        term: term.0,
+        label: entry.map(label::entry).unwrap_or_default(),
+        purpose: payload.and_then(purpose),
+        replicas: replicas.collect(),
+        verdict,
+        is_there,
+        write: payload.and_then(client_and_serial),
+        origin: append_line(timeline, at, term).or_else(|| commit_line(timeline, at, term)),
+        neighbours: [at.previous(), at.next()].map(neighbour),
+    })
 }
 
 /// Explains an entry that nobody requested: a new leader's no-op, or an entry that the cluster started with.

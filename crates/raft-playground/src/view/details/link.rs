@@ -7,12 +7,10 @@ use crate::model::details::LinkDetails;
 use crate::view::links::link;
 use crate::view::links::settings_of;
 
-impl LinkDetails {
-    pub(super) fn of(world: &World, a: u64, b: u64) -> Option<LinkDetails> {
-        let exists = |id: u64| world.server(NodeId(id)).is_some();
-        (a < b && exists(a) && exists(b)).then(|| LinkDetails {
-            link: link(world, NodeId(a), NodeId(b)),
-            settings: settings_of(world, NodeId(a), NodeId(b)),
-        })
-    }
+pub(super) fn link_details(world: &World, a: u64, b: u64) -> Option<LinkDetails> {
+    let exists = |id: u64| world.server(NodeId(id)).is_some();
+    (a < b && exists(a) && exists(b)).then(|| LinkDetails {
+        link: link(world, NodeId(a), NodeId(b)),
+        settings: settings_of(world, NodeId(a), NodeId(b)),
+    })
 }

@@ -14,42 +14,40 @@ use crate::model::details::{MessageDetails, MessageField};
 use crate::model::{MessageView, label};
 use crate::view::in_flight;
 
-impl MessageDetails {
-    /// Returns `None` if the message is not in flight. `dragged` is the ID of the message that the user is dragging,
-    /// and the delay that this adds in microseconds.
-    pub(super) fn of(
-        timeline: &Timeline,
-        narrator: &Narrator,
-        id: u64,
-        dragged: Option<(u64, u64)>,
-    ) -> Option<MessageDetails> {
-        let (mut all_messages, client_messages) = in_flight(timeline, dragged, None);
-        all_messages.extend(client_messages);
+/// Returns `None` if the message is not in flight. `dragged` is the ID of the message that the user is dragging,
+/// and the delay that this adds in microseconds.
+pub(super) fn message_details(
+    timeline: &Timeline,
+    narrator: &Narrator,
+    id: u64,
+    dragged: Option<(u64, u64)>,
+) -> Option<MessageDetails> {
+    let (mut all_messages, client_messages) = in_flight(timeline, dragged, None);
+    all_messages.extend(client_messages);
 
-        // `flight` is the simulator's record of the message, and `message` is how the page draws it.
-        let flight = timeline.world().in_flight().find(|flight| flight.id.0 == id)?;
-        let message = all_messages.iter().find(|message| message.id == id)?.clone();
+    // `flight` is the simulator's record of the message, and `message` is how the page draws it.
+    let flight = timeline.world().in_flight().find(|flight| flight.id.0 == id)?;
+    let message = all_messages.iter().find(|message| message.id == id)?.clone();
 
-        // The panel numbers the messages in flight by ID, starting at 1.
-        let nth = all_messages.iter().filter(|other| other.id <= id).count() as u64;
-        let total = all_messages.len() as u64;
+    // The panel numbers the messages in flight by ID, starting at 1.
+    let nth = all_messages.iter().filter(|other| other.id <= id).count() as u64;
+    let total = all_messages.len() as u64;
 
-        let mut fields = MessageFields::default();
-        fields.add_packet(&flight.packet);
+    let mut fields = MessageFields::default();
+    fields.add_packet(&flight.packet);
 
-        // Only messages between servers get an explanation.
-        let send_event = flight.sent_by().0;
-        let sender = between_servers(flight).map(|(_, message)| message.from.0);
-        Some(MessageDetails {
-            message,
-            sent: send_event,
-            why: sender.and_then(|server| reason::why(timeline, narrator, send_event, server)),
-            title: title(&flight.packet),
-            fields: fields.0.into(),
-            copies: duplicates_of(timeline, flight, all_messages).into(),
-            nth: (nth, total),
-        })
-    }
+    // Only messages between servers get an explanation.
+    let send_event = flight.sent_by().0;
+    let sender = between_servers(flight).map(|(_, message)| message.from.0);
+    Some(MessageDetails {
+        message,
+        sent: send_event,
+        why: sender.and_then(|server| reason::why(timeline, narrator, send_event, server)),
+        title: title(&flight.packet),
+        fields: fields.0.into(),
+        copies: duplicates_of(timeline, flight, all_messages).into(),
+        nth: (nth, total),
+    })
 }
 
 /// The panel's title, such as "RequestVote request".

@@ -11,31 +11,29 @@ use raft_sim::{Timeline, World};
 
 use super::role_history::{RoleMilestone, last_role_change};
 use crate::explain::decision::Decision;
-use crate::explain::rule_off::why_without;
 use crate::model::Membership;
 use crate::model::Section::{self, Dissertation, Paper};
 use crate::model::details::{RoleChange, RoleDiagram, RoleState};
+use crate::model::rule_off::why_without;
 use crate::view::majorities::members_for;
 
-impl RoleDiagram {
-    pub(super) fn of(timeline: &Timeline, server: &raft_sim::Server) -> RoleDiagram {
-        let settings = server.node().map_or(timeline.world().settings(), Node::settings);
-        let current = current_role(server);
-        let membership = match current {
-            Some(RoleState::Follower | RoleState::Waiting) => why_not_a_voter(timeline.world(), server),
-            _ => None,
-        };
-        // For a server that cannot vote, the note on its membership replaces the last change of role.
-        let last = match membership {
-            Some(_) => None,
-            None => last_role_change(timeline, server.id(), current),
-        };
-        RoleDiagram {
-            stages: stages(settings, current).collect(),
-            now: current,
-            last: last.map(|(from, change)| describe_change(server, from, change)),
-            membership,
-        }
+pub(super) fn role_diagram(timeline: &Timeline, server: &raft_sim::Server) -> RoleDiagram {
+    let settings = server.node().map_or(timeline.world().settings(), Node::settings);
+    let current = current_role(server);
+    let membership = match current {
+        Some(RoleState::Follower | RoleState::Waiting) => why_not_a_voter(timeline.world(), server),
+        _ => None,
+    };
+    // For a server that cannot vote, the note on its membership replaces the last change of role.
+    let last = match membership {
+        Some(_) => None,
+        None => last_role_change(timeline, server.id(), current),
+    };
+    RoleDiagram {
+        stages: stages(settings, current).collect(),
+        now: current,
+        last: last.map(|(from, change)| describe_change(server, from, change)),
+        membership,
     }
 }
 

@@ -17,30 +17,29 @@ use super::fields::{FieldList, servers};
 use crate::explain::flight::role;
 use crate::model::VoteMark;
 use crate::model::details::{FieldSection, Peer, RoleDiagram, ServerDetails};
+use crate::view::details::role_diagram::role_diagram;
 use crate::view::majorities::candidate_electorate;
 use crate::view::votes;
 
 const PPM_PER_PERCENT: u64 = 10_000;
 const US_PER_MS: u64 = 1_000;
 
-impl ServerDetails {
-    pub(super) fn of(timeline: &Timeline, id: u64) -> Option<ServerDetails> {
-        let world = timeline.world();
-        let server = world.server(NodeId(id))?;
-        let node = server.node();
-        let disk = server.disk().stable();
-        Some(ServerDetails {
-            id,
-            role: role(server),
-            term: node.map_or(disk.hard_state.current_term, Node::current_term).0,
-            diagram: RoleDiagram::of(timeline, server),
-            sections: sections(timeline, server),
-            state: key_value_pairs(server),
-            peers: node.map(peers).unwrap_or_default(),
-            title: crate::view::servers::server(world, server, None).title(),
-            votes: node.map(|node| votes_of(world, node)).unwrap_or_default(),
-        })
-    }
+pub(super) fn server_details(timeline: &Timeline, id: u64) -> Option<ServerDetails> {
+    let world = timeline.world();
+    let server = world.server(NodeId(id))?;
+    let node = server.node();
+    let disk = server.disk().stable();
+    Some(ServerDetails {
+        id,
+        role: role(server),
+        term: node.map_or(disk.hard_state.current_term, Node::current_term).0,
+        diagram: role_diagram(timeline, server),
+        sections: sections(timeline, server),
+        state: key_value_pairs(server),
+        peers: node.map(peers).unwrap_or_default(),
+        title: crate::view::servers::server(world, server, None).title(),
+        votes: node.map(|node| votes_of(world, node)).unwrap_or_default(),
+    })
 }
 
 /// The contents of the server's state machine. A crashed server has none.

@@ -25,7 +25,7 @@ use raft_sim::{Command, Cursor, EventId, MilestoneKind, Moment, Recording, Timel
 
 use self::events::{Listener, cuts, log_of};
 use self::recorder::READ_ITEMS_MAX;
-pub(crate) use self::recorder::{Recorder, is_reply};
+pub(crate) use self::recorder::Recorder;
 use self::states::{current_states, states};
 use crate::model::sequence::{Plot, Sequence};
 use crate::model::states::States;

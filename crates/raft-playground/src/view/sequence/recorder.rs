@@ -103,7 +103,7 @@ impl LinkState {
     /// Replaces the latest message of this kind. All replies count as one kind, so that a changed answer always shows.
     fn remember(&mut self, content: &Content) {
         let is_same_kind = |earlier: &Content| {
-            let are_both_replies = is_reply(earlier.kind) && is_reply(content.kind);
+            let are_both_replies = earlier.kind.is_reply() && content.kind.is_reply();
             are_both_replies || discriminant(&earlier.kind) == discriminant(&content.kind)
         };
         self.latest_by_kind.retain(|earlier| !is_same_kind(earlier));
@@ -147,7 +147,7 @@ impl Recorder {
 
         // A reply is taken to answer the last request that has arrived from its receiver.
         let request = match self.links.get(&(to, from)) {
-            Some(back) if is_reply(content.kind) => back.last_request,
+            Some(back) if content.kind.is_reply() => back.last_request,
             _ => None,
         };
         if let Some(request) = request.and_then(|location| self.message_mut(location)) {
@@ -286,7 +286,7 @@ impl Recorder {
             self.arrivals.insert(to, (at, location));
             // Whatever the receiver sends next must appear after this arrival, so it cannot join an earlier broadcast.
             self.open_broadcasts.remove(&to);
-            if !is_reply(kind) {
+            if !kind.is_reply() {
                 link.last_request = Some(location);
             }
         }
@@ -497,7 +497,7 @@ impl Recorder {
             .rounds
             .last()
             .is_none_or(|round| round.us + BROADCAST_US < message.sent.us);
-        if message.is_routine && !is_reply(message.content.kind) && is_new_round {
+        if message.is_routine && !message.content.kind.is_reply() && is_new_round {
             match message.content.kind {
                 MessageKind::Heartbeat => self.now.heartbeats += 1,
                 _ => self.now.repeats += 1,
@@ -547,21 +547,6 @@ impl Recorder {
     }
 }
 
-pub(crate) fn is_reply(kind: MessageKind) -> bool {
-    use MessageKind as M;
-    match kind {
-        M::VoteRequest
-        | M::PreVoteRequest
-        | M::Heartbeat
-        | M::Entries(_)
-        | M::Snapshot
-        | M::TimeoutNow
-        | M::Request => false,
-        M::VoteGranted | M::VoteDenied | M::PreVoteGranted | M::PreVoteDenied => true,
-        M::Accepted | M::Rejected | M::SnapshotReceived | M::Answer | M::RequestRejected => true,
-    }
-}
-
 /// Whether a message takes a broadcast's content to a further receiver, at about the same time.
 fn belongs_to_broadcast(message: &Message, broadcast: &[Message]) -> bool {
     let first = &broadcast[0];
@@ -604,7 +589,7 @@ fn crosses_break(message: &Message, break_step: u64) -> bool {
 
 /// Of the servers' replies from before a break, only those that are delayed or still change something get a row.
 fn needs_row_after(message: &Message, break_step: u64) -> bool {
-    let is_reply_to_server = message.to.server().is_some() && is_reply(message.content.kind);
+    let is_reply_to_server = message.to.server().is_some() && message.content.kind.is_reply();
     !is_reply_to_server || message.is_delayed || message.matters_since.is_some_and(|since| since > break_step)
 }
 

@@ -16,6 +16,7 @@ use crate::model::{LogTail, Outlook, Role, ServerView, TimerKind, label};
 use crate::view::copies::copies;
 use crate::view::queries::leader_node;
 use crate::view::servers;
+use crate::view::situation::situation_at;
 use crate::view::tails::tails;
 
 /// The most key-value pairs collected per server, which is more than its column has room for.
@@ -45,7 +46,7 @@ fn counts(timeline: &Timeline) -> Vec<Count> {
     let world = timeline.world();
     let mut counts = Vec::new();
 
-    for entry in copies(world, &Situation::of(timeline).leaders) {
+    for entry in copies(world, &situation_at(timeline).leaders) {
         // Don't show a committed entry with less than a majority, as happens once its leader is cut off.
         if entry.outlook == Outlook::Committed && !entry.tally.is_met() {
             continue;

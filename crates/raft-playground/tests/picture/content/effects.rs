@@ -3,10 +3,9 @@
 //! `after_start(script, ms)` elects S2, commits x=3, plays the script and pauses at `ms`.
 
 use playground_text::Lang;
-use raft_playground::model::EffectKind;
+use raft_playground::model::{EffectKind, Layers};
 use raft_playground::picture::{Clock, Still};
 use raft_playground::session::{Action, Session, read_options};
-use raft_playground::view::Layers;
 
 use super::{REPAIR, after_start, picture, step_until};
 use crate::controls::Controls;

@@ -5,9 +5,10 @@
 use std::collections::BTreeSet;
 
 use playground_text::Lang;
+use raft_playground::model::Layers;
 use raft_playground::picture::Still;
 use raft_playground::session::{Action, Session};
-use raft_playground::view::{Layers, library};
+use raft_playground::view::library;
 
 use super::{after_start, picture, texts, texts_with};
 use crate::picture::{draw, still, words};

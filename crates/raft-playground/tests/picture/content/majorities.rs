@@ -7,9 +7,10 @@
 
 use playground_text::Lang;
 use raft_playground::layout::Barriers;
+use raft_playground::model::Layers;
 use raft_playground::picture::{Clock, Glyph, Mark};
 use raft_playground::session::{Action, Session};
-use raft_playground::view::{Layers, library};
+use raft_playground::view::library;
 
 use super::{REPAIR, START, after_start, assert_says, picture, step_until, texts};
 use crate::picture::{draw, session_at, still, words};

@@ -8,9 +8,9 @@ mod members;
 mod writes;
 
 use playground_text::Lang;
+use raft_playground::model::Layers;
 use raft_playground::picture::{Picture, Still};
 use raft_playground::session::{Action, Session};
-use raft_playground::view::Layers;
 
 use crate::picture::{draw, session_at, still, words};
 

@@ -31,7 +31,7 @@ const OFF_TOPIC_WEIGHT: f32 = 8.0;
 #[derive(Clone, Debug)]
 pub(super) struct Index {
     lexicon: Lexicon,
-    speller: Speller,
+    pub(super) speller: Speller,
     pub(super) examples: Vec<IndexedExample>,
     /// Each feature's inverse document frequency: the fewer examples have a feature, the more informative it is.
     weights: HashMap<Feature, f32>,
@@ -229,31 +229,4 @@ fn features(stems: &[Rc<str>], lexicon: &Lexicon) -> Vec<Feature> {
         .chain(pairs)
         .chain(words)
         .collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use playground_text::Lang;
-
-    use super::*;
-    use crate::view::library;
-
-    #[test]
-    fn valid_words_are_left_alone() {
-        let speller = Index::new(&library(Lang::En)).speller;
-        for word in [
-            "stuck", "larger", "loader", "packer", "string", "logger", "contract", "memo", "form", "app",
-        ] {
-            assert_eq!(speller.stems(word), lexicon::stems(word), "{word}");
-        }
-
-        // Typos are corrected, and an unfinished last word is completed.
-        for (typed, meant) in [
-            ("quourm", "quorum"),
-            ("followwers lag", "followers lag"),
-            ("lost heartb", "lost heartbeat"),
-        ] {
-            assert_eq!(speller.stems(typed), lexicon::stems(meant), "{typed}");
-        }
-    }
 }

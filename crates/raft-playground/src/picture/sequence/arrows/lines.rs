@@ -12,7 +12,6 @@ use crate::palette::{BAD, GOOD, INK, STAGE, Shade};
 use crate::picture::sequence::canvas::Canvas;
 use crate::picture::sequence::walls::WALL_WIDTH;
 use crate::picture::shape::{self, Dash, Pen, Shape};
-use crate::view::sequence::is_reply;
 
 const LINE_WIDTH: f64 = 1.4;
 const HEAD_LENGTH: f64 = 8.0;
@@ -157,7 +156,7 @@ impl Canvas<'_> {
     }
 
     pub(super) fn arrow_pen(&self, message: &Message) -> Pen {
-        let dash = if is_reply(message.content.kind) {
+        let dash = if message.content.kind.is_reply() {
             Dash::Dashed
         } else {
             Dash::Solid

@@ -20,63 +20,61 @@ use crate::model::Selection;
 use crate::model::details::{WriteDetails, WriteOutcome, WriteStage};
 use crate::view::queries::workload_clients;
 
-impl WriteDetails {
-    /// The details of the selected write, or else of the latest write before the cursor. The user's clients take
-    /// precedence.
-    ///
-    /// `is_stuck` says that looking ahead found no progress for the write; it is ignored if the write has finished.
-    /// `last` holds the details that were last shown in the same history.
-    pub(crate) fn of(
-        timeline: &Timeline,
-        selection: Selection,
-        is_stuck: bool,
-        last: Option<&WriteDetails>,
-    ) -> WriteDetails {
-        let Some(write) = followed(timeline, selection) else {
-            return WriteDetails::not_found(selection);
-        };
+/// The details of the selected write, or else of the latest write before the cursor. The user's clients take
+/// precedence.
+///
+/// `is_stuck` says that looking ahead found no progress for the write; it is ignored if the write has finished.
+/// `last` holds the details that were last shown in the same history.
+pub(crate) fn followed_write_details(
+    timeline: &Timeline,
+    selection: Selection,
+    is_stuck: bool,
+    last: Option<&WriteDetails>,
+) -> WriteDetails {
+    let Some(write) = followed(timeline, selection) else {
+        return not_found(selection);
+    };
 
-        let world = timeline.world();
-        let details = if write.is_recorded(timeline) {
-            write_details(world, timeline.events(), &write)
-        } else if let Some(last) = last
-            && last.selection == write.selection()
-            && last.is_complete(world)
-        {
-            // Reuse the details of a completed write, to avoid a replay for every scene.
-            last.clone()
-        } else {
-            write_details(world, &replay_old_events(timeline, &write), &write)
-        };
-        WriteDetails {
-            is_stuck: is_stuck && details.can_progress,
-            ..details
-        }
+    let world = timeline.world();
+    let details = if write.is_recorded(timeline) {
+        write_details(world, timeline.events(), &write)
+    } else if let Some(last) = last
+        && last.selection == write.selection()
+        && is_complete(last, world)
+    {
+        // Reuse the details of a completed write, to avoid a replay for every scene.
+        last.clone()
+    } else {
+        write_details(world, &replay_old_events(timeline, &write), &write)
+    };
+    WriteDetails {
+        is_stuck: is_stuck && details.can_progress,
+        ..details
     }
+}
 
-    /// Empty details, whose outcome says why there is no write to show.
-    fn not_found(selection: Selection) -> WriteDetails {
-        let outcome = match selection {
-            Selection::Write { .. } => WriteOutcome::NotRecorded,
-            _ => WriteOutcome::NothingWritten,
-        };
-        WriteDetails {
-            selection,
-            request: None,
-            index: None,
-            stages: Rc::default(),
-            outcome,
-            can_progress: false,
-            is_stuck: false,
-        }
+/// Empty details, whose outcome says why there is no write to show.
+fn not_found(selection: Selection) -> WriteDetails {
+    let outcome = match selection {
+        Selection::Write { .. } => WriteOutcome::NotRecorded,
+        _ => WriteOutcome::NothingWritten,
+    };
+    WriteDetails {
+        selection,
+        request: None,
+        index: None,
+        stages: Rc::default(),
+        outcome,
+        can_progress: false,
+        is_stuck: false,
     }
+}
 
-    /// Whether every stage was completed before the cursor.
-    fn is_complete(&self, world: &World) -> bool {
-        let latest_event = world.events();
-        let is_past = |stage: &WriteStage| stage.done.is_some_and(|(event, _)| event <= latest_event);
-        !self.can_progress && self.stages.iter().all(is_past)
-    }
+/// Whether every stage was completed before the cursor.
+fn is_complete(details: &WriteDetails, world: &World) -> bool {
+    let latest_event = world.events();
+    let is_past = |stage: &WriteStage| stage.done.is_some_and(|(event, _)| event <= latest_event);
+    !details.can_progress && details.stages.iter().all(is_past)
 }
 
 /// The write that the details follow. Its client and serial number identify it across retries.

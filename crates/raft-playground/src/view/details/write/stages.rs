@@ -20,9 +20,9 @@ use super::outcome::outcome;
 use super::request_history::{
     AppendedEntry, EventAndTime, RequestHistory, deciding_entry, event_and_time, first_applied, request_history,
 };
-use crate::explain::rule_off::rule_is_off;
 use crate::model::details::{WriteDetails, WriteOutcome, WriteStage};
 use crate::model::label;
+use crate::model::rule_off::rule_is_off;
 use crate::view::majorities::current_members;
 
 // Positions in the list of stages.
