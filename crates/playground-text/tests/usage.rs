@@ -5,6 +5,9 @@ use std::path::Path;
 
 const RUST_FOLDERS: &[&str] = &[
     "../../web/src",
+    "../playground-model/src",
+    "../playground-picture/src",
+    "../playground-view/src",
     "../raft-playground/src",
     "../raft-scenario/src",
     "../raft-trace-check/src",

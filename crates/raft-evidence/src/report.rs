@@ -1,6 +1,6 @@
 //! Describes a history that ended with a problem: its cluster, what the page says about it, and a link.
 
-use raft_playground::view::report::history;
+use playground_view::report::history;
 use raft_sim::{Code, Moment, Recording};
 
 use crate::campaign::FailedCampaign;

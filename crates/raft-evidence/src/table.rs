@@ -7,9 +7,9 @@ mod pre_vote;
 
 use std::fmt::Write;
 
+use playground_model::property::contradiction;
 use playground_text::Lang;
 use raft_core::Rule;
-use raft_playground::model::property::contradiction;
 use raft_sim::{Moment, Recording};
 
 use crate::report::link;

@@ -1,13 +1,9 @@
 //! The Raft Playground without a browser: what the page shows and what its users can do, independent of any user
 //! interface.
 //!
-//! Each module imports only from modules above it in this list. All use the texts of [`playground_text`].
+//! This crate re-exports the three below it: the plain data ([`model`]), what turns a history into scenes and words
+//! ([`view`]), and the drawings ([`picture`]). Each of its own modules imports only from those above it in this list:
 //!
-//! - [`model`]: what is shown and what can be done, as plain data;
-//! - `explain`: events become sentences, causes and details;
-//! - [`view`]: a timeline becomes a scene;
-//! - [`layout`] and [`palette`]: positions and colors;
-//! - [`picture`]: the ring as shapes, and as SVG;
 //! - [`session`]: playing, seeking, commands and sharing;
 //! - [`lesson`]: lists of moments, their links, and the keys that step through them;
 //! - [`trace`]: a session for a trace of another program;
@@ -19,12 +15,10 @@
 #![allow(missing_docs, reason = "not a library: most names need no explanation")]
 
 pub mod clip;
-mod explain;
-pub mod layout;
 pub mod lesson;
-pub mod model;
-pub mod palette;
-pub mod picture;
 pub mod session;
 pub mod trace;
-pub mod view;
+
+pub use playground_model as model;
+pub use playground_picture::{self as picture, layout, palette};
+pub use playground_view as view;

@@ -10,7 +10,6 @@ mod formats;
 #[path = "../../raft-core/tests/limit/mod.rs"]
 mod limit;
 mod logs;
-mod manual;
 mod motion;
 mod picture;
 mod play;
@@ -19,7 +18,6 @@ mod ring;
 #[path = "../../raft-core/tests/script/mod.rs"]
 #[allow(dead_code, unused_imports, reason = "the tests of the core use the rest")]
 mod script;
-mod search;
 mod sequence;
 #[path = "../../raft-core/tests/server/mod.rs"]
 mod server;

@@ -3,8 +3,8 @@
 //! A log is printed as the terms of its entries, such as `[1 1 2]`.
 
 use playground_text::{Lang, events};
+use playground_view::report::{self, Decision};
 use raft_core::{Effect, Entry, Index, Log};
-use raft_playground::view::report::{self, Decision};
 use stateright::Path;
 
 use super::model::{ClusterModel, Transition};

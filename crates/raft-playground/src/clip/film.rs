@@ -7,12 +7,12 @@
 //! Each step contributes three runs of frames: moving ones up to its pose, one long frame at the pose, and moving ones
 //! up to the next step. Moving frames are equally long, so the cluster time between them sets the speed.
 
+use playground_picture::sheet::FrameLayout;
 use playground_text::{Text, share as words};
 
 use super::Look;
 use super::motion::Motion;
 use super::steps::Step;
-use crate::picture::sheet::FrameLayout;
 use crate::session::Position;
 
 /// The maximum length of a clip.

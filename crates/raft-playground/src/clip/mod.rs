@@ -25,12 +25,13 @@ use playground_text::{Locale, Text, share as words};
 
 pub use film::{Film, SECONDS_MAX};
 
+use playground_model::example::{Example, OpenExample};
+use playground_model::{Highlight, Layers, Scene, prose};
+use playground_picture::palette::Theme;
+use playground_picture::svg::{Colors, Element};
+use playground_picture::{Arrangement, Caption, Still, sheet};
+
 use crate::lesson::LinkTarget;
-use crate::model::example::{Example, OpenExample};
-use crate::model::{Highlight, Layers, Scene, prose};
-use crate::palette::Theme;
-use crate::picture::svg::{Colors, Element};
-use crate::picture::{Arrangement, Caption, Still, sheet};
 use crate::session::{Player, Position, Session};
 use defaults::Script;
 use film::FrameContent;

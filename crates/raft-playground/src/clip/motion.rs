@@ -8,10 +8,10 @@
 
 use std::collections::HashMap;
 
+use playground_model::{Cargo, MessageKind, MessageView};
 use playground_text::{Text, share as words};
 
 use super::Range;
-use crate::model::{Cargo, MessageKind, MessageView};
 use crate::session::{Player, Position};
 
 /// The maximum number of moments to examine. This bounds the work for a range that is far too long.

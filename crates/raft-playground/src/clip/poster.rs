@@ -10,15 +10,16 @@
 
 use std::rc::Rc;
 
+use playground_model::prose::{self, Span};
+use playground_model::{Layers, Scene};
+use playground_picture::Still;
+use playground_picture::poster::Poster;
+use playground_picture::svg::{Colors, Element};
+use playground_view::{Headline, headline};
+
 use super::steps::{Step, join_sentences};
 use super::{Clip, Look};
-use crate::model::prose::{self, Span};
-use crate::model::{Layers, Scene};
-use crate::picture::Still;
-use crate::picture::poster::Poster;
-use crate::picture::svg::{Colors, Element};
 use crate::session::Position;
-use crate::view::{Headline, headline};
 
 /// A cluster that has not started is run for at most this long to find its first commit.
 const SEARCH_US: u64 = 30_000_000;

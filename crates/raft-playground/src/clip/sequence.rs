@@ -9,16 +9,17 @@
 //! The clip refers to the example in two ways. `self.shown_scene.example` is set whenever an example is open.
 //! `self.example` is set only while the history is still the example's own, and not one that the reader has changed.
 
+use playground_model::example::{Example, OpenExample, Stop};
+use playground_model::sequence::{Plot, Sequence};
+use playground_model::sequence_options::{StopLook, StopPicture};
+use playground_model::{Layers, prose};
+use playground_picture::poster::{RingHeights, WIDTH};
+use playground_picture::sequence::image::{Words, draw_image};
+use playground_picture::sequence::{Subject, comfortable_height, is_numbered_live};
+use playground_picture::svg::{Colors, Element};
+use playground_picture::table_height;
+
 use super::{Clip, Look, Range};
-use crate::model::example::{Example, OpenExample, Stop};
-use crate::model::sequence::{Plot, Sequence};
-use crate::model::sequence_options::{StopLook, StopPicture};
-use crate::model::{Layers, prose};
-use crate::picture::poster::{RingHeights, WIDTH};
-use crate::picture::sequence::image::{Words, draw_image};
-use crate::picture::sequence::{Subject, comfortable_height, is_numbered_live};
-use crate::picture::svg::{Colors, Element};
-use crate::picture::table_height;
 use crate::session::Position;
 
 /// At an example's end, messages that arrive within this time are drawn as delivered, so no arrow ends in midair.

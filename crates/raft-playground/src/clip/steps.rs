@@ -9,14 +9,14 @@
 //! The story can only be read from a scene, which lists its latest lines, newest first. Looking for steps therefore
 //! moves the clip's player, and leaves it wherever the search ends.
 
+use playground_model::example::Stop;
+use playground_model::prose::{self, Span};
+use playground_model::trace::TraceViolation;
+use playground_model::{Layers, Scene, Story, StoryKind};
+use playground_picture::{Picture, Still};
 use playground_text::{Locale, ServerNames, share as words};
 
 use super::{Clip, Range};
-use crate::model::example::Stop;
-use crate::model::prose::{self, Span};
-use crate::model::trace::TraceViolation;
-use crate::model::{Layers, Scene, Story, StoryKind};
-use crate::picture::{Picture, Still};
 use crate::session::Position;
 
 /// Lines this close together share a caption, which holds at most `LINES_MAX` of them.

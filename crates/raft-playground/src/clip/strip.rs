@@ -3,13 +3,13 @@
 //! Each still shows a [`Step`]: a caption and its *pose*, the moment to draw. A step is a *stop* if it was chosen in
 //! advance, like an example's captions. The other steps come from the events of the history.
 
+use playground_picture::svg::Element;
+use playground_picture::{poster, strip};
 use playground_text::{Text, share as words};
 
 use super::motion::Motion;
 use super::steps::Step;
 use super::{Clip, Look, Range, STILLS_MAX};
-use crate::picture::svg::Element;
-use crate::picture::{poster, strip};
 
 impl Clip {
     /// Draws a strip with one numbered still per step.

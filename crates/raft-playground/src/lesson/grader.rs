@@ -12,7 +12,12 @@ use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
+use playground_model::example::{Example, ExampleOrigin};
+use playground_model::exercise::Exercise;
+use playground_model::library::Library;
+use playground_model::practice::AttemptResult;
 use playground_text::{Lang, Text, practice as words};
+use playground_view::ScenarioRun;
 use raft_core::Instant;
 use raft_scenario::Task;
 use raft_sim::{Code, example_text};
@@ -20,12 +25,7 @@ use serde::Serialize;
 
 use super::run::Run;
 use super::{HandIn, Lesson, LinkTarget};
-use crate::model::example::{Example, ExampleOrigin};
-use crate::model::exercise::Exercise;
-use crate::model::library::Library;
-use crate::model::practice::AttemptResult;
 use crate::session::check_solution;
-use crate::view::ScenarioRun;
 
 pub struct Grader {
     library: Library,

@@ -4,11 +4,11 @@
 
 use std::rc::Rc;
 
+use playground_model::example::{ExampleKind, OpenExample};
 use raft_sim::{pack, unpack};
 
 use super::link::{LinkError, field_in};
 use super::{Lesson, NOTE_MAX, TITLE_MAX, records, truncated};
-use crate::model::example::{ExampleKind, OpenExample};
 
 pub(super) const FIELD: &str = "&by=";
 const VERSION: &str = "b1.";

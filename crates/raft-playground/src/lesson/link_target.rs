@@ -13,9 +13,9 @@
 use std::fmt;
 use std::rc::Rc;
 
+use playground_model::example::{ExampleKind, OpenExample};
 use raft_sim::Code;
 
-use crate::model::example::{ExampleKind, OpenExample};
 use crate::session::Session;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

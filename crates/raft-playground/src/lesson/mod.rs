@@ -34,8 +34,8 @@ pub use progress::LessonProgress;
 pub use remote::{Navigation, Remote};
 pub use visit::Visit;
 
-use crate::model::example::Chapter;
-use crate::model::library::Library;
+use playground_model::example::Chapter;
+use playground_model::library::Library;
 
 pub const MOMENTS_MAX: usize = 100;
 /// The maximum lengths of a title and a note, in characters.

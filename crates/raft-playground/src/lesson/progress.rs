@@ -7,10 +7,10 @@
 
 use std::rc::Rc;
 
+use playground_model::example::{ExampleOrigin, OpenExample};
 use raft_sim::{Code, Recording};
 
 use super::{Lesson, LinkTarget, Moment, records};
-use crate::model::example::{ExampleOrigin, OpenExample};
 use crate::session::Session;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -19,10 +19,11 @@
 
 use std::rc::Rc;
 
+use playground_model::Action;
+use playground_model::example::{Example, ExampleKind, OpenExample, TOUR};
+use playground_model::library::Library;
+
 use super::{LessonProgress, LinkTarget};
-use crate::model::Action;
-use crate::model::example::{Example, ExampleKind, OpenExample, TOUR};
-use crate::model::library::Library;
 use crate::session::Session;
 
 /// The context of a key press.

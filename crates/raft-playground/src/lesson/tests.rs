@@ -5,11 +5,12 @@ mod presenting;
 
 use std::collections::BTreeSet;
 
+use playground_model::Action;
+use playground_model::example::{Example, OpenExample};
+use playground_view::library;
+
 use super::*;
-use crate::model::Action;
-use crate::model::example::{Example, OpenExample};
 use crate::session::Session;
-use crate::view::library;
 
 thread_local! {
     static LIBRARY: Rc<Library> = Rc::new(library(Lang::En));

@@ -9,8 +9,9 @@
 use std::array;
 use std::rc::Rc;
 
+use playground_model::{Scene, Selection};
+
 use super::{HandIn, LessonProgress, LinkTarget, records};
-use crate::model::{Scene, Selection};
 use crate::session::Session;
 
 /// The first field, which names the format's version. A visit saved in another version is ignored. That is acceptable

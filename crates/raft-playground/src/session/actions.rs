@@ -14,6 +14,10 @@
 //! * The *first steps* are a checklist of things for a new visitor to try.
 //! * *Home* is the user's own cluster, which is saved while an example is open.
 
+use playground_model::exercise::ExerciseInput;
+use playground_model::{Action, Selection};
+use playground_view::situation::situation_at;
+use playground_view::{cluster, menu};
 use raft_core::NodeId;
 use raft_sim::{Command, Zones};
 
@@ -22,11 +26,6 @@ use super::first_steps::Plan;
 use super::requests::Requests;
 use super::workbench::{Undone, Workbench};
 use super::{Feedback, Session, config, faults, speed};
-use crate::model::exercise::ExerciseInput;
-use crate::model::situation::Situation;
-use crate::model::{Action, Selection};
-use crate::view::situation::situation_at;
-use crate::view::{cluster, menu};
 
 impl Session {
     /// Carries out an action. An action that is impossible at the moment is ignored.
@@ -306,10 +305,10 @@ impl Session {
 
 #[cfg(test)]
 mod tests {
+    use playground_model::Role;
     use raft_core::NodeId;
     use raft_sim::Command;
 
-    use crate::model::Role;
     use crate::session::{Action, Session};
 
     #[test]

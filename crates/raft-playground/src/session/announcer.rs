@@ -7,13 +7,11 @@
 //! remembers the last event that it has reported, and reads from there up to the moment on screen. Only `take_notices`
 //! and `skip_to` move that boundary, so `take_announcements` must be called before `take_notices`.
 
+use playground_model::{Actor, Layers, MarkKind, Story, StoryKind};
 use playground_text::{Text, controls};
+use playground_view::explain::event::event_details;
+use playground_view::explain::story::{Narrator, StoryLine};
 use raft_sim::{EventKind, Timeline, World};
-
-use crate::explain::event::event_details;
-use crate::explain::story::{Narrator, StoryLine};
-use crate::model::details::EventDetails;
-use crate::model::{Actor, Layers, MarkKind, Story, StoryKind};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Notice {
@@ -163,16 +161,16 @@ impl LastAction {
 
 #[cfg(test)]
 mod tests {
+    use playground_model::network::Preset;
     use playground_text::Lang;
 
-    use crate::model::network::Preset;
     use crate::session::{Action, Command, Player, Session};
 
     /// The most real time that one frame can advance.
     const LONG_FRAME_US: u64 = 250_000;
 
     fn take_announcements(session: &mut Session) -> Vec<String> {
-        let texts = session.announcements(crate::model::Layers::DEFAULT);
+        let texts = session.announcements(playground_model::Layers::DEFAULT);
         // Taking the notices marks the events as reported.
         session.notices();
         texts.iter().map(|text| text.text(Lang::En)).collect()

@@ -1,11 +1,10 @@
 //! The configuration of the next cluster. It inherits the current cluster's settings, except those that a closed
 //! example left behind.
 
+use playground_view::links::slowest_disk;
+use playground_view::queries::disabled_rules;
 use raft_core::{Rules, Settings};
 use raft_sim::{Config, Timeline, Workload};
-
-use crate::view::links::slowest_disk;
-use crate::view::queries::disabled_rules;
 
 /// The maximum for the automatic workload, per second of cluster time. The cluster may answer fewer.
 pub const WRITES_PER_SECOND_MAX: u64 = 1_000;
@@ -126,13 +125,13 @@ pub(crate) fn workload(writes_per_second: u64) -> Option<Workload> {
 
 #[cfg(test)]
 mod tests {
+    use playground_model::cluster::Switch;
     use playground_text::Lang;
+    use playground_view::library;
     use raft_core::{ElectionStyle, Rule};
     use raft_sim::Command;
 
-    use crate::model::cluster::Switch;
     use crate::session::{Action, Session};
-    use crate::view::library;
 
     fn open(session: &mut Session, id: &str) {
         let example = library(Lang::En).find(id).unwrap();

@@ -4,15 +4,15 @@
 //! there is nothing to do. The simulator cuts each direction of a link separately, and a `Partition` replaces all
 //! earlier cuts, so a cut that should survive a partition has to be repeated after it.
 
+use playground_model::network::{Dial, Preset, cut};
+use playground_model::zones::{ZoneFault, ZoneView};
+use playground_view::links::slowest_disk;
+use playground_view::queries::{disabled_rules, has_cuts, is_down};
+use playground_view::zones::{outer_links, zones};
 use raft_core::NodeId;
 use raft_sim::{Command, Links, NetworkConfig, Server, Timeline, World};
 
 use super::requests::commands_before_cursor;
-use crate::model::network::{Dial, Preset, cut};
-use crate::model::zones::{ZoneFault, ZoneView};
-use crate::view::links::slowest_disk;
-use crate::view::queries::{disabled_rules, has_cuts, is_down};
-use crate::view::zones::{outer_links, zones};
 
 /// Whether a command applies to the world as it is. A server that is down cannot crash, for example. The simulator
 /// would ignore such a command, but recording it in the past would still begin a new branch of the history.

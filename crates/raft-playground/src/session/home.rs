@@ -1,12 +1,12 @@
 //! The user's own cluster, set aside while an example or a row of the failure table is open.
 
+use playground_model::Selection;
 use raft_sim::{Code, Recording, Timeline};
 
 use super::first_steps::FirstSteps;
 use super::sharing::code_of;
 use super::undo::UndoStack;
 use super::workbench::Workbench;
-use crate::model::Selection;
 
 /// Everything needed to return: the history with its branches, and what the user has done in it.
 #[derive(Debug)]
@@ -72,12 +72,12 @@ impl Home {
 
 #[cfg(test)]
 mod tests {
+    use playground_model::zones::parse_zones;
     use playground_text::Lang;
+    use playground_view::library;
 
     use super::*;
-    use crate::model::zones::parse_zones;
     use crate::session::{Action, Session};
-    use crate::view::library;
 
     /// A cluster with two branches, and the cursor in the past.
     fn session_with_branches() -> Session {

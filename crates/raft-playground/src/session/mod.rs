@@ -73,11 +73,12 @@ pub use speed::{
 pub use stop_condition::Wait;
 pub use workbench::ReplacedCluster;
 
-pub use crate::model::Action;
+pub use playground_model::Action;
 
-use crate::model::MessageKind;
-use crate::model::figure::Lights;
-use crate::view::{latest_kinds, lights};
+use playground_model::MessageKind;
+use playground_model::figure::Lights;
+use playground_view::{latest_kinds, lights};
+
 use example::ExampleState;
 use questions::Questions;
 use stop_condition::StopCondition;

@@ -86,9 +86,9 @@ pub(crate) fn given_commands(history: &Recording) -> usize {
 #[cfg(test)]
 mod tests {
     use playground_text::Lang;
+    use playground_view::headline;
 
     use crate::session::{Action, Session};
-    use crate::view::headline;
 
     const FRAME_US: u64 = 20_000;
 
@@ -98,7 +98,7 @@ mod tests {
         session.update(Action::Play);
         for _ in 0..seconds * 1_000_000 / FRAME_US {
             session.tick(FRAME_US);
-            let sentence = headline(&session.scene(), crate::model::Layers::DEFAULT)
+            let sentence = headline(&session.scene(), playground_model::Layers::DEFAULT)
                 .main
                 .text(Lang::En);
             match all.last_mut().filter(|(last, _)| *last == sentence) {

@@ -6,17 +6,17 @@
 
 use std::ops::RangeInclusive;
 
+use playground_model::cluster::{ClusterSettings, Switch};
+use playground_model::network::{Dial, Setting};
+use playground_model::zones::parse_zones;
 use playground_text::{Text, cluster as words, problems, zones};
+use playground_view::cluster::cluster_settings;
+use playground_view::failure_table::table_config;
+use playground_view::{links, switch_refusal};
 use raft_core::{Rule, Rules};
 use raft_sim::{Config, ConfigError, Timeline, World};
 
 use super::config::{WRITES_PER_SECOND_MAX, set_election_timeout, workload};
-use crate::model::cluster::{ClusterSettings, Switch};
-use crate::model::network::{Dial, Setting};
-use crate::model::zones::{FailureTable, parse_zones};
-use crate::view::cluster::cluster_settings;
-use crate::view::failure_table::table_config;
-use crate::view::{links, switch_refusal};
 
 /// In log entries.
 const SNAPSHOT_EVERY_MAX: u64 = 1_000_000;

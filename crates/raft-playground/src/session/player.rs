@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
+use playground_model::sequence::{Plot, Sequence};
+use playground_model::{Action, Layers, Scene};
 use playground_text::Text;
+use playground_view::sequence::SequenceView;
 use raft_core::Instant;
 
 use super::example::ActiveExample;
 use super::{Moment, Notice, Session};
-use crate::model::sequence::{Plot, Sequence};
-use crate::model::{Action, Layers, Scene};
-use crate::view::sequence::SequenceView;
 
 /// Up to this distance, playing forward is faster than starting from a checkpoint.
 const SMALL_MOVE_US: u64 = 1_000_000;

@@ -15,15 +15,15 @@
 //! | `skip_to` | a moment | seeks first, then replays what the story lacks |
 //! | `seek_to` | the slider's time | within the history, leaves the story outdated until `complete_story` |
 
+use playground_model::Layers;
 use playground_text::Text;
+use playground_view::explain::story::{Narrator, STORY_US};
 use raft_core::Instant;
 use raft_sim::{Command, Config, Event, EventId, EventKind, Moment, Timeline, World};
 
 use super::announcer::{Announcer, LastAction, Notice};
 use super::playback::Playback;
 use super::speed::{SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MIN};
-use crate::explain::story::{Narrator, STORY_US};
-use crate::model::Layers;
 
 /// A new cluster starts this long before its first election timeout.
 const LEAD_IN_US: u64 = 20_000;

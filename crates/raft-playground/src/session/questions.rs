@@ -4,15 +4,15 @@
 //! A question has three moments: the user's command raises it (`raised_at`), the page shows it (`asked_at`), and the
 //! cluster's behavior answers it (`decided_at`).
 
+use playground_model::Selection;
+use playground_model::practice::Prediction;
 use playground_text::practice as words;
+use playground_view::questions::{self, Question};
 use raft_core::NodeId;
 use raft_sim::{Command, Moment};
 
 use super::playhead::Playhead;
 use super::workbench::Workbench;
-use crate::model::Selection;
-use crate::model::practice::Prediction;
-use crate::view::questions::{self, Question};
 
 /// After a guess, the answer comes within this much real time.
 const WAIT_US_MAX: u64 = 5_000_000;

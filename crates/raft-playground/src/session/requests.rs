@@ -2,10 +2,9 @@
 //!
 //! All of this is derived from the commands before the cursor, so undo and seeking need no special handling.
 
+use playground_view::queries::workload_clients;
 use raft_core::{NodeId, ReadMode};
 use raft_sim::{ClientId, Command, Config, Operation, Server, Timeline, kv};
-
-use crate::view::queries::workload_clients;
 
 /// The write button uses these keys in turn.
 const KEYS: [&str; 3] = ["x", "y", "z"];

@@ -6,9 +6,10 @@
 
 use std::rc::Rc;
 
+use playground_model::Scene;
+use playground_view::{SceneBuilder, SessionView};
+
 use super::playhead::Playhead;
-use crate::model::Scene;
-use crate::view::{SceneBuilder, SessionView};
 
 /// The shortest time between two updates of the text panels, in real time.
 const INTERVAL_US_MIN: u64 = 250_000;
@@ -18,7 +19,7 @@ const CROWDED_MESSAGES: usize = 30;
 const INTERVAL_US_MAX: u64 = 3_000_000;
 /// Within these limits, the interval is this many times as long as an update takes.
 const INTERVAL_PER_UPDATE_COST: u64 = 10;
-/// An update is drawn over this many frames; see [`DrawScheduler`](crate::view::DrawScheduler).
+/// An update is drawn over this many frames; see [`DrawScheduler`](playground_view::DrawScheduler).
 const DRAW_FRAMES: u32 = 6;
 /// The assumed minimum for the time between frames.
 const FRAME_US_MIN: u64 = 8_000;

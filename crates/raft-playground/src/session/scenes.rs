@@ -8,13 +8,13 @@
 
 use std::rc::Rc;
 
+use playground_model::Scene;
+use playground_model::practice::Practice;
+use playground_model::sequence::Sequence;
+use playground_view::SessionView;
+use playground_view::situation::situation_at;
+
 use super::{Feedback, Session};
-use crate::model::Scene;
-use crate::model::practice::Practice;
-use crate::model::sequence::Sequence;
-use crate::model::situation::Situation;
-use crate::view::SessionView;
-use crate::view::situation::situation_at;
 
 impl Session {
     /// The complete scene. Returns the same `Rc` until something changes.

@@ -3,11 +3,10 @@
 //! The selections work like a browser's history: `select` adds the old selection to a trail, and `go_back` returns
 //! along it. Selecting a server also marks it for the keyboard, and the mark stays when the selection moves on.
 
+use playground_model::Selection;
+use playground_view::in_flight;
 use raft_core::{Index, NodeId, Term};
 use raft_sim::{Server, Timeline, World};
-
-use crate::model::Selection;
-use crate::view::in_flight;
 
 /// How many earlier selections Back can return to.
 const TRAIL_MAX: usize = 20;

@@ -4,12 +4,12 @@
 //! cursor to when that message was in flight. The panel then remembers where the cursor came from, so that deselecting
 //! can return there.
 
+use playground_model::Selection;
+use playground_model::sequence::{Plot, Sequence};
+use playground_view::sequence::SequenceView;
 use raft_sim::{EventId, EventKind, InFlight, MessageId, Moment, Timeline};
 
 use super::playhead::Playhead;
-use crate::model::Selection;
-use crate::model::sequence::{Plot, Sequence};
-use crate::view::sequence::SequenceView;
 
 #[derive(Debug, Default)]
 pub(crate) struct SequencePanel {

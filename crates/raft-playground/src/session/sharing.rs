@@ -1,9 +1,8 @@
 //! The code that shares a moment of a history, and the messages about codes that cannot be opened.
 
 use playground_text::{Text, problems};
+use playground_view::explain::link::why_undecodable;
 use raft_sim::{Code, CodeError, Timeline};
-
-use crate::explain::link::why_undecodable;
 
 pub(crate) fn code_of(timeline: &Timeline) -> String {
     Code::new(

@@ -12,14 +12,14 @@
 
 use std::rc::Rc;
 
+use playground_model::example::Example;
+use playground_model::zones::Outage;
+use playground_view::failure_table::recording_of;
+use playground_view::failure_table::table_config;
 use raft_sim::{Code, CodeError, Config, Timeline};
 
 use super::example::{ActiveExample, ExampleState};
 use super::{Action, Home, LinkReplay, ReplacedCluster, Replay, Session};
-use crate::model::example::Example;
-use crate::model::zones::{FailureTable, Outage};
-use crate::view::failure_table::recording_of;
-use crate::view::failure_table::table_config;
 
 impl Session {
     /// Creates a session by replaying a code up to its moment, where it is paused. The [`Replay`] says whether the

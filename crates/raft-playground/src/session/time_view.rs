@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
+use playground_model::TimePanel;
+use playground_model::branches::{Branches, Comparison};
+use playground_view::branches::branches_of;
+use playground_view::branches::compare_with_branch;
+
 use super::playhead::Playhead;
-use crate::model::TimePanel;
-use crate::model::branches::{Branches, Comparison};
-use crate::view::branches::branches_of;
-use crate::view::branches::compare_with_branch;
 
 #[derive(Debug)]
 pub(crate) struct TimeView {

@@ -16,7 +16,10 @@ mod selecting;
 
 use std::rc::Rc;
 
+use playground_model::sequence::{Plot, Sequence};
+use playground_model::{Action, Scene, Selection, TimePanel};
 use playground_text::Text;
+use playground_view::{SessionView, followed};
 use raft_core::Instant;
 use raft_sim::{Command, Config, Recording, Timeline, World};
 
@@ -29,9 +32,6 @@ use super::selection::Selected;
 use super::sequence_panel::SequencePanel;
 use super::time_view::TimeView;
 use super::undo::{Revert, UndoStack};
-use crate::model::sequence::{Plot, Sequence};
-use crate::model::{Action, Scene, Selection, TimePanel};
-use crate::view::{SessionView, followed};
 
 pub use replacing::ReplacedCluster;
 

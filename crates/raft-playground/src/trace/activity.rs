@@ -9,15 +9,17 @@
 //!
 //! Throughout, `run` is the whole trace, and `state` is the cluster at the moment being shown.
 
+use playground_model::activity::{ROUTINE_EFFECTS, calmed};
+use playground_model::zones::Quorum;
+use playground_model::{
+    Activity, Copies, Effect, EffectKind, EntryState, EntryView, LogTail, Outlook, Tally, VoteState,
+};
 use raft_trace_check::{EntryId, Role as TracedRole, Server, ServerId, State};
 
 use super::PreparedRun;
 use super::logs::entry_label;
 use super::overview::{Note, NoteKind};
 use super::ring::{can_answer, electorate, leaders};
-use crate::model::activity::{ROUTINE_EFFECTS, calmed};
-use crate::model::zones::Quorum;
-use crate::model::{Activity, Copies, Effect, EffectKind, EntryState, EntryView, LogTail, Outlook, Tally, VoteState};
 
 /// An effect lasts for the run's duration divided by this number, which is three quarters of a second at the default
 /// speed.

@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
+use playground_model::rules::rule_texts;
+use playground_model::trace::{TraceCause, TraceViolation};
 use playground_text::{Text, trace as words};
 use raft_trace_check::describe::{grouped, guarantee, headline, short};
 use raft_trace_check::internal::TestFailure;
 use raft_trace_check::{Guarantee, History, Violation, diagnose};
 
 use super::event_id;
-use crate::model::rules::rule_texts;
-use crate::model::trace::{TraceCause, TraceViolation};
 
 /// Describes one of a run's violations. `first_shown` is the guarantee that the page shows first; a violation that
 /// follows from it is marked as a consequence.

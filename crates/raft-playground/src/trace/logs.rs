@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use playground_model::{LogEntries, LogEntry, LogRow, RecordedLog};
+use playground_picture::layout::shortened;
 use playground_text::Arg;
 use raft_trace_check::{Entry, EntryId, History, Log, Server, State};
 
 use super::PreparedRun;
 use super::ring::leaders;
-use crate::layout::shortened;
-use crate::model::{LogEntries, LogEntry, LogRow, RecordedLog};
 
 /// Longer labels are shortened. The tooltip shows the full content.
 const LABEL_EMS_MAX: f64 = 8.0;

@@ -4,13 +4,13 @@
 //! things, so most of a message's fields are optional. The trace counts servers and messages from 0, and the page
 //! counts them from 1.
 
+use playground_model::{Cargo, MessageKind, MessageView};
 use playground_text::{Text, trace as words};
 use raft_trace_check::describe::short;
 use raft_trace_check::{Change, Flight, History, MessageId, MessageKind as Kind, ServerId, State};
 
 use super::PreparedRun;
 use super::activity::{entry_state, entry_view};
-use crate::model::{Cargo, MessageKind, MessageView};
 
 /// The ring shows at most this many messages, the latest ones, because more could not be told apart.
 const IN_FLIGHT_MAX: usize = 100;

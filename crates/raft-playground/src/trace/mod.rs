@@ -25,12 +25,12 @@ mod sequence;
 
 use std::rc::Rc;
 
+use playground_model::sequence::{Plot, Sequence};
+use playground_model::trace::TraceViolation;
+use playground_model::{Action, Layers, Mark, Property, Role, Scene, Selection};
 use playground_text::Text;
 use raft_trace_check::{History, Skipped, State, Violation};
 
-use crate::model::sequence::{Plot, Sequence};
-use crate::model::trace::TraceViolation;
-use crate::model::{Action, Layers, Mark, Property, Role, Scene, Selection};
 use crate::session::playback::Playback;
 use crate::session::{Moment, Notice, Player, Position, Recording, SLOWDOWN_MILLI_MAX, speed};
 use logs::SharedLogs;

@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use crate::layout::{ems, shortened};
+use playground_picture::layout::{ems, shortened};
 
 /// The maximum width of a name, in ems. A wider name does not fit beside a server.
 const EMS_MAX: f64 = 7.5;

@@ -12,13 +12,13 @@
 use std::collections::HashMap;
 use std::rc::Rc;
 
+use playground_model::{Lane, Mark, MarkKind, StoryKind, Stretch};
 use playground_text::{Text, story, trace as words};
+use playground_view::lanes::thinned;
 use raft_trace_check::internal::{NO_HINTS, TEST_FAILED};
 use raft_trace_check::{Change, Event, History, Role as TracedRole, ServerId, State, describe};
 
 use super::shown_role;
-use crate::model::{Lane, Mark, MarkKind, StoryKind, Stretch};
-use crate::view::lanes::thinned;
 
 /// A lane can show at most this many distinguishable marks of one kind.
 const MARKS_MAX: u64 = 150;

@@ -7,12 +7,12 @@
 
 use std::cmp::Reverse;
 
+use playground_model::{DiskState, Electorate, LinkView, Membership, Role, ServerView, VoteMark, VoteState};
+use playground_picture::layout::SERVERS_MAX;
 use playground_text::{Text, ring as ring_words, story, trace as words};
 use raft_trace_check::{Role as TracedRole, Server as TracedServer, ServerId, State, Vote};
 
 use super::{PreparedRun, shown_role};
-use crate::layout::SERVERS_MAX;
-use crate::model::{DiskState, Electorate, LinkView, Membership, Role, ServerView, VoteMark, VoteState};
 
 /// With more servers than this, the links are too many to tell apart.
 const LINKED_SERVERS_MAX: usize = 2 * SERVERS_MAX;

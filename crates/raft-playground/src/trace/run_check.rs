@@ -9,15 +9,15 @@
 
 use std::rc::Rc;
 
+use playground_model::property::{Property, ViolationView};
+use playground_model::trace::TraceViolation;
+use playground_model::{Mark, MarkKind};
 use playground_text::trace as words;
 use raft_trace_check::internal::{TestFailure, withhold_verdict};
 use raft_trace_check::{Checker, Guarantee, History, Run as TracedRun, Verdict, Violation, describe};
 
 use super::overview::OverviewBuilder;
 use super::{PreparedRun, broken, names};
-use crate::model::property::{Property, ViolationView};
-use crate::model::trace::TraceViolation;
-use crate::model::{Mark, MarkKind};
 
 /// The check of a run whose history is complete.
 pub(super) struct RunCheck {

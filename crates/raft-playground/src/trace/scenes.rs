@@ -7,15 +7,15 @@
 
 use std::rc::Rc;
 
+use playground_model::situation::Situation;
+use playground_model::trace::{OpenTrace, TraceHandle};
+use playground_model::{Actor, Scene, Selection, Story};
 use playground_text::{ServerNames, trace as words};
+use playground_view::shared::{shared, shared_rc};
 use raft_trace_check::describe;
 
 use super::overview::Note;
 use super::{PreparedRun, Viewer, activity, event_id, messages, ring, sequence};
-use crate::model::situation::Situation;
-use crate::model::trace::{OpenTrace, TraceHandle};
-use crate::model::{Actor, Scene, Selection, Story};
-use crate::view::shared::{shared, shared_rc};
 
 /// The maximum number of leaders that a scene lists.
 const LEADERS_MAX: usize = 2;

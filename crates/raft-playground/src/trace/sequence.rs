@@ -12,15 +12,15 @@
 
 use std::ops::Range;
 
+use playground_model::sequence::{Badge, Content, Fate, Sequence, Standing};
+use playground_model::{Actor, Layers, MessageKind, Role};
 use playground_text::{sequence as words, trace};
+use playground_view::sequence::{ITEMS_MAX, MILESTONES_MAX, Recorder};
 use raft_trace_check::{Change, Flight, MessageId, MessageKind as Kind, Server, ServerId, State};
 
 use super::messages::message_kind;
 use super::overview::NoteKind;
 use super::{PreparedRun, event_id, shown_role};
-use crate::model::sequence::{Badge, Content, Fate, Sequence, Standing};
-use crate::model::{Actor, Layers, MessageKind, Role};
-use crate::view::sequence::{ITEMS_MAX, MILESTONES_MAX, Recorder};
 
 /// The most events that are read for one diagram.
 const EVENTS_MAX: usize = 10_000;

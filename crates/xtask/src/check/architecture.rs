@@ -17,10 +17,32 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("playground-text", &[]),
     ("command-text", &["playground-text"]),
     (
+        "playground-model",
+        &["playground-text", "raft-core", "raft-scenario", "raft-sim"],
+    ),
+    (
+        "playground-view",
+        &[
+            "playground-model",
+            "playground-text",
+            "raft-core",
+            "raft-scenario",
+            "raft-sim",
+            "raft-trace-check",
+        ],
+    ),
+    (
+        "playground-picture",
+        &["playground-model", "playground-text", "raft-core"],
+    ),
+    (
         "raft-playground",
         &[
             "guess-encoding",
+            "playground-model",
+            "playground-picture",
             "playground-text",
+            "playground-view",
             "raft-core",
             "raft-scenario",
             "raft-sim",
@@ -30,10 +52,11 @@ const MAY_USE: &[(&str, &[&str])] = &[
     (
         "raft-evidence",
         &[
+            "playground-model",
             "playground-text",
+            "playground-view",
             "raft-core",
             "raft-experiments",
-            "raft-playground",
             "raft-scenario",
             "raft-sim",
         ],

@@ -10,22 +10,11 @@ use crate::process;
 
 /// A crate, and its modules from the lowest layer up.
 const CRATES: &[(&str, &[&str])] = &[
-    (
-        "crates/raft-playground/src",
-        &[
-            "model", "explain", "view", "layout", "palette", "picture", "session", "lesson", "trace", "clip",
-        ],
-    ),
+    ("crates/raft-playground/src", &["session", "lesson", "trace", "clip"]),
     (
         "web/src",
         &["ui", "menus", "ring", "logs", "time", "guide", "page", "app", "element"],
     ),
-];
-
-/// The simulator's types, and the modules that may use them. The other modules also work for traces.
-const RESERVED: &[(&str, &[&str])] = &[
-    ("Timeline", &["explain", "view", "session"]),
-    ("World", &["explain", "view", "session"]),
 ];
 
 pub(super) fn problems() -> Result<Vec<String>, String> {
@@ -95,7 +84,7 @@ fn collect_sources(folder: &Path, files: &mut Vec<std::path::PathBuf>) -> Result
     Ok(())
 }
 
-/// The lines of a module that import from a higher layer or use a reserved type.
+/// The lines of a module that import from a higher layer.
 fn violations(text: &str, layers: &[&str], index: usize) -> Vec<String> {
     let layer = layers[index];
     let mut problems = Vec::new();
@@ -107,16 +96,6 @@ fn violations(text: &str, layers: &[&str], index: usize) -> Vec<String> {
         let imported = modules_of_crate(code, &mut open_braces);
         let higher = layers[index + 1..].iter().filter(|other| imported.contains(other));
         problems.extend(higher.map(|other| format!(":{}: `{layer}` imports `{other}`, a higher layer", number + 1)));
-
-        for (name, allowed) in RESERVED {
-            if words(code).any(|word| word == *name) && !allowed.contains(&layer) {
-                let allowed = allowed.join(", ");
-                problems.push(format!(
-                    ":{}: `{layer}` uses `{name}`, which is reserved for {allowed}",
-                    number + 1
-                ));
-            }
-        }
     }
     problems
 }

@@ -19,13 +19,13 @@ mod tasks;
 
 use std::rc::Rc;
 
+use playground_model::example::{Example, ExampleKind, Stop};
+use playground_model::sequence::Plot;
 use raft_core::Instant;
 use raft_sim::{Config, Moment, Recording, Timeline};
 
 use super::task::Task;
 use super::tour;
-use crate::model::example::{Example, ExampleKind, Stop};
-use crate::model::sequence::Plot;
 use crate::session::config::{ClosedExample, current_config};
 use crate::session::speed::SLOWDOWN_MILLI_DEFAULT;
 use crate::session::workbench::Workbench;

@@ -3,12 +3,11 @@
 //! Whether they are met depends only on the recording and the cursor, so undo, seeking and branches need no special
 //! handling.
 
+use playground_model::example::Stop;
+use playground_model::exercise::Exercise;
 use raft_core::Instant;
 use raft_scenario::{Judge, Task, Verdict};
 use raft_sim::{Moment, Recording, Timeline};
-
-use crate::model::example::Stop;
-use crate::model::exercise::Exercise;
 
 #[derive(Debug)]
 pub(super) struct Goals {

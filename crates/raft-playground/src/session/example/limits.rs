@@ -4,19 +4,19 @@
 //! simulator [`Command`]s, whereas the page offers buttons and [`Action`]s. This module translates each control into
 //! the commands that it would send, and asks the judge about those without running them.
 
+use playground_model::menu::MenuItem;
+use playground_model::practice::{Practice, RowButton};
+use playground_model::{Action, Selection};
 use playground_text::{Text, practice as words};
+use playground_view::menu::server_menu;
+use playground_view::{menu, objections};
 use raft_core::{NodeId, Rule};
 use raft_scenario::Verdict;
 use raft_sim::{Command, Links, MessageId, Timeline};
 
 use super::goals::Goals;
-use crate::model::menu::{MenuItem, ServerMenu};
-use crate::model::practice::{Practice, RowButton};
-use crate::model::{Action, Selection};
 use crate::session::requests::Requests;
 use crate::session::selection::Selected;
-use crate::view::menu::server_menu;
-use crate::view::{menu, objections};
 
 pub(crate) struct Limits<'a> {
     goals: &'a Goals,

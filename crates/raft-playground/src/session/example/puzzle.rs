@@ -12,7 +12,11 @@
 
 use std::rc::Rc;
 
+use playground_model::example::Example;
+use playground_model::exercise::Hint;
+use playground_model::practice::{Attempt, AttemptResult};
 use playground_text::{Text, practice as words};
+use playground_view::objections;
 use raft_core::Instant;
 use raft_scenario::Verdict;
 use raft_sim::{Code, Command, Moment, Recording, Timeline};
@@ -20,13 +24,9 @@ use raft_sim::{Code, Command, Moment, Recording, Timeline};
 use super::forecast::Forecast;
 use super::goals::Goals;
 use super::limits::Limits;
-use crate::model::example::Example;
-use crate::model::exercise::Hint;
-use crate::model::practice::{Attempt, AttemptResult};
 use crate::session::playhead::Playhead;
 use crate::session::sharing::link_problem;
 use crate::session::speed;
-use crate::view::objections;
 
 /// A puzzle runs fast enough for its solution to take at most this much real time, unless the user has chosen a speed.
 const SOLUTION_US_MAX: u64 = 15_000_000;

@@ -4,17 +4,16 @@
 //! `STEPS` has one element for each step of `tour.raft`, in the same order. Each asks `TourState` for hints in order of
 //! priority. If there is none, playback alone can complete the step, and the user is told to play or to watch.
 
+use playground_model::Action;
+use playground_model::example::{Example, TOUR};
+use playground_model::exercise::{Hint, Subject};
+use playground_view::queries::{down_servers, has_cuts};
+use playground_view::situation::situation_at;
 use raft_core::{Index, Log, Node, NodeId, Payload, Term};
 use raft_sim::{Command, Server, ServerSummary, Timeline, World, kv};
 
-use crate::model::Action;
-use crate::model::example::{Example, TOUR};
-use crate::model::exercise::{Hint, Subject};
-use crate::model::situation::Situation;
 use crate::session::playhead::Playhead;
 use crate::session::requests::commands_before_cursor;
-use crate::view::queries::{down_servers, has_cuts};
-use crate::view::situation::situation_at;
 
 /// How long after the user's last command the tour waits for a client's answer. A client that has lost its server
 /// retries only after 20 s, so the tour suggests a new write instead.

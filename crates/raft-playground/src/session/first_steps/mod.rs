@@ -16,15 +16,15 @@
 
 mod plan;
 
+use playground_model::first_steps::{FirstStep, Intervention, Stage};
+use playground_model::situation::{Fate, Leader, Shortage, Situation, Write};
+use playground_view::majorities::has_majority_without;
+use playground_view::queries::{down_servers, has_cuts, is_down, leader_node};
+use playground_view::situation::situation_at;
 use raft_core::{Node, Term};
 use raft_sim::{Command, Milestone, MilestoneKind, Server, Timeline};
 
 use super::opening;
-use crate::model::first_steps::{FirstStep, Intervention, Stage};
-use crate::model::situation::{Fate, Leader, Shortage, Situation, Write};
-use crate::view::majorities::has_majority_without;
-use crate::view::queries::{down_servers, has_cuts, is_down, leader_node};
-use crate::view::situation::situation_at;
 pub(crate) use plan::Plan;
 
 // A step is identified by its position in the list on the page.

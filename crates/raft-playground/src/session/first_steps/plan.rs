@@ -5,15 +5,15 @@
 //! partitions the network, later writes to both leaders, and finally heals the network. A button only takes actions
 //! that the user could take by hand.
 
+use playground_model::Action;
+use playground_model::first_steps::{Intervention, Stage};
+use playground_model::network::partition_of_sides;
+use playground_model::situation::{Situation, Standing};
+use playground_view::queries::down_servers;
 use raft_core::NodeId;
 use raft_sim::{Command, Timeline, World};
 
 use super::{CRASH_LEADER, GO_BACK, WRITE, elections};
-use crate::model::Action;
-use crate::model::first_steps::{Intervention, Stage};
-use crate::model::network::partition_of_sides;
-use crate::model::situation::{Situation, Standing};
-use crate::view::queries::down_servers;
 
 /// The effect of one click.
 pub(crate) struct Plan {

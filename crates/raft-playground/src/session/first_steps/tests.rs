@@ -6,11 +6,11 @@
 //!
 //! Every session here has five servers, which have a leader after one second.
 
+use playground_model::first_steps::{Intervention, Stage};
+use playground_model::network::Preset;
 use raft_sim::Command;
 
 use super::{CRASH_LEADER, CUT_LEADER_OFF, GO_BACK, STEPS, WRITE};
-use crate::model::first_steps::{Intervention, Stage};
-use crate::model::network::Preset;
 use crate::session::{Action, Session};
 
 const FRAME_US: u64 = 16_667;

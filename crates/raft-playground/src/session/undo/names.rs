@@ -3,11 +3,10 @@
 //! One action can issue several commands: isolating a server, for example, cuts each of its links. Groups of link
 //! changes, crashes or restarts are named as a whole. Any other action is named after its last command.
 
+use playground_model::label;
 use playground_text::{Text, story, undo as words};
 use raft_core::NodeId;
 use raft_sim::{Command, Links, Operation};
-
-use crate::model::label;
 
 /// Names one action after its commands, of which there must be at least one.
 pub(super) fn of_commands(commands: &[Command]) -> Text {

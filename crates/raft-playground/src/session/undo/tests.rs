@@ -1,11 +1,11 @@
 //! Tests of undo. A session's code stands for its whole history and its cursor, so equal codes mean equal states.
 
+use playground_model::Selection;
+use playground_model::cluster::Switch;
+use playground_model::network::{Dial, Preset};
 use playground_text::Lang;
 
 use super::*;
-use crate::model::Selection;
-use crate::model::cluster::Switch;
-use crate::model::network::{Dial, Preset};
 use crate::session::{Action, Session};
 
 fn with_leader() -> Session {

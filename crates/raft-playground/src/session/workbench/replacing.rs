@@ -3,10 +3,10 @@
 
 use std::mem;
 
+use playground_model::Selection;
 use raft_sim::{Config, Moment, Recording, Timeline};
 
 use super::Workbench;
-use crate::model::Selection;
 use crate::session::first_steps::FirstSteps;
 use crate::session::time_view::TimeView;
 use crate::session::undo::UndoStack;

@@ -9,12 +9,12 @@
 
 use std::mem;
 
+use playground_model::Selection;
+use playground_view::explain::event::select_vote;
 use raft_core::NodeId;
 use raft_sim::World;
 
 use super::{AHEAD_US_MAX, OnViolation, Workbench};
-use crate::explain::event::select_vote;
-use crate::model::Selection;
 
 impl Workbench {
     /// Changes the selection. Unlike [`Workbench::open_details`], this never resumes playback or moves the cursor.

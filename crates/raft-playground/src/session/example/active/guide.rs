@@ -6,12 +6,12 @@
 //! A *stop* is a moment at which the example pauses to show a caption. The user sees the stops as *steps*, numbered
 //! from 1, so the number of stops `reached` is also the step on screen.
 
+use playground_model::example::{ExampleKind, OpenExample, Stop};
+use playground_model::exercise::Hint;
+use playground_model::practice::Practice;
 use raft_sim::Timeline;
 
 use super::{ActiveExample, Answer, Guess};
-use crate::model::example::{ExampleKind, OpenExample, Stop};
-use crate::model::exercise::Hint;
-use crate::model::practice::Practice;
 use crate::session::example::puzzle::PuzzleAttempt;
 use crate::session::playhead::Playhead;
 use crate::session::workbench::Workbench;

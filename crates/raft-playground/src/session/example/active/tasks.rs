@@ -10,11 +10,11 @@
 
 use std::rc::Rc;
 
+use playground_model::example::ExampleKind;
+use playground_model::{Action, Selection};
 use raft_sim::{Moment, Recording, Timeline, World};
 
 use super::ActiveExample;
-use crate::model::example::ExampleKind;
-use crate::model::{Action, Selection};
 use crate::session::example::goals::Goals;
 use crate::session::example::puzzle::PuzzleAttempt;
 use crate::session::example::task::Task;

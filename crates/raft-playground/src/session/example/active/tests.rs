@@ -1,16 +1,16 @@
 //! Tests of an open example. A *stop* is the moment of a caption, counted from 0. `reached` is the number of stops
 //! that have been passed, and `has_left` says that the captions no longer guide the user.
 
+use playground_model::example::OpenExample;
+use playground_model::library::Library;
+use playground_model::network::Preset;
+use playground_model::{Action, Role};
 use playground_text::Lang;
+use playground_view::{self, library};
 use raft_sim::Command;
 
 use super::*;
-use crate::model::example::OpenExample;
-use crate::model::library::Library;
-use crate::model::network::Preset;
-use crate::model::{Action, Role};
 use crate::session::Session;
-use crate::view::{self, library};
 
 const FRAME_US: u64 = 16_667;
 /// More frames than playback ever needs to reach the next stop.
@@ -167,7 +167,7 @@ at 20 s
     say: One.
 at 30 s
     say: Two.";
-    let script = view::ScenarioRun::new(text).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
+    let script = playground_view::ScenarioRun::new(text).unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));
     let played = script
         .finish(Lang::En)
         .unwrap_or_else(|error| panic!("{}", error.text(Lang::En)));

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
+use playground_model::network::Preset;
 use playground_text::Lang;
+use playground_view::library;
 
 use super::*;
-use crate::model::network::Preset;
 use crate::session::Session;
-use crate::view::library;
 
 const FRAME_US: u64 = 16_667;
 const FRAMES_MAX: usize = 20_000;

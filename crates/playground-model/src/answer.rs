@@ -1,0 +1,46 @@
+//! The answers that clients receive.
+
+use std::rc::Rc;
+
+use playground_text::{Text, story};
+use raft_sim::{Operation, kv};
+
+use super::label;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum AnswerView {
+    /// The write, such as `x=8`, was applied.
+    Written(Rc<str>),
+    /// The compare-and-set, such as `x=2→3`, did not find the expected value.
+    NotWritten(Rc<str>),
+    Value {
+        key: Rc<str>,
+        value: Option<Rc<str>>,
+    },
+}
+
+impl AnswerView {
+    pub fn of(operation: &Operation, answer: &kv::Answer) -> AnswerView {
+        let label = label::operation(operation);
+        match answer {
+            kv::Answer::Written => AnswerView::Written(label),
+            kv::Answer::NotAsExpected => AnswerView::NotWritten(label),
+            kv::Answer::Value(value) => AnswerView::Value {
+                key: label,
+                value: value.as_deref().map(Into::into),
+            },
+        }
+    }
+
+    pub fn text(&self) -> Text {
+        match self {
+            AnswerView::Written(label) => story::written(label),
+            AnswerView::NotWritten(label) => story::not_written(label),
+            AnswerView::Value {
+                key,
+                value: Some(value),
+            } => story::value(key, value),
+            AnswerView::Value { key, value: None } => story::no_value(key),
+        }
+    }
+}

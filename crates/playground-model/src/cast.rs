@@ -1,0 +1,88 @@
+//! An example's *cast*: every server, client and symbol that appears in it at some time. The picture makes room for all
+//! of them from the start, so that nothing moves while the example plays. A *stop* is a moment with a caption.
+
+use serde::{Deserialize, Serialize};
+
+use super::MessageKind;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Cast {
+    /// Includes the servers that join later.
+    pub servers: usize,
+    pub clients: usize,
+    pub members_change: bool,
+    /// Whether no majority is left at some stop.
+    pub loses_majority: bool,
+    /// Whether some state machine has a value at some stop.
+    pub has_values: bool,
+    /// Whether a caption names or points at an index.
+    pub names_indexes: bool,
+    /// Whether some stop has too many messages in flight to label them all.
+    pub is_busy: bool,
+    /// The symbols at and between the stops, in order.
+    pub symbols: Vec<Symbol>,
+    /// The symbols at each stop. Empty if the reader decides what happens.
+    pub symbols_by_stop: Vec<Vec<Symbol>>,
+}
+
+/// A symbol that the picture's legend can explain. The variants are in the legend's order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Symbol {
+    Committed,
+    Uncommitted,
+    NotDurable,
+    /// An entry that conflicts with the leader's.
+    Differs,
+    /// An entry on a crashed server's disk.
+    Kept,
+    NoOp,
+    Timer,
+    Heartbeat,
+    VoteRequest,
+    Vote,
+    NoVote,
+    PreVote,
+    /// A follower's acknowledgment.
+    Stored,
+    Rejected,
+    TakeOver,
+    Snapshot,
+    Lost,
+    SlowLink,
+    /// A link whose own settings make it faster, or less reliable.
+    AlteredLink,
+    /// A count of votes or replicas toward a majority.
+    Tally,
+}
+
+impl Symbol {
+    /// The symbols of a cluster whose future is not known.
+    pub const USUAL: [Symbol; 9] = [
+        Symbol::Committed,
+        Symbol::Uncommitted,
+        Symbol::NoOp,
+        Symbol::Timer,
+        Symbol::Heartbeat,
+        Symbol::VoteRequest,
+        Symbol::Vote,
+        Symbol::NoVote,
+        Symbol::Stored,
+    ];
+
+    /// The symbol for a message that is not routine. Entries and clients' messages have labels instead.
+    pub fn of_message(kind: MessageKind) -> Option<Symbol> {
+        use MessageKind as M;
+        Some(match kind {
+            M::Heartbeat => Symbol::Heartbeat,
+            M::VoteRequest => Symbol::VoteRequest,
+            M::VoteGranted => Symbol::Vote,
+            M::VoteDenied => Symbol::NoVote,
+            M::PreVoteRequest | M::PreVoteGranted | M::PreVoteDenied => Symbol::PreVote,
+            M::Accepted | M::SnapshotReceived => Symbol::Stored,
+            M::Rejected => Symbol::Rejected,
+            M::TimeoutNow => Symbol::TakeOver,
+            M::Snapshot => Symbol::Snapshot,
+            M::Entries(_) | M::Request | M::Answer | M::RequestRejected => return None,
+        })
+    }
+}

@@ -1,0 +1,124 @@
+//! Searches the examples for a free-form question, or part of one, in either language.
+//!
+//! `spelling` completes and corrects the query's words, `lexicon` turns words into terms, `index` records which
+//! texts have each term, and `ranking` scores the examples. This module decides which results to list.
+//!
+//! The search compares words, not meanings. It ignores negation, and it can list a related answer for a question that
+//! no example answers.
+
+mod index;
+mod lexicon;
+mod ranking;
+mod spelling;
+
+use std::cell::OnceCell;
+use std::rc::Rc;
+
+use playground_text::{Text, problems};
+
+use self::index::Index;
+use super::Library;
+use crate::example::Example;
+
+/// A search result.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SearchHit {
+    pub example: Rc<Example>,
+    /// The index of the example's best-matching question, or `None` if the example is listed by its title.
+    pub question: Option<usize>,
+    /// Whether the example has so little in common with the query, or stands out so little, that it is often not the
+    /// answer.
+    pub is_weak: bool,
+}
+
+/// Results that score less than this share of the best score are dropped.
+const SHARE_MIN: f32 = 0.5;
+/// A match is weak if it scores less than `STRONG_SCORE_MIN`, or leads the fourth-best example by less than
+/// `STRONG_LEAD_MIN`. Among the known questions, this flags two thirds of the wrong results and a sixth of the right
+/// ones.
+const STRONG_SCORE_MIN: f32 = 1.3;
+const STRONG_LEAD_MIN: f32 = 0.4;
+const RESULTS_MAX: usize = 12;
+
+impl Library {
+    /// Says that there is no example with this ID, and suggests the one that a search for its words finds.
+    pub fn unknown_id(&self, id: &str) -> Text {
+        let hits = self.search(&id.replace(['-', '_'], " "));
+        match hits.first() {
+            Some(hit) if !hit.is_weak => problems::other_example(id, &hit.example.id, &hit.example.title),
+            _ => problems::no_example(id),
+        }
+    }
+
+    /// Whether the search completes and corrects the words `typed` to the words `meant`.
+    pub fn reads_as(&self, typed: &str, meant: &str) -> bool {
+        let index = self.index.0.get_or_init(|| Index::new(self));
+        index.speller.stems(typed) == lexicon::stems(meant)
+    }
+
+    /// The examples that match a query. Those whose title contains the whole query come first, and the others
+    /// follow by score.
+    pub fn search(&self, query: &str) -> Vec<SearchHit> {
+        let index = self.index.0.get_or_init(|| Index::new(self));
+        let query = index.query(query);
+        let matches = ranking::rank(index, &query);
+        let has_relevant_match = matches.iter().any(|found| found.fits);
+
+        // Both thresholds are relative to the other matches, which are sorted best first.
+        let listed_score_min = matches.first().map_or(0.0, |best| best.score * SHARE_MIN);
+        let clear_lead_score = matches.get(3).map_or(0.0, |fourth| fourth.score + STRONG_LEAD_MIN);
+        let strong_score_min = STRONG_SCORE_MIN.max(clear_lead_score);
+
+        let (mut by_title, others): (Vec<_>, Vec<_>) = matches
+            .into_iter()
+            .partition(|found| found.indexed.title_contains(&query));
+
+        // Title matches are never weak. Shorter titles come first, because the query covers more of them.
+        by_title.sort_by_key(|found| found.indexed.title.len());
+        let mut hits = Vec::with_capacity(by_title.len());
+        for found in &by_title {
+            hits.push(SearchHit {
+                example: found.indexed.example.clone(),
+                question: None,
+                is_weak: false,
+            });
+        }
+
+        // List the best title match again with its question, which takes the reader straight to the answer.
+        if let Some(best) = by_title.first()
+            && best.question.is_some()
+        {
+            hits.push(SearchHit {
+                example: best.indexed.example.clone(),
+                question: best.question,
+                is_weak: false,
+            });
+        }
+
+        // Even an unrelated query has a best score, so the others are listed only if some example is relevant.
+        if has_relevant_match {
+            for found in others.iter().take_while(|found| found.score >= listed_score_min) {
+                hits.push(SearchHit {
+                    example: found.indexed.example.clone(),
+                    question: found.question,
+                    is_weak: found.score < strong_score_min,
+                });
+            }
+        }
+        hits.truncate(RESULTS_MAX);
+        hits
+    }
+}
+
+/// The search index, built on the first search.
+#[derive(Clone, Debug, Default)]
+pub(super) struct SearchIndex(OnceCell<Index>);
+
+/// The index is only a cache, so it never makes two libraries unequal.
+impl PartialEq for SearchIndex {
+    fn eq(&self, _: &SearchIndex) -> bool {
+        true
+    }
+}
+
+impl Eq for SearchIndex {}

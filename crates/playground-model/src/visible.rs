@@ -1,0 +1,136 @@
+//! Prepares a scene for the ring: removes the marks that an author has hidden, and adds the author's notes.
+//!
+//! A layer is one kind of mark, such as timers or heartbeats. Hiding works on a copy of the scene: a hidden message is
+//! left out, and a server's hidden field gets the value for which nothing is drawn.
+//!
+//! The *ring* is the picture of the servers. A server's *title* names its role, and a *tally* beside the title shows
+//! progress toward a majority: a candidate's votes, or the copies of a leader's entry.
+
+use std::rc::Rc;
+
+use playground_text::trace;
+
+use crate::example::OpenExample;
+use crate::{DiskState, EffectKind, Layers, MessageView, Role, Scene, ServerView};
+
+impl Layers {
+    /// The layers that apply to a scene: these layers, adjusted if the scene is part of the guided tour.
+    #[must_use]
+    pub fn for_scene(self, scene: &Scene) -> Layers {
+        if scene.example.as_ref().is_some_and(OpenExample::is_tour) {
+            self.for_tour()
+        } else {
+            self
+        }
+    }
+
+    /// The scene for the ring to draw, with the hidden messages and server marks removed.
+    pub fn ring_of(self, scene: &Rc<Scene>) -> Rc<Scene> {
+        let layers = self.for_scene(scene);
+        // Avoid the copy if there is nothing to hide and nothing to add. A question can hide a tally.
+        let is_unchanged = layers.has(Layers::DEFAULT)
+            && !layers.has(Layers::VALUES)
+            && scene.notes().is_empty()
+            && !scene.is_asking();
+        if is_unchanged {
+            return Rc::clone(scene);
+        }
+        let shown = |messages: &[MessageView]| {
+            let messages = messages.iter().filter(|message| layers.has(message.kind.layer()));
+            messages.cloned().collect()
+        };
+        Rc::new(Scene {
+            servers: scene
+                .servers
+                .iter()
+                .map(|server| layers.visible_server(server, scene))
+                .collect(),
+            messages: shown(&scene.messages),
+            requests: shown(&scene.requests),
+            ..(**scene).clone()
+        })
+    }
+
+    /// A copy of a server with its note and its value added, and its hidden marks removed.
+    fn visible_server(self, original: &ServerView, scene: &Scene) -> ServerView {
+        let mut server = original.clone();
+
+        // If a server has several notes, the last one wins.
+        let note = scene.notes().iter().rfind(|(id, _)| *id == server.id);
+        server.note = note.map(|(_, note)| Rc::clone(note));
+        if self.has(Layers::VALUES) {
+            server.value = first_key_value(original, scene);
+        }
+
+        // A server whose role is hidden is drawn as a follower.
+        if !self.shows_title(server.role) {
+            server.role = Role::Follower;
+        }
+        if !self.has(Layers::TIMERS) {
+            server.timer = None;
+        }
+        // The tally of votes follows the candidate's title, so it needs the "roles" layer.
+        let is_role_hidden = server.role != original.role;
+        if !self.has(Layers::VOTES) || is_role_hidden {
+            server.votes = Rc::default();
+            server.voted_for = None;
+        }
+        server.hides_tally = original.role == Role::Leader && !self.shows_tally(original, scene);
+        // In an imported trace, the status line below a server is about votes. Blank it instead of removing it, because
+        // the picture recognizes a trace's servers by their having a status.
+        if !self.has(Layers::VOTES) && server.status.is_some() {
+            server.status = Some(trace::name(""));
+        }
+        server.is_isolated &= self.has(Layers::LINKS);
+        if !self.has(Layers::DETAILS) {
+            hide_details(&mut server);
+        }
+        server
+    }
+
+    /// Whether a leader shows a tally: a count of votes, or of an entry's copies, toward a majority.
+    fn shows_tally(self, leader: &ServerView, scene: &Scene) -> bool {
+        if self.has(Layers::COPIES) {
+            !gives_answer_away(leader, scene)
+        } else {
+            self.keeps_vote_tally(leader, scene)
+        }
+    }
+
+    /// Without a tally of copies to take its place, the winner keeps its tally of votes, until the term or the voters
+    /// change.
+    fn keeps_vote_tally(self, leader: &ServerView, scene: &Scene) -> bool {
+        let activity = &scene.activity;
+        let mut effects = activity.effects.iter();
+        let has_just_won = effects.any(|effect| effect.server == leader.id && effect.kind == EffectKind::Elected);
+        let has_same_voters = has_just_won || !activity.has_new_members;
+        let shows_past_votes = self.has(Layers::PAST_VOTES) && self.has(Layers::ROLES);
+        let is_simulated = scene.trace.is_none();
+        let has_latest_term = || scene.servers.iter().all(|other| other.term <= leader.term);
+        shows_past_votes && is_simulated && has_latest_term() && has_same_voters
+    }
+}
+
+/// The tally of an entry that cannot reach a majority would give away the answer to an open question.
+fn gives_answer_away(leader: &ServerView, scene: &Scene) -> bool {
+    let mut copies = scene.activity.copies.iter();
+    let is_stranded = copies.any(|copies| copies.leader == leader.id && copies.is_stranded);
+    is_stranded && scene.is_asking()
+}
+
+fn hide_details(server: &mut ServerView) {
+    server.disk = DiskState::Normal;
+    server.log_after_crash = None;
+    server.term_is_volatile = false;
+    server.vote_is_volatile = false;
+    server.drift_ppm = 0;
+    server.transferring_to = None;
+    server.violates_property = false;
+}
+
+/// The first key and value in a server's state machine, as in `x=7`.
+fn first_key_value(server: &ServerView, scene: &Scene) -> Option<Rc<str>> {
+    let row = scene.logs.iter().find(|row| row.server == server.id && !row.crashed)?;
+    let (key, value) = row.state.first()?;
+    Some(format!("{key}={value}").into())
+}

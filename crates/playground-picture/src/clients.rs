@@ -1,0 +1,151 @@
+//! The clients, along the edge of the picture, each with its pending request and its last answer.
+//!
+//! A client is either the user's *own* or part of the automatic workload, which is drawn in muted colors. Its *call* is
+//! the request that it is waiting on.
+//!
+//! The boxes are small, so each text comes in several *wordings*, longest first. The first that fits is drawn.
+
+use playground_model::{AnswerView, ClientView, Flaw, Scene};
+use playground_text::picture as words;
+
+use super::glyph::Glyph;
+use super::shape::{Dash, Pen};
+use super::{Mark, Picture};
+use crate::layout::{Point, Rect};
+use crate::palette::{BAD, GOOD, INK, MUTED, PANEL, Shade};
+
+/// The space beside a box's text, on both sides together.
+const PADDING: f64 = 6.0;
+/// How much of the padding a client's name may use.
+const NAME_OVERHANG: f64 = 2.0;
+const OUTLINE_WIDTH: f64 = 1.3;
+const CORNER_RADIUS: f64 = 9.0;
+/// The height that a box needs for two lines, and the distance from its middle to each of them, in font sizes.
+const TWO_LINES_EMS: f64 = 2.5;
+const HALF_LINE_EMS: f64 = 0.62;
+
+/// One way to word an answer.
+#[derive(Clone, Copy)]
+struct AnswerForm {
+    /// Whether to use the longer phrase, where there are two.
+    is_long: bool,
+    /// Keys and values are abridged to this width.
+    value_width_max: f64,
+}
+
+/// From longest to shortest. Keys and values are abridged first, and only then is the phrase shortened.
+const ANSWER_FORMS: [AnswerForm; 5] = [
+    AnswerForm {
+        is_long: true,
+        value_width_max: f64::INFINITY,
+    },
+    AnswerForm {
+        is_long: true,
+        value_width_max: 60.0,
+    },
+    AnswerForm {
+        is_long: true,
+        value_width_max: 40.0,
+    },
+    AnswerForm {
+        is_long: true,
+        value_width_max: 28.0,
+    },
+    AnswerForm {
+        is_long: false,
+        value_width_max: 28.0,
+    },
+];
+
+impl Picture {
+    pub(super) fn draw_clients(&self, scene: &Scene, marks: &mut Vec<Mark>) {
+        for client in &scene.activity.clients {
+            if let Some(place) = self.ring.client(client.id) {
+                self.draw_client(client, place, marks);
+            }
+        }
+    }
+
+    /// Draws a box with the client's name and, if there is room, its status. The box of one of the user's own clients
+    /// is dashed while it waits for an answer.
+    fn draw_client(&self, client: &ClientView, place: Rect, marks: &mut Vec<Mark>) {
+        let is_waiting = client.call.is_some() && client.is_own;
+        let dash = if is_waiting { Dash::Dashed } else { Dash::Solid };
+        let pen = Pen::new(if client.is_own { INK } else { MUTED }, OUTLINE_WIDTH).with(dash);
+        marks.push(Mark::plate(place, CORNER_RADIUS, Some(PANEL), Some(pen)));
+
+        let font = self.ring.metrics().note;
+        let width_max = place.width - PADDING;
+        let name = self.client_name(client, width_max + NAME_OVERHANG);
+        let has_two_lines = place.height > TWO_LINES_EMS * font.size();
+        if has_two_lines && let Some((wordings, color)) = self.status_wordings(client) {
+            let status = Glyph::plain_text(font.fitting(wordings, width_max), font, color);
+            let half_line = Point::new(0.0, font.size() * HALF_LINE_EMS);
+            marks.push(Mark::stamp(name, place.center() - half_line));
+            marks.push(Mark::stamp(status, place.center() + half_line));
+        } else {
+            marks.push(Mark::stamp(name, place.center()));
+        }
+    }
+
+    /// A box's first line. If nothing longer fits, it is just `C1`.
+    fn client_name(&self, client: &ClientView, width_max: f64) -> Glyph {
+        // The second line is for the last answer, so a newer request is mentioned in the first.
+        let status_shows_reply = client.shown_answer().is_some() || client.refused_by.is_some();
+        let names = match &client.call {
+            Some(call) if status_shows_reply && client.is_own => vec![
+                words::client_waits_for(client.id, &call.label),
+                words::client_waits(client.id),
+            ],
+            _ => vec![words::client(client.id)],
+        };
+        let names = names
+            .iter()
+            .map(|name| self.localize(name))
+            .chain([format!("C{}", client.id)]);
+        let font = self.ring.metrics().note.with_weight(true);
+        Glyph::plain_text(font.fitting(names, width_max), font, INK)
+    }
+
+    /// The wordings and the color of a client's status line, which shows a refusal, or else the last answer, or else
+    /// the pending call. Returns `None` if the client has none of these.
+    fn status_wordings(&self, client: &ClientView) -> Option<(Vec<String>, Shade)> {
+        if let Some(server) = client.refused_by {
+            return Some((vec![self.localize(&words::refused_by(server))], BAD));
+        }
+        if let Some(answer) = client.shown_answer() {
+            let wordings = ANSWER_FORMS.map(|form| self.answer_wording(client, answer, form));
+            return Some((wordings.into(), answer_color(client, answer)));
+        }
+
+        let call = client.call.as_ref()?;
+        let wordings = [words::waiting_for(&call.label), words::waiting()];
+        Some((wordings.map(|text| self.localize(&text)).into(), MUTED))
+    }
+
+    /// Words an answer, and adds what is wrong with it, if anything.
+    fn answer_wording(&self, client: &ClientView, answer: &AnswerView, form: AnswerForm) -> String {
+        let text = self.answer_words(answer, form.is_long, form.value_width_max);
+        match client.flaw {
+            Some(Flaw::Stale) => self.localize(&words::stale(&text)),
+            Some(Flaw::Wrong) => self.localize(&words::wrong(&text)),
+            Some(Flaw::Lost) => self.localize(&words::lost(&text)),
+            None => text,
+        }
+    }
+}
+
+fn answer_color(client: &ClientView, answer: &AnswerView) -> Shade {
+    if client.flaw.is_some() {
+        return BAD;
+    }
+    // A correct answer is muted if a newer call is pending, or if the user did not ask for it.
+    if client.call.is_some() || !client.is_own {
+        return MUTED;
+    }
+    match answer {
+        AnswerView::Written(_) => GOOD,
+        AnswerView::NotWritten(_) => BAD,
+        AnswerView::Value { .. } => INK,
+    }
+}

@@ -1,0 +1,207 @@
+//! Chooses which log indexes the ring shows, and how wide each one's column is.
+//!
+//! Each server has a *tray*, a box with room for a few log entries. All trays share the same [`Columns`], so that the
+//! logs can be compared. Columns are added from the end of the longest log backward, until a tray is full. A *slot* is
+//! one column of one tray, and a [`Chip`] is the box in which an entry is drawn.
+
+use playground_model::{EntryView, LogTail, Scene, TAIL_ENTRIES};
+use playground_text::logs;
+
+use super::entry::Chip;
+use super::glyph::Glyph;
+use super::{Picture, has_heavy_workload};
+use crate::layout::{Detail, Rect, tenths};
+
+/// The space between two entries, and between an entry and the edge of its tray.
+pub(super) const GAP: f64 = 2.0;
+/// The width of a tray's outline.
+const BORDER: f64 = 1.0;
+/// The total padding to the left and right of a snapshot's label.
+const SNAPSHOT_PADDING: f64 = 6.0;
+/// The room for the dots that stand for earlier entries.
+pub(super) const DOTS_WIDTH: f64 = 7.0;
+/// The width and height of an entry without words.
+const BLOCK_SIZE: [f64; 2] = [10.0, 21.0];
+/// A write takes at most this share of a tray, so that two always fit.
+const COLUMN_SHARE_MAX: f64 = 0.45;
+/// The entries at this many of the last indexes decide whether all entries are labeled with their terms.
+const RECENT_INDEXES: usize = 5;
+
+/// The indexes that the trays show.
+#[derive(Debug, Default)]
+pub(super) struct Columns {
+    /// The index in the first column.
+    pub(super) first: u64,
+    spans: Vec<ColumnSpan>,
+    /// Whether entries are labeled with their terms. While all entries are from the newest term, the color is enough.
+    names_terms: bool,
+    newest_term: Option<u64>,
+    /// Whether entries are narrow blocks without words. Under a heavy workload, a small tray would otherwise hold only
+    /// entries that no follower has yet.
+    are_blocks: bool,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct ColumnSpan {
+    /// Measured from the tray's left edge.
+    left: f64,
+    width: f64,
+}
+
+impl Columns {
+    pub(super) fn is_empty(&self) -> bool {
+        self.spans.is_empty()
+    }
+
+    pub(super) fn last(&self) -> u64 {
+        self.first + self.spans.len() as u64 - 1
+    }
+
+    /// Whether a log is long enough to reach the visible columns.
+    pub(super) fn shows(&self, tail: &LogTail) -> bool {
+        !self.spans.is_empty() && (self.first <= 1 || tail.last_index >= self.first)
+    }
+
+    /// The place of an index in a tray, if it is shown.
+    pub(super) fn slot(&self, tray: Rect, index: u64) -> Option<Rect> {
+        let column = usize::try_from(index.checked_sub(self.first)?).ok()?;
+        let &ColumnSpan { left, width } = self.spans.get(column)?;
+        Some(Rect::new(
+            tray.left + left,
+            tray.top + GAP,
+            width,
+            tray.height - 2.0 * GAP,
+        ))
+    }
+
+    /// The place of a run of indexes in a tray, if all of them are shown.
+    pub(super) fn block(&self, tray: Rect, first: u64, last: u64) -> Option<Rect> {
+        let (first, last) = (self.slot(tray, first)?, self.slot(tray, last)?);
+        Some(Rect {
+            width: last.right() - first.left,
+            ..first
+        })
+    }
+}
+
+impl Picture {
+    /// Chooses as many of the last indexes as fit. Each column is as wide as its widest entry on any server.
+    pub(super) fn choose_columns(&self, scene: &Scene) -> Columns {
+        let last = scene.activity.last_index();
+        let style = self.column_style(scene, last);
+        let widths = self.fitting_column_widths(scene, last, &style);
+        let first = last + 1 - widths.len() as u64;
+
+        let mut next_left = GAP + BORDER + dots_width_before(first);
+        let mut spans = Vec::with_capacity(widths.len());
+        for width in widths.into_iter().rev() {
+            next_left += width + GAP;
+            let left = next_left - width - GAP;
+            spans.push(ColumnSpan { left, width });
+        }
+        Columns { first, spans, ..style }
+    }
+
+    /// Decides how entries look, which their widths depend on. The result has no columns yet.
+    fn column_style(&self, scene: &Scene, last: u64) -> Columns {
+        let newest_term = scene.servers.iter().map(|server| server.term).max();
+        let names_terms = indexes_back_from(last)
+            .take(RECENT_INDEXES)
+            .flat_map(|index| entries_at(scene, index))
+            .any(|entry| Some(entry.term) != newest_term);
+        Columns {
+            names_terms,
+            newest_term,
+            are_blocks: self.ring.detail < Detail::Full && has_heavy_workload(scene),
+            ..Columns::default()
+        }
+    }
+
+    /// The widths of the columns that fit into a tray, from index `last` backward.
+    fn fitting_column_widths(&self, scene: &Scene, last: u64, style: &Columns) -> Vec<f64> {
+        let room = self.tray_room();
+        let has_labels = self.ring.detail > Detail::Mini && !style.are_blocks;
+        let label_width = self.ring.metrics().note.width(&self.localize(&logs::snapshot())) + SNAPSHOT_PADDING;
+        let mut widths = Vec::new();
+        // There is one gap fewer than there are columns.
+        let mut used = -GAP;
+        for index in indexes_back_from(last) {
+            let fits = |width: f64| used + width + GAP + dots_width_before(index) <= room;
+            let mut width = self.width_at_index(scene, index, style);
+            // A snapshot's last column makes room for its label, unless the label can span the column before it too.
+            if has_labels && scene.activity.tails.iter().any(|tail| tail.compacted_index == index) {
+                let previous_width = (index > 1).then(|| self.width_at_index(scene, index - 1, style) + GAP);
+                let borrowed_width = match previous_width {
+                    Some(previous_width) if fits(label_width.max(width + previous_width)) => previous_width,
+                    _ => 0.0,
+                };
+                width = width.max((label_width - borrowed_width).ceil());
+            }
+            if !fits(width) {
+                break;
+            }
+            used += width + GAP;
+            widths.push(width);
+        }
+        widths
+    }
+
+    /// The width of the widest entry at an index, or a third of the tray if no server has one.
+    fn width_at_index(&self, scene: &Scene, index: u64, style: &Columns) -> f64 {
+        // Most servers have the same entry, so skip the duplicates before measuring.
+        let mut distinct: Vec<&EntryView> = entries_at(scene, index).collect();
+        distinct.dedup_by_key(|entry| (entry.term, &entry.label));
+        let widths = distinct.into_iter().map(|entry| self.column_width(entry, style));
+        widths.reduce(f64::max).unwrap_or(self.tray_room() / 3.0).ceil()
+    }
+
+    /// The width that a tray has for its columns.
+    fn tray_room(&self) -> f64 {
+        self.ring.card_width - 2.0 * GAP - 2.0 * BORDER
+    }
+
+    /// The width of a column that holds only this entry.
+    pub(super) fn column_width(&self, entry: &EntryView, columns: &Columns) -> f64 {
+        // A configuration entry has a long label and may fill the tray.
+        let share = if entry.change.is_some() { 1.0 } else { COLUMN_SHARE_MAX };
+        self.column_chip(entry, self.ring.detail, columns, share * self.tray_room())
+            .width()
+    }
+
+    /// An entry in the style of the columns.
+    fn column_chip(&self, entry: &EntryView, detail: Detail, columns: &Columns, width_max: f64) -> Chip {
+        let names_term = columns.names_terms || Some(entry.term) != columns.newest_term;
+        let chip = self.chip(entry, detail, names_term, width_max);
+        if columns.are_blocks && detail > Detail::Mini {
+            Chip {
+                lines: Vec::new(),
+                size: BLOCK_SIZE.map(tenths),
+                ..chip
+            }
+        } else {
+            chip
+        }
+    }
+
+    pub(super) fn entry_glyph(&self, slot: Rect, entry: &EntryView, columns: &Columns) -> Glyph {
+        /// Keeps rounding from abridging a label that fits exactly.
+        const SLACK: f64 = 0.1;
+        let chip = self.column_chip(entry, self.ring.detail, columns, slot.width + SLACK);
+        Glyph::Entry(chip.widened(slot.width))
+    }
+}
+
+/// The indexes that can get a column, newest first.
+fn indexes_back_from(last: u64) -> impl Iterator<Item = u64> {
+    (last.saturating_sub(TAIL_ENTRIES) + 1..=last).rev()
+}
+
+/// The entry at an index on each server that has one.
+fn entries_at(scene: &Scene, index: u64) -> impl Iterator<Item = &EntryView> {
+    scene.activity.tails.iter().filter_map(move |tail| tail.get(index))
+}
+
+/// The room for the dots in a tray whose columns begin at index `first`.
+fn dots_width_before(first: u64) -> f64 {
+    if first > 1 { DOTS_WIDTH } else { 0.0 }
+}

@@ -1,0 +1,183 @@
+//! Draws *effects*: short-lived marks for something that has just happened, such as a commit or a lost message.
+//!
+//! An effect's look depends on its *progress*, which runs from 0 to 1 in simulated time. It is fully visible at 0,
+//! because examples and single steps pause at exactly that moment, and it fades out at the end.
+//!
+//! Most effects are drawn at a server's *tray*, the box beside the server that shows the end of its log. A tray has a
+//! *slot* for each log index in [`Columns`]. The words that go with an effect are in `notes`.
+
+use playground_model::{Effect, EffectKind, EntryState, EntryView, Layers, MessageView, Role, Scene};
+
+use super::columns::Columns;
+use super::message_glyphs::lost_message;
+use super::shape::Pen;
+use super::{Clock, Mark, Picture, has_heavy_workload};
+use crate::layout::{Card, Point, Rect};
+use crate::palette::{BAD, GOOD, Shade};
+
+/// With reduced motion, an effect is frozen at this progress.
+const FROZEN_PROGRESS: f64 = 0.3;
+/// An effect fades out during this final share of its duration.
+const FADE_SHARE: f64 = 0.18;
+/// The space between overwritten entries.
+const GAP: f64 = 2.0;
+const OVERWRITTEN_OPACITY: f64 = 0.7;
+
+impl Picture {
+    /// The effects that are currently visible, each with its progress from 0 to 1.
+    pub(super) fn visible_effects<'a>(
+        &self,
+        scene: &'a Scene,
+        clock: Clock,
+    ) -> impl Iterator<Item = (&'a Effect, f64)> {
+        let layers = self.layers;
+        // Whether received entries are animated. `clock.is_calm` means that the reader prefers reduced motion.
+        let entries_slide =
+            scene.playing && !clock.is_calm && layers.has(Layers::ENTRIES) && !has_heavy_workload(scene);
+        let is_shown = move |(effect, _): &(&Effect, f64)| is_visible(effect, scene, layers, entries_slide);
+        let effects = scene.activity.effects_at(clock.now_us).filter(is_shown);
+        effects.map(move |(effect, progress)| (effect, if clock.is_calm { FROZEN_PROGRESS } else { progress }))
+    }
+
+    /// Draws a frame around a newly committed entry, the entries that were overwritten, and a cross for a lost message.
+    pub(super) fn draw_effects(&self, scene: &Scene, columns: &Columns, clock: Clock, marks: &mut Vec<Mark>) {
+        // The places that overwritten entries have been moved to.
+        let mut taken = Vec::new();
+        for (effect, progress) in self.visible_effects(scene, clock) {
+            let mut drawn = Vec::new();
+            match effect.kind {
+                // Leave the frame out while anything is highlighted, so that the two don't compete.
+                EffectKind::Committed { index } if self.pointed_at(scene).targets().next().is_none() => {
+                    drawn.extend(self.entry_frame(effect.server, columns, index, GOOD));
+                }
+                EffectKind::Overwritten { first, count, ref old } => {
+                    // `old` holds only the last few of the overwritten entries.
+                    let first_known = first + count - old.len() as u64;
+                    let indexed_entries = (first_known..).zip(old);
+                    self.draw_overwritten(effect.server, indexed_entries, columns, &mut taken, &mut drawn);
+                    // A trace does not say what the old entries were, so frame their slots instead.
+                    if old.is_empty() {
+                        let indexes = first.max(columns.first)..=columns.last().min(first + count - 1);
+                        drawn.extend(indexes.filter_map(|index| self.entry_frame(effect.server, columns, index, BAD)));
+                    }
+                }
+                EffectKind::Lost { from } => drawn.push(Mark::stamp(lost_message(), self.halfway(from, effect.server))),
+                _ => {}
+            }
+            let opacity = ((1.0 - progress) / FADE_SHARE).min(1.0);
+            marks.extend(drawn.into_iter().map(|mark| mark.faded(opacity)));
+        }
+    }
+
+    /// A frame around an entry in a server's tray, if the tray shows that index.
+    fn entry_frame(&self, server: u64, columns: &Columns, index: u64, color: Shade) -> Option<Mark> {
+        let slot = columns.slot(self.tray(server)?, index)?;
+        let pen = Pen::new(color, 2.0);
+        Some(Mark::plate(slot.grown(1.2), slot.height / 4.0, None, Some(pen)))
+    }
+
+    /// Draws the overwritten entries in red frames, next to the tray, as if the new entries had pushed them out.
+    /// `old` has each entry with its log index. Adds the area used to `taken`, or draws nothing if there is no room.
+    fn draw_overwritten<'a>(
+        &self,
+        server: u64,
+        old: impl Iterator<Item = (u64, &'a EntryView)>,
+        columns: &Columns,
+        taken: &mut Vec<Rect>,
+        marks: &mut Vec<Mark>,
+    ) {
+        let Some((tray, card)) = self.tray(server).zip(self.ring.seat(server).card) else {
+            return;
+        };
+        let mut old = old.skip_while(|(index, _)| *index < columns.first).peekable();
+        let Some(first_slot) = old.peek().and_then(|(index, _)| columns.slot(tray, *index)) else {
+            return;
+        };
+
+        let slots = self.former_slots(old, tray, first_slot, columns);
+        let last_slot = slots.last().map_or(first_slot, |(slot, _)| *slot);
+        let block = Rect {
+            width: last_slot.right() - first_slot.left,
+            ..first_slot
+        };
+
+        // Move the entries as one block to a free spot near the tray.
+        let Some(spot) = self.spot_near_tray(block, card, taken) else {
+            return;
+        };
+        taken.push(spot.grown(2.0 * GAP));
+        let offset = spot.center() - block.center();
+        for (slot, entry) in slots {
+            let place = slot.moved(offset);
+            marks.push(Mark::stamp(self.entry_glyph(place, entry, columns), place.center()).faded(OVERWRITTEN_OPACITY));
+            marks.push(Mark::plate(place, place.height / 6.0, None, Some(Pen::new(BAD, 1.8))));
+        }
+    }
+
+    /// Lines overwritten entries up where they were in the tray, from the slot `first` to the tray's end.
+    fn former_slots<'a>(
+        &self,
+        old: impl Iterator<Item = (u64, &'a EntryView)>,
+        tray: Rect,
+        first: Rect,
+        columns: &Columns,
+    ) -> Vec<(Rect, &'a EntryView)> {
+        let mut slots = Vec::new();
+        let mut next_left = first.left;
+        for (index, entry) in old {
+            let width = match columns.slot(tray, index) {
+                Some(slot) => slot.width,
+                // The log has become shorter, so this index no longer has a column.
+                None => self.column_width(entry, columns),
+            };
+            next_left += width + GAP;
+            let slot = Rect::new(next_left - width - GAP, first.top, width, first.height);
+            if slot.right() > tray.right() {
+                break;
+            }
+            slots.push((slot, entry));
+        }
+        slots
+    }
+
+    /// A free spot for a `block` of entries, preferably on the side of the tray that faces away from the card's title.
+    fn spot_near_tray(&self, block: Rect, card: Card, taken: &[Rect]) -> Option<Rect> {
+        let shift = card.open_side() * (card.log.height + card.indexes.height + GAP);
+        let near = block.center() + Point::new(0.0, shift);
+        let distance_max = 3.0 * self.ring.reach;
+        let spot = self.ring.free_spot(near, block.width, block.height, distance_max)?;
+
+        // On a link, the entries would look like a message. The card's note says what has happened anyway.
+        let is_free = !self.ring.is_on_link(spot) && !taken.iter().any(|other| other.overlaps(spot));
+        is_free.then_some(spot)
+    }
+}
+
+/// Whether an effect should be drawn: its layer must be on, and later events must not have made it misleading.
+fn is_visible(effect: &Effect, scene: &Scene, layers: Layers, entries_slide: bool) -> bool {
+    let server = &scene.servers[effect.server as usize - 1];
+    let role = server.role;
+    if !layers.has(Layers::EFFECTS) {
+        return false;
+    }
+    match effect.kind {
+        // A timeout is outdated once the server has won, crashed or voted as a follower.
+        EffectKind::TimedOut => !matches!(role, Role::Leader | Role::Crashed) && server.follower_vote().is_none(),
+        EffectKind::Elected => role == Role::Leader,
+        // Only the leader's highest committed entry gets a frame.
+        EffectKind::Committed { index } => {
+            let next = scene.activity.tails[effect.server as usize - 1].get(index.saturating_add(1));
+            let is_latest = next.is_none_or(|entry| entry.state != EntryState::Committed);
+            role == Role::Leader && !server.violates_property && is_latest && layers.has(Layers::COMMITS)
+        }
+        EffectKind::Refused | EffectKind::InstalledSnapshot | EffectKind::TookSnapshot => role != Role::Crashed,
+        EffectKind::Overwritten { .. } => true,
+        EffectKind::Received { .. } => entries_slide,
+        // Hide a lost message's cross while another message is on the link, or it would seem to mark that one.
+        EffectKind::Lost { from } => {
+            let is_on_same_link =
+                |message: &MessageView| (message.from, message.to) == (from, effect.server) && !message.is_routine();
+            layers.shows_losses() && !scene.messages.iter().any(is_on_same_link)
+        }
+    }
+}

@@ -1,0 +1,292 @@
+//! Draws one log entry. It looks the same in a server's log, in a message and in a saved image's log table. The page's
+//! HTML table repeats this look in `logs/entry.css`.
+//!
+//! An entry is drawn as a [`Chip`]: a rounded box with up to two lines of text. Its color shows its term, and its fill
+//! and outline show its state, such as committed or not on disk (see [`entry_box`]).
+//!
+//! The text depends on how much [`Detail`] there is room for. At `Full`, a write reads "x=1" above "term 2". `Compact`
+//! and `Small` shorten the term to "T2", and `Mini` has no text.
+
+use playground_model::{EntryState, EntryView, Layers, MemberChange, NO_OP_LABEL};
+use playground_text::{Lang, controls, picture as words, ring};
+
+use super::Picture;
+use super::shape::{self, Dash, Pen, Shape};
+use crate::layout::{Detail, Font, Point, Rect, Tenths, tenths};
+use crate::palette::{BAD, INK, MUTED, NO_TERM, PANEL, Shade, TERMS};
+
+/// The total padding on the two sides of a label.
+const PADDING: f64 = 5.6;
+/// The width and height of a message whose entries have no room for words.
+const WORDLESS_SIZE: [f64; 2] = [12.0, 14.0];
+/// How far the next entry of a batch peeks out from behind the first.
+const STACK_OFFSET: f64 = 3.0;
+/// The room for a write's label within a phrase.
+const WRITE_NAME_WIDTH_MAX: f64 = 64.0;
+
+/// An entry's box and text, without a position.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Chip {
+    /// The lines of text: none, just the command, or the command above its term.
+    pub(super) lines: Vec<(String, Font)>,
+    /// The width and height.
+    pub(super) size: [Tenths; 2],
+    /// The term's line and fill colors.
+    pub(super) colors: [Shade; 2],
+    pub(super) state: EntryState,
+    /// Whether the leader has another entry at this index. A red flag on the corner shows that.
+    pub(super) differs: bool,
+    /// Whether more entries follow this one in the same message.
+    pub(super) is_stack: bool,
+}
+
+impl Picture {
+    /// An entry at its natural width, but no wider than `width_max`. With `shows_term`, the term is written below
+    /// the command.
+    pub(super) fn chip(&self, entry: &EntryView, detail: Detail, shows_term: bool, width_max: f64) -> Chip {
+        let color = self.term_color(entry.term);
+        let mut lines = self.chip_lines(entry, detail, shows_term);
+        for (text, font) in &mut lines {
+            *text = font.abridged(text, width_max - PADDING);
+        }
+        let (width_min, height) = chip_size_min(detail, lines.len());
+        let widest = lines
+            .iter()
+            .map(|(text, font)| font.width(text) + PADDING)
+            .fold(0.0, f64::max);
+        Chip {
+            lines,
+            size: [widest.max(width_min), height].map(tenths),
+            colors: [color.line, color.fill],
+            state: self.layers.shown_state(entry.state),
+            differs: entry.differs && self.layers.has(Layers::DETAILS),
+            is_stack: false,
+        }
+    }
+
+    /// An entry's lines of text, before they are shortened. An entry without a label shows its term instead.
+    fn chip_lines(&self, entry: &EntryView, detail: Detail, shows_term: bool) -> Vec<(String, Font)> {
+        let metrics = detail.metrics();
+        let small = Font::regular(metrics.note.size().min(12.0));
+        let has_term = entry.term > 0 && self.layers.has(Layers::TERMS);
+        if detail == Detail::Mini {
+            return Vec::new();
+        }
+
+        // A membership change needs both lines for its description.
+        if let Some(change) = entry.change {
+            let text = self.localize(&change.text());
+            return split_in_two(&text).map(|line| (line.to_owned(), small)).collect();
+        }
+
+        if entry.label.is_empty() {
+            return if has_term {
+                self.term_only_lines(entry.term, detail, small)
+            } else {
+                Vec::new()
+            };
+        }
+
+        let mut lines = match &*entry.label {
+            NO_OP_LABEL => vec![(self.localize(&controls::no_op()), small)],
+            label => vec![(label.to_owned(), metrics.entry)],
+        };
+        if shows_term && has_term {
+            let term = match detail {
+                Detail::Full => ring::term(entry.term),
+                _ => words::term_in_short(entry.term),
+            };
+            lines.push((self.localize(&term), Font::regular(small.size() - 1.0)));
+        }
+        lines
+    }
+
+    fn term_only_lines(&self, term: u64, detail: Detail, small: Font) -> Vec<(String, Font)> {
+        let font = detail.metrics().entry;
+        match detail {
+            Detail::Full => vec![(self.localize(&words::term_word()), small), (term.to_string(), font)],
+            _ => vec![(self.localize(&words::term_in_short(term)), font)],
+        }
+    }
+
+    /// The chip for a message that carries `count` entries, of which `entry` is the first. Only its color shows the
+    /// term. Several entries are drawn as a stack.
+    pub(super) fn chip_in_flight(&self, entry: &EntryView, count: u64, is_wordless: bool) -> Chip {
+        let detail = if is_wordless {
+            Detail::Mini
+        } else {
+            self.ring.detail.clamp(Detail::Small, Detail::Compact)
+        };
+        let mut chip = self.chip(entry, detail, false, detail.metrics().card_width / 2.0);
+        chip.is_stack = count > 1;
+        match chip.lines[..] {
+            [] => chip.size = WORDLESS_SIZE.map(tenths),
+            [(_, font)] if chip.is_stack => {
+                // A second line counts the other entries.
+                let more = self.localize(&words::more(count - 1));
+                let small = Font::regular(font.size() - 1.0);
+                let width = chip.width().max(small.width(&more) + PADDING);
+                let height = 2.0 * font.size() + 3.0;
+                chip.size = [width, height].map(tenths);
+                chip.lines.push((more, small));
+            }
+            _ => {}
+        }
+        chip
+    }
+
+    /// What to call the entry at `index` in a sentence: "x=1" for a write, or "entry 3" if its content is unknown.
+    pub(super) fn entry_name(&self, entry: Option<&EntryView>, index: u64) -> String {
+        let member_change = entry.and_then(|entry| entry.change);
+        let label = entry.map_or("", |entry| &*entry.label);
+        match (member_change, label) {
+            // Don't call a joint entry "the change": committing it completes only the first of two phases.
+            (Some(MemberChange::Replace { .. } | MemberChange::EnterJoint), _) => {
+                self.localize(&words::the_joint_entry())
+            }
+            (Some(_), _) => self.localize(&words::the_change()),
+            (None, "") => self.localize(&words::entry(index)),
+            (None, NO_OP_LABEL) => self.localize(&controls::no_op()),
+            (None, label) => self.write_name(label),
+        }
+    }
+
+    /// Shortens the label of a client's write, such as "x=1", for use in a sentence.
+    pub(super) fn write_name(&self, label: &str) -> String {
+        self.ring.metrics().note.abridged(label, WRITE_NAME_WIDTH_MAX)
+    }
+}
+
+/// The least width and the height of a chip with this many lines of text.
+fn chip_size_min(detail: Detail, line_count: usize) -> (f64, f64) {
+    let has_two_lines = line_count > 1;
+    match detail {
+        Detail::Full => (31.0, 30.0),
+        Detail::Compact if has_two_lines => (22.0, 27.0),
+        Detail::Compact => (22.0, 21.0),
+        Detail::Small if has_two_lines => (20.0, 24.5),
+        Detail::Small => (20.0, 19.0),
+        Detail::Mini => (9.0, 10.0),
+    }
+}
+
+/// Breaks a label into two lines at its first space. A label without spaces, as in Chinese, is broken in the middle
+/// unless it is short.
+fn split_in_two(label: &str) -> impl Iterator<Item = &str> {
+    const UNBROKEN_LETTERS_MAX: usize = 3;
+    let letters = label.chars().count();
+    let middle = match label.char_indices().nth(letters / 2) {
+        Some((at, _)) if letters > UNBROKEN_LETTERS_MAX => at,
+        _ => label.len(),
+    };
+    let (first, second) = label.split_once(' ').unwrap_or(label.split_at(middle));
+    [first, second].into_iter().filter(|line| !line.is_empty())
+}
+
+impl Chip {
+    /// A sample entry without text, for legends. It has the first term's color, because gray means a crashed server.
+    pub(super) fn blank(state: EntryState, width: f64, height: f64) -> Chip {
+        Chip {
+            lines: Vec::new(),
+            size: [width, height].map(tenths),
+            colors: [TERMS[0].line, TERMS[0].fill],
+            state,
+            differs: false,
+            is_stack: false,
+        }
+    }
+
+    /// A no-op with no particular term or state.
+    pub(super) fn no_op(font: Font, lang: Lang) -> Chip {
+        let text = controls::no_op().text(lang);
+        let blank = Chip::blank(EntryState::Unknown, font.width(&text) + PADDING, font.size() + 4.0);
+        Chip {
+            lines: vec![(text, font)],
+            ..blank
+        }
+    }
+
+    pub(super) fn size(&self) -> (f64, f64) {
+        (self.size[0].get(), self.size[1].get())
+    }
+
+    pub(super) fn width(&self) -> f64 {
+        self.size[0].get()
+    }
+
+    pub(super) fn widened(self, width: f64) -> Chip {
+        Chip {
+            size: [tenths(width), self.size[1]],
+            ..self
+        }
+    }
+
+    /// Draws the chip, centered on the origin.
+    pub(super) fn shapes(&self) -> Vec<Shape> {
+        let (width, height) = self.size();
+        let [line, _] = self.colors;
+        let bounds = Rect::around(Point::ORIGIN, width, height);
+        let (mut shapes, ink) = entry_box(bounds, self.state, self.colors);
+        if self.is_stack {
+            let behind = outline(bounds.moved(Point::new(STACK_OFFSET, -STACK_OFFSET)));
+            shapes.insert(0, Shape::path(behind, Some(PANEL), Some(Pen::new(line, 1.0))));
+        }
+        if self.differs {
+            shapes.push(corner_flag(bounds));
+        }
+
+        // Center the lines vertically as one block.
+        let mut top = -self.lines.iter().map(|(_, font)| font.size()).sum::<f64>() / 2.0;
+        for (text, font) in &self.lines {
+            shapes.push(Shape::text(
+                text.clone(),
+                Point::new(0.0, top + font.size() / 2.0),
+                *font,
+                ink,
+            ));
+            top += font.size();
+        }
+        shapes
+    }
+}
+
+/// A red triangle on the top right corner of an entry.
+fn corner_flag(bounds: Rect) -> Shape {
+    const SIDE_SHARE: f64 = 0.26;
+    const SIDE_MIN: f64 = 6.0;
+    let corner = Point::new(bounds.right() + 1.0, bounds.top - 1.0);
+    let side = (bounds.height * SIDE_SHARE).max(SIDE_MIN);
+    let corners = [corner, corner - Point::new(side, 0.0), corner + Point::new(0.0, side)];
+    Shape::filled(shape::polygon(corners), BAD)
+}
+
+/// Draws an entry's box in its term's line and fill `colors`. Also returns the color for text on that box.
+///
+/// The safer an entry is, the more solid it looks: a dotted outline while it is only in memory, a dashed outline with a
+/// light fill once it is on disk, and a solid box once it is also committed.
+pub(super) fn entry_box(bounds: Rect, state: EntryState, colors: [Shade; 2]) -> (Vec<Shape>, Shade) {
+    // `Kept` entries are on a crashed server's disk. They are gray, whatever their terms.
+    let [line, fill] = if state == EntryState::Kept {
+        [NO_TERM.line, NO_TERM.fill]
+    } else {
+        colors
+    };
+    let pen = Pen::new(line, 1.3);
+    let (background, pen, ink) = match state {
+        EntryState::Committed => (line, Some(pen), PANEL),
+        EntryState::Uncommitted => (fill, Some(pen.with(Dash::Dashed)), INK),
+        EntryState::NotDurable | EntryState::CommittedElsewhere => (PANEL, Some(pen.with(Dash::Dotted)), MUTED),
+        EntryState::Kept => (fill, None, MUTED),
+        EntryState::Unknown => (fill, Some(Pen::new(line, 1.0)), INK),
+    };
+    let mut shapes = vec![Shape::path(outline(bounds), Some(background), pen)];
+    if pen.is_none() {
+        // A hairline keeps the entry visible in forced-colors mode, where every fill becomes the background.
+        shapes.push(Shape::stroked(outline(bounds), Pen::new(line, 1.0)).faded(0.35));
+    }
+    (shapes, ink)
+}
+
+fn outline(bounds: Rect) -> String {
+    shape::rounded(bounds.grown(-0.6), bounds.height / 6.0)
+}

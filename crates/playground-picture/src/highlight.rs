@@ -1,0 +1,48 @@
+//! Highlights the servers, clients and entries that an author or a caption points at. A highlight is a soft yellow
+//! background, which nothing else in the picture uses.
+
+use playground_model::{Highlight, Layers, Scene, Target};
+
+use super::shape::{self, Pen, Shape};
+use super::{Mark, Picture};
+use crate::layout::Rect;
+use crate::palette::{SPOT, SPOT_EDGE};
+
+const EDGE: Pen = Pen::new(SPOT_EDGE, 1.6);
+/// How far a highlight extends beyond an entry or a client.
+const MARGIN: f64 = 2.6;
+
+impl Picture {
+    /// Everything that the author and the current caption point at.
+    pub fn pointed_at(&self, scene: &Scene) -> Highlight {
+        let mut by_caption = scene.pointed_at();
+        // The red ring around a server that broke a guarantee is emphasis enough.
+        for server in scene
+            .servers
+            .iter()
+            .filter(|server| server.violates_property && self.layers.has(Layers::DETAILS))
+        {
+            by_caption.retain(|&target| target != Target::Server(server.id));
+        }
+        self.highlight.targets().chain(by_caption).collect()
+    }
+
+    /// The backgrounds of the highlighted servers and clients.
+    pub fn highlights(&self, highlight: &Highlight) -> Vec<Shape> {
+        let outline = |target| match target {
+            Target::Server(server) => {
+                let seat = self.ring.seats.get(usize::try_from(server).ok()?.checked_sub(1)?)?;
+                Some(shape::circle(seat.center, self.ring.reach + 1.0))
+            }
+            Target::Client(client) => Some(shape::rounded(self.ring.client(client)?.grown(MARGIN), 10.0)),
+            Target::Index(_) | Target::Entry { .. } => None,
+        };
+        let background = |outline| Shape::path(outline, Some(SPOT), Some(EDGE));
+        highlight.targets().filter_map(outline).map(background).collect()
+    }
+}
+
+/// The background of a highlighted entry, column or name.
+pub(super) fn spot(area: Rect) -> Mark {
+    Mark::plate(area.grown(MARGIN), 6.0, Some(SPOT), Some(EDGE))
+}

@@ -1,0 +1,282 @@
+//! Draws the *ring*, the main picture of the cluster, in which the servers sit on a circle. Every position, shape and
+//! label is decided here, without a browser, so the page and exported images look the same.
+//!
+//! A [`Picture`] returns two kinds of things. [`Shape`]s change rarely, and the page puts them into its document:
+//! zones, links, walls and servers. [`Mark`]s change all the time, and the page draws them on a canvas: logs, tallies,
+//! timers, messages and effects. A [`Still`] writes both as one SVG image.
+//!
+//! The inputs are a [`Scene`], which is the cluster at one moment, and the [`Layers`], which say what kinds of detail
+//! to show. The submodules share these terms:
+//!
+//! - A *seat* is a server's place on the ring, and its *card* is the rows of text beside it.
+//! - A *tray* is the row of a card that shows the end of the server's log.
+//! - A *tally* is a row of dots that counts votes or copies toward a majority.
+//! - A *flight* is a message on its way, and a *wall* separates the sides of a partition.
+//! - The *key* is the legend below the ring.
+//! - An example's *cast* lists everything that will appear in it, so that the layout can reserve room from the start.
+
+#![allow(missing_docs, reason = "not a library: most names need no explanation")]
+
+mod cards;
+mod clients;
+mod columns;
+mod counters;
+mod cut_labels;
+mod effects;
+mod entry;
+mod flight;
+mod footer;
+mod glyph;
+mod highlight;
+mod icon;
+mod key;
+pub mod layout;
+mod legend;
+mod logs;
+mod mark;
+mod message_glyphs;
+mod messages;
+mod network;
+mod note;
+mod notes;
+pub mod palette;
+mod paragraph;
+mod pips;
+pub mod poster;
+mod rules;
+mod seats;
+pub mod sequence;
+mod servers;
+mod shape;
+pub mod sheet;
+mod spacing;
+mod still;
+pub mod strip;
+pub mod svg;
+mod table;
+
+use std::rc::Rc;
+
+use playground_model::zones;
+use playground_text::{Locale, Text};
+
+pub use flight::Flight;
+pub use glyph::Glyph;
+pub use legend::{Sample, sample};
+pub use mark::Mark;
+pub use network::BarrierTarget;
+pub use rules::rules_still;
+pub use shape::{Dash, Label, Pen, Shape};
+pub use sheet::Caption;
+pub use still::{Arrangement, Still};
+pub use table::{CELL_HEIGHT, LARGE_CELL_HEIGHT, SPAN_HEIGHT, height as table_height};
+
+use playground_model::zones::ZoneView;
+use playground_model::{Highlight, Layers, Scene};
+
+use crate::layout::{Font, NAME_FONT_MIN, Ring, RingSpec, ZoneSpec};
+use crate::palette::{TermColor, term_color};
+use key::Key;
+
+const KEY_FONT: Font = Font::regular(12.0);
+/// An enlarged ring does not enlarge its key beyond the size of the buttons' text.
+const KEY_PIXELS_MAX: f64 = 14.0;
+/// At most this many clients get room for their answers.
+const CLIENTS_MAX: usize = 6;
+const HEAVY_WRITES_PER_SECOND: u64 = 50;
+
+/// Draws scenes using one layout. Pass each scene through [`Layers::ring_of`] first, to remove what the layers hide.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Picture {
+    pub ring: Rc<Ring>,
+    pub layers: Layers,
+    pub locale: Locale,
+    /// What the author points at. Captions can add more targets.
+    pub highlight: Highlight,
+    /// Whether the scenes come from another program's event log rather than from the simulator.
+    is_trace: bool,
+    /// The author's notes on servers that have not been added yet.
+    seat_notes: Vec<(u64, Rc<str>)>,
+    key: Rc<DrawnKey>,
+}
+
+/// The key is laid out once, together with the ring.
+#[derive(Debug)]
+struct DrawnKey {
+    source: Key,
+    marks: Vec<Mark>,
+}
+
+// The marks follow from the source and the ring, and `Picture` compares the ring itself.
+impl PartialEq for DrawnKey {
+    fn eq(&self, other: &DrawnKey) -> bool {
+        self.source == other.source
+    }
+}
+
+/// The time to draw, and how things move.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Clock {
+    pub now_us: u64,
+    /// The time that the timers show. The page updates them less often than the messages.
+    pub timers_us: u64,
+    /// Whether effects are frozen because the reader prefers reduced motion.
+    pub is_calm: bool,
+}
+
+impl Clock {
+    pub fn at(now_us: u64) -> Clock {
+        Clock {
+            now_us,
+            timers_us: now_us,
+            is_calm: false,
+        }
+    }
+}
+
+impl Picture {
+    /// The picture for a scene in an area of this many pixels.
+    pub fn new(scene: &Scene, size: (f64, f64), layers: Layers, locale: impl Into<Locale>) -> Picture {
+        let locale = scene.locale(locale);
+        let key = Key::new(scene, layers, locale.lang);
+        // The layout and the key depend on each other. The ring reserves room for the key, but if the ring is large
+        // enough to label its messages, the key need not explain their symbols. So the layout gets the widths of both
+        // the full and the short key, and the key is chosen afterward.
+        let short_key = key.without_message_signs();
+        let key_widths = [key.width(KEY_FONT), short_key.width(KEY_FONT)];
+        let ring = Ring::new(ring_spec(scene, size, layers, locale, key_widths));
+        let shown_key = if ring.has_words() { &short_key } else { &key };
+        let marks = shown_key.marks(footer::key_area(&ring), key_font(&ring));
+        Picture {
+            ring: Rc::new(ring),
+            layers,
+            locale,
+            highlight: Highlight::default(),
+            is_trace: scene.trace.is_some(),
+            seat_notes: seats::notes(scene),
+            key: Rc::new(DrawnKey { source: key, marks }),
+        }
+    }
+
+    /// Like [`Picture::new`], but keeps this picture's highlight, and its layout if that still fits.
+    #[must_use]
+    pub fn updated(&self, scene: &Scene, size: (f64, f64), layers: Layers, locale: impl Into<Locale>) -> Picture {
+        let locale = scene.locale(locale);
+        let has_same_layout = Key::new(scene, layers, locale.lang) == self.key.source
+            && ring_spec(scene, size, layers, locale, self.ring.spec.key_widths) == self.ring.spec;
+        if has_same_layout {
+            Picture {
+                layers,
+                locale,
+                is_trace: scene.trace.is_some(),
+                seat_notes: seats::notes(scene),
+                ..self.clone()
+            }
+        } else {
+            Picture {
+                highlight: self.highlight.clone(),
+                ..Picture::new(scene, size, layers, locale)
+            }
+        }
+    }
+
+    /// Everything that moves, from back to front. Logs and labels come after the messages, so they stay on top.
+    pub fn marks(&self, scene: &Scene, clock: Clock) -> Vec<Mark> {
+        let labels = self.label_marks(scene, clock);
+        let mut marks = Vec::new();
+        self.draw_timers(scene, clock, &mut marks);
+        self.draw_flights(scene, &self.flights_avoiding(scene, &labels, clock), clock, &mut marks);
+        marks.extend(labels);
+        marks
+    }
+
+    /// The marks around the ring: cards, clients and the footer.
+    fn label_marks(&self, scene: &Scene, clock: Clock) -> Vec<Mark> {
+        let columns = self.choose_columns(scene);
+        let mut marks = Vec::new();
+        self.draw_trays(scene, &columns, &mut marks);
+        self.draw_logs(scene, &columns, clock, &mut marks);
+        self.draw_indexes(scene, &columns, &mut marks);
+        self.draw_effects(scene, &columns, clock, &mut marks);
+        self.draw_cards(scene, clock, &mut marks);
+        self.draw_clients(scene, &mut marks);
+        self.draw_footer(scene, clock, &mut marks);
+        marks
+    }
+
+    fn localize(&self, text: &Text) -> String {
+        text.text(self.locale)
+    }
+
+    /// Without the "terms" layer, everything has the first term's color.
+    fn term_color(&self, term: u64) -> TermColor {
+        term_color(if self.layers.has(Layers::TERMS) { term } else { 1 })
+    }
+}
+
+fn key_font(ring: &Ring) -> Font {
+    let size = ring.metrics().note.size().min(KEY_FONT.size());
+    Font::regular(size.min(KEY_PIXELS_MAX / ring.scale))
+}
+
+/// Whether automatic clients write so often that nobody could read each value.
+fn has_heavy_workload(scene: &Scene) -> bool {
+    scene.cluster.writes_per_second >= HEAVY_WRITES_PER_SECOND
+}
+
+/// Everything that the layout depends on. Equal specs give equal rings, which [`Picture::updated`] relies on.
+fn ring_spec(
+    scene: &Scene,
+    (width, height): (f64, f64),
+    layers: Layers,
+    locale: Locale,
+    key_widths: [f64; 2],
+) -> RingSpec {
+    let zone = |zone: &ZoneView| ZoneSpec {
+        first: zone.first,
+        last: zone.last,
+        name: zones::title(&zone.name).text(locale),
+    };
+    let cast = scene.cast();
+    let warns_of_lost_majority = layers.has(Layers::QUORUM);
+    let will_lose_majority = cast.is_some_and(|cast| cast.loses_majority);
+    RingSpec {
+        width,
+        height,
+        servers: scene.servers.len(),
+        newcomers: scene.seats() - scene.servers.len(),
+        has_logs: layers.has(Layers::LOGS),
+        has_footer: layers.has(Layers::KEY) || warns_of_lost_majority,
+        has_status: footer::shows_voters(scene, layers) || (warns_of_lost_majority && will_lose_majority),
+        key_widths,
+        has_warning: warns_of_lost_majority,
+        name_width: widest_given_name(locale),
+        is_busy: has_heavy_workload(scene) || cast.is_some_and(|cast| cast.is_busy),
+        clients: clients_to_place(scene, layers),
+        automatic_clients: scene.activity.automatic_clients,
+        zones: scene.zones.iter().map(zone).collect(),
+    }
+}
+
+/// The width of the longest server name that an author or a trace has given, in the smallest font for names.
+fn widest_given_name(locale: Locale) -> f64 {
+    locale
+        .names
+        .given()
+        .iter()
+        .map(|name| NAME_FONT_MIN.width(name))
+        .fold(0.0, f64::max)
+}
+
+/// How many clients need room, not counting those of the automatic workload. If clients are shown at all, there is
+/// room for at least one.
+fn clients_to_place(scene: &Scene, layers: Layers) -> usize {
+    if !layers.has(Layers::CLIENTS) || scene.trace.is_some() {
+        return 0;
+    }
+    let expected = scene.cast().map_or(0, |cast| cast.clients);
+    let total = scene.activity.clients.len().max(expected);
+    total
+        .saturating_sub(scene.activity.automatic_clients)
+        .clamp(1, CLIENTS_MAX)
+}

@@ -1,0 +1,195 @@
+//! Messages in flight: which route each takes, and whether it has room for words.
+//!
+//! Each message becomes a [`Flight`], which pairs a glyph with a route across the ring of servers. The glyph is chosen
+//! first, because the route depends on its size. Where there is no room for text, the glyph is a *sign*: the same
+//! shape without its words.
+//!
+//! During playback, messages may overlap. A paused picture has to be readable, so `spacing` slides its messages along
+//! their routes to separate them. If that is not enough, one kind of message after another is reduced to signs.
+//!
+//! Routes also depend on the [`Barriers`]: a *wall* is the line between the sides of a partition, and a *barrier* is
+//! the short bar on a single cut link.
+
+use std::mem::{Discriminant, discriminant};
+
+use playground_model::{MessageKind, MessageView, Scene};
+
+use super::flight::Flight;
+use super::glyph::Glyph;
+use super::shape::Shape;
+use super::{Clock, Mark, Picture, has_heavy_workload, spacing};
+use crate::layout::{Barriers, Detail, Point, Rect, Route, is_dense};
+use crate::palette::STAGE;
+
+/// With more than this many messages in flight, trails would only make a tangle.
+const TRAILS_MAX: usize = 24;
+/// The size of an opening in a wall, as a multiple of a server's radius.
+const OPENING_DIAMETER: f64 = 0.8;
+
+impl Picture {
+    /// The messages in flight, as [`Picture::marks`] draws them.
+    pub fn flights<'a>(&self, scene: &'a Scene, clock: Clock) -> Vec<Flight<'a>> {
+        let labels = if scene.playing {
+            Vec::new()
+        } else {
+            self.label_marks(scene, clock)
+        };
+        self.flights_avoiding(scene, &labels, clock)
+    }
+
+    /// The flight of a message that may differ from the one in the scene, for example while it is being dragged.
+    pub fn flight<'a>(&self, scene: &Scene, message: &'a MessageView) -> Flight<'a> {
+        self.build_flight(
+            message,
+            self.is_sign(scene, message.kind),
+            &Barriers::new(&self.ring, &scene.links),
+        )
+    }
+
+    /// Lays out all messages in flight. In a paused picture, they avoid each other and the text in `labels`.
+    pub(super) fn flights_avoiding<'a>(&self, scene: &'a Scene, labels: &[Mark], clock: Clock) -> Vec<Flight<'a>> {
+        let barriers = Barriers::new(&self.ring, &scene.links);
+        if scene.playing {
+            return self.build_flights(scene, &[], &barriers);
+        }
+
+        // Each round turns one more kind of message into signs, until no message with words covers text or is covered.
+        let labels = self.label_boxes(scene, labels);
+        let mut sign_kinds = Vec::new();
+        loop {
+            let mut flights = self.build_flights(scene, &sign_kinds, &barriers);
+            let conflicts = spacing::spread(&mut flights, &self.ring, &labels, &barriers, clock.now_us);
+            match kind_to_shrink(&flights, &conflicts) {
+                Some(kind) => sign_kinds.push(discriminant(&kind)),
+                None => return flights,
+            }
+        }
+    }
+
+    /// Builds a flight for each message. Messages of the `sign_kinds` lose their words even if the ring has room for
+    /// them. These are discriminants so that `Entries(1)` and `Entries(2)` count as one kind.
+    fn build_flights<'a>(
+        &self,
+        scene: &'a Scene,
+        sign_kinds: &[Discriminant<MessageKind>],
+        barriers: &Barriers,
+    ) -> Vec<Flight<'a>> {
+        let build = |message: &'a MessageView| {
+            let is_sign = self.is_sign(scene, message.kind) || sign_kinds.contains(&discriminant(&message.kind));
+            self.build_flight(message, is_sign, barriers)
+        };
+        scene.in_flight().map(build).collect()
+    }
+
+    /// The bounds of the texts that messages must not cover: `labels`, the servers' titles, the texts on barriers and
+    /// on the places reserved for new servers, and the zones' names.
+    fn label_boxes(&self, scene: &Scene, labels: &[Mark]) -> Vec<Rect> {
+        let mut boxes = Vec::new();
+        for mark in labels {
+            if let Mark::Stamp { glyph, at, .. } = mark {
+                boxes.push(glyph.bounds(*at));
+            }
+        }
+        let titles = scene.servers.iter().flat_map(|server| self.title(server));
+        for shape in titles.chain(self.barriers(&scene.links)).chain(self.empty_seats()) {
+            if let Shape::Label(label) = shape {
+                boxes.push(label.bounds());
+            }
+        }
+        boxes.extend(self.ring.zone_names.iter().map(|(bounds, _)| *bounds));
+        boxes
+    }
+
+    /// Whether the picture is too small or too busy to show words on this kind of message. Log entries and clients'
+    /// requests are the last to lose their words.
+    fn is_sign(&self, scene: &Scene, kind: MessageKind) -> bool {
+        use MessageKind as M;
+        let is_small = self.ring.detail < Detail::Compact;
+        if has_heavy_workload(scene) || (is_small && is_dense(self.ring.seats.len())) {
+            return true;
+        }
+        match kind {
+            M::Entries(_) | M::Request => false,
+            // These words can be spared, because the client displays the answer once it arrives.
+            M::Answer | M::RequestRejected => is_small,
+            _ => !self.ring.has_words(),
+        }
+    }
+
+    fn build_flight<'a>(&self, message: &'a MessageView, is_sign: bool, barriers: &Barriers) -> Flight<'a> {
+        let (glyph, color) = self.message_glyph(message, is_sign);
+        Flight {
+            message,
+            route: self.route(message, glyph.size(), barriers),
+            glyph,
+            color,
+            paused_t: None,
+        }
+    }
+
+    /// A message's route. A lost message ends at the wall or barrier that stops it, or else halfway.
+    fn route(&self, message: &MessageView, size: (f64, f64), barriers: &Barriers) -> Route {
+        let (from, to) = message.ends();
+        if message.lost && message.is_between_servers() {
+            let end = barriers.stop(&self.ring, message.from, message.to);
+            return self
+                .ring
+                .route_until(from, end.unwrap_or(self.halfway(message.from, message.to)), size);
+        }
+        let mut route = self.ring.route(from, to, size, &barriers.walls);
+        if message.lost {
+            route.travel.end = route.parameter(0.5);
+        }
+        route
+    }
+
+    /// Where a message between two servers is lost, unless a barrier stops it.
+    pub(super) fn halfway(&self, from: u64, to: u64) -> Point {
+        self.ring.center(from).toward(self.ring.center(to), 0.5)
+    }
+
+    /// Draws the messages and their trails. Routine messages, such as heartbeats, have no trail and are drawn behind
+    /// the others.
+    pub(super) fn draw_flights(&self, scene: &Scene, flights: &[Flight], clock: Clock, marks: &mut Vec<Mark>) {
+        let (routine, others): (Vec<&Flight>, Vec<&Flight>) =
+            flights.iter().partition(|flight| flight.message.is_routine());
+        if others.len() <= TRAILS_MAX && !has_heavy_workload(scene) {
+            marks.extend(self.wall_openings(scene, &others));
+            marks.extend(others.iter().flat_map(|flight| flight.trail(clock.now_us)));
+        }
+        marks.extend(
+            routine
+                .into_iter()
+                .chain(others)
+                .flat_map(|flight| flight.marks(clock.now_us)),
+        );
+    }
+
+    /// Returns a disc in the background color wherever a client's message crosses a wall. Partitions only separate
+    /// servers, so a client's message that cannot be routed around a wall passes through such an opening.
+    fn wall_openings(&self, scene: &Scene, flights: &[&Flight]) -> Vec<Mark> {
+        // Avoid computing the walls if no client has a message in flight.
+        if flights.iter().all(|flight| flight.message.is_between_servers()) {
+            return Vec::new();
+        }
+        let walls = Barriers::new(&self.ring, &scene.links).walls;
+        let diameter = OPENING_DIAMETER * self.ring.radius;
+        let mut openings = Vec::new();
+        for flight in flights.iter().filter(|flight| !flight.message.is_between_servers()) {
+            for crossing in walls.iter().filter_map(|wall| wall.crossing(&flight.route.curve)) {
+                let bounds = Rect::around(crossing, diameter, diameter);
+                openings.push(Mark::plate(bounds, diameter / 2.0, Some(STAGE), None));
+            }
+        }
+        openings
+    }
+}
+
+/// The kind of message to turn into signs next, given the indexes of the flights that still cover text or are covered.
+fn kind_to_shrink(flights: &[Flight], conflicts: &[usize]) -> Option<MessageKind> {
+    let in_conflict = conflicts.iter().map(|&nth| &flights[nth]);
+    let worded = in_conflict.filter(|flight| flight.glyph.has_text());
+    // Prefer a message without entries (`false` sorts first), because an entry's words say the most.
+    let flight = worded.min_by_key(|flight| matches!(flight.glyph, Glyph::Entry(_)))?;
+    Some(flight.message.kind)
+}

@@ -1,0 +1,138 @@
+//! Draws the captions' numbers in a sequence diagram's margin, each beside the last arrow or badge before its caption.
+//!
+//! The numbers tie an example's captions to the diagram. A [`Stop`] is a caption with its moment, and its `step` counts
+//! simulation steps. A [`Part`] is one thing that has been drawn, such as an arrow or a badge (a box on a lifeline).
+//!
+//! The diagram is drawn row by row, while the captions wait in a queue. Before each row, [`Numbers::add_before`] draws
+//! the numbers of the captions that precede the row. After the last row, [`Numbers::finish`] draws the rest.
+
+use std::collections::VecDeque;
+
+use playground_model::Actor;
+use playground_model::example::Stop;
+
+use super::canvas::{Canvas, MARGIN};
+use super::rows::Row;
+use super::{Part, Subject};
+use crate::layout::{Font, Point};
+use crate::palette::{INK, PANEL};
+use crate::shape::{self, Shape};
+
+pub(super) const NUMBER_RADIUS: f64 = 9.0;
+/// The space above and below a number's circle.
+const NUMBER_GAP: f64 = 2.0;
+
+pub(super) struct Numbers<'a> {
+    /// The captions whose numbers have not been drawn yet, each with its index. The number is the index plus 1.
+    waiting: VecDeque<(usize, &'a Stop)>,
+    /// The simulation step of the caption whose number was drawn last.
+    previous_step: Option<u64>,
+    /// How many parts the canvas had when that number was drawn.
+    parts_before: usize,
+    shapes: Vec<Shape>,
+}
+
+impl<'a> Numbers<'a> {
+    pub(super) fn new(subject: &Subject<'a>) -> Numbers<'a> {
+        let captions = if subject.numbers_captions() {
+            subject.stops()
+        } else {
+            Vec::new()
+        };
+        Numbers {
+            waiting: captions.into(),
+            previous_step: None,
+            parts_before: 0,
+            shapes: Vec::new(),
+        }
+    }
+
+    /// Draws the numbers that belong above `row`. Call this before drawing the row.
+    pub(super) fn add_before(&mut self, row: &Row, canvas: &mut Canvas) {
+        while let Some((nth, caption)) = self.waiting.pop_front_if(|(_, caption)| comes_before(caption, row)) {
+            self.draw_number(nth, caption, canvas);
+        }
+    }
+
+    /// If the last waiting caption is at `step`, removes it from the queue and returns its number. The caller draws
+    /// that number beside the table of server states that ends the diagram.
+    pub(super) fn take_current(&mut self, step: u64) -> Option<usize> {
+        self.waiting
+            .pop_back_if(|(_, caption)| caption.step == step)
+            .map(|(nth, _)| nth + 1)
+    }
+
+    /// Draws the remaining numbers and returns the shapes of all numbers.
+    pub(super) fn finish(mut self, canvas: &mut Canvas) -> Vec<Shape> {
+        while let Some((nth, caption)) = self.waiting.pop_front() {
+            self.draw_number(nth, caption, canvas);
+        }
+        self.shapes
+    }
+
+    /// Draws a caption's number and keeps later parts below it. If nothing has been drawn since the previous number,
+    /// this one gets a row of its own.
+    fn draw_number(&mut self, nth: usize, caption: &Stop, canvas: &mut Canvas) {
+        let y = match self.part_to_number(&canvas.parts) {
+            Some(part) => part.y,
+            None => canvas.next_row_top() + NUMBER_RADIUS + NUMBER_GAP,
+        };
+        self.shapes.extend(number_in_margin(nth + 1, y));
+        canvas.continue_below(y + NUMBER_RADIUS + NUMBER_GAP);
+        self.previous_step = Some(caption.step);
+        self.parts_before = canvas.parts.len();
+    }
+
+    /// Chooses the part beside which the next number goes, among those drawn since the previous number.
+    ///
+    /// The last part that happened entirely after the previous caption is preferred. The very last part may instead be
+    /// a slow message that was sent before that caption.
+    fn part_to_number<'p>(&self, parts: &'p [Part]) -> Option<&'p Part> {
+        let candidates = &parts[self.parts_before..];
+        let Some(previous_step) = self.previous_step else {
+            return candidates.last();
+        };
+        let is_new = |part: &&Part| part.points.iter().all(|(_, at)| at.step > previous_step);
+        candidates.iter().rfind(is_new).or(candidates.last())
+    }
+}
+
+/// Whether a caption's number belongs above this row.
+fn comes_before(caption: &Stop, row: &Row) -> bool {
+    match row {
+        Row::Change(change) => caption.step < change.at.step,
+        Row::Band(band) => caption.step < band.at.step,
+        // A caption in the second half of a wait describes that wait, so its number does not go above it.
+        Row::Wait(from, to) => caption.us < from.us.midpoint(to.us),
+        // The `level` messages end in this row, and the `late` ones further down.
+        Row::Sent { level, late } => {
+            let mut messages = level.iter().chain(late);
+            messages.all(|message| comes_before_sending(caption, message.from, message.sent.step))
+        }
+        Row::Ended { messages, .. } => {
+            let mut ends = messages.iter().filter_map(|message| message.end);
+            ends.all(|(end, _)| caption.step < end.step)
+        }
+    }
+}
+
+/// Whether a caption's number belongs above a message that `sender` sent in `sent_step`.
+///
+/// Within one step, the message normally comes first. But if the caption puts a note on the sender, that note is drawn
+/// above the message, and the number stays with the note.
+fn comes_before_sending(caption: &Stop, sender: Actor, sent_step: u64) -> bool {
+    let has_note_on_sender = caption.notes.iter().any(|(server, _)| sender == Actor::Server(*server));
+    caption.step < sent_step || (caption.step == sent_step && has_note_on_sender)
+}
+
+pub(super) fn number_in_margin(number: usize, y: f64) -> [Shape; 2] {
+    number_shapes(number, Point::new(MARGIN + NUMBER_RADIUS + 1.0, y))
+}
+
+/// A filled circle with the number in it.
+pub(super) fn number_shapes(number: usize, center: Point) -> [Shape; 2] {
+    [
+        Shape::filled(shape::circle(center, NUMBER_RADIUS), INK),
+        Shape::text(number.to_string(), center, Font::bold(11.0), PANEL),
+    ]
+}

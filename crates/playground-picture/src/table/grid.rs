@@ -1,0 +1,154 @@
+//! Chooses the log table's columns: how wide they are, and which indexes they show.
+//!
+//! The table has a row for each server and a column for each log index. A row can have *pointers*: labeled marks below
+//! its cells, such as commitIndex and nextIndex. Lengths are in pixels.
+//!
+//! All columns are equally wide. If the logs don't fit, the table shows their ends, unless an earlier index is
+//! highlighted.
+
+use playground_model::{Scene, Target};
+
+use super::{CELL_HEIGHT, CELL_TOP, GAP, MARGIN, NAME_ROOM, Row, entry_view};
+use crate::Picture;
+use crate::layout::Rect;
+
+/// The minimum and maximum column width.
+const COLUMN_MIN: f64 = 46.0;
+pub(super) const COLUMN_MAX: f64 = 176.0;
+/// Short logs get columns this wide.
+const ROOMY_COLUMN: f64 = 64.0;
+/// If the logs don't fit with their whole labels, the columns shrink as far as this.
+const SHORTENED_COLUMN: f64 = 110.0;
+/// The least and the greatest width of a column that shows only terms.
+const TERM_COLUMN_MIN: f64 = 25.0;
+const TERM_COLUMN_MAX: f64 = 38.0;
+/// Only this many entries at the end of each log determine the column width.
+const MEASURED_ENTRIES: usize = 12;
+
+pub(super) struct Grid {
+    /// The first column's left edge. The rows' headings are to the left of it.
+    pub(super) left: f64,
+    cell_height: f64,
+    /// Includes the gap after the cell.
+    pub(super) column_width: f64,
+    /// The index in each column, ascending.
+    pub(super) indexes: Vec<u64>,
+}
+
+impl Grid {
+    /// The rectangle of a log index in the row that begins at `top`. `None` if the index has no column.
+    pub(super) fn cell(&self, index: u64, top: f64) -> Option<Rect> {
+        let nth = self.indexes.binary_search(&index).ok()?;
+        let left = self.left + nth as f64 * self.column_width;
+        Some(Rect::new(
+            left,
+            top + CELL_TOP,
+            self.column_width - GAP,
+            self.cell_height,
+        ))
+    }
+
+    /// The area to highlight for a target: a server's heading, a whole column or one cell. `None` if it is not shown.
+    pub(super) fn area(&self, target: Target, rows: &[Row]) -> Option<Rect> {
+        // Keeps the highlight of a heading or a column away from the edge.
+        const INSET: f64 = 2.0 * GAP;
+        let row_top = |server: u64| Some(rows.iter().find(|row| row.log.server == server)?.top);
+        match target {
+            Target::Server(server) => {
+                let left = MARGIN - GAP;
+                Some(Rect::new(
+                    left,
+                    row_top(server)? + INSET,
+                    self.left - MARGIN - left,
+                    self.cell_height - INSET,
+                ))
+            }
+            Target::Index(index) => Some(Rect {
+                top: INSET,
+                height: rows.last()?.top + CELL_TOP + self.cell_height - INSET,
+                ..self.cell(index, 0.0)?
+            }),
+            Target::Entry { server, index } => self.cell(index, row_top(server)?),
+            Target::Client(_) => None,
+        }
+    }
+}
+
+impl Picture {
+    /// Fits the columns into an area that begins at `left`.
+    pub(super) fn lay_out_grid(&self, scene: &Scene, rows: &[Row], left: f64, width: f64) -> Grid {
+        let last = last_needed_index(rows);
+        let width = if has_pointer_name_after(rows, last) {
+            width - NAME_ROOM
+        } else {
+            width
+        };
+
+        let width_to_fit_all = (width / last.max(1) as f64).floor();
+        let column_width = self.grid_column_width(scene, rows, width_to_fit_all);
+        let count = ((width / column_width) as usize).max(1);
+        Grid {
+            left,
+            cell_height: rows.first().map_or(CELL_HEIGHT, |row| row.cell_height),
+            column_width,
+            indexes: self.grid_indexes(scene, last, count),
+        }
+    }
+
+    /// Chooses the column width: starts from a minimum and widens it until the latest entries' labels fit, up to a
+    /// maximum. Both limits depend on `width_to_fit_all`, the width at which every index would get a column, so that
+    /// longer logs get narrower columns.
+    fn grid_column_width(&self, scene: &Scene, rows: &[Row], width_to_fit_all: f64) -> f64 {
+        const LABEL_PADDING: f64 = 2.0;
+        if scene.cluster.shows_only_terms {
+            return width_to_fit_all.clamp(TERM_COLUMN_MIN, TERM_COLUMN_MAX);
+        }
+
+        let width_max = width_to_fit_all.clamp(SHORTENED_COLUMN, COLUMN_MAX);
+        let mut width = width_to_fit_all.clamp(COLUMN_MIN, ROOMY_COLUMN);
+        for Row { log, .. } in rows {
+            let latest = (log.first_index..=log.last_index()).rev().take(MEASURED_ENTRIES);
+            for entry in latest.filter_map(|index| entry_view(log, index)) {
+                let (chip_width, _) = self.table_chip(scene, &entry, width_max).size();
+                width = width.max(chip_width + GAP + LABEL_PADDING);
+            }
+        }
+        width.min(width_max)
+    }
+
+    /// Chooses at most `count` indexes to show, skipping those that the author hides.
+    ///
+    /// With `last` = 20 and `count` = 5, these are 16 to 20. If index 8 is highlighted, they are 7 to 11 instead.
+    fn grid_indexes(&self, scene: &Scene, last: u64, count: usize) -> Vec<u64> {
+        let omissions = scene.presentation().omissions;
+        let is_shown = |&index: &u64| !omissions.hides_column(&scene.logs, index);
+        let mut first = (1..=last).rev().filter(is_shown).take(count).last().unwrap_or(1);
+        if let Some(highlighted) = self.pointed_at(scene).first_index()
+            && highlighted < first
+        {
+            // If there is room, the entry before the highlight shows where the logs still agree.
+            let columns_before = u64::from(count > 2);
+            first = highlighted.saturating_sub(columns_before).max(1);
+        }
+        (first..=last).filter(is_shown).take(count).collect()
+    }
+}
+
+/// The highest index that needs a column. A pointer can be past the end of every log.
+fn last_needed_index(rows: &[Row]) -> u64 {
+    let mut last = 0;
+    for row in rows {
+        last = row.log.last_index().max(last);
+        for pointer in &row.pointers {
+            // A nextIndex that the leader has lowered also shows its earlier, higher value, `from`.
+            last = pointer.from.unwrap_or(pointer.index).max(last);
+        }
+    }
+    last
+}
+
+/// Whether a pointer's label sticks out to the right of the column for `index`.
+fn has_pointer_name_after(rows: &[Row], index: u64) -> bool {
+    let mut pointers = rows.iter().flat_map(|row| &row.pointers);
+    pointers.any(|pointer| pointer.from == Some(index) || (pointer.index == index && !pointer.has_name_on_left()))
+}

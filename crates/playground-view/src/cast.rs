@@ -1,0 +1,192 @@
+//! Works out an example's *cast*: the servers, clients and symbols that appear in it at any time.
+//!
+//! The page uses the cast to reserve room from the start. A *symbol* is a kind of mark that the legend can explain,
+//! such as a heartbeat or a committed entry. To find the symbols, the example is replayed and examined at each *stop*,
+//! where playback pauses for a caption, and at a few moments between stops.
+
+use std::collections::BTreeSet;
+
+use playground_model::example::Stop;
+use playground_model::{Cargo, Cast, EffectKind, EntryState, EntryView, MessageView, NO_OP_LABEL, Role, Symbol};
+use raft_core::NodeId;
+use raft_scenario::Play;
+use raft_sim::{Command, Moment, Server, Timeline, World};
+
+use super::effects::effects;
+use super::in_flight::in_flight;
+use super::links::links;
+use super::tails::tails;
+use crate::explain::flight;
+use crate::situation::situation_at;
+
+/// A longer history would take too long to replay, so it gets the usual symbols.
+pub(super) const STEPS_MAX: u64 = 20_000;
+/// How many moments between two stops are examined.
+const SAMPLES: u64 = 12;
+
+/// The cast of an example that has been played to its end.
+pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
+    let mut commands = play.recording.commands.iter().map(|(_, command)| command);
+    let mut cast = Cast {
+        servers: play.world.servers().len(),
+        clients: play.world.clients().len(),
+        members_change: commands
+            .any(|command| matches!(command, Command::ChangeMembers { .. } | Command::ChangeMembersAt { .. })),
+        names_indexes: stops
+            .iter()
+            .any(|stop| !stop.entries.is_empty() || names_an_index(&stop.text)),
+        ..Cast::default()
+    };
+
+    let mut timeline = Timeline::replay(play.recording.clone());
+    let mut at_stops = BTreeSet::new();
+    let mut between_stops = BTreeSet::new();
+    let mut previous_step = None;
+    for stop in stops.iter().take_while(|stop| stop.step <= STEPS_MAX && !stop.is_end) {
+        if let Some(from_step) = previous_step {
+            sample_symbols_before(&mut timeline, from_step, stop, &mut between_stops);
+        }
+        previous_step = Some(stop.step);
+
+        timeline.seek(stop.moment());
+        cast.loses_majority |= situation_at(&timeline).shortage.is_some();
+        cast.has_values |= has_values(timeline.world());
+
+        let mut symbols = BTreeSet::from([Symbol::Timer]);
+        let messages = messages_between_servers(&timeline);
+        add_symbols(&timeline, &messages, &mut symbols);
+        cast.is_busy |= is_busy(&messages, cast.servers);
+        cast.symbols_by_stop.push(symbols.iter().copied().collect());
+        at_stops.extend(symbols);
+    }
+
+    if is_open_ended(stops) {
+        // Anything may happen, so assume values and the usual symbols. From the replay, keep only the symbols for
+        // links with their own settings.
+        cast.has_values = true;
+        at_stops.retain(|symbol| matches!(symbol, Symbol::SlowLink | Symbol::AlteredLink));
+        cast.symbols = Symbol::USUAL.into_iter().chain(at_stops).collect();
+        cast.symbols_by_stop.clear();
+        return cast;
+    }
+
+    // A disk write takes so little time that nobody would see it between stops.
+    between_stops.remove(&Symbol::NotDurable);
+    cast.symbols = at_stops.union(&between_stops).copied().collect();
+    cast
+}
+
+/// Whether any server's state machine holds a value.
+fn has_values(world: &World) -> bool {
+    let mut states = world.servers().iter().filter_map(Server::state);
+    states.any(|state| state.iter().next().is_some())
+}
+
+/// Whether a replay cannot tell what will appear. Without captions, or with goals to reach, the reader decides what
+/// happens. A very long history is not replayed to its end.
+fn is_open_ended(stops: &[Stop]) -> bool {
+    stops
+        .iter()
+        .any(|stop| stop.is_end || !stop.goals().is_empty() || stop.step > STEPS_MAX)
+}
+
+/// Adds the symbols at up to [`SAMPLES`] evenly spaced steps before a stop.
+fn sample_symbols_before(timeline: &mut Timeline, from_step: u64, stop: &Stop, symbols: &mut BTreeSet<Symbol>) {
+    let stride = 1 + (stop.step.saturating_sub(from_step) / SAMPLES) as usize;
+    for step in (from_step..stop.step).step_by(stride) {
+        timeline.seek(Moment { step, ..stop.moment() });
+        let messages = messages_between_servers(timeline);
+        add_symbols(timeline, &messages, symbols);
+    }
+}
+
+fn messages_between_servers(timeline: &Timeline) -> Vec<MessageView> {
+    let (between_servers, _with_clients) = in_flight(timeline, None, None);
+    between_servers
+}
+
+/// Whether there are too many messages to label: clearly more than one broadcast, not counting routine messages.
+fn is_busy(messages: &[MessageView], server_count: usize) -> bool {
+    messages.iter().filter(|message| !message.is_routine()).count() > server_count + 1
+}
+
+/// Adds the symbols that are visible at the timeline's current moment, when `messages` are in flight.
+fn add_symbols(timeline: &Timeline, messages: &[MessageView], symbols: &mut BTreeSet<Symbol>) {
+    for message in messages {
+        match &message.cargo {
+            Cargo::Entry(_, entry) => add_entry_symbols(entry, symbols),
+            // An acknowledgment that tells the leader nothing new.
+            Cargo::NoNews => symbols.extend([Symbol::Heartbeat]),
+            // A message that only tells a server that it has been removed.
+            Cargo::Removal => symbols.extend([Symbol::Rejected]),
+            _ => symbols.extend(Symbol::of_message(message.kind)),
+        }
+    }
+
+    let has_lost_message = effects(timeline, &[])
+        .iter()
+        .any(|effect| matches!(effect.kind, EffectKind::Lost { .. }));
+    if has_lost_message {
+        symbols.insert(Symbol::Lost);
+    }
+
+    let world = timeline.world();
+    for entry in tails(world).iter().flat_map(|tail| &tail.entries) {
+        add_entry_symbols(entry, symbols);
+    }
+    symbols.extend(link_symbol(world));
+
+    // Candidates show a tally of their votes, and leaders a tally of an entry's copies.
+    let has_tally = |server| !matches!(flight::role(server), Role::Follower | Role::Crashed);
+    if world.servers().iter().any(has_tally) {
+        symbols.insert(Symbol::Tally);
+    }
+}
+
+/// The symbol for the links that are drawn thick because they have their own settings, if there are any.
+fn link_symbol(world: &World) -> Option<Symbol> {
+    let network = world.network();
+    let is_slow = |from, to| network.link(NodeId(from), NodeId(to)).latency_us_max > network.all().latency_us_max;
+    let mut thick = links(world);
+    thick.retain(|link| link.has_own_settings && !link.is_cut() && !link.is_dead);
+    if thick.is_empty() {
+        return None;
+    }
+    let are_all_slow = thick
+        .iter()
+        .all(|link| is_slow(link.a, link.b) || is_slow(link.b, link.a));
+    if are_all_slow {
+        Some(Symbol::SlowLink)
+    } else {
+        Some(Symbol::AlteredLink)
+    }
+}
+
+fn add_entry_symbols(entry: &EntryView, symbols: &mut BTreeSet<Symbol>) {
+    let state = match entry.state {
+        EntryState::Committed => Some(Symbol::Committed),
+        EntryState::Uncommitted => Some(Symbol::Uncommitted),
+        EntryState::NotDurable | EntryState::CommittedElsewhere => Some(Symbol::NotDurable),
+        EntryState::Kept | EntryState::Unknown => None,
+    };
+    symbols.extend(state);
+    if &*entry.label == NO_OP_LABEL {
+        symbols.insert(Symbol::NoOp);
+    }
+    if entry.differs {
+        symbols.insert(Symbol::Differs);
+    }
+}
+
+/// Whether a caption says something like "entry 2".
+fn names_an_index(caption: &str) -> bool {
+    let caption = caption.to_lowercase();
+    for word in ["entry", "entries", "index", "indexes", "条目", "索引"] {
+        for after_word in caption.split(word).skip(1) {
+            if after_word.trim_start().starts_with(|next: char| next.is_ascii_digit()) {
+                return true;
+            }
+        }
+    }
+    false
+}

@@ -1,0 +1,54 @@
+//! The cluster's settings, and whether each option can be changed.
+
+use std::sync::Arc;
+
+use playground_model::cluster::{ClusterSettings, Switch};
+use playground_text::{Text, cluster};
+use raft_core::SettingsError;
+use raft_sim::{Command, Config, World};
+
+use crate::queries::disabled_rules;
+
+/// Explains why the settings are invalid.
+pub fn refusal(error: SettingsError) -> Text {
+    match error {
+        SettingsError::PreVoteInTwoStages => cluster::pre_vote_in_two_stages(),
+        SettingsError::LeaseWithoutCheckQuorum => cluster::lease_without_check_quorum(),
+        // No switch can cause these errors.
+        SettingsError::EmptyElectionTimeout
+        | SettingsError::NoHeartbeatInterval
+        | SettingsError::HeartbeatTooSlow
+        | SettingsError::NothingInFlight
+        | SettingsError::EmptyChunks
+        | SettingsError::HeartbeatTimeoutTooShort
+        | SettingsError::LeaseDrift => cluster::impossible_setting(),
+    }
+}
+
+/// The command that switches an option, or the reason why the resulting settings are invalid.
+pub fn toggle(switch: Switch, world: &World) -> Result<Command, SettingsError> {
+    let settings = switch.toggled(world.settings());
+    settings.check()?;
+    Ok(Command::SetSettings(Arc::new(settings)))
+}
+
+pub fn cluster_settings(world: &World) -> ClusterSettings {
+    let config: &Config = world.config();
+    let writes = config
+        .workload
+        .as_ref()
+        .map(|workload| workload.clients * 1_000_000 / workload.interval_us);
+    ClusterSettings {
+        servers: config.servers,
+        zones: config.zones.clone(),
+        election_timeout_us: world.settings().election_timeout_us_min,
+        writes_per_second: writes.unwrap_or(0),
+        snapshot_every: config.snapshot_every.unwrap_or(0),
+        switches: Switch::ALL.map(|switch| {
+            let refused = toggle(switch, world).err().map(refusal);
+            (switch, switch.is_on(world.settings()), refused)
+        }),
+        off: disabled_rules(world.rules()).collect(),
+        shows_only_terms: super::queries::shows_only_terms(world),
+    }
+}

@@ -1,0 +1,73 @@
+//! Turns a timeline into a scene, with one file for each part of the page.
+//!
+//! A timeline is a simulated history with a cursor, and a scene is what the page shows at that cursor, as plain data.
+//! Start at `builder.rs`, which assembles the parts and reuses those that have not changed since the previous scene.
+
+#![allow(missing_docs, reason = "not a library: most names need no explanation")]
+
+pub mod branches;
+mod builder;
+mod cargo;
+mod cast;
+mod changes;
+mod clients;
+pub mod cluster;
+mod copies;
+mod details;
+mod differences;
+mod draw_scheduler;
+mod editing;
+mod effects;
+pub mod explain;
+pub mod failure_table;
+mod file;
+mod in_flight;
+pub mod lanes;
+mod library;
+mod lights;
+pub mod links;
+mod logs;
+mod looks;
+pub mod majorities;
+mod marks;
+pub mod menu;
+pub mod objections;
+#[cfg(not(target_family = "wasm"))]
+mod outcomes;
+mod properties;
+pub mod queries;
+pub mod questions;
+mod quorum;
+pub mod report;
+mod script;
+pub mod sequence;
+mod servers;
+mod session_view;
+pub mod shared;
+pub mod situation;
+mod steps_back;
+mod tails;
+#[cfg(not(target_family = "wasm"))]
+mod transcript;
+mod votes;
+pub mod zones;
+
+pub use crate::explain::flight::role;
+pub use crate::explain::situation::{Headline, headline};
+pub use builder::SceneBuilder;
+pub use changes::{SceneChange, changes};
+pub use cluster::refusal as switch_refusal;
+pub use details::followed;
+pub use draw_scheduler::{DrawReason, DrawScheduler};
+pub use editing::{Remark, ScriptLines};
+pub use file::OpenedFile;
+pub use in_flight::{in_flight, latest_kinds};
+#[cfg(not(target_family = "wasm"))]
+pub use library::library;
+pub use lights::lights;
+pub use looks::presentation;
+pub use raft_scenario::{ImageSetting, completions, parse_names, script_of, with_heading, without_solution};
+pub use script::{PlayedExample, ScenarioRun};
+pub use session_view::SessionView;
+#[cfg(not(target_family = "wasm"))]
+pub use transcript::transcribe;

@@ -1,0 +1,240 @@
+//! Turns played scenarios into examples, and builds the library of the built-in scenarios.
+//!
+//! A `Scenario` is a script with texts in English and Chinese. Playing it gives a `Play`: a recording, and the moment
+//! of each caption. An `Example` combines the two in one language, as plain data that the page can open without playing
+//! the script. A built-in example with a rule off, unless it is a puzzle, also carries a twin with all rules on.
+//!
+//! A stop is the moment at which a caption appears. The cast lists what appears anywhere in the example, so that the
+//! picture can make room for it from the start.
+
+use std::rc::Rc;
+
+use playground_model::example::{Example, Stop};
+use playground_model::exercise::{Exercise, Puzzle};
+use playground_model::sequence_options::{Note, SequenceOptions};
+use playground_model::{Actor, label};
+use playground_text::{Lang, examples as words};
+use raft_scenario::{Lifeline, LocalizedText, Play, Scenario, ScriptAction};
+use raft_sim::{Command, Moment};
+
+use super::cast::cast;
+use super::looks::{presentation, sequence_options};
+use super::sequence::story_start_us;
+use super::steps_back::add_steps_back;
+
+#[cfg(not(target_family = "wasm"))]
+pub use included::library;
+
+/// The built-in scenarios. The page does not include this module and loads the examples from a file instead.
+#[cfg(not(target_family = "wasm"))]
+mod included;
+
+/// Converts a played scenario into an example. `code` is its recording, positioned at the first stop, and `end`
+/// is the moment at which it ends. The ID, the twin and the outcomes are left empty for the caller to fill in.
+pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc<str>, lang: Lang) -> Example {
+    let localized = |text: &LocalizedText| in_lang(text, lang);
+    let mut stops = to_stops(scenario, play, end, lang);
+    let search_terms = search_terms(scenario, lang);
+
+    let sequence = to_sequence_options(scenario, play, stops[0].moment(), lang);
+    // Record at each stop how far the leader has lowered its followers' nextIndex since the previous one.
+    add_steps_back(&play.recording, &mut stops);
+
+    let mut cast = cast(play, &stops);
+    // A server with a name gets room in the ring, even if it never joins.
+    cast.servers = cast.servers.max(scenario.presentation.names.given().len());
+
+    Example {
+        id: Rc::default(),
+        title: localized(&scenario.title),
+        text: localized(&scenario.text),
+        code,
+        start_us: play.story_start.unwrap_or_default().0,
+        questions: scenario
+            .questions
+            .iter()
+            .map(|pair| (localized(&pair.question), localized(&pair.answer)))
+            .collect(),
+        also: search_terms.join("\n").into(),
+        with_rule: None,
+        outcomes: Vec::new(),
+        cast,
+        presentation: presentation(scenario).expect("it was checked when the scenario was parsed"),
+        sequence,
+        stops,
+    }
+}
+
+/// The sequence diagram's options: those that the script sets, and those that depend on how it played.
+fn to_sequence_options(scenario: &Scenario, play: &Play, first_stop: Moment, lang: Lang) -> SequenceOptions {
+    let DiagramStarts { start, breaks } = diagram_starts(scenario, play);
+
+    // Start at `begin the diagram`, or else after the election that `leader:` asks for. If the script has neither,
+    // choose a time from the recording.
+    let from_us = match start.map(|start| start.at).or(play.story_start) {
+        Some(at) => at.0,
+        None => story_start_us(&play.recording, first_stop),
+    };
+
+    // The operator needs a lifeline only if the diagram includes one of its requests to the leader.
+    let is_shown_operator_request =
+        |(moment, command): &(Moment, Command)| moment.at.0 >= from_us && label::request_to_leader(command).is_some();
+    SequenceOptions {
+        from_us,
+        from_step: start.map(|start| start.step),
+        breaks: breaks.iter().map(|moment| (moment.step, moment.at.0)).collect(),
+        has_operator: play.recording.commands.iter().any(is_shown_operator_request),
+        notes: play.notes.iter().map(|note| to_note(note, lang)).collect(),
+        ..sequence_options(scenario).expect("it was checked when the scenario was parsed")
+    }
+}
+
+/// The example's stops. There is always at least one.
+fn to_stops(scenario: &Scenario, play: &Play, end: Moment, lang: Lang) -> Vec<Stop> {
+    let mut stops: Vec<Stop> = play.stops.iter().map(|stop| to_stop(scenario, stop, lang)).collect();
+    let has_captions = !stops.is_empty();
+    if !has_captions {
+        // A scenario without captions gets a single stop at its end.
+        stops.push(Stop {
+            text: in_lang(&scenario.text, lang),
+            is_end: true,
+            ..blank_stop(end)
+        });
+    }
+
+    // Some initial logs need higher terms than their last entries suggest. If the parser had to choose such terms,
+    // the first caption lists them.
+    if scenario.has_chosen_terms {
+        stops[0].text = with_initial_terms(&stops[0].text, scenario, lang);
+        // If the only stop is at the end, the terms and logs may have changed by then, so add a stop at the start.
+        if !has_captions && end != Moment::default() {
+            let text = stops[0].text.clone();
+            let start = blank_stop(Moment::default());
+            stops.insert(0, Stop { text, ..start });
+        }
+    }
+    stops
+}
+
+/// Adds a line with each server's initial term to a caption, which can be empty.
+fn with_initial_terms(caption: &str, scenario: &Scenario, lang: Lang) -> Rc<str> {
+    let disks = scenario.config.initial_disks.iter();
+    let terms = words::chosen_terms(disks.map(|disk| words::term_of(disk.server.0, disk.term.0)).collect());
+    format!("{caption}\n{}", terms.text(lang)).trim_start().into()
+}
+
+fn to_stop(scenario: &Scenario, stop: &raft_scenario::Stop, lang: Lang) -> Stop {
+    let localized = |text: &LocalizedText| in_lang(text, lang);
+    Stop {
+        exercise: to_exercise(scenario, stop, lang),
+        // If the `when` before the caption timed out, the caption may be untrue, so it names that line.
+        text: match stop.missed_line {
+            Some(line) => words::missed_caption(line as u64, &localized(&stop.text))
+                .text(lang)
+                .into(),
+            None => localized(&stop.text),
+        },
+        is_question: stop.is_question,
+        servers: stop.servers.iter().map(|server| server.0).collect(),
+        entries: stop.entries.iter().map(|index| index.0).collect(),
+        clients: stop.clients.iter().map(|client| client.0).collect(),
+        notes: stop
+            .notes
+            .iter()
+            .map(|(server, note)| (server.0, localized(note)))
+            .collect(),
+        ..blank_stop(stop.moment)
+    }
+}
+
+/// What a stop asks of the user: to meet goals, or else to choose an answer.
+fn to_exercise(scenario: &Scenario, stop: &raft_scenario::Stop, lang: Lang) -> Option<Exercise> {
+    let localized = |text: &LocalizedText| in_lang(text, lang);
+    if stop.task.goals.is_empty() {
+        return stop.right_choice.map(|right| Exercise::Choices {
+            words: stop.choices.iter().map(localized).collect(),
+            right,
+        });
+    }
+    Some(Exercise::Goals {
+        task: stop.task.source.as_str().into(),
+        words: stop.task.goals.iter().map(|goal| localized(&goal.words)).collect(),
+        puzzle: scenario.puzzle.as_ref().map(|puzzle| Puzzle {
+            moves: puzzle.moves,
+            // `line` is where the script says `solution:`.
+            has_solution: puzzle.line.is_some(),
+            hint: localized(&puzzle.hint),
+        }),
+    })
+}
+
+fn to_note((moment, lifeline, text): &(Moment, Lifeline, LocalizedText), lang: Lang) -> Note {
+    Note {
+        step: moment.step,
+        us: moment.at.0,
+        actor: match lifeline {
+            Lifeline::Server(server) => Actor::Server(server.0),
+            Lifeline::Client(client) => Actor::Client(client.0),
+            Lifeline::Operator => Actor::Operator,
+        },
+        text: in_lang(text, lang),
+    }
+}
+
+/// Extra terms under which a search finds the example: its questions and title in the other language, and its keywords
+/// in both.
+fn search_terms(scenario: &Scenario, lang: Lang) -> Vec<Rc<str>> {
+    let other_lang = if lang == Lang::En { Lang::Zh } else { Lang::En };
+    let questions = scenario.questions.iter().map(|pair| &pair.question);
+    let texts = questions.chain([&scenario.title]).map(|text| in_lang(text, other_lang));
+    let keywords = [&scenario.keywords.en, &scenario.keywords.zh];
+    let keywords = keywords.into_iter().flat_map(|words| words.split([',', '，', '、']));
+    texts.chain(keywords.map(|words| words.trim().into())).collect()
+}
+
+fn in_lang(text: &LocalizedText, lang: Lang) -> Rc<str> {
+    match lang {
+        Lang::En | Lang::Added(_) => text.en.as_str().into(),
+        Lang::Zh => text.zh.as_str().into(),
+    }
+}
+
+/// When the instruction `begin the diagram` ran.
+struct DiagramStarts {
+    /// The last time before the first caption.
+    start: Option<Moment>,
+    /// Each time after the first caption. The diagram begins anew at these moments.
+    breaks: Vec<Moment>,
+}
+
+fn diagram_starts(scenario: &Scenario, play: &Play) -> DiagramStarts {
+    let mut start = None;
+    let mut breaks = Vec::new();
+    let mut has_caption = false;
+    for step in &scenario.script {
+        for (line, _text, action) in &step.actions {
+            match action {
+                ScriptAction::Say(_) => has_caption = true,
+                ScriptAction::BeginDiagram if has_caption => breaks.extend(moment_of_line(play, *line)),
+                // Start at the step's first line, so that the diagram includes the step's other instructions.
+                ScriptAction::BeginDiagram => start = moment_of_line(play, step.line),
+                _ => {}
+            }
+        }
+    }
+    DiagramStarts { start, breaks }
+}
+
+/// When a line of the script first ran, if it ran at all.
+fn moment_of_line(play: &Play, line: usize) -> Option<Moment> {
+    let (_, moment) = play.lines.iter().find(|(played, _)| *played == line)?;
+    Some(*moment)
+}
+
+fn blank_stop(moment: Moment) -> Stop {
+    Stop {
+        step: moment.step,
+        us: moment.at.0,
+        ..Stop::default()
+    }
+}

@@ -1,0 +1,79 @@
+//! Queries about the simulated cluster that are shared by several parts of the view and the session.
+
+use playground_model::members::KnownMembers;
+use raft_core::{Index, Node, NodeId, Rule, Rules};
+use raft_sim::{Command, Moment, Server, Timeline, World, kv};
+
+/// The running leader with the highest term.
+pub fn leader_node(world: &World) -> Option<&Node<kv::Command>> {
+    world.server(world.leader()?)?.node()
+}
+
+/// The number of clients in the automatic workload. The user's clients have higher numbers.
+pub fn workload_clients(world: &World) -> u64 {
+    world.config().workload.as_ref().map_or(0, |workload| workload.clients)
+}
+
+/// Whether the servers' initial logs were given as terms without commands, as in most of the paper's figures.
+pub(super) fn shows_only_terms(world: &World) -> bool {
+    let config = world.config();
+    config.initial_disks.iter().any(|disk| !disk.log.is_empty()) && !config.has_initial_commands()
+}
+
+pub fn disabled_rules(rules: Rules) -> impl Iterator<Item = Rule> {
+    Rule::ALL.iter().copied().filter(move |&rule| !rules.has(rule))
+}
+
+pub(super) fn other_servers(world: &World, id: NodeId) -> impl Iterator<Item = NodeId> {
+    world.servers().iter().map(Server::id).filter(move |&other| other != id)
+}
+
+/// Whether all of a server's links are cut in both directions. A single server is never isolated.
+pub(super) fn is_isolated(world: &World, id: NodeId) -> bool {
+    let is_cut = |other| world.network().is_cut(id, other) && world.network().is_cut(other, id);
+    world.servers().len() > 1 && other_servers(world, id).all(is_cut)
+}
+
+/// The nodes of the servers that are up, including paused ones.
+pub fn running_nodes(world: &World) -> impl Iterator<Item = &Node<kv::Command>> + Clone {
+    world.servers().iter().filter_map(Server::node)
+}
+
+/// The configuration from which to follow the membership changes in a server's log: the initial one if the log is
+/// complete, or the snapshot's if the log has been compacted.
+pub(crate) fn known_members(world: &World, server: &Server) -> KnownMembers {
+    let snapshot = server.node().map_or(&*server.disk().stable().snapshot, Node::snapshot);
+    match server.log().base().index {
+        index @ Index(0) => KnownMembers {
+            index,
+            configuration: world.config().initial_members(),
+        },
+        _ => KnownMembers {
+            index: snapshot.last.index,
+            configuration: snapshot.configuration.clone(),
+        },
+    }
+}
+
+/// Whether a server exists and has crashed.
+pub fn is_down(world: &World, server: NodeId) -> bool {
+    world.server(server).is_some_and(|server| server.node().is_none())
+}
+
+pub fn down_servers(world: &World) -> impl Iterator<Item = NodeId> {
+    world
+        .servers()
+        .iter()
+        .filter(|server| server.node().is_none())
+        .map(Server::id)
+}
+
+pub fn has_cuts(world: &World) -> bool {
+    world.network().cuts().next().is_some()
+}
+
+/// The recorded commands that have run before the cursor.
+pub(super) fn past_commands(timeline: &Timeline) -> &[(Moment, Command)] {
+    let commands = &timeline.recording().commands;
+    &commands[..commands.partition_point(|(moment, _)| moment.step < timeline.world().steps())]
+}

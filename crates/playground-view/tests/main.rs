@@ -1,0 +1,4 @@
+//! All integration tests of this crate are one program, so that they are compiled and linked once.
+
+mod manual;
+mod search;
