@@ -1,36 +1,37 @@
 //! Transcripts: one script per behaviour, named by its topic first.
 //!
 //! A script holds commands for a cluster and, below each `---`, their output, for readers who know the paper but not
-//! necessarily Rust. A line with `*` explains a node's decision. Its text comes from `raft-playground`, so the tests
-//! here check only that the line is present.
+//! necessarily Rust. A line with `*` shows the [`Reason`](raft_core::Reason) for a server's decision.
 //!
-//! `cargo test -p raft-playground --test integration transcripts::` compares the text, too. With
-//! `UPDATE_GOLDENFILES=1`, that command rewrites the expected output.
+//! `UPDATE_GOLDENFILES=1 cargo test -p raft-core --test integration transcripts::` rewrites the expected output.
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 
-use crate::script::{DECISION, REASONS, REFUSALS, TranscriptRunner};
+use crate::script::{REASONS, REFUSALS, TranscriptRunner};
 use raft_core::Rule;
 
 fn folder() -> PathBuf {
     [env!("CARGO_MANIFEST_DIR"), "tests", "transcripts"].iter().collect()
 }
 
-/// Reads a script and reduces each decision line to its `*`, which is all that the runner prints here.
+/// Reads a script with LF line endings, which the runner prints, even if the checkout has CRLF.
 fn read(name: &str) -> String {
-    let script = fs::read_to_string(folder().join(name)).unwrap();
-    let lines = script
-        .lines()
-        .map(|line| if line.starts_with(DECISION) { DECISION } else { line });
-    lines.flat_map(|line| [line, "\n"]).collect()
+    fs::read_to_string(folder().join(name)).unwrap().replace("\r\n", "\n")
 }
 
 /// Plays a script and compares the output with the expected output in the script.
 fn check(name: &str) {
     let script = read(name);
     let played = goldenscript::generate(&mut TranscriptRunner::default(), &script).unwrap();
+    if played != script && std::env::var_os("UPDATE_GOLDENFILES").is_some() {
+        // Other tests read the script at the same time, so replace it atomically.
+        let temporary = folder().join(format!(".{name}"));
+        fs::write(&temporary, played).unwrap();
+        fs::rename(temporary, folder().join(name)).unwrap();
+        return;
+    }
     // Compare line by line first, for a readable failure. The last assertion catches a difference in length.
     for (number, (played, expected)) in (1..).zip(played.lines().zip(script.lines())) {
         assert_eq!(played, expected, "{name}, line {number}");
@@ -348,9 +349,16 @@ fn output_differs(name: &str, script: &str) -> bool {
         }
         let played = goldenscript::generate(&mut TranscriptRunner::default(), prefix)
             .unwrap_or_else(|error| panic!("{name} fails with its rule on, before it shows a difference: {error}"));
-        if played != prefix {
+        if without_reasons(&played).ne(without_reasons(prefix)) {
             return true;
         }
     }
     false
+}
+
+/// Reduces each decision to its `*`. A decision names the switched-off rule, so it differs even if nothing else does.
+fn without_reasons(script: &str) -> impl Iterator<Item = &str> {
+    script
+        .lines()
+        .map(|line| if line.starts_with("* ") { "*" } else { line })
 }

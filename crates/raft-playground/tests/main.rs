@@ -15,17 +15,11 @@ mod picture;
 mod play;
 mod practice;
 mod ring;
-#[path = "../../raft-core/tests/script/mod.rs"]
-#[allow(dead_code, unused_imports, reason = "the tests of the core use the rest")]
-mod script;
 mod sequence;
-#[path = "../../raft-core/tests/server/mod.rs"]
-mod server;
 mod servers;
 mod session;
 mod time;
 mod trace;
-mod transcripts;
 mod web_units;
 mod why;
 mod zones;

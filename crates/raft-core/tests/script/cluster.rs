@@ -9,9 +9,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Display;
 
-use raft_core::{
-    Configuration, Effect, Input, Instant, Message, NodeId, Position, Reason, Role, Rule, Settings, Stable,
-};
+use raft_core::{Configuration, Effect, Input, Instant, Message, NodeId, Position, Role, Settings, Stable};
 
 use super::kinds::{reason_kind, refusal_kind};
 use super::words::{self, S};
@@ -21,15 +19,8 @@ use crate::server::{Persisted, Server};
 /// The error of a command that cannot be carried out.
 pub(crate) type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 
-/// The prefix of a transcript line that explains a server's decision.
-pub(crate) const DECISION: &str = "* ";
-
-/// Words a server's decision for the transcript. The rule, if any, is the switched-off one that affected the decision.
-pub(crate) type Describe = fn(&raft_core::Node<String>, &Reason, Option<Rule>) -> String;
-
 #[derive(Default)]
 pub(crate) struct Cluster {
-    pub(crate) describe: Option<Describe>,
     settings: Settings,
     /// Whether the transcript shows the rounds of messages.
     shows_rounds: bool,
@@ -368,9 +359,7 @@ impl Cluster {
                 Effect::Because(reason) => {
                     self.kinds.push(reason_kind(&reason));
                     let switched_off_rule = self.servers[&id].missing_rules.of(&effect);
-                    let node = self.servers[&id].node().expect("only a running server decides");
-                    let explanation = self.describe.map(|describe| describe(node, &reason, switched_off_rule));
-                    self.show(format_args!("{DECISION}{}", explanation.unwrap_or_default()));
+                    self.show(words::decision(id, &reason, switched_off_rule));
                 }
             }
         }

@@ -17,7 +17,6 @@ use std::collections::BTreeSet;
 use goldenscript::{Context, Runner};
 use raft_core::{Change, Index, Input, Message, NodeId, ReadId, ReadMode, Term};
 
-pub(crate) use cluster::DECISION;
 use cluster::{Cluster, MessageSelector, Result};
 use command::Command;
 pub(crate) use kinds::{REASONS, REFUSALS};
@@ -28,8 +27,6 @@ use setup::{load_disk, new_cluster};
 #[derive(Default)]
 pub(crate) struct TranscriptRunner {
     cluster: Cluster,
-    /// Puts a node's decisions into words. If `None`, the transcript only marks where each decision was made.
-    pub(crate) describe: Option<cluster::Describe>,
     /// The kinds of reasons that the transcript shows.
     pub(crate) shown: BTreeSet<&'static str>,
 }
@@ -51,10 +48,7 @@ impl TranscriptRunner {
     fn carry_out(&mut self, command: &Command) -> Result<()> {
         let cluster = &mut self.cluster;
         match command {
-            Command::Cluster { .. } => {
-                *cluster = new_cluster(command)?;
-                cluster.describe = self.describe;
-            }
+            Command::Cluster { .. } => *cluster = new_cluster(command)?,
             Command::Disk { .. } => load_disk(cluster, command)?,
             Command::Timeout { server } => cluster.election_timeout(NodeId(*server))?,
             Command::Heartbeat { server } | Command::AskAgain { server } => cluster.retry_timeout(NodeId(*server))?,

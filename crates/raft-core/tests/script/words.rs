@@ -1,4 +1,4 @@
-//! Formats messages, disk writes and logs for the transcripts, the expected output of the test scripts.
+//! Formats decisions, messages, disk writes and logs for the transcripts, the expected output of the test scripts.
 //!
 //! Notation: `3@2` is the position of entry 3, from term 2. An entry itself is written like a box of the
 //! paper's figure 6: `2:x=3` for its term and command, and `2` alone for a no-op of term 2. Members are written in
@@ -9,7 +9,7 @@ use std::fmt;
 
 use raft_core::{
     AppendEntries, Body, Configuration, Entry, Index, InstallSnapshot, Log, Message, NodeId, Payload, Position,
-    Progress, ProgressState, Role, Round, Seq, Snapshot, Write,
+    Progress, ProgressState, Reason, Role, Round, Rule, Seq, Snapshot, Write,
 };
 
 /// The name of a server, as the paper writes it.
@@ -19,6 +19,23 @@ impl fmt::Display for S {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "S{}", self.0)
     }
+}
+
+/// `* S1 VoteGranted { to: S2, term: 3 }`, followed by the switched-off rule that affected the decision, if any.
+pub(crate) fn decision(id: NodeId, reason: &Reason, switched_off_rule: Option<Rule>) -> String {
+    let reason = without_newtypes(&format!("{reason:?}"));
+    let without = switched_off_rule.map_or(String::new(), |rule| format!(" without {}", rule.id()));
+    format!("* {} {reason}{without}", S(id))
+}
+
+/// Shortens `Term(3)` to `3` and `NodeId(2)` to `S2` in `Debug` output.
+fn without_newtypes(debug: &str) -> String {
+    let shorten = |word: &str| match word.split_once('(') {
+        Some(("NodeId", value)) => format!("S{}", value.replace(')', "")),
+        Some((_, value)) => value.replace(')', ""),
+        None => word.to_owned(),
+    };
+    debug.split_inclusive(' ').map(shorten).collect()
 }
 
 pub(crate) fn position(Position { term, index }: Position) -> String {
