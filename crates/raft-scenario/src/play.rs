@@ -31,9 +31,6 @@ use waiting::Wait;
 
 pub(crate) use cluster::delays_election;
 
-/// The line number of a failure that concerns the whole script. Real lines count from 1.
-const NO_LINE: usize = 0;
-
 /// The result of playing a script.
 #[derive(Clone, Debug)]
 pub struct Play {

@@ -6,6 +6,7 @@
 //! In this file, a *step* is always a step of the simulator. A step of the script is called a *block*: a trigger like
 //! "at 5 ms" and its actions. Commands share a block if no time passes and nothing else happens between them.
 
+mod quoting;
 mod settings;
 mod wordings;
 
@@ -19,7 +20,8 @@ use crate::newcomers;
 use crate::quantities::time;
 use crate::refusal::refusal_failure;
 use crate::setting::reserve_line;
-use crate::spelling::{char_in_ascii, in_ascii};
+use crate::spelling::in_ascii;
+use quoting::is_line_break;
 use wordings::wordings;
 
 /// The seed of a scenario without a `seed:` line.
@@ -78,10 +80,6 @@ fn header(recording: &Recording, title: &str) -> String {
         text.extend([&reserve_line(retention), "\n"]);
     }
     text + "\n"
-}
-
-fn is_line_break(char: char) -> bool {
-    char.is_control() || ['\u{2028}', '\u{2029}'].contains(&char)
 }
 
 struct ScriptWriter<'a> {
@@ -230,14 +228,4 @@ fn inexact_wording(wordings: &[String], world: &World) -> String {
         Some(_) => format!("{wording}  # Not exactly what was recorded."),
         None => format!("# A script cannot do this here: {wording}"),
     }
-}
-
-/// A key or a value, in quotation marks unless it is a plain word. "no" is quoted too, because it is a keyword in
-/// "if no x". Line breaks and quotation marks cannot be quoted, so they become underscores.
-fn quote_if_needed(text: &str) -> String {
-    if !text.is_empty() && text.chars().all(char::is_alphanumeric) && !text.eq_ignore_ascii_case("no") {
-        return text.to_string();
-    }
-    let is_forbidden = |char| is_line_break(char) || char_in_ascii(char) == '"';
-    format!("\"{}\"", text.replace(is_forbidden, "_"))
 }

@@ -14,7 +14,7 @@ use raft_core::Random;
 use crate::allowed::Allowed;
 use crate::judge::{Judge, Verdict};
 use crate::{Play, Scenario};
-use moves::offered_moves;
+use moves::{Move, offered_moves};
 use raft_sim::{Code, Command, Moment, Recording, Timeline};
 
 /// After its last move an attempt runs for as long as the author's whole solution, and this many microseconds more.
@@ -22,9 +22,6 @@ const EXTRA_US: u64 = 1_000_000;
 
 /// How many moves to expect of a puzzle that has neither `moves:` nor a solution.
 const DEFAULT_EXPECTED_MOVES: u64 = 3;
-
-/// The commands of one click.
-type Move = Vec<Command>;
 
 #[derive(Clone)]
 struct PlannedMove {

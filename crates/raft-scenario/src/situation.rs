@@ -5,16 +5,16 @@
 
 mod servers;
 
-use playground_text::{Text, grammar, hints, situations};
+use playground_text::{Text, hints, situations};
+use raft_core::Role;
 use raft_core::session::ClientId;
-use raft_core::{Configuration, NodeId, Role};
 
 use crate::condition::{Condition, EventFilter, ServerEvent};
 use crate::evaluate::Context;
 use crate::lists::join;
 use crate::server_selector::current_configuration;
 use crate::tally::ClientAnswer;
-use servers::ServerAspect;
+use servers::{ServerAspect, describe_members, server_list};
 
 use raft_sim::{Client, Config, Server, World};
 
@@ -142,16 +142,6 @@ fn describe_role(server: &Server) -> Text {
     }
 }
 
-fn describe_members(configuration: &Configuration) -> Text {
-    let mut members = situations::members(server_list(configuration.members()));
-    if configuration.is_joint() {
-        members = situations::joint(members);
-    }
-    let learners = configuration.members().filter(|&id| !configuration.is_voter(id));
-    let learners = learners.map(|id| situations::is_learner(id.0));
-    learners.fold(members, situations::semicolon)
-}
-
 /// Describes the latest answer to a client, and whether the client is waiting for another one.
 fn describe_client(context: Context<'_>, client: ClientId) -> Text {
     let told = match context.tally.latest().answer_to(client) {
@@ -173,9 +163,4 @@ fn describe_answer(client: ClientId, answer: &ClientAnswer) -> Text {
     } else {
         situations::told(client.0, &reported)
     }
-}
-
-fn server_list(servers: impl Iterator<Item = NodeId>) -> Option<Text> {
-    let names: Vec<Text> = servers.map(|id| situations::server(id.0)).collect();
-    join(&names, grammar::list)
 }

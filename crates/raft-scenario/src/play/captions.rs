@@ -5,30 +5,15 @@
 
 use raft_sim::Moment;
 
-use super::NO_LINE;
-use super::runner::{FutureServer, ScriptRunner};
+use super::runner::{FutureServer, NO_LINE, OpenQuestion, ScriptRunner};
 use crate::caption::{Caption, Lifeline, NoteOwner, Stop};
 use crate::condition::Condition;
 use crate::failure::FailureKind;
 use crate::server_selector::ServerSelector;
-use crate::tally::Epoch;
-use crate::task::Choice;
 use crate::{LocalizedText, Puzzle};
 
 /// For a failure that is not caused by a condition.
 const NO_CONDITIONS: &[Condition] = &[];
-
-/// A question with choices, until the next caption answers it.
-#[derive(Debug)]
-pub(super) struct OpenQuestion {
-    line: usize,
-    text: String,
-    /// The question's position in the list of stops.
-    stop: usize,
-    choices: Vec<Choice>,
-    /// The choices only count the events from this epoch on, which began with the question.
-    since: Epoch,
-}
 
 impl ScriptRunner {
     /// Adds a stop for a caption, and determines the right answer to the preceding question.

@@ -11,8 +11,7 @@
 use raft_core::{ElectionStyle, Instant, NodeId};
 use raft_sim::{Command, World};
 
-use super::messages::FaultRule;
-use super::runner::ScriptRunner;
+use super::runner::{FaultRule, ScriptRunner};
 use crate::failure::FailureKind;
 use crate::instruction::{Instruction, MessageScope, ServerAction};
 use crate::refusal::refusal_failure;

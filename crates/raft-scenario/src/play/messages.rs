@@ -2,17 +2,8 @@
 
 use raft_sim::{Command, InFlight, MessageId};
 
-use super::ScriptRunner;
-use crate::{MessageFault, MessageFilter};
-
-/// A fault for messages that are sent from now on.
-#[derive(Clone, Debug)]
-pub(super) struct FaultRule {
-    pub(super) fault: MessageFault,
-    pub(super) filter: MessageFilter,
-    /// Whether the rule ends after one message, as in "drop the next vote".
-    pub(super) once: bool,
-}
+use super::runner::{FaultRule, ScriptRunner};
+use crate::MessageFault;
 
 impl ScriptRunner {
     /// Counts the events from `first` on, which have just happened, and applies the fault rules to the messages that

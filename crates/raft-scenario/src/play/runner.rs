@@ -13,9 +13,6 @@ use std::collections::BTreeMap;
 use playground_text::{Text, failures, hints, mistakes};
 use raft_core::{Instant, NodeId};
 
-use super::NO_LINE;
-use super::captions::OpenQuestion;
-use super::messages::FaultRule;
 use crate::caption::{Lifeline, Stop};
 use crate::condition::Condition;
 use crate::ending::Endings;
@@ -27,8 +24,35 @@ use crate::refusal::expected_refusers;
 use crate::server_selector::ServerSelector;
 use crate::situation::{describe_servers, describe_situation};
 use crate::tally::{Epoch, EventTally};
-use crate::{LocalizedText, Scenario, ScriptAction, ScriptStep, Warning, When, timeouts, warning};
+use crate::task::Choice;
+use crate::{
+    LocalizedText, MessageFault, MessageFilter, Scenario, ScriptAction, ScriptStep, Warning, When, timeouts, warning,
+};
 use raft_sim::{Event, ManualTimeout, Moment, Property, PropertyKind, Recording, World};
+
+/// The line number of a failure that concerns the whole script. Real lines count from 1.
+pub(super) const NO_LINE: usize = 0;
+
+/// A fault for messages that are sent from now on.
+#[derive(Clone, Debug)]
+pub(super) struct FaultRule {
+    pub(super) fault: MessageFault,
+    pub(super) filter: MessageFilter,
+    /// Whether the rule ends after one message, as in "drop the next vote".
+    pub(super) once: bool,
+}
+
+/// A question with choices, until the next caption answers it.
+#[derive(Debug)]
+pub(super) struct OpenQuestion {
+    pub(super) line: usize,
+    pub(super) text: String,
+    /// The question's position in the list of stops.
+    pub(super) stop: usize,
+    pub(super) choices: Vec<Choice>,
+    /// The choices only count the events from this epoch on, which began with the question.
+    pub(super) since: Epoch,
+}
 
 /// A server that a line names, perhaps before it is added. The line fails if the server is never added.
 #[derive(Debug)]

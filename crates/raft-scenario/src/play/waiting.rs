@@ -20,8 +20,7 @@
 use raft_core::{Instant, NodeId};
 use raft_sim::World;
 
-use super::messages::FaultRule;
-use super::runner::ScriptRunner;
+use super::runner::{FaultRule, ScriptRunner};
 use crate::ending::Endings;
 use crate::tally::{Epoch, LatestState};
 use crate::{Condition, FailureKind, ScriptStep, Unknown, When};

@@ -6,7 +6,7 @@
 use raft_core::{ElectionStyle, ReadMode, Rule, Settings};
 use raft_sim::{Config, DiskConfig, InitialDisk, InitialPut, NetworkConfig, Workload};
 
-use super::quote_if_needed;
+use super::quoting::quote_if_needed;
 use crate::line::SourceLine;
 use crate::quantities::{percent, time, times};
 use crate::setting::{Setting, former_leaders_line};

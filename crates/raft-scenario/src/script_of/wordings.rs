@@ -3,8 +3,8 @@
 use raft_core::NodeId;
 use raft_sim::{Command, Links, MessageId, Operation, World, kv};
 
-use super::settings::read_mode_suffix;
-use super::{quote_if_needed, settings};
+use super::quoting::quote_if_needed;
+use super::settings::{self, read_mode_suffix};
 use crate::instruction::{ServerAction, describe_request};
 use crate::message_filter::describe_message;
 use crate::play::delays_election;

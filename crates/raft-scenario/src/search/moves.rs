@@ -3,7 +3,8 @@
 use raft_core::{Change, NodeId, ReadMode};
 use raft_sim::{ClientId, Command, World};
 
-use super::Move;
+/// The commands of one click.
+pub(super) type Move = Vec<Command>;
 
 /// The moves that the page's buttons and server menus offer.
 pub(super) fn offered_moves(world: &World) -> Vec<Move> {

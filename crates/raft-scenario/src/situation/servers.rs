@@ -2,11 +2,10 @@
 
 use std::sync::Arc;
 
-use playground_text::{Text, situations};
-use raft_core::{Index, Node};
+use playground_text::{Text, grammar, situations};
+use raft_core::{Configuration, Index, Node, NodeId};
 use raft_sim::{Server, World};
 
-use super::describe_members;
 use crate::condition::{Belief, EventFilter, ServerState};
 use crate::evaluate::{Context, count_votes, has_logged, vote_of};
 use crate::lists::join;
@@ -250,4 +249,19 @@ fn join_truncated(mut words: impl Iterator<Item = String>, separator: &str) -> S
     let mut first: Vec<String> = words.by_ref().take(WORDS_MAX).collect();
     first.extend(words.next().map(|_| "…".to_string()));
     first.join(separator)
+}
+
+pub(super) fn describe_members(configuration: &Configuration) -> Text {
+    let mut members = situations::members(server_list(configuration.members()));
+    if configuration.is_joint() {
+        members = situations::joint(members);
+    }
+    let learners = configuration.members().filter(|&id| !configuration.is_voter(id));
+    let learners = learners.map(|id| situations::is_learner(id.0));
+    learners.fold(members, situations::semicolon)
+}
+
+pub(super) fn server_list(servers: impl Iterator<Item = NodeId>) -> Option<Text> {
+    let names: Vec<Text> = servers.map(|id| situations::server(id.0)).collect();
+    join(&names, grammar::list)
 }
