@@ -4,12 +4,9 @@
 //! parser tries every keyword that is valid at that position, and `SourceLine` records them.
 
 use crate::error::ParseErrorKind;
-use crate::line::Offer;
+use crate::line::{Offer, PROBE};
 use crate::parse::{Parser, lines, without_byte_order_mark};
 use crate::spelling::in_ascii;
-
-/// Stands in for the word at the cursor. Without the colon, the header's parser would treat the line as prose.
-pub(crate) const PROBE: &str = "\0:";
 
 /// What can be typed at the cursor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -17,7 +17,7 @@ use std::sync::Arc;
 use raft_core::session::ClientId;
 use raft_core::{Index, NodeId, Term};
 
-use crate::message_filter::MessageFilter;
+use crate::message_filter::{MessageFate, MessageFilter};
 use crate::server_selector::ServerSelector;
 use crate::times::Times;
 use raft_sim::Property;
@@ -213,15 +213,6 @@ pub enum EventFilter {
     Event(ServerEvent, Option<ServerSelector>),
     /// Matching messages that the server sent, received or missed.
     Message(MessageFate, MessageFilter),
-}
-
-/// What happened to a message, from the point of view of one server.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MessageFate {
-    Sent,
-    Received,
-    /// It was lost on its way to the server, or arrived while the server was down.
-    Missed,
 }
 
 /// A kind of event on a server. "It" is the server.

@@ -165,6 +165,10 @@ impl ParseError {
         }
     }
 
+    pub(crate) fn missing(line: usize, what: Text, hint: Text) -> ParseError {
+        ParseError::in_line(line, ParseErrorKind::Missing(what)).with_hint(hint)
+    }
+
     pub(crate) fn with_hint(self, hint: Text) -> ParseError {
         ParseError {
             hint: Some(hint),

@@ -7,7 +7,9 @@
 //! line's beginning, where errors point. A line is offered to one parser after another. Each returns `false` or `None`
 //! if the line is not of its kind, and an error if the line is of its kind but malformed.
 
+mod config_hints;
 mod finish;
+mod partial_text;
 mod puzzle_lines;
 mod questions;
 mod texts;
@@ -27,10 +29,11 @@ use crate::setting::Setting;
 use crate::spelling::in_ascii;
 use crate::timeouts;
 use crate::{ScriptAction, ScriptStep};
+use partial_text::PartialText;
 use puzzle_lines::PuzzleLines;
 use questions::QuestionLines;
 use raft_sim::{ManualTimeout, Zones};
-use texts::{HeaderText, PartialText};
+use texts::HeaderText;
 
 pub(crate) use texts::heading_names;
 
@@ -296,10 +299,6 @@ pub(crate) fn parse_version(line: &mut Line<'_>) -> Result<bool, ParseError> {
         given if in_ascii(given) == "2" => Ok(true),
         given => Err(value.error(ParseErrorKind::Version(given.to_owned()))),
     }
-}
-
-fn missing_error(line: usize, what: Text, hint: Text) -> ParseError {
-    ParseError::in_line(line, ParseErrorKind::Missing(what)).with_hint(hint)
 }
 
 /// Adds a hint if the line begins with a time that lacks "at" or "+", like "100 ms:" or "@100 ms:".

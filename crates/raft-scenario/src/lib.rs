@@ -123,6 +123,7 @@ mod script_of;
 #[cfg(not(target_family = "wasm"))]
 mod search;
 mod server_selector;
+mod set_heading;
 mod setting;
 mod situation;
 mod size;
@@ -141,8 +142,7 @@ pub use attempts::{Attempts, Judged};
 pub use caption::{Annotation, Caption, Highlight, Lifeline, NoteOwner, Stop};
 pub use completion::{Completions, completions};
 pub use condition::{
-    Belief, ClientState, Condition, DenialReason, EventFilter, MemberList, Membership, MessageFate, ServerEvent,
-    ServerState,
+    Belief, ClientState, Condition, DenialReason, EventFilter, MemberList, Membership, ServerEvent, ServerState,
 };
 pub use error::{NameKind, ParseError, ParseErrorKind};
 pub use failure::{Failure, FailureKind};
@@ -153,15 +153,16 @@ pub use instruction::{
 };
 pub use invalid::describe_zones_error;
 pub use judge::{Judge, Verdict};
-pub use message_filter::{Endpoint, MessageFilter, MessageKind};
+pub use message_filter::{Endpoint, MessageFate, MessageFilter, MessageKind};
 pub use phrase::{Phrase, PhraseError};
 pub use play::{Play, PlayProgress, Playing};
-pub use presentation::{ImageSetting, PageSetting, Presentation, parse_names, with_heading};
+pub use presentation::{ImageSetting, PageSetting, Presentation, parse_names};
 pub use puzzle::Puzzle;
 pub use script_of::script_of;
 #[cfg(not(target_family = "wasm"))]
 pub use search::{Findings, Solution};
 pub use server_selector::{ServerSelector, Status};
+pub use set_heading::with_heading;
 pub use setting::Setting;
 pub use size::SizeLimit;
 pub use task::{Choice, Goal, Task};

@@ -21,7 +21,7 @@ use crate::size::SizeLimit;
 use verbs::Inflection;
 
 pub(crate) use numbers::TIME_US_MAX;
-pub(crate) use source::SourceLine;
+pub(crate) use source::{PROBE, SourceLine};
 
 /// The longest line that a hint rewrites. Errors shorten longer quotations, which would spoil the wording.
 pub(crate) const QUOTED_CHARS_MAX: usize = 250;

@@ -11,12 +11,20 @@ use playground_text::{grammar, mistakes};
 use raft_core::session::ClientId;
 use raft_core::{Body, Index, Payload, Term};
 
-use crate::condition::MessageFate;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::failure::FailureKind;
 use crate::line::Line;
 use crate::server_selector::ServerSelector;
 use raft_sim::{InFlight, MessageId, Operation, Packet, World, kv};
+
+/// What happened to a message, from the point of view of one server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MessageFate {
+    Sent,
+    Received,
+    /// It was lost on its way to the server, or arrived while the server was down.
+    Missed,
+}
 
 pub use kind::MessageKind;
 

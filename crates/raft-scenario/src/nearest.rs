@@ -26,9 +26,8 @@ use playground_text::{grammar::zone_name, hints, mistakes};
 use raft_core::NodeId;
 use raft_sim::Zones;
 
-use crate::completion::PROBE;
 use crate::error::{NearestLines, ParseError, ParseErrorKind};
-use crate::line::{Offer, QUOTED_CHARS_MAX, SourceLine};
+use crate::line::{Offer, PROBE, QUOTED_CHARS_MAX, SourceLine};
 use clause::Clause;
 use draft::{Draft, Words};
 

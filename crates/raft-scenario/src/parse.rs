@@ -13,8 +13,10 @@ mod impossible_log;
 mod layout;
 mod prose;
 mod repeated;
+mod step;
 mod suggestions;
 mod trigger;
+mod used_keys;
 
 use std::rc::Rc;
 
@@ -29,10 +31,12 @@ use crate::presentation::declared_names;
 use crate::repair::with_tried_hint;
 use crate::size::SizeLimit;
 use crate::{Scenario, ScriptStep, Warning, When};
-use action::{add_actions, parse_action, parse_within_us};
+use action::{parse_action, parse_within_us};
 use layout::{indentation, margin};
+use step::add_actions;
 use suggestions::with_suggestions;
 use trigger::expect_colon_of_step;
+use used_keys::used_keys;
 
 pub(crate) use layout::{lines, lines_with_endings, without_byte_order_mark};
 
@@ -113,7 +117,7 @@ impl Parser {
             continuation: Continuation::Nothing,
             margin,
             names: headings.find_map(declared_names).unwrap_or_default(),
-            keys: Rc::new(Keys::of(text)),
+            keys: Rc::new(used_keys(text)),
             warnings: Vec::new(),
         }
     }

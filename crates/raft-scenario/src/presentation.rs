@@ -17,7 +17,6 @@ use playground_text::{ServerNames, Text, grammar};
 
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::{Line, SourceLine};
-use crate::parse::{Parser, lines_with_endings, without_byte_order_mark};
 use crate::spelling::in_ascii;
 use names::{corrected_names, with_declared_spelling};
 
@@ -148,48 +147,6 @@ fn expect_names(line: &mut Line<'_>) -> Result<ServerNames, ParseError> {
         let error = start.error(ParseErrorKind::Invalid(why));
         start.with_example(error, &corrected_names(written))
     })
-}
-
-/// Sets a header line, such as `image: strip`, in a scenario's text. Replaces an existing line with that heading.
-pub fn with_heading(text: &str, heading: &str, value: &str) -> String {
-    let text = without_byte_order_mark(text);
-    let parser = Parser::new(text);
-    let mut lines: Vec<(&str, &str)> = lines_with_endings(text).collect();
-    let existing = lines
-        .iter()
-        .position(|(written, _)| heading_of(written, &parser).as_deref() == Some(heading));
-    let Some(index) = existing.or_else(|| insertion_index(&lines, &parser)) else {
-        return text.to_owned();
-    };
-
-    // The new line takes its indentation and its line ending from the line that is there now.
-    let (written, ending) = lines[index];
-    let margin = &written[..written.len() - written.trim_start().len()];
-    let new_line = format!("{margin}{heading}: {value}");
-    if existing.is_some() {
-        lines[index] = (new_line.as_str(), ending);
-    } else {
-        lines.insert(index, (new_line.as_str(), ending));
-    }
-    lines
-        .into_iter()
-        .flat_map(|(written, ending)| [written, ending])
-        .collect()
-}
-
-/// Where a new header line goes: above the first heading other than `version`. A valid header has one, its title.
-fn insertion_index(lines: &[(&str, &str)], parser: &Parser) -> Option<usize> {
-    lines
-        .iter()
-        .position(|(written, _)| heading_of(written, parser).is_some_and(|heading| heading != "version"))
-}
-
-/// A line's first word in lower case, or `None` if the line is indented, blank or a comment.
-fn heading_of(written: &str, parser: &Parser) -> Option<String> {
-    let source = SourceLine::new(1, written);
-    let line = source.line();
-    let is_heading = !parser.is_indented(written) && !line.is_at_end();
-    is_heading.then(|| line.peek().to_ascii_lowercase())
 }
 
 /// The names that a line declares, if it does so correctly.

@@ -21,8 +21,8 @@ use std::sync::Arc;
 use raft_core::session::{ClientId, Serial};
 use raft_core::{Index, NodeId, Payload, Term};
 
-use crate::condition::{ClientState, Condition, EventFilter, MessageFate, ServerEvent, ServerState};
-use crate::message_filter::MessageFilter;
+use crate::condition::{ClientState, Condition, EventFilter, ServerEvent, ServerState};
+use crate::message_filter::{MessageFate, MessageFilter};
 use epoch::Count;
 use raft_sim::{InFlight, MessageId, Operation, World, kv};
 

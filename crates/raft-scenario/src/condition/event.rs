@@ -4,12 +4,12 @@
 
 use playground_text::{grammar, mistakes};
 
-use super::{DenialReason, EventFilter, MessageFate, ServerEvent};
+use super::{DenialReason, EventFilter, ServerEvent};
 use crate::error::{ParseError, ParseErrorKind};
 use crate::instruction::{AdminRequest, describe_request};
 use crate::line::Line;
 use crate::lists::one_of;
-use crate::message_filter::MessageFilter;
+use crate::message_filter::{MessageFate, MessageFilter};
 use crate::server_selector::ServerSelector;
 
 /// The events that take no arguments.

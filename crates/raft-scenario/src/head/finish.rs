@@ -5,10 +5,10 @@
 use playground_text::{failures, grammar, hints};
 use raft_core::Instant;
 
-use super::{Head, missing_error};
+use super::Head;
+use super::config_hints::hint_for_config_error;
 use crate::attempts::UnspecifiedSettings;
 use crate::error::{ParseError, ParseErrorKind};
-use crate::invalid::hint_for_config_error;
 use crate::newcomers;
 use crate::setting::Setting;
 use crate::{Scenario, ScriptStep, When};
@@ -26,13 +26,13 @@ impl Head {
     pub(crate) fn finish(self, mut script: Vec<ScriptStep>, last_line: usize) -> Result<Scenario, ParseError> {
         let (mut config, has_chosen_terms) = self.build_config()?;
         let unspecified = self.unspecified_settings();
-        let no_title = || missing_error(FIRST_LINE, grammar::title(), hints::add_title());
+        let no_title = || ParseError::missing(FIRST_LINE, grammar::title(), hints::add_title());
         let title = self.title.into_localized().ok_or_else(no_title)?;
         let questions = self.questions.finish(last_line)?;
 
         if script.is_empty() {
             if config.initial_disks.is_empty() && self.opening.is_none() {
-                return Err(missing_error(last_line, grammar::script(), hints::add_step()));
+                return Err(ParseError::missing(last_line, grammar::script(), hints::add_step()));
             }
             // Initial logs or an initial leader are worth looking at even without a script.
             script.push(empty_step_at_start(last_line, String::new()));

@@ -5,7 +5,7 @@
 
 use playground_text::{grammar, hints};
 
-use super::{PartialText, missing_error};
+use super::partial_text::PartialText;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::task::Task;
 use crate::{Puzzle, ScriptAction, ScriptStep};
@@ -35,10 +35,10 @@ impl PuzzleLines {
         }
 
         if self.task.goals.is_empty() {
-            return Err(missing_error(1, grammar::goal(), hints::add_goal()));
+            return Err(ParseError::missing(1, grammar::goal(), hints::add_goal()));
         }
         if self.task.allowed.is_none() {
-            return Err(missing_error(1, grammar::quoted("may"), hints::add_may()));
+            return Err(ParseError::missing(1, grammar::quoted("may"), hints::add_may()));
         }
         if self.solution.is_none() {
             check_ends_with_task(script, last_line)?;
@@ -79,12 +79,12 @@ fn check_ends_with_task(script: &[ScriptStep], last_line: usize) -> Result<(), P
     let mut actions = actions.skip_while(|(.., action)| !matches!(action, ScriptAction::Say(_)));
     let task_caption = actions.next();
     if task_caption.is_none() {
-        return Err(missing_error(last_line, grammar::task(), hints::add_task()));
+        return Err(ParseError::missing(last_line, grammar::task(), hints::add_task()));
     }
     match actions.find(|(.., action)| matches!(action, ScriptAction::Do(_) | ScriptAction::Say(_))) {
         Some((line, ..)) => {
             let hint = hints::mark_solution();
-            Err(missing_error(*line, grammar::solution(), hint))
+            Err(ParseError::missing(*line, grammar::solution(), hint))
         }
         None => Ok(()),
     }

@@ -2,7 +2,7 @@
 
 use playground_text::{grammar, hints};
 
-use super::{PartialText, missing_error};
+use super::partial_text::PartialText;
 use crate::error::ParseError;
 use crate::{LocalizedText, Question};
 
@@ -19,7 +19,7 @@ pub(crate) struct QuestionLines {
 
 impl QuestionLines {
     pub(super) fn finish(&self, last_line: usize) -> Result<Vec<Question>, ParseError> {
-        let unpaired = |line| missing_error(line, grammar::answer(), hints::pair_questions());
+        let unpaired = |line| ParseError::missing(line, grammar::answer(), hints::pair_questions());
         if let Some(line) = self.first_unpaired_line() {
             return Err(unpaired(line));
         }

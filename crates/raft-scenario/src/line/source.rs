@@ -17,6 +17,9 @@ use crate::keys::Keys;
 use crate::spelling::in_ascii;
 use crate::warning::Warning;
 
+/// Stands in for the word at the cursor. Without the colon, the header's parser would treat the line as prose.
+pub(crate) const PROBE: &str = "\0:";
+
 /// A line of the scenario, and the keywords that the parser has tried in it.
 #[derive(Debug)]
 pub(crate) struct SourceLine<'a> {

@@ -10,8 +10,9 @@
 use playground_text::hints;
 
 use super::Parser;
-use super::action::{OpenCaption, add_actions, parse_action};
+use super::action::parse_action;
 use super::prose::{ActionLikeness, check_continuation, check_no_action, continue_text, is_certainly_script};
+use super::step::{OpenCaption, add_actions};
 use crate::ScriptAction;
 use crate::caption::CaptionLine;
 use crate::error::{ParseError, ParseErrorKind};

@@ -13,7 +13,8 @@ use raft_core::session::{ClientId, Serial};
 use raft_core::{EntriesRejection, Index, NodeId, Payload, Reason, Refusal, VoteDenial};
 
 use super::{ClientAnswer, Count, CountKey, EventServers, EventTally, KeyValue, MessageCount, key_and_value};
-use crate::condition::{DenialReason, MessageFate, ServerEvent};
+use crate::condition::{DenialReason, ServerEvent};
+use crate::message_filter::MessageFate;
 use crate::refusal::refused_request;
 use crate::server_selector::ServerSelector;
 use raft_sim::{Event, EventKind, InFlight, MessageId, Operation, Packet, RetryReason, Server, World, kv};

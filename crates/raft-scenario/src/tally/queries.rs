@@ -12,8 +12,8 @@ use raft_core::session::ClientId;
 use raft_core::{Index, NodeId, Term};
 
 use super::{CountKey, Epoch, EventServers, EventTally};
-use crate::condition::{ClientState, EventFilter, MessageFate};
-use crate::message_filter::MessageFilter;
+use crate::condition::{ClientState, EventFilter};
+use crate::message_filter::{MessageFate, MessageFilter};
 use crate::server_selector::ServerSelector;
 use raft_sim::{Server, World};
 
