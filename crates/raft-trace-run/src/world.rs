@@ -12,13 +12,15 @@ mod answers;
 mod faults;
 mod hosts;
 mod lab;
+mod link;
 mod network;
 
 use std::collections::BTreeMap;
 
 use hosts::ServerHost;
 use lab::WriteSeries;
-use network::{Link, Packet};
+use link::Link;
+use network::Packet;
 use raft_core::Random;
 
 use crate::clients::{Clients, RequestKind};

@@ -17,7 +17,7 @@ use command_text::servers as texts;
 use raft_trace_check::Role;
 use serde_json::Value;
 
-use super::network::Link;
+use super::link::Link;
 use super::{Decision, Halt, ScheduledEvent, VirtualWorld};
 use crate::clients::ReplyOrigin;
 use crate::cluster::error;

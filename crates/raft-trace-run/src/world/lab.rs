@@ -8,7 +8,7 @@ use raft_trace_check::Role;
 use serde_json::Value;
 
 use super::hosts::HostTask;
-use super::network::Link;
+use super::link::Link;
 use super::{Decision, Halt, VirtualWorld};
 use crate::recorder::TracedState;
 use crate::recovery::LabGoal;

@@ -8,6 +8,7 @@ use raft_trace_check::describe::grouped;
 use serde_json::Value;
 
 use super::hosts::{Envelope, HostTask};
+use super::link::Link;
 use super::{Decision, Halt, ScheduledEvent, VirtualWorld};
 use crate::protocol::short;
 use crate::recorder::arrival_field;
@@ -23,20 +24,6 @@ const LAB_MESSAGES_MAX: u64 = 40_000;
 
 pub(super) fn messages_max(script: &FaultScript) -> u64 {
     script.lab.map_or(MESSAGES_MAX, |_| LAB_MESSAGES_MAX)
-}
-
-/// One direction between two servers.
-#[derive(Clone, Copy)]
-pub(super) struct Link {
-    pub(super) from: usize,
-    pub(super) to: usize,
-}
-
-impl Link {
-    /// A unique number, since a cluster has fewer than 16 servers.
-    pub(super) fn id(self) -> u64 {
-        (self.from * 16 + self.to) as u64
-    }
 }
 
 pub(super) struct Packet {
