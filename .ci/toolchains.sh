@@ -1,5 +1,8 @@
 # shellcheck shell=bash
-# Installs Python, Java and Go where they are missing, for the tests of `raft-trace`. `.ci/run` sources this file.
+# Installs Python, Java and Go where they are missing, for the tests of `raft-trace`, and the spelling checker.
+# `.ci/run` sources this file.
+
+tools="${XDG_CACHE_HOME:-$HOME/.cache}/raft-playground/tools"
 
 install_package() {
   apt-get --quiet update || true # The installation may work with old lists.
@@ -26,7 +29,14 @@ has_go() { go list slices &>/dev/null; }
 command -v python3 >/dev/null || install_package python3
 command -v javac >/dev/null || install_package default-jdk-headless
 if ! has_go; then
-  go_folder="${XDG_CACHE_HOME:-$HOME/.cache}/raft-playground/tools/go-1.24"
+  go_folder="$tools/go-1.24"
   PATH="$go_folder/usr/lib/go-1.24/bin" has_go || unpack_go "$go_folder"
   export PATH="$go_folder/usr/lib/go-1.24/bin:$PATH"
+fi
+
+# `cargo xtask check` would compile typos. Its authors publish a build on PyPI, which goes where xtask looks for it.
+typos=$(sed -n 's/.*name: "typos \(.*\)",/\1/p' crates/xtask/src/tools.rs)
+if [ ! -x "$tools/typos-$typos/bin/typos" ]; then
+  python3 -m pip --version &>/dev/null || install_package python3-pip
+  python3 -m pip install --quiet --only-binary :all: --target "$tools/typos-$typos" "typos==$typos"
 fi

@@ -15,6 +15,10 @@ jobs:
       fail-fast: false
       matrix:
         include:
+          - name: all checks, and the native tests with all seeds
+            run: |
+              cargo xtask check --all
+              cargo xtask test --native
           - name: bench
             run: cargo xtask bench
           - name: bench in the browser

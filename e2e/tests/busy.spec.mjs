@@ -5,6 +5,9 @@ import { holdRequests } from "../network.mjs";
 import { inOrder, startingWith, t } from "../texts.mjs";
 import { elementHtml, openHost } from "./hosts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
+import { SLOW_PROCESSOR } from "./throttle.mjs";
+
+test.use(SLOW_PROCESSOR);
 
 /**
  * Makes every piece of work look as if it took too long, and disables timers, as on a page that is unloading.

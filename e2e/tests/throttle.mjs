@@ -11,11 +11,15 @@ import { test as base } from "@playwright/test";
 
 import { throttle } from "../machine.mjs";
 
+/** Tests of races pass this to `test.use`, so that they are throttled in every run. */
+export const SLOW_PROCESSOR = { slowdown: process.platform === "win32" ? throttle : Math.max(throttle, 4) };
+
 /** The base of every test that opens a page. Only Chromium is throttled. */
 export const throttled = base.extend({
+  slowdown: [throttle, { scope: "worker", option: true }],
   browser: [
-    async ({ browser, browserName }, use) => {
-      const stop = throttle > 1 && browserName === "chromium" ? await slowDown(browser) : undefined;
+    async ({ browser, browserName, slowdown }, use) => {
+      const stop = slowdown > 1 && browserName === "chromium" ? await slowDown(browser, slowdown) : undefined;
       await use(browser);
       await stop?.();
     },
@@ -24,10 +28,10 @@ export const throttled = base.extend({
 });
 
 /** Throttles every process that renders a page, until the returned function is called. */
-async function slowDown(browser) {
+async function slowDown(browser, slowdown) {
   if (process.platform === "win32") throw new Error("Throttling needs signals, which Windows lacks.");
   const session = await browser.newBrowserCDPSession();
-  const thread = new Worker(new URL("throttle-thread.mjs", import.meta.url), { workerData: throttle });
+  const thread = new Worker(new URL("throttle-thread.mjs", import.meta.url), { workerData: slowdown });
   const findProcesses = async () => {
     const { processInfo } = await session.send("SystemInfo.getProcessInfo");
     thread.postMessage(processInfo.filter(({ type }) => type === "renderer").map(({ id }) => id));

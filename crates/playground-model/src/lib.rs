@@ -3,6 +3,7 @@
 //! A scene changes when something happens in the cluster, not when time passes. The page animates messages, timers and
 //! the cursor from the times in the scene. All times are cluster time in microseconds.
 
+#![cfg_attr(not(test), warn(unused_crate_dependencies))]
 #![allow(missing_docs, reason = "not a library: most names need no explanation")]
 
 mod action;

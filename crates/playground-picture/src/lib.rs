@@ -15,6 +15,7 @@
 //! - The *key* is the legend below the ring.
 //! - An example's *cast* lists everything that will appear in it, so that the layout can reserve room from the start.
 
+#![cfg_attr(not(test), warn(unused_crate_dependencies))]
 #![allow(missing_docs, reason = "not a library: most names need no explanation")]
 
 mod cards;

@@ -3,6 +3,7 @@
 //! A timeline is a simulated history with a cursor, and a scene is what the page shows at that cursor, as plain data.
 //! Start at `builder.rs`, which assembles the parts and reuses those that have not changed since the previous scene.
 
+#![cfg_attr(not(test), warn(unused_crate_dependencies))]
 #![allow(missing_docs, reason = "not a library: most names need no explanation")]
 
 pub mod branches;

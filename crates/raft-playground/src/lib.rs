@@ -11,6 +11,7 @@
 //!
 //! The `web` crate turns gestures into [`model::Action`]s and draws each [`model::Scene`]. It knows nothing about Raft.
 
+#![cfg_attr(not(test), warn(unused_crate_dependencies))]
 #![forbid(unsafe_code)]
 #![allow(missing_docs, reason = "not a library: most names need no explanation")]
 

@@ -81,6 +81,7 @@
 //!
 //! `docs/scenarios.md` lists all instructions, messages and conditions.
 
+#![cfg_attr(not(test), warn(unused_crate_dependencies))]
 #![allow(missing_docs, reason = "not a library: most names need no explanation")]
 
 mod advice;

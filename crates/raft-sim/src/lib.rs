@@ -23,6 +23,7 @@
 //! assert_eq!(timeline.world().leader(), Some(leader));
 //! ```
 
+#![cfg_attr(not(test), warn(unused_crate_dependencies))]
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 

@@ -7,6 +7,8 @@
 //! Other projects should depend on `raft-trace`, which re-exports the stable items. The hidden items are for
 //! our own crates and can change.
 
+#![cfg_attr(not(test), warn(unused_crate_dependencies))]
+
 mod bug;
 mod builder;
 mod cause;

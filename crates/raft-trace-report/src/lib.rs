@@ -4,6 +4,8 @@
 //! Below, `texts` are those command-only strings. `words` are shared with the page, and `shown` formats them in the
 //! user's language.
 
+#![cfg_attr(not(test), warn(unused_crate_dependencies))]
+
 use std::rc::Rc;
 
 use command_text::language::shown;

@@ -9,6 +9,8 @@
 //!
 //! The cluster's membership never changes, and all clocks are exact.
 
+#![cfg_attr(not(test), warn(unused_crate_dependencies))]
+
 mod blame;
 mod clients;
 mod cluster;

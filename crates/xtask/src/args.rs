@@ -124,6 +124,10 @@ fn test() -> Command {
             )
             .conflicts_with_all(["quick", "native", "browser"]),
         )
+        .arg(
+            switch("rest", "Run only the stages that --quick leaves out")
+                .conflicts_with_all(["quick", "journeys", "native", "browser"]),
+        )
         .arg(switch("native", "Run only the tests that don't need a browser"))
         .arg(switch("browser", "Build the page and run only the browser tests"))
         .arg(
@@ -150,7 +154,7 @@ fn check() -> Command {
         )
         .arg(switch(
             "all",
-            "Also compile the fuzz targets and the comparisons with other crates; needs protoc",
+            "Also run cargo-shear, and compile the fuzz targets and the comparisons with other crates; needs protoc",
         ))
 }
 

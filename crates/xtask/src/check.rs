@@ -64,10 +64,6 @@ const CHECKS: &[Check] = &[
         },
     },
     Check {
-        name: "unused dependencies",
-        run: unused_dependencies,
-    },
-    Check {
         name: "lints",
         run: lints,
     },
@@ -101,15 +97,22 @@ const CHECKS: &[Check] = &[
     },
 ];
 
-/// Only with `--all`, because it needs `protoc` and compiles many crates that nothing else needs.
-const OTHER_WORKSPACES: Check = Check {
-    name: "lints in the other workspaces",
-    run: other_workspaces,
-};
+/// Only with `--all`, because they compile many crates that nothing else needs. The compiler already finds a library's
+/// unused dependencies; cargo-shear also finds those of tests and programs.
+const SLOW_CHECKS: &[Check] = &[
+    Check {
+        name: "unused dependencies",
+        run: unused_dependencies,
+    },
+    Check {
+        name: "lints in the other workspaces",
+        run: other_workspaces,
+    },
+];
 
 pub(crate) fn run(flags: &Flags) -> TaskResult {
     if flags.get_flag("all") {
-        tools::require(&[&tools::PROTOC])?;
+        tools::require(&[&tools::PROTOC, &tools::CARGO_SHEAR])?;
     }
     tools::require(
         &[
@@ -118,10 +121,11 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
         ]
         .concat(),
     )?;
-    // Last, because they take minutes to install.
-    tools::require(&[&tools::TYPOS, &tools::CARGO_SHEAR])?;
+    // Last, because it takes minutes to install.
+    tools::require(&[&tools::TYPOS])?;
     let mut failed = Vec::new();
-    for check in CHECKS.iter().chain(flags.get_flag("all").then_some(&OTHER_WORKSPACES)) {
+    let slow_checks = if flags.get_flag("all") { SLOW_CHECKS } else { &[] };
+    for check in CHECKS.iter().chain(slow_checks) {
         say::step(check.name);
         let started = Instant::now();
         match (check.run)() {

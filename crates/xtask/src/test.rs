@@ -85,10 +85,18 @@ fn chosen_suites(flags: &Flags) -> &'static [Suite] {
     if flags.get_flag("journeys") {
         return &[Suite::Journeys];
     }
+    if flags.get_flag("rest") {
+        return &[Suite::Native, Suite::Browser];
+    }
     match (flags.get_flag("native"), flags.get_flag("browser")) {
-        (true, false) => &[Suite::Native],
-        (false, true) => &[Suite::Browser],
-        _ => &[Suite::Native, Suite::Browser],
+        (true, false) => &[Suite::FullNative, Suite::Native],
+        (false, true) => &[Suite::OptimizedJourneys, Suite::Browser],
+        _ => &[
+            Suite::FullNative,
+            Suite::Native,
+            Suite::OptimizedJourneys,
+            Suite::Browser,
+        ],
     }
 }
 
@@ -124,6 +132,21 @@ mod tests {
             chosen_suites(&flags("test"))
         );
         assert_eq!(chosen_suites(&flags("test --journeys --throttle 4")), [Suite::Journeys]);
+    }
+
+    #[test]
+    fn the_quick_run_and_the_rest_run_each_test_once() {
+        let names = |lines: &[&str]| {
+            let suites = lines.iter().flat_map(|line| chosen_suites(&flags(line)));
+            let stages = suites.flat_map(|suite| STAGES.iter().filter(move |stage| stage.suite == *suite));
+            let mut names: Vec<&str> = stages
+                .map(|stage| stage.name)
+                .filter(|&name| name != PAGE_BUILD)
+                .collect();
+            names.sort_unstable();
+            names
+        };
+        assert_eq!(names(&["test --quick", "test --rest"]), names(&["test"]));
     }
 
     #[test]

@@ -54,11 +54,15 @@ impl Stage {
 pub(super) enum Suite {
     /// Every crate's tests, with fewer seeds.
     QuickNative,
-    /// Every test that needs no browser.
+    /// Every crate's tests, with all seeds.
+    FullNative,
+    /// The other tests that need no browser.
     Native,
     /// Only the journeys (browser tests that follow a user through a whole task), on the page that `serve` builds.
     Journeys,
-    /// Every test of the optimized page, including the journeys.
+    /// The journeys, on the optimized page.
+    OptimizedJourneys,
+    /// The other tests of the optimized page.
     Browser,
 }
 
@@ -69,7 +73,7 @@ const FEWER_SEEDS: &[(&str, &str)] = &[("QUICK_TESTS", "1"), ("CLAIM_SEEDS", "12
 
 pub(super) const STAGES: &[Stage] = &[
     Stage::new("native tests", Suite::QuickNative, |_| test_crates(FEWER_SEEDS)),
-    Stage::new("native tests", Suite::Native, |_| test_crates(&[])),
+    Stage::new("native tests", Suite::FullNative, |_| test_crates(&[])),
     Stage {
         toolchain: Some(&PYTHON),
         ..Stage::new("Python tests", Suite::Native, |_| PYTHON.test())
@@ -120,8 +124,20 @@ pub(super) const STAGES: &[Stage] = &[
         needs: &[tools::FOR_CHROMIUM],
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
+        ..Stage::new("journeys", Suite::OptimizedJourneys, |setup| {
+            test_in_chromium(e2e_script("test", "about 3 minutes", setup)?, setup, "journeys/")
+        })
+    },
+    Stage {
+        needs: &[tools::FOR_CHROMIUM],
+        some_tests_need: &[&tools::CHINESE_FONT],
+        after: Some(PAGE_BUILD),
         ..Stage::new("Chromium tests", Suite::Browser, |setup| {
-            test_in_chromium(e2e_script("test", "about 10 minutes", setup)?, setup, &[])
+            test_in_chromium(
+                e2e_script("test", "about 8 minutes", setup)?,
+                setup,
+                "--grep-invert=journeys",
+            )
         })
     },
     Stage {
@@ -184,16 +200,14 @@ fn test_packaged_core() -> TaskResult {
 fn test_journeys(setup: &Setup) -> TaskResult {
     let mut script = e2e_script("test", "about 3 minutes", setup)?;
     script.env("PLAYGROUND_DIST", Profile::Quick.page_folder());
-    test_in_chromium(script, setup, &["journeys/"])
+    test_in_chromium(script, setup, "journeys/")
 }
 
-/// Runs the test files whose paths match `filters`, or all of them if there are no filters.
-fn test_in_chromium(mut script: Command, setup: &Setup, filters: &[&str]) -> TaskResult {
+/// Runs the tests that `filter`, an argument of Playwright, selects.
+fn test_in_chromium(mut script: Command, setup: &Setup, filter: &str) -> TaskResult {
     script.env("PLAYGROUND_THROTTLE", setup.throttle.to_string());
     let repeat = format!("--repeat-each={}", setup.repeat);
-    let mut arguments = vec![repeat.as_str()];
-    arguments.extend_from_slice(filters);
-    run_playwright("chromium", script, &arguments)
+    run_playwright("chromium", script, &[&repeat, filter])
 }
 
 /// Runs the Playwright tests in one browser. The error lists the failed tests, so that they appear in the summary.
