@@ -1,6 +1,6 @@
 //! The data behind a sequence diagram: the messages and state changes in part of a history.
 //!
-//! `view/sequence` and `trace/sequence.rs` collect this, and `picture/sequence` orders it into rows and draws it.
+//! `playground-view` or a trace collects this, and `playground-picture` orders it into rows and draws it.
 //!
 //! Each server or client has a *lifeline*. A [`Sequence`] is a list of [`Item`]s: messages between lifelines, changes
 //! on one lifeline, and bands across all of them. *Routine* messages, such as heartbeats, are only counted unless they

@@ -188,7 +188,7 @@ fn a_comparison_shows_the_differences() {
 
 #[test]
 fn a_long_history_has_a_bounded_number_of_stretches_and_marks() {
-    // One more than `STRETCHES_MAX` in `view/lanes.rs`.
+    // One more than `STRETCHES_MAX` in `playground-view/src/lanes.rs`.
     const STRETCHES_LIMIT: usize = 601;
     const MARKS_LIMIT: usize = 1_000;
 

@@ -1,5 +1,5 @@
 //! The pointers in the log table: labeled triangles below a row's cells, such as the leader's nextIndex for a follower.
-//! They match the look of `picture/table/pointers.rs`.
+//! They match the look of `playground-picture/src/table/pointers.rs`.
 
 use playground_text::{Locale, logs};
 use raft_playground::model::table::Pointer;
