@@ -233,6 +233,18 @@ test("copy replaces the files of another version, and no others", () => {
   assert.deepEqual(readdirSync(join(cwd, "home")), ["index.html"]);
 });
 
+test("an image and a list of copied files from release f585d304 are still read", () => {
+  const image = readFileSync(repoPath("e2e/package/released/f585d304.svg"), "utf8");
+  write("learner.raft", sourceIn(image).script);
+  assert.match(render().stdout, /A leader in the minority cannot commit/);
+
+  write("site/old.js", "old");
+  const hash = "cba06b5736faf67e54b07b561eae94395e774c517a7d910a54369e1263ccfbd4";
+  write("site/.raft-playground.json", JSON.stringify({ "old.js": hash }));
+  assert.equal(runCli("copy", "site").status, 0);
+  assert.equal(exists("site/old.js"), false);
+});
+
 test("the README shows a current figure, and its script", () => {
   const { status, stderr } = runCli("render", repoPath("docs"), "--check");
   assert.equal(status, 0, `${stderr}Run: node dist/cli.mjs render docs`);

@@ -72,24 +72,12 @@ fn scenarios_of_early_releases_hold() {
 }
 
 #[test]
-fn scenarios_of_dc2a0e0c_keep_their_histories() {
-    let played = play_release("dc2a0e0c");
-    assert_eq!(played.scenario_count, 109);
-    assert!(played.changed.is_empty(), "{:?}", played.changed);
-}
-
-#[test]
-fn scenarios_of_129c5561_keep_their_histories() {
-    let played = play_release("129c5561");
-    assert_eq!(played.scenario_count, 109);
-    assert!(played.changed.is_empty(), "{:?}", played.changed);
-}
-
-#[test]
-fn scenarios_of_f6458532_keep_their_histories() {
-    let played = play_release("f6458532");
-    assert_eq!(played.scenario_count, 109);
-    assert!(played.changed.is_empty(), "{:?}", played.changed);
+fn scenarios_of_later_releases_keep_their_histories() {
+    for release in ["dc2a0e0c", "129c5561", "f6458532", "f585d304"] {
+        let played = play_release(release);
+        assert_eq!(played.scenario_count, 109, "{release}");
+        assert!(played.changed.is_empty(), "{release}: {:?}", played.changed);
+    }
 }
 
 /// Judges whether the moves in `solution` meet the goals of `puzzle`, at the latest a second after the solution ends.
@@ -107,7 +95,7 @@ fn judge_solution(puzzle: &Play, solution: &Play) -> Verdict {
 #[test]
 fn released_solutions_solve_the_current_puzzles() {
     let mut count = 0;
-    for ReleasedScenario { name, text, .. } in ["129c5561", "f6458532"].into_iter().flat_map(read_release) {
+    for ReleasedScenario { name, text, .. } in ["129c5561", "f6458532", "f585d304"].into_iter().flat_map(read_release) {
         let released = Scenario::parse(&text).unwrap();
         let name = name.rsplit('/').next().unwrap().trim_end_matches(".raft");
         if released.puzzle.is_none() {
@@ -119,7 +107,7 @@ fn released_solutions_solve_the_current_puzzles() {
         assert!(matches!(verdict, Verdict::Solved { .. }), "{name}: {verdict:?}");
         count += 1;
     }
-    assert_eq!(count, 2 * 16, "16 puzzles in each release");
+    assert_eq!(count, 3 * 16, "16 puzzles in each release");
 }
 
 /// This puzzle has no `version:` line and relies on an older default for "manual snapshot reserve". It fails under
