@@ -1,4 +1,5 @@
 //! All integration tests of this crate are one program, so that they are compiled and linked once.
 
+mod decisions;
 mod manual;
 mod search;

@@ -1,5 +1,5 @@
-//! Describes each decision that a server makes. The page, the `fuzz` and `verify` reports and the core's transcripts
-//! all use these texts. The story adds details that depend on the rest of the cluster, such as the names of entries.
+//! Describes each decision that a server makes. The page and the reports of `fuzz` and `verify`
+//! use these texts. The story adds details that depend on the rest of the cluster, such as the names of entries.
 
 mod elections;
 mod membership;
