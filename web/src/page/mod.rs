@@ -85,7 +85,7 @@ impl Page<'_> {
         self.appearance.layers.for_scene(self.scene)
     }
 
-    /// Whether the figure layout is enough for the embed. Tasks, lessons, traces, the rules and the list of events all need a
+    /// Whether the embed fits the figure layout. Tasks, lessons, traces, the rules and the list of events all need a
     /// panel beside the ring, which only the article layout has.
     fn fits_figure(&self) -> bool {
         let show = self.appearance.show;

@@ -1,10 +1,10 @@
 //! Collects the data for a simulation's sequence diagram.
 //!
-//! A diagram is a list of *items*, such as messages and changes of role, from a [`Window`] of the history. By default,
+//! A diagram is a list of *items*, such as messages and changes of role, from a `Window` of the history. By default,
 //! the window holds the latest events. An example has a [`Plot`] instead, in which its author says where the diagram
 //! begins. The plot can also have *breaks*: moments at which the diagram is cleared and starts afresh.
 //!
-//! A [`Replay`] plays the window on its own cursor and passes the events to a [`Recorder`], which turns them into
+//! A `Replay` plays the window on its own cursor and passes the events to a [`Recorder`], which turns them into
 //! items. It starts a little early, so that the recorder can tell which messages merely repeat earlier ones:
 //!
 //! ```text

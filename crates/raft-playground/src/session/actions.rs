@@ -119,11 +119,11 @@ impl Session {
                 self.try_record_all(faults::toggle_zone(self.timeline(), zone, fault));
             }
             Action::SetDial { dial, on, stop } => {
-                self.try_record_all(faults::dial_commands(dial, self.world(), on, stop))
+                self.try_record_all(faults::dial_commands(dial, self.world(), on, stop));
             }
             Action::SetDisk { server, disk } => self.try_record_all(menu::set_disk(self.world(), NodeId(server), disk)),
             Action::ToggleSwitch(switch) => {
-                self.try_record_all(cluster::toggle(switch, self.world()).into_iter().collect())
+                self.try_record_all(cluster::toggle(switch, self.world()).into_iter().collect());
             }
             Action::SwitchAllRulesOn => self.try_record_all(faults::switch_all_rules_on(self.world())),
             Action::TakeFirstStep(step) => self.take_first_step(step),

@@ -28,7 +28,6 @@ const MAY_USE: &[(&str, &[&str])] = &[
             "raft-core",
             "raft-scenario",
             "raft-sim",
-            "raft-trace-check",
         ],
     ),
     (
