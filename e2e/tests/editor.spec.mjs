@@ -21,6 +21,12 @@ function locateEditorParts({ host }) {
   };
 }
 
+/** Unlike `fill`, this selects through the editor, which resets any other selection when it marks the played line. */
+async function replaceText(text, replacement) {
+  await text.press("ControlOrMeta+a");
+  await text.page().keyboard.insertText(replacement);
+}
+
 test("the cluster follows the script under a strict policy, and the editor loads only when it opens @firefox", async ({
   page,
   watch,
@@ -121,12 +127,15 @@ test("the editor says when a script without a version owes its success to an old
   await playground.button(t("examples.edit")).click();
   await expect(status).toContainText(t("editor.works"));
 
-  await text.fill(`title: Unanswered
+  await replaceText(
+    text,
+    `title: Unanswered
 options: check-quorum
 at 0 ms: time out S1
 when S1 has all matched: isolate S1; write x=1 to S1
 when S1 lost its quorum
-+20 ms: expect c1 was never refused by S1`);
++20 ms: expect c1 was never refused by S1`,
+  );
   await expect(note).toContainText(t("problems.passes_with_older_behavior", ANY));
 
   await text.press("ControlOrMeta+Home");
